@@ -5,14 +5,14 @@ from collections.abc import Awaitable, Callable
 
 Probe = Callable[[], Awaitable[bool]]
 
-PATIENCE = 2.0
+TIMEOUT_SECONDS = 2.0
 AMQP_GREETING = b"AMQP\x00\x00\x09\x01"
 
 
 async def _exchange(port: int, question: bytes, length: int) -> bytes:
     """Send a few bytes and read the first bytes of the answer; empty when there is none."""
     try:
-        async with asyncio.timeout(PATIENCE):
+        async with asyncio.timeout(TIMEOUT_SECONDS):
             reader, writer = await asyncio.open_connection("127.0.0.1", port)
             try:
                 writer.write(question)
@@ -38,7 +38,7 @@ def listening(port: int) -> Probe:
 
     async def probe() -> bool:
         try:
-            async with asyncio.timeout(PATIENCE):
+            async with asyncio.timeout(TIMEOUT_SECONDS):
                 _, writer = await asyncio.open_connection("127.0.0.1", port)
         except (OSError, TimeoutError):
             return False

@@ -22,7 +22,7 @@ AS_TEXT = {
     "bytea_output": "hex",
 }
 """So that a row reads the same at every server."""
-PATIENT = {"idle_in_transaction_session_timeout": "0", "statement_timeout": "0"}
+NO_TIMEOUTS = {"idle_in_transaction_session_timeout": "0", "statement_timeout": "0"}
 """A large database takes longer than any request may."""
 
 
@@ -62,7 +62,7 @@ class Server:
     @contextmanager
     def connected(self, database: str, *, autocommit: bool = False) -> Iterator[Connection]:
         """A connection that is closed at the end, whatever was not committed then undone."""
-        options = " ".join(f"-c {name}={value}" for name, value in (AS_TEXT | PATIENT).items())
+        options = " ".join(f"-c {name}={value}" for name, value in (AS_TEXT | NO_TIMEOUTS).items())
         connection = psycopg2.connect(
             host=self.host,
             port=self.port,

@@ -61,7 +61,7 @@ async def act_for(
     return person
 
 
-@router.get("/me/deeds", name="list_deeds", summary="What oneself has done, newest first")
+@router.get("/me/activity", summary="What oneself has done, newest first")
 async def list_activity(
     caller: SignedIn,
     cursor: Annotated[str, Query(max_length=100)] = "",

@@ -16,7 +16,7 @@ from services.chassis import clock
 
 WHOLE_SECONDS, LACKING_SECONDS = 1.0, 0.2
 """How long an answer is remembered: a part that has come is soon told of."""
-PATIENCE_SECONDS = 1.5
+TIMEOUT_SECONDS = 1.5
 
 
 class Health:
@@ -71,7 +71,7 @@ async def _broker(gateway: Gateway) -> None:
 
 async def _state(check: Awaitable[Any]) -> str:
     try:
-        async with asyncio.timeout(PATIENCE_SECONDS):
+        async with asyncio.timeout(TIMEOUT_SECONDS):
             await check
     except (CallFailed, OSError, TimeoutError, LookupError) as problem:
         return type(problem).__name__

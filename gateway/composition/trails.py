@@ -12,7 +12,7 @@ from services.cases.contract.operations import privacy as cases
 from services.chassis.messages import Message, Request
 from services.chassis.messages.trail import (
     Chain,
-    ListDeedsRequest,
+    ListActivityRequest,
     ListTrailRequest,
     TrailEntry,
     TrailPage,
@@ -27,10 +27,10 @@ _TRAILS: dict[TrailOf, type[ListTrailRequest]] = {
     "documents": documents.ListTrail,
     "notify": notify.ListTrail,
 }
-_ACTIVITY: dict[TrailOf, type[ListDeedsRequest]] = {
-    "cases": cases.ListDeeds,
-    "documents": documents.ListDeeds,
-    "notify": notify.ListDeeds,
+_ACTIVITY: dict[TrailOf, type[ListActivityRequest]] = {
+    "cases": cases.ListActivity,
+    "documents": documents.ListActivity,
+    "notify": notify.ListActivity,
 }
 
 

@@ -46,7 +46,7 @@ class Observe:
             except ClientDisconnect:
                 log.info("client_left", route=_route(scope))
             except Exception:
-                log.exception("request_broke", method=scope["method"], route=_route(scope))
+                log.exception("request_failed", method=scope["method"], route=_route(scope))
                 if not status:
                     await refuse(InternalFault(), scope, receive, send_noted)
             finally:

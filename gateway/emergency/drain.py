@@ -65,7 +65,7 @@ class Drain:
             try:
                 await self.round()
             except Exception:
-                log.exception("spool_round_broke")
+                log.exception("spool_round_failed")
 
     async def round(self) -> None:
         """Hand on some of what waits. With notify away it ends early, to begin with the same."""
@@ -107,7 +107,7 @@ class Drain:
             try:
                 is_done = await self._hand_on(reference)
             except Exception:
-                log.exception("handing_on_broke", reference=reference)
+                log.exception("report_forwarding_failed", reference=reference)
                 is_done = False
             if is_done:
                 self._waiting.done(reference)
@@ -147,7 +147,7 @@ class Drain:
             trace=reference,
         )
         await asyncio.to_thread(self._spool.mark, reference, "handed", at=clock.now().isoformat())
-        log.info("report_handed_on", reference=reference)
+        log.info("report_forwarded", reference=reference)
 
     async def _tell_recording(self, reference: str, recording: str) -> None:
         told = KeepRecording(reference=reference, recording=recording)

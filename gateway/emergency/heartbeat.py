@@ -44,7 +44,7 @@ class Heartbeat:
             try:
                 await self.beat()
             except Exception:
-                log.exception("heartbeat_broke")
+                log.exception("heartbeat_failed")
 
     async def beat(self) -> None:
         """Tell the watcher, unless something is late."""

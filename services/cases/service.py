@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from services.cases import starting, sweeps
 from services.cases.contract.operations.housekeeping import Canary, ListParked, ReplayParked
-from services.cases.contract.operations.privacy import ExportMine, ListDeeds, ListTrail
+from services.cases.contract.operations.privacy import ExportMine, ListActivity, ListTrail
 from services.cases.operations import (
     absences,
     appeals,
@@ -59,7 +59,7 @@ class CasesService:
     list_parked = expose(housekeeping.list_parked, ListParked, open_to="staff")
     replay_parked = expose(housekeeping.replay_parked, ReplayParked, open_to="staff")
     export_mine = expose(RECORDS.export_mine, ExportMine, open_to=("firm", "staff"))
-    list_deeds = expose(RECORDS.list_deeds, ListDeeds, open_to=("firm", "staff"))
+    list_activity = expose(RECORDS.list_activity, ListActivity, open_to=("firm", "staff"))
     list_trail = expose(RECORDS.list_trail, ListTrail, open_to="staff")
 
     list_case_types = expose(catalogue.list_case_types, open_to="public")

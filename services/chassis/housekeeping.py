@@ -18,7 +18,7 @@ from services.chassis.messages.housekeeping import (
     ReplayParkedRequest,
 )
 from services.chassis.messages.own_data import ExportMineRequest, OwnEntries
-from services.chassis.messages.trail import ListDeedsRequest, ListTrailRequest, TrailPage
+from services.chassis.messages.trail import ListActivityRequest, ListTrailRequest, TrailPage
 
 
 def canary(request: CanaryRequest, work: Work) -> CanaryReply:
@@ -61,9 +61,9 @@ class Records:
         """What the service stores of the caller."""
         return own_data.page(work.session, work.actor, self.sections, request)
 
-    def list_deeds(self, request: ListDeedsRequest, work: Work) -> TrailPage:
+    def list_activity(self, request: ListActivityRequest, work: Work) -> TrailPage:
         """What the caller has done in the service, newest first."""
-        return trail.deeds(work.session, work.actor, request, self.chain_names)
+        return trail.list_activity(work.session, work.actor, request, self.chain_names)
 
     def list_trail(self, request: ListTrailRequest, work: Work) -> TrailPage:
         """The utility's part of the trail, newest first. Raises RoleMissing."""

@@ -50,7 +50,7 @@ from services.documents import sweeps
 from services.documents.contract.operations import (
     Canary,
     ExportMine,
-    ListDeeds,
+    ListActivity,
     ListParked,
     ListTrail,
     ReplayParked,
@@ -111,7 +111,7 @@ class DocumentsService:
     list_parked = expose(housekeeping.list_parked, ListParked, open_to="staff")
     replay_parked = expose(housekeeping.replay_parked, ReplayParked, open_to="staff")
     export_mine = expose(RECORDS.export_mine, ExportMine, open_to=("firm", "staff"))
-    list_deeds = expose(RECORDS.list_deeds, ListDeeds, open_to=("firm", "staff"))
+    list_activity = expose(RECORDS.list_activity, ListActivity, open_to=("firm", "staff"))
     list_trail = expose(RECORDS.list_trail, ListTrail, open_to="staff")
 
     follow_case = listen(

@@ -74,7 +74,7 @@ def identity_settings() -> IdentitySettings:
 
 
 def usual_inactivity() -> InactivityTimes:
-    """When unused accounts rest and are erased, where a utility has not said otherwise."""
+    """When unused accounts are deactivated and erased, where a utility has not said otherwise."""
     found = identity_settings()
     return InactivityTimes(
         warn_days=found.inactive_warn_days,

@@ -29,7 +29,7 @@ Message = Literal["test_alarm", "test_alarm_untaken"]
 CHANNELS: tuple[Channel, ...] = ("call", "sms")
 HARMLESS = 4
 """The severity a test stands in the list with."""
-PATIENCE = timedelta(minutes=10)
+ESCALATE_AFTER = timedelta(minutes=10)
 """How long whoever is on call has to take it before the leader hears that nobody did."""
 
 
@@ -57,7 +57,7 @@ def begin(work: Work, utility: str, due: datetime) -> bool:
         return False
     work.emit(IncidentReported(reference=reference, severity=HARMLESS), utility=utility)
     incident = work.session.get_one(Incident, reference)
-    incident.escalate_at = work.now + PATIENCE
+    incident.escalate_at = work.now + ESCALATE_AFTER
     _ring(work, incident, phones[0], "test_alarm")
     return True
 

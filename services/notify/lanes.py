@@ -146,7 +146,7 @@ def carry_out(task: Task) -> Outcome | NeverSeen:
     except KeyError:
         return Refused("cannot be made: a text or a value is missing")
     except Exception:
-        log.exception("sending_broke")
+        log.exception("sending_failed")
         return Unknown("sending broke")
 
 

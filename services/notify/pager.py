@@ -12,7 +12,13 @@ from services.chassis.wake import wake
 from services.notify import links
 from services.notify.contract.events.incidents import PageAccepted
 from services.notify.contract.types.emergencies import EmergencyReport
-from services.notify.domain.escalation import AFTER_A_CALL, NOBODY_YET, PATIENCE, Ring, ring_at
+from services.notify.domain.escalation import (
+    AFTER_A_CALL,
+    ESCALATE_AFTER,
+    NOBODY_YET,
+    Ring,
+    ring_at,
+)
 from services.notify.domain.paging import (
     A_MINUTE,
     GATHERING,
@@ -64,7 +70,7 @@ def note_first_ring(work: Work, incident: Incident) -> None:
     round_ = escalation.rounds(work.session, [incident.utility], work.now)
     ring = ring_at(round_[incident.utility, incident.severity], 0)
     incident.rung_steps = incident.texted_steps = 1
-    incident.escalate_at = work.now + (ring.wait if ring else PATIENCE[incident.severity])
+    incident.escalate_at = work.now + (ring.wait if ring else ESCALATE_AFTER[incident.severity])
 
 
 def page(work: Work, waiting: Sequence[Incident]) -> int:

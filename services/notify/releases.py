@@ -20,7 +20,7 @@ from services.notify.model import PublicNotice
 from services.notify.store import contacts, roster
 from services.notify.store.deliveries import NewDelivery
 
-PATIENCE = timedelta(minutes=5)
+RING_AFTER = timedelta(minutes=5)
 """Between two calls, and before the first."""
 MOST_CALLS = 6
 CHANNELS: tuple[Literal["call", "sms"], ...] = ("call", "sms")
@@ -55,7 +55,7 @@ def ring(work: Work, draft: PublicNotice) -> bool:
     """Call and text the next of those who may release it, when it is time; False when it is not."""
     if draft.written_at is None:
         return False
-    calls = min((work.now - draft.written_at) // PATIENCE, MOST_CALLS)
+    calls = min((work.now - draft.written_at) // RING_AFTER, MOST_CALLS)
     on_call = roster.roster(work.session, draft.utility, work.now).holders(work.now).values()
     may = {each.person_id: each.phone for each in who_may(work.session, draft)}
     phones = [may[person] for person in dict.fromkeys([*on_call, *may]) if person in may]
@@ -74,7 +74,7 @@ def ring(work: Work, draft: PublicNotice) -> bool:
             language="nb",
             values={**values, "reference": NOTICE},
             trace=work.trace,
-            expires_at=work.now + PATIENCE,
+            expires_at=work.now + RING_AFTER,
         )
         for channel in CHANNELS
     ]

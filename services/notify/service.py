@@ -8,7 +8,7 @@ from services.notify import lanes, returned, sweeps
 from services.notify.contract.operations.housekeeping import (
     Canary,
     ExportMine,
-    ListDeeds,
+    ListActivity,
     ListParked,
     ListTrail,
     ReplayParked,
@@ -67,7 +67,7 @@ class NotifyService:
     list_parked = expose(housekeeping.list_parked, ListParked, open_to="staff")
     replay_parked = expose(housekeeping.replay_parked, ReplayParked, open_to="staff")
     export_mine = expose(RECORDS.export_mine, ExportMine, open_to=("firm", "staff"))
-    list_deeds = expose(RECORDS.list_deeds, ListDeeds, open_to=("firm", "staff"))
+    list_activity = expose(RECORDS.list_activity, ListActivity, open_to=("firm", "staff"))
     list_trail = expose(RECORDS.list_trail, ListTrail, open_to="staff")
 
     report_emergency = expose(reporting.report_emergency, open_to="public")

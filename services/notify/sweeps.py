@@ -67,7 +67,7 @@ def try_the_alarm(work: Work) -> int:
 def ring_for_notices(work: Work) -> int:
     """A boil-water notice waits for a second person: the next who may release it is rung."""
     kinds = [kind for kind, rule in RULES.items() if rule.two_persons]
-    waiting = public_notices.unreleased(work.session, kinds, work.now - releases.PATIENCE)
+    waiting = public_notices.unreleased(work.session, kinds, work.now - releases.RING_AFTER)
     return sum(releases.ring(work, draft) for draft in waiting)
 
 

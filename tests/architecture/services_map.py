@@ -65,7 +65,7 @@ def answered_by_chassis(service: str) -> dict[str, str]:
     }
 
 
-def heard_by(service: str) -> list[type[Event]]:
+def subscriptions(service: str) -> list[type[Event]]:
     """Events in the table of contents."""
     return [spec.event for spec in _declared(service, ListenerSpec)]
 

@@ -13,7 +13,7 @@ from services.chassis.transport.declare import EXTRA_LISTENERS, declare
 from services.identity.contract.events.sessions import SessionEnded
 from tests.architecture.checks import meanings
 from tests.architecture.checks.sources import SERVICES, Source, files, identifiers, python
-from tests.architecture.services_map import events_of, every_event, heard_by
+from tests.architecture.services_map import events_of, every_event, subscriptions
 from tests.architecture.verdict import none_of
 
 UNHEARD: dict[str, str] = {}
@@ -55,14 +55,14 @@ def test_every_event_is_told(service: str) -> None:
 
 
 def test_every_event_is_heard() -> None:
-    heard = {event for service in SERVICES for event in heard_by(service)}
+    heard = {event for service in SERVICES for event in subscriptions(service)}
     extra = {(source, kind) for source, kinds in EXTRA_LISTENERS.values() for kind in kinds}
     none_of(
-        f"{event.told_by()}: nobody hears {event.__name__}"
+        f"{event.publisher()}: nobody hears {event.__name__}"
         for event in every_event()
         if not event.audit_only
         and event not in heard
-        and (event.told_by(), event.type_name()) not in extra
+        and (event.publisher(), event.type_name()) not in extra
         and not gateway_hears(event, python("gateway"))
         and event.__name__ not in UNHEARD
     )
@@ -77,22 +77,22 @@ def test_every_event_has_a_way_when_no_gateway_is_there() -> None:
         f"{event.__name__} has no queue to go to"
         for event in every_event()
         if not event.audit_only
-        and (events_exchange(event.told_by()), event.type_name()) not in ways
+        and (events_exchange(event.publisher()), event.type_name()) not in ways
     )
 
 
 def test_what_is_kept_for_the_audit_trail_is_listened_to_by_nobody() -> None:
-    heard = {event for service in SERVICES for event in heard_by(service)}
+    heard = {event for service in SERVICES for event in subscriptions(service)}
     none_of(f"{event.__name__} is not published" for event in heard if event.audit_only)
 
 
 def test_every_listener_hears_what_a_contract_tells() -> None:
     told = set(every_event())
-    types = {(event.told_by(), event.type_name()) for event in told}
+    types = {(event.publisher(), event.type_name()) for event in told}
     none_of(
         f"{service} listens to {event.__name__}, which nobody tells"
         for service in SERVICES
-        for event in heard_by(service)
+        for event in subscriptions(service)
         if event not in told
     )
     none_of(
@@ -105,8 +105,8 @@ def test_every_listener_hears_what_a_contract_tells() -> None:
 
 @pytest.mark.parametrize("service", SERVICES)
 def test_every_service_hears_that_a_session_ended(service: str) -> None:
-    if service != SessionEnded.told_by():  # it refuses the session from the same transaction on
-        assert SessionEnded in heard_by(service)
+    if service != SessionEnded.publisher():  # it refuses the session from the same transaction on
+        assert SessionEnded in subscriptions(service)
 
 
 def test_the_list_of_unheard_events_is_short_and_true() -> None:

@@ -15,9 +15,9 @@ from tests.architecture.services_map import (
     events_by_reaction,
     events_of,
     exposed_by,
-    heard_by,
     loops_of,
     requests_of,
+    subscriptions,
     topics_of,
 )
 from tests.architecture.verdict import none_of
@@ -81,7 +81,7 @@ def test_the_readme_lists_what_there_is(service: str) -> None:
     text = (ROOT / "services" / service / "README.md").read_text("utf-8")
     told = {snake_case(event.__name__): event.audit_only for event in events_of(service)}
     published = {name for name, audit_only in told.items() if not audit_only}
-    every = {snake_case(event.__name__) for event in heard_by(service)}
+    every = {snake_case(event.__name__) for event in subscriptions(service)}
     heard = {*every}
     for reaction, events in events_by_reaction(service).items():
         if reaction in readmes.listed(text, readmes.HEARD):  # it stands for its events

@@ -15,7 +15,7 @@ from services.notify.domain.paging import A_MINUTE
 from tests.journeys.visitor import Visitor
 from tests.support.waiting import until
 
-PATIENT = A_MINUTE.total_seconds() + 20
+RECOVERY_SECONDS = A_MINUTE.total_seconds() + 20
 """Seconds for a ring: a phone that was called three times within a minute has to wait for it."""
 ADDRESSES = itertools.count(1)
 
@@ -39,7 +39,7 @@ def dying_once(system: Description, process: str, point: str, flag: Path) -> Ite
     system.control.start(process, {"FAULT_POINT": f"{point}:{flag}"})
     system.control.wait_ready(process, within=90)
     yield
-    until(lambda: not flag.exists(), within=PATIENT, what="its death")
+    until(lambda: not flag.exists(), within=RECOVERY_SECONDS, what="its death")
     system.control.wait_ready(process, within=90)
 
 

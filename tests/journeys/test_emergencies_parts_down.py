@@ -16,7 +16,7 @@ import pytest
 from sqlalchemy import CursorResult, create_engine, text
 
 from deploy.local.description import Description
-from tests.journeys.breaking import PATIENT, come, dying_once, without
+from tests.journeys.breaking import RECOVERY_SECONDS, come, dying_once, without
 from tests.journeys.conftest import STAFF
 from tests.journeys.phones import Phones
 from tests.journeys.visitor import Visitor
@@ -81,9 +81,9 @@ def press(system: Description, call: dict[str, Any]) -> None:
 
 def test_with_everything_running_the_phone_rings_once(bed: Description, people: ExitStack) -> None:
     reference = report(come(bed, people), "1001")
-    until(lambda: rings(bed, "1001"), within=PATIENT, what="the ring")
+    until(lambda: rings(bed, "1001"), within=RECOVERY_SECONDS, what="the ring")
     spool = f"{bed.data_dir}/spool/{reference}"
-    until(lambda: stood_down(spool), within=PATIENT, what="the lifeline standing down")
+    until(lambda: stood_down(spool), within=RECOVERY_SECONDS, what="the lifeline standing down")
     assert len(rings(bed, "1001")) == 1
 
 
@@ -98,13 +98,13 @@ def test_with_a_part_stopped_the_phone_rings(
 ) -> None:
     with without(bed, part):
         report(come(bed, people), f"2-{part}")
-        until(lambda: rings(bed, f"2-{part}"), within=PATIENT, what="the ring")
+        until(lambda: rings(bed, f"2-{part}"), within=RECOVERY_SECONDS, what="the ring")
 
 
 def test_with_the_lifeline_stopped_the_phone_rings(bed: Description, people: ExitStack) -> None:
     with without(bed, "lifeline"):
         report(come(bed, people), "3001")
-        until(lambda: rings(bed, "3001"), within=PATIENT, what="the ring")
+        until(lambda: rings(bed, "3001"), within=RECOVERY_SECONDS, what="the ring")
 
 
 @contextmanager
@@ -126,7 +126,7 @@ def test_with_the_first_telephone_provider_down_the_second_rings_once_and_is_ans
     officer.log_in(*STAFF["duty"])
     with first_provider_down(bed):
         reference = report(come(bed, people), "3501")
-        [call] = until(lambda: rings(bed, "3501"), within=PATIENT, what="the ring")
+        [call] = until(lambda: rings(bed, "3501"), within=RECOVERY_SECONDS, what="the ring")
         assert call["carrier"] == "vonage"
         press(bed, call)
         seen = partial(officer.get, f"/operator/incidents/{reference}")
@@ -148,7 +148,7 @@ def test_with_the_gateway_gone_after_the_report_the_call_itself_says_what_it_is(
         return [words for words in calls if "3101" in words]
 
     try:
-        [words] = until(said, within=PATIENT, what="the ring")
+        [words] = until(said, within=RECOVERY_SECONDS, what="the ring")
     finally:
         bed.control.start("gateway")
         bed.control.wait_ready("gateway", within=90)
@@ -160,7 +160,7 @@ def test_what_was_reported_while_notify_was_down_stands_in_the_duty_centre_after
 ) -> None:
     with without(bed, "notify"):
         reference = report(come(bed, people), "4001")
-        [call] = until(lambda: rings(bed, "4001"), within=PATIENT, what="the ring")
+        [call] = until(lambda: rings(bed, "4001"), within=RECOVERY_SECONDS, what="the ring")
         press(bed, call)
     officer = come(bed, people, "operator")
     officer.log_in(*STAFF["duty"])
@@ -172,7 +172,7 @@ def test_what_was_reported_while_notify_was_down_stands_in_the_duty_centre_after
         incidents = answer.json()["items"]
         return [i["state"] for i in incidents if i["reference"] == reference] == ["acknowledged"]
 
-    until(acknowledged, within=PATIENT, what="the acknowledged incident")
+    until(acknowledged, within=RECOVERY_SECONDS, what="the acknowledged incident")
     assert len(rings(bed, "4001")) == 1
 
 
@@ -180,7 +180,7 @@ def test_an_overdue_step_is_taken_once_when_notify_is_back(
     bed: Description, people: ExitStack
 ) -> None:
     reference = report(come(bed, people), "5001")
-    until(lambda: rings(bed, "5001"), within=PATIENT, what="the first ring")
+    until(lambda: rings(bed, "5001"), within=RECOVERY_SECONDS, what="the first ring")
     settings = json.loads(Path(bed.environment_file).read_text())["notify"]
     engine = create_engine(settings["DATABASE_URL"], isolation_level="AUTOCOMMIT")
     with engine.connect() as database:
@@ -218,4 +218,4 @@ def test_an_emergency_rings_although_notify_dies_while_sending(
 ) -> None:
     with dying_once(bed, "notify", point, tmp_path / "die"):
         report(come(bed, people), f"5-{point}")
-        until(lambda: rings(bed, f"5-{point}"), within=PATIENT, what="the ring")
+        until(lambda: rings(bed, f"5-{point}"), within=RECOVERY_SECONDS, what="the ring")

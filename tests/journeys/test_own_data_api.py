@@ -102,7 +102,7 @@ def test_what_one_did_everywhere_is_taken_out_listed_and_in_the_trail(
     caseworker = staff("caseworker")
     assert word not in caseworker.ask("GET", "/me/export").text
 
-    tags = [each["tag"] for each in firm_admin.get("/me/deeds", params={"limit": 100})["items"]]
+    tags = [each["tag"] for each in firm_admin.get("/me/activity", params={"limit": 100})["items"]]
     assert {"case_submitted.v1", "message_sent.v1", "document_uploaded.v1"} <= set(tags)
     auditor = enter("operator")
     auditor.log_in(*AUDITOR)

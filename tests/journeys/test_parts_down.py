@@ -12,7 +12,7 @@ from pathlib import Path
 import pytest
 
 from deploy.local.description import Description
-from tests.journeys.breaking import PATIENT, come, dying_once, without
+from tests.journeys.breaking import RECOVERY_SECONDS, come, dying_once, without
 from tests.journeys.conftest import FIRM_ADMIN, STAFF
 from tests.journeys.forms import plumbing_notice
 from tests.journeys.phones import Phones
@@ -31,7 +31,7 @@ def test_a_code_is_not_sent_twice_although_notify_dies_after_the_provider_answer
     before = phones.ids(mobile)
     with dying_once(bed, "notify", "between-answer-and-status", tmp_path / "die"):
         come(bed, people).post("/sessions", {"email": email, "password": PASSWORD})
-        until(lambda: phones.ids(mobile) - before, within=PATIENT, what="the code")
+        until(lambda: phones.ids(mobile) - before, within=RECOVERY_SECONDS, what="the code")
     officer = come(bed, people, "operator")
     officer.log_in_anew(*STAFF["duty"])  # a later message has gone through
     assert len(phones.ids(mobile) - before) == 1
@@ -51,7 +51,9 @@ def test_a_stopped_service_is_answered_503_within_the_budget_and_the_rest_works(
         assert answer.json()["title"]
         assert admin.get("/me")["firms"]
     assert took < 5.0  # the call's own deadline, not a measurement
-    until(lambda: admin.ask("GET", "/cases").status_code == 200, within=PATIENT, what="cases")
+    until(
+        lambda: admin.ask("GET", "/cases").status_code == 200, within=RECOVERY_SECONDS, what="cases"
+    )
 
 
 def test_a_broker_killed_in_the_middle_of_a_case_loses_nothing(
@@ -66,10 +68,12 @@ def test_a_broker_killed_in_the_middle_of_a_case_loses_nothing(
 
     bed.control.kill("rabbitmq")
     bed.control.wait_ready("rabbitmq", within=90)
-    until(lambda: works(admin), within=PATIENT, what="the way to the services")
-    until(lambda: letters(admin, case_id) == ["receipt"], within=PATIENT, what="one receipt")
+    until(lambda: works(admin), within=RECOVERY_SECONDS, what="the way to the services")
+    until(
+        lambda: letters(admin, case_id) == ["receipt"], within=RECOVERY_SECONDS, what="one receipt"
+    )
     received = until(lambda: in_status(admin, case_id, "received"), what="received")
-    until(lambda: receipts(bed, received["number"]) == 1, within=PATIENT, what="one mail")
+    until(lambda: receipts(bed, received["number"]) == 1, within=RECOVERY_SECONDS, what="one mail")
     caseworker.act(case_id, "assign")
 
 
@@ -104,7 +108,7 @@ def test_with_the_database_stopped_a_draft_is_refused_honestly_and_kept(
         answer = admin.ask("PATCH", path, json=body, headers=headers)
         assert answer.status_code == 503
         assert int(answer.headers["retry-after"]) >= 1
-    until(lambda: works(admin), within=PATIENT, what="the way to the services")
+    until(lambda: works(admin), within=RECOVERY_SECONDS, what="the way to the services")
     saved = admin.did("PATCH", path, json=body, headers=headers)
     assert saved["version"] == case["version"] + 1
 
@@ -128,8 +132,8 @@ def test_with_documents_away_the_export_and_the_trail_say_what_is_missing(
         trail = staff.get("/operator/audit")
         assert trail["missing"] == ["documents"]
         assert trail["items"]
-        assert firm.get("/me/deeds")["missing"] == ["documents"]
-    until(lambda: firm.get("/me/deeds")["missing"] == [], what="documents to be called again")
+        assert firm.get("/me/activity")["missing"] == ["documents"]
+    until(lambda: firm.get("/me/activity")["missing"] == [], what="documents to be called again")
     whole = firm.ask("GET", "/me/export")
     assert 'filename="mine-data.json"' in whole.headers["content-disposition"]
     assert (set(whole.json()["parts"]), whole.json()["missing"]) == (

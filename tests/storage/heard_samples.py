@@ -67,7 +67,7 @@ def envelope(event: Event, number: int) -> Envelope:
     return Envelope(
         id=f"event-{number}",
         type=event.type_name(),
-        source=event.told_by(),
+        source=event.publisher(),
         utility=UTILITY,
         aggregate=event.aggregate,
         sequence=number,

@@ -54,7 +54,7 @@ def registry(service: str) -> list[ListenerSpec]:
     return sorted(specs, key=lambda spec: spec.event.type_name())
 
 
-def heard_by(service: str) -> Heard:
+def subscriptions(service: str) -> Heard:
     """An example for each reaction, two of each so that an older and a newer one meet."""
     specs = [spec for spec in registry(service) for _ in range(2)]
     events = [sample(spec.event, number) for number, spec in enumerate(specs, start=1)]
@@ -145,7 +145,7 @@ def _row(table: Any, row: Any) -> str:
 
 @pytest.mark.timeout(60 + 30 * ARRIVALS)
 def test_every_message_any_number_of_times_in_any_order_ends_as_if_once(service: str) -> None:
-    heard = heard_by(service)
+    heard = subscriptions(service)
     assert heard, "each service hears some other"
     start_anew(service, heard)
     handle(service, heard)
@@ -172,7 +172,7 @@ def test_an_effect_that_happens_twice_is_seen(
     for key, value in settings.items():
         monkeypatch.setenv(key, value)
     forget_settings()
-    heard = heard_by("cases")
+    heard = subscriptions("cases")
     spec, event, told = heard[0]
 
     def twice(_event: Any, work: Any) -> None:

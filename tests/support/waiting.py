@@ -29,17 +29,18 @@ def until(look: Callable[[], T], *, within: float = 20.0, what: str = "") -> T:
         pause.wait(LOOK_AGAIN_SECONDS)
 
 
-class Sleeper:
-    """An idle loop that remembers whether it was woken."""
+class Worker:
+    """A loop that remembers whether it was woken."""
 
-    def __init__(self) -> None:
-        self.roused = threading.Event()
+    def __init__(self, *, busy: bool = False) -> None:
+        self.busy = busy
+        self.woken = threading.Event()
 
     @property
-    def sleeps(self) -> bool:
-        """Until it is roused."""
-        return not self.roused.is_set()
+    def is_idle(self) -> bool:
+        """Until it is woken."""
+        return not (self.busy or self.woken.is_set())
 
-    def rouse(self) -> None:
-        """Look now."""
-        self.roused.set()
+    def wake_up(self) -> None:
+        """Poll now."""
+        self.woken.set()

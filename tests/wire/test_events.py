@@ -30,7 +30,7 @@ from tests.wire.services.probe.contract.operations import (
 
 pytestmark = pytest.mark.system
 
-IMPATIENT = {"INBOX_ATTEMPTS": "3", "INBOX_FIRST_DELAY": "0.05"}
+QUICK_RETRIES = {"INBOX_ATTEMPTS": "3", "INBOX_FIRST_DELAY": "0.05"}
 
 
 @contextmanager
@@ -60,7 +60,7 @@ def test_an_event_that_cannot_be_handled_is_parked_and_its_neighbours_go_through
 ) -> None:
     flag = tmp_path / "poisonous"
     flag.touch()
-    with restarted(probe, "service", **IMPATIENT):
+    with restarted(probe, "service", **QUICK_RETRIES):
         probe.call(WriteNote(text="poisoned", then=f"poison:{flag}"))
         probe.call(WriteNote(text="neighbour"))
         until(lambda: effects(probe, "neighbour") == 1, what="the neighbour's effect")
@@ -109,7 +109,7 @@ def ring(probe: Probe, text: str) -> None:
 
 
 def test_a_parked_event_is_replayed_once(probe: Probe) -> None:
-    with restarted(probe, "service", **IMPATIENT):
+    with restarted(probe, "service", **QUICK_RETRIES):
         probe.call(WriteNote(text="stays poisoned", then="poison"))
         [parked] = until(lambda: parked_about(probe, "stays poisoned"), what="parking")
         probe.call(ReplayParked(event_id=parked.event_id))
@@ -124,7 +124,7 @@ def test_an_event_that_kills_its_process_is_parked_and_its_neighbours_go_through
     probe: Probe,
 ) -> None:
     probe.kill("service")
-    probe.start("service", **IMPATIENT)
+    probe.start("service", **QUICK_RETRIES)
     probe.kill("relay")  # so that all of them arrive at once
     probe.call(WriteNote(text="deadly", then="kill"))
     for number in range(5):
@@ -135,7 +135,7 @@ def test_an_event_that_kills_its_process_is_parked_and_its_neighbours_go_through
         """Start it again each time it dies, as the supervisor does."""
         if probe.has_died("service"):
             probe.kill("service")
-            probe.launch("service", **IMPATIENT)
+            probe.launch("service", **QUICK_RETRIES)
         return bool(
             probe.sql("SELECT 1 FROM inbox WHERE aggregate='deadly' AND parked_at > '-infinity'")
         )

@@ -36,7 +36,7 @@ from services.cases.model import (
 )
 from services.cases.store import chain_names
 from services.cases.store.access import visible
-from services.chassis.db.own_data import DEEDS, Rows, Section
+from services.chassis.db.own_data import ACTIVITY, Rows, Section
 from services.chassis.housekeeping import Records
 from services.chassis.messages import Actor
 
@@ -244,7 +244,7 @@ RECORDS = Records(
         Section("draft_save", saves),
         Section("case_seen", seen),
         Section("saved_view", views),
-        DEEDS,
+        ACTIVITY,
     ),
     chain_names.names,
     (chain_names.sent_cases_only(),),

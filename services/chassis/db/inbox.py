@@ -40,7 +40,7 @@ _DUE = text(
         SELECT due.event_id FROM inbox due
         WHERE due.handled_at IS NULL AND due.parked_at IS NULL AND due.next_attempt_at <= :now
           AND due.attempts < :most
-          AND (due.attempts > 0 AND due.problem IS NULL) = :suspect
+          AND (due.attempts > 0 AND due.problem IS NULL) = :crashed
           AND NOT EXISTS (
             SELECT 1 FROM inbox before
             WHERE before.source = due.source AND before.aggregate = due.aggregate
@@ -110,13 +110,14 @@ def store(session: Session, envelope: Envelope, at: datetime, attempts: int = 0)
     return stored is not None
 
 
-def claim_next(session: Session, at: datetime, *, suspect: bool) -> tuple[str, int] | None:
+def claim_next(session: Session, at: datetime, *, crashed: bool) -> tuple[str, int] | None:
     """Count an attempt at the next due event; the caller commits before it tries.
 
     The delay to the attempt after this one, or the lease when that is longer, holds others off: a
     process that dies while trying has spent the attempt, and the event is due again afterwards. An
-    attempt that ended without a word makes the event a *suspect*: it, or one beside it, ended the
-    process. One that has spent every attempt is not tried again; `park_spent` sets it aside.
+    attempt without an outcome has `crashed`: this event, or one beside it, ended the process. Such
+    events are claimed apart from the others. One that has spent every attempt is not tried again;
+    `park_spent` sets it aside.
 
     The count need not be on the disk before the try: it is there for what ends the *process*, and
     a database that crashes in the same half second forgets an attempt, never an effect.
@@ -129,14 +130,14 @@ def claim_next(session: Session, at: datetime, *, suspect: bool) -> tuple[str, i
             "longest": LONGEST_DELAY_SECONDS,
             "lease": LEASE_SECONDS,
             "most": settings().inbox_attempts,
-            "suspect": suspect,
+            "crashed": crashed,
         },
     ).one_or_none()
     return (found.event_id, found.attempts) if found else None
 
 
-def has_suspects(session: Session, at: datetime) -> bool:
-    """True when an event is due whose last attempt ended without a word."""
+def has_crashed(session: Session, at: datetime) -> bool:
+    """True when an event is due whose last attempt crashed."""
     due = select(Inbox.event_id).where(
         Inbox.handled_at.is_(None),
         Inbox.parked_at.is_(None),

@@ -37,7 +37,7 @@ class Section:
         yield from session.execute(query).mappings()
 
 
-def deeds(actor: Actor) -> Rows:
+def activity(actor: Actor) -> Rows:
     """What the audit trail says the actor did, on this side and at this utility."""
     return select(
         Audit.id.label("key"),
@@ -51,7 +51,7 @@ def deeds(actor: Actor) -> Rows:
     )
 
 
-DEEDS = Section("deed", deeds)
+ACTIVITY = Section("activity", activity)
 """Every service has it, and gives it last."""
 
 

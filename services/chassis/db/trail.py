@@ -12,7 +12,7 @@ from services.chassis.db.tables import Audit, AuditHead
 from services.chassis.messages import Actor
 from services.chassis.messages.trail import (
     Chain,
-    ListDeedsRequest,
+    ListActivityRequest,
     ListTrailRequest,
     TrailEntry,
     TrailPage,
@@ -46,7 +46,9 @@ def page(
     return TrailPage(items=items, chains=states, next=items[-1].place if more else None)
 
 
-def deeds(session: Session, actor: Actor, request: ListDeedsRequest, names: Names) -> TrailPage:
+def list_activity(
+    session: Session, actor: Actor, request: ListActivityRequest, names: Names
+) -> TrailPage:
     """What the actor did. Facts are left out: they may tell of what the actor sees no more."""
     own = (
         Audit.actor["user_id"].astext == actor.user_id,

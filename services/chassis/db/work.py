@@ -31,7 +31,7 @@ class Work:
     """The event a reaction is handling."""
     pending: Pending = field(default_factory=Pending)
     after_commit: list[Callable[[], None]] = field(default_factory=list)
-    """Wakes sleepers (deliveries); never carries an effect that must happen."""
+    """Wakes idle loops (deliveries); never carries an effect that must happen."""
 
     def emit(self, event: Event, *, utility: str | None = None, by: Actor | None = None) -> None:
         """Tell it with this transaction: to the trail and, unless audit-only, to other services.

@@ -58,7 +58,7 @@ class TrailPage(Message):
     next: str | None
 
 
-class ListDeedsRequest(Query[TrailPage]):
+class ListActivityRequest(Query[TrailPage]):
     """What oneself has done, at one's utility and on one's side of it; without the facts."""
 
     cursor: str = Field(default="", max_length=100)

@@ -154,7 +154,7 @@ class Event(BaseModel):
         return f"{snake_case(cls.__name__)}.v{cls.version}"
 
     @classmethod
-    def told_by(cls) -> str:
+    def publisher(cls) -> str:
         """The service that tells it."""
         parts = cls.__module__.split(".")
         return parts[parts.index("services") + 1]
@@ -187,7 +187,7 @@ class Envelope(BaseModel):
 
         The broker lets a service publish to its own exchange alone, so the exchange proves who
         speaks; the body proves nothing. A receiver also checks that the type is the speaker's
-        (`Event.told_by`).
+        (`Event.publisher`).
         """
         envelope = cls.model_validate_json(body)
         if (exchange, routing_key) != (events_exchange(envelope.source), envelope.type):

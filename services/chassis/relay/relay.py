@@ -87,7 +87,7 @@ class Relay:
                         self._relay(database)
                 pause = 0.2
             except (AMQPError, DBAPIError, OSError) as problem:
-                log.warning("relay_lost_its_way", problem=type(problem).__name__)
+                log.warning("relay_connection_lost", problem=type(problem).__name__)
                 pause = min(pause * 2, 5)
             RELAY_ACTIVE.set(0)
             self._stopping.wait(pause)

@@ -78,7 +78,7 @@ def declare_queues(
     for queue in queues:
         channel.queue_declare(queue, durable=True, arguments=topology.quorum(service))
     for spec in subscriptions:
-        exchange, key = events_exchange(spec.event.told_by()), spec.event.type_name()
+        exchange, key = events_exchange(spec.event.publisher()), spec.event.type_name()
         bound, other = reversed(queues) if spec.ahead else queues
         channel.queue_bind(bound, exchange, key)
         channel.queue_unbind(other, exchange, key)  # where an earlier release had it

@@ -16,7 +16,7 @@ from services.chassis.messages import Event, Request
 from services.chassis.transport.calls import Call, CallConsumer
 from services.chassis.transport.event_consumer import EventConsumer, ExpressConsumer
 from services.chassis.transport.event_handler import EventHandler
-from services.chassis.transport.loops import Loop, Watch, pump_once, sweep_once
+from services.chassis.transport.loops import Loop, Pool, pump_once, sweep_once
 from services.chassis.transport.specs import (
     ListenerSpec,
     OpenTo,
@@ -94,9 +94,9 @@ class LoopEntrypoint(Entrypoint):
             once = partial(sweep_once, spec, service)
             self.loops = [Loop(spec.name, spec.every, once, pace=spec.pace)]
         else:
-            watch = Watch()
+            pool = Pool()
             self.loops = [
-                Loop(spec.name, spec.every, lambda: pump_once(spec), watch)
+                Loop(spec.name, spec.every, lambda: pump_once(spec), pool)
                 for _ in range(spec.at_once)
             ]
 

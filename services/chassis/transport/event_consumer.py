@@ -78,11 +78,11 @@ class EventConsumer(SharedExtension):
             self.queue_consumer.reject_message(message)
             return
         with self._lanes[zlib.crc32(envelope.aggregate.encode()) % len(self._lanes)]:
-            if self._take_patiently(envelope, message):
+            if self._take_with_retry(envelope, message):
                 faults.point("between-effect-and-ack")
                 self.queue_consumer.ack_message(message)
 
-    def _take_patiently(self, envelope: Envelope, message: Any) -> bool:
+    def _take_with_retry(self, envelope: Envelope, message: Any) -> bool:
         """False when the broker has it back: another will have it, or we, once more."""
         pause = 0.2
         while message.channel is not None and message.channel.connection:

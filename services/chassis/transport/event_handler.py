@@ -58,7 +58,7 @@ class EventHandler(SharedExtension):
     def is_from_its_publisher(self, envelope: Envelope) -> bool:
         """No service tells another's events."""
         spec = self._reactions.get(envelope.type)
-        return spec is None or spec.event.told_by() == envelope.source
+        return spec is None or spec.event.publisher() == envelope.source
 
     def take(self, envelope: Envelope, *, redelivered: bool) -> None:
         """Handle it, or store it to be handled; afterwards it may be acknowledged.
@@ -80,7 +80,7 @@ class EventHandler(SharedExtension):
             self._store(envelope, problem)
         else:
             if arrival == "behind":
-                self._backlog.rouse()
+                self._backlog.wake_up()
 
     def _react(self, envelope: Envelope, work: Work) -> None:
         work.cause = envelope
@@ -105,24 +105,24 @@ class EventHandler(SharedExtension):
                 raise DatabaseAway from failure
             raise
         if problem is None:
-            self._backlog.rouse()
+            self._backlog.wake_up()
         else:
             self._look_again(envelope.id, 1, problem, parked=parked)
 
     def _handle_waiting(self) -> int:
         """The next event of the table; one that may end the process is tried alone."""
         with self._gate.beside_others():
-            if self._try_next(suspect=False):
+            if self._try_next(crashed=False):
                 return 1
         with begin(self._self_as_actor()) as work:
-            if not inbox.has_suspects(work.session, work.now):
+            if not inbox.has_crashed(work.session, work.now):
                 return 0
         with self._gate.alone():
-            return self._try_next(suspect=True)
+            return self._try_next(crashed=True)
 
-    def _try_next(self, *, suspect: bool) -> int:
+    def _try_next(self, *, crashed: bool) -> int:
         with begin(self._self_as_actor()) as work:
-            claimed = inbox.claim_next(work.session, work.now, suspect=suspect)
+            claimed = inbox.claim_next(work.session, work.now, crashed=crashed)
         if claimed is None:
             return 0
         event_id, attempts = claimed
@@ -143,7 +143,7 @@ class EventHandler(SharedExtension):
     ) -> None:
         """When the pause is over; not at all for what is parked."""
         if not parked:
-            eventlet.spawn_after(inbox.pause_after(attempts), self._backlog.rouse)
+            eventlet.spawn_after(inbox.pause_after(attempts), self._backlog.wake_up)
         EVENTS_HANDLED.labels("any", "parked" if parked else "failed").inc()
         log.warning(
             "event_parked" if parked else "event_failed",

@@ -1,4 +1,4 @@
-"""Loops: run a round, sleep until the next or until roused, survive every failure."""
+"""Loops: run a round, sleep until the next or until woken, survive every failure."""
 
 from __future__ import annotations
 
@@ -22,31 +22,31 @@ LONGEST_PAUSE_SECONDS = 5.0
 LONGEST_GOODBYE_SECONDS = 20.0
 
 
-class Watch:
-    """Kept by one of the loops that take from the same table; the others sleep until roused.
+class Pool:
+    """Loops that take from the same table: one idle loop polls, the others sleep until woken.
 
-    Each of them looking by the clock would ask the database as many times for nothing. Whoever
-    keeps the watch hands it on before it goes to work.
+    If all polled, each would query the database for nothing. The poller hands its task to another
+    idle loop when it goes to work.
     """
 
     def __init__(self) -> None:
-        self._resting: list[Loop] = []
-        self._keeper: Loop | None = None
+        self._idle: list[Loop] = []
+        self._poller: Loop | None = None
 
     def join(self, loop: Loop) -> bool:
-        """The loop goes to rest; True when the watch is its own."""
-        if loop not in self._resting:
-            self._resting.append(loop)
-        self._keeper = self._keeper or loop
-        return self._keeper is loop
+        """The loop is idle; True when it is the poller."""
+        if loop not in self._idle:
+            self._idle.append(loop)
+        self._poller = self._poller or loop
+        return self._poller is loop
 
     def leave(self, loop: Loop) -> None:
-        """The loop goes to work, and another keeps the watch."""
-        self._resting.remove(loop)
-        if self._keeper is loop:
-            self._keeper = next(iter(self._resting), None)
-            if self._keeper:
-                self._keeper.relieve()
+        """The loop goes to work."""
+        self._idle.remove(loop)
+        if self._poller is loop:
+            self._poller = next(iter(self._idle), None)
+            if self._poller:
+                self._poller.interrupt_sleep()
 
 
 class Loop:
@@ -57,7 +57,7 @@ class Loop:
         name: str,
         every: float,
         work_once: Callable[[], int],
-        watch: Watch | None = None,
+        pool: Pool | None = None,
         *,
         pace: float = 0,
     ) -> None:
@@ -65,9 +65,9 @@ class Loop:
         self._pace = pace
         self._every = every
         self._once = work_once
-        self._watch = watch or Watch()
+        self._pool = pool or Pool()
         self._signal = Signal()
-        self._roused = False
+        self._woken = False
         self._sleeping = False
         self._stopping = False
         self._running = False
@@ -75,24 +75,24 @@ class Loop:
         on_wake(name, self)
 
     @property
-    def sleeps(self) -> bool:
-        """Between two rounds, and not roused yet."""
-        return self._sleeping and not self._roused
+    def is_idle(self) -> bool:
+        """Between two rounds, and not woken yet."""
+        return self._sleeping and not self._woken
 
-    def rouse(self) -> None:
+    def wake_up(self) -> None:
         """Start the next round now."""
-        self._roused = True
-        self.relieve()
+        self._woken = True
+        self.interrupt_sleep()
 
-    def relieve(self) -> None:
-        """Look up from sleep: the watch is yours, or there is work."""
+    def interrupt_sleep(self) -> None:
+        """There is work, or this loop has become the poller."""
         if not self._signal.ready():
             self._signal.send()
 
     def stop(self) -> None:
         """End after the round that is going on."""
         self._stopping = True
-        self.rouse()
+        self.wake_up()
 
     def wait(self) -> None:
         """Wait, bounded, until the round that was going on is over."""
@@ -112,7 +112,7 @@ class Loop:
     def _rounds(self) -> None:
         pause = 0.0
         while not self._stopping:
-            self._roused = False
+            self._woken = False
             try:
                 found = self._once()
                 pause = 0.0
@@ -126,18 +126,18 @@ class Loop:
                 eventlet.sleep(0)
 
     def _sleep(self, seconds: float) -> None:
-        """Until roused or, keeping the watch, until the time is over."""
-        if self._roused or self._stopping:
+        """Until woken or, as the poller, until the time is over."""
+        if self._woken or self._stopping:
             return
         over = False
-        while not (over or self._roused or self._stopping):
+        while not (over or self._woken or self._stopping):
             self._signal = Signal()
             self._sleeping = True
-            with Timeout(seconds if self._watch.join(self) else None, False):
+            with Timeout(seconds if self._pool.join(self) else None, False):
                 self._signal.wait()
             self._sleeping = False
             over = not self._signal.ready()
-        self._watch.leave(self)
+        self._pool.leave(self)
 
 
 def sweep_once(spec: SweepSpec, service: str) -> int:

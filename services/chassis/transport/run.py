@@ -54,7 +54,7 @@ def _keep_house() -> int:
     INBOX_WAITING.set(unhandled.waiting)
     INBOX_PARKED.set(unhandled.parked)
     if parked:
-        log.warning("events_parked_after_deaths", count=parked)
+        log.warning("events_parked_after_crashes", count=parked)
     if unhandled.waiting > parked:
         wake(BACKLOG, 1)
     return 0

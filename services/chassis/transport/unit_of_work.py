@@ -98,7 +98,7 @@ class UnitOfWork(DependencyProvider):
         except ValidationError as problem:
             raise invalid(problem) from None
         except IntegrityError as problem:
-            log.warning("lost_a_race", constraint=getattr(problem.orig, "pgcode", ""))
+            log.warning("integrity_conflict", constraint=getattr(problem.orig, "pgcode", ""))
             raise Busy(retry_after=1) from None
         except (OperationalError, InterfaceError, PoolTimeout) as problem:
             log.warning("database_unavailable", problem=type(problem).__name__)
@@ -106,12 +106,12 @@ class UnitOfWork(DependencyProvider):
         except DBAPIError as problem:
             if problem.connection_invalidated:
                 raise Busy(retry_after=2) from None
-            log.exception("operation_broke")
+            log.exception("operation_failed")
             raise InternalFault from None
         except Refusal:
             raise
         except Exception:
-            log.exception("operation_broke")
+            log.exception("operation_failed")
             raise InternalFault from None
 
     def _actor(self, spec: OperationSpec, call: Call) -> Actor:

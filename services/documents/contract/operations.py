@@ -14,7 +14,7 @@ from services.chassis.messages.housekeeping import (
 )
 from services.chassis.messages.own_data import ExportMineRequest
 from services.chassis.messages.photos import Taken
-from services.chassis.messages.trail import ListDeedsRequest, ListTrailRequest
+from services.chassis.messages.trail import ListActivityRequest, ListTrailRequest
 from services.chassis.norway import Day
 from services.documents.contract.journals import JournalPage, JournalView
 from services.documents.contract.manual import PictureName, PrintedManual, PrintedPart
@@ -324,7 +324,7 @@ class ExportMine(ExportMineRequest):
     """What oneself has sent: files, and uploads that never became one."""
 
 
-class ListDeeds(ListDeedsRequest):
+class ListActivity(ListActivityRequest):
     """What oneself has done, newest first."""
 
 

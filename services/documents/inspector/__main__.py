@@ -48,13 +48,13 @@ def main() -> None:
         return 0
 
     receipts = Loop("receipts", REST_SECONDS, typeset_receipts_when_idle)
-    second_looks = Loop("second-looks", REST_SECONDS, SecondLook().take_next, patient=True)
-    pages = Loop("pages", LOOK_SECONDS, draw_pages_when_idle, patient=True)
+    second_looks = Loop("second-looks", REST_SECONDS, SecondLook().take_next, low_priority=True)
+    pages = Loop("pages", LOOK_SECONDS, draw_pages_when_idle, low_priority=True)
     looking = Loop("look", LOOK_SECONDS, look)
     loops = [*files, letters, receipts, second_looks, pages, looking]
-    loops.append(Loop("store", REST_SECONDS, check_next_files, patient=True))
+    loops.append(Loop("store", REST_SECONDS, check_next_files, low_priority=True))
     if isinstance(store := objects(), MovingStore):
-        loops.append(Loop("move", REST_SECONDS, Mover(store).move_next, patient=True))
+        loops.append(Loop("move", REST_SECONDS, Mover(store).move_next, low_priority=True))
     stopping = threading.Event()
     for number in (signal.SIGTERM, signal.SIGINT):
         signal.signal(number, lambda *_: stopping.set())

@@ -40,7 +40,7 @@ def inspect_next_file() -> int:
         _inspect(claim, signatures)
     except NoAnswer as problem:
         _note_interruption(claim, problem)
-        quarantine.give_back(claim, counted=False, patiently=True)
+        quarantine.give_back(claim, counted=False, back_off=True)
     except (NoSuchObject, InspectionFailed) as problem:
         _note_interruption(claim, problem)
         quarantine.give_back(claim, counted=True)

@@ -10,22 +10,22 @@ from services.chassis.logging import logger
 
 log = logger(__name__)
 MAX_PAUSE_SECONDS = 5.0
-PATIENT = 10
+NICENESS = 10
 """Niceness of work that nobody waits for."""
 
 
 class Loop:
     """One thread; a round that did something is followed by another at once.
 
-    After one that did nothing it rests for `every` seconds, or until it is woken. A patient one
-    lets all others go first.
+    After one that did nothing it rests for `every` seconds, or until it is woken. One of low
+    priority lets all others go first.
     """
 
     def __init__(
-        self, name: str, every: float, once: Callable[[], int], *, patient: bool = False
+        self, name: str, every: float, once: Callable[[], int], *, low_priority: bool = False
     ) -> None:
         self.is_idle = False
-        self._patient = patient
+        self._low_priority = low_priority
         self._every = every
         self._once = once
         self._name = name
@@ -57,8 +57,8 @@ class Loop:
 
     def _run(self) -> None:
         pause = 0.0
-        if self._patient:
-            os.setpriority(os.PRIO_PROCESS, 0, PATIENT)  # of this thread alone (Linux)
+        if self._low_priority:
+            os.setpriority(os.PRIO_PROCESS, 0, NICENESS)  # of this thread alone (Linux)
         while not self._is_stopping:
             self._woken.clear()
             try:

@@ -115,15 +115,15 @@ def keep_lease(claim: Claim) -> None:
             row.leased_until = work.now + SHORTEST_LEASE
 
 
-def give_back(claim: Claim, *, counted: bool, patiently: bool = False) -> None:
+def give_back(claim: Claim, *, counted: bool, back_off: bool = False) -> None:
     """No verdict. What was not the file's fault does not count as an attempt at it.
 
-    `patiently` it waits as long again as it has waited, so that one that ends the virus scanner
+    With `back_off` it waits as long again as it has waited, so one that ends the virus scanner
     does not end it all the time.
     """
     with begin(inspector(claim.utility)) as work:
         row = documents.lock_quarantined(work.session, claim.document_id)
         if row is not None and row.attempts == claim.attempts:
             row.attempts -= 0 if counted else 1
-            waited = min(work.now - row.created_at, LONGEST_PAUSE) if patiently else RETRY_PAUSE
+            waited = min(work.now - row.created_at, LONGEST_PAUSE) if back_off else RETRY_PAUSE
             row.leased_until = work.now + max(waited, RETRY_PAUSE)

@@ -22,7 +22,7 @@ def current_signatures() -> str | None:
         signatures = virus_scanner.signatures()
     except NoAnswer as problem:
         SCANNER_ANSWERS.set(0)
-        log.warning("virus_scanner_away", problem=str(problem))
+        log.warning("virus_scanner_unavailable", problem=str(problem))
         return None
     SCANNER_ANSWERS.set(1)
     return signatures

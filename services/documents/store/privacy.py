@@ -7,7 +7,7 @@ from collections.abc import Mapping, Sequence
 from sqlalchemy import ColumnElement, exists, func, or_, select
 from sqlalchemy.orm import Session
 
-from services.chassis.db.own_data import DEEDS, Rows, Section
+from services.chassis.db.own_data import ACTIVITY, Rows, Section
 from services.chassis.db.tables import Audit
 from services.chassis.db.trail import ids_of
 from services.chassis.housekeeping import Records
@@ -77,6 +77,8 @@ def chain_names(session: Session, utility: str, chains: Sequence[str]) -> Mappin
 
 
 RECORDS = Records(
-    (Section("file", files), Section("upload", uploads), DEEDS), chain_names, (sent_cases_only(),)
+    (Section("file", files), Section("upload", uploads), ACTIVITY),
+    chain_names,
+    (sent_cases_only(),),
 )
-"""Which files the actor has read is among the deeds, the entries of the audit trail."""
+"""Which files the actor has read is in their activity, the entries of the audit trail."""

@@ -42,7 +42,7 @@ SESSION: dict[Portal, SessionLimits] = {
 WATCH = SessionLimits(idle=timedelta(hours=13), total=timedelta(hours=13))
 """A watch of twelve hours, and the hand-over (decision 25)."""
 NEVER_LEFT_OPEN: frozenset[StaffRole] = frozenset({"administrator", "approver", "firm_registrar"})
-"""Who may do these is logged out after a short rest, on duty or not."""
+"""Who may do these is logged out after a short idle time, on duty or not."""
 
 
 def session_limits(portal: Portal, roles: Collection[str]) -> SessionLimits:

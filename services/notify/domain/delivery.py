@@ -26,13 +26,13 @@ LEASE: dict[Channel, timedelta] = {
     "email": timedelta(seconds=90),
 }
 """Longer than all waits of a provider together; a process that dies holds its claim no longer."""
-EMERGENCY_PATIENCE = timedelta(seconds=15)
+EMERGENCY_TIMEOUT = timedelta(seconds=15)
 """An emergency without a callback is sent again."""
 LOOK_UP_AFTER = timedelta(minutes=10)
 """An ordinary text without a callback is asked for."""
 UNKNOWN_PAUSE: dict[Urgency, timedelta] = {
     "code": timedelta(seconds=30),
-    "emergency": EMERGENCY_PATIENCE,
+    "emergency": EMERGENCY_TIMEOUT,
     "ordinary": timedelta(seconds=60),
     "bulk": timedelta(seconds=60),
 }
@@ -100,4 +100,4 @@ def check_after_acceptance(urgency: Urgency, channel: Channel) -> timedelta | No
     """When to look again at a message the provider took; None when there is nothing to wait for."""
     if channel == "email" or urgency == "code":
         return None
-    return EMERGENCY_PATIENCE if urgency == "emergency" else LOOK_UP_AFTER
+    return EMERGENCY_TIMEOUT if urgency == "emergency" else LOOK_UP_AFTER

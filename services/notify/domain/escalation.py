@@ -8,7 +8,7 @@ from datetime import timedelta
 
 from services.notify.domain.roster import LINES, Line
 
-PATIENCE = {
+ESCALATE_AFTER = {
     1: timedelta(minutes=5),
     2: timedelta(minutes=15),
     3: timedelta(minutes=60),
@@ -59,7 +59,7 @@ class Ring:
 
 def usual_plan(severity: int) -> Plan:
     """Every line is called in turn: for a utility that has no plan of its own."""
-    return Plan(tuple(Step(line, calls=True, wait=PATIENCE[severity]) for line in LINES))
+    return Plan(tuple(Step(line, calls=True, wait=ESCALATE_AFTER[severity]) for line in LINES))
 
 
 def rings(plan: Plan, on_call: Mapping[Line, str], phones: Sequence[str]) -> list[Ring]:

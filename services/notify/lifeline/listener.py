@@ -39,7 +39,7 @@ class Listener:
                 self._listen(stopping)
                 pause = 0.2
             except (AMQPError, OSError) as problem:
-                log.warning("broker_away", problem=type(problem).__name__)
+                log.warning("broker_unavailable", problem=type(problem).__name__)
             finally:
                 BROKER.set(0)
             stopping.wait(pause)
@@ -73,7 +73,7 @@ class Listener:
 
     def take(self, envelope: Envelope) -> None:
         """Stand down, or ring others from now on. Raises ValueError for others' events."""
-        if envelope.source != PageAccepted.told_by():
+        if envelope.source != PageAccepted.publisher():
             raise ValueError("another service's event")
         if envelope.type == PageAccepted.type_name():
             told = PageAccepted.model_validate(envelope.data)

@@ -7,9 +7,9 @@ from datetime import datetime, timedelta
 from services.notify.contract.types.emergencies import EmergencyReport
 from services.notify.domain.paging import is_gathered
 
-PATIENCE = timedelta(seconds=3)
+GRACE = timedelta(seconds=3)
 """How long notify has, from the report, until the provider has accepted its ring."""
-PATIENCE_GATHERED = timedelta(seconds=90)
+GRACE_GATHERED = timedelta(seconds=90)
 """The same for what a source sent beyond its first few reports: notify tells of many at once."""
 PAUSE_BETWEEN_TRIES = timedelta(seconds=3)
 LATE = timedelta(seconds=60)
@@ -19,7 +19,7 @@ KEEP_MARKERS = timedelta(days=8)
 
 def is_late(report: EmergencyReport, now: datetime) -> bool:
     """Nobody has been rung for it a minute after somebody should have been."""
-    return now - report.reported_at > _patience(report.source_count) + LATE
+    return now - report.reported_at > _grace(report.source_count) + LATE
 
 
 def is_due(
@@ -30,10 +30,10 @@ def is_due(
     A report dated in the future (a clock that was set back) is rung at once: waiting for its
     time could be for ever.
     """
-    if timedelta(0) <= now - reported_at < _patience(source_count):
+    if timedelta(0) <= now - reported_at < _grace(source_count):
         return False
     return last_try_at is None or not timedelta(0) <= now - last_try_at < PAUSE_BETWEEN_TRIES
 
 
-def _patience(source_count: int) -> timedelta:
-    return PATIENCE_GATHERED if is_gathered(source_count) else PATIENCE
+def _grace(source_count: int) -> timedelta:
+    return GRACE_GATHERED if is_gathered(source_count) else GRACE

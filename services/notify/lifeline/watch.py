@@ -66,7 +66,7 @@ class Watch:
             try:
                 self.look()
             except Exception:
-                log.exception("look_failed")
+                log.exception("poll_failed")
             took = clock.monotonic() - began
             stopping.wait(min(max(LOOK_EVERY_SECONDS, took * REST_PER_LOOK), LONGEST_REST_SECONDS))
         self._pool.shutdown(wait=True, cancel_futures=True)

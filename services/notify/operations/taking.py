@@ -222,7 +222,7 @@ def pass_on_incident(request: PassOnIncident, work: Work) -> IncidentRow:
 
 
 def ring_next(request: RingNext, work: Work) -> IncidentRow:
-    """Whoever is next in line is rung now, not when the patience with the last has ended.
+    """Whoever is next in line is rung now, not when the last one's time is over.
 
     Refuses RoleMissing, IncidentNotFound, and IncidentMovedOn when somebody has it.
     """

@@ -9,7 +9,7 @@ from typing import Any
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
-from services.notify.domain.escalation import PATIENCE, Plan, Ring, Step, rings, usual_plan
+from services.notify.domain.escalation import ESCALATE_AFTER, Plan, Ring, Step, rings, usual_plan
 from services.notify.model import EscalationPlan
 from services.notify.store import contacts, on_call, roster
 
@@ -32,7 +32,7 @@ def plans(session: Session, utility: str) -> dict[int, Plan]:
     """The plan of each severity: the utility's own, else the usual one."""
     chosen = select(EscalationPlan).where(EscalationPlan.utility == utility)
     own = {row.severity: _read(row) for row in session.scalars(chosen)}
-    return {severity: usual_plan(severity) for severity in PATIENCE} | own
+    return {severity: usual_plan(severity) for severity in ESCALATE_AFTER} | own
 
 
 def set_plan(session: Session, utility: str, severity: int, plan: Plan) -> None:

@@ -9,7 +9,7 @@ from sqlalchemy import delete, func, literal, null, select, update
 from sqlalchemy.orm import Session
 
 from services.chassis.db import inbox
-from services.chassis.db.own_data import DEEDS, Rows, Section
+from services.chassis.db.own_data import ACTIVITY, Rows, Section
 from services.chassis.db.trail import ids_of
 from services.chassis.housekeeping import Records
 from services.chassis.messages import Actor
@@ -135,7 +135,7 @@ RECORDS = Records(
         Section("sign_up", _sign_ups),
         Section("remark", _remarks),
         Section("issue", _issues),
-        DEEDS,
+        ACTIVITY,
     ),
     _chain_names,
 )

@@ -13,7 +13,7 @@ from services.cases.contract.operations.duties import AnswerDuty
 from services.cases.contract.operations.endings import AcceptNotice
 from services.cases.contract.operations.orders import PlaceOrder
 from services.cases.contract.operations.overview import MarkCaseSeen, SaveView
-from services.cases.contract.operations.privacy import ExportMine, ListDeeds, ListTrail
+from services.cases.contract.operations.privacy import ExportMine, ListActivity, ListTrail
 from services.cases.contract.types.case import CaseView
 from services.cases.contract.types.orders import OrderDetails
 from services.cases.store.chain_names import names, sent_cases_only
@@ -81,14 +81,14 @@ def test_a_person_takes_out_what_they_wrote_sent_read_and_set_up(
         "draft_save",
         "case_seen",
         "saved_view",
-        "deed",
+        "activity",
     ]
     assert first(entries, "message")["text"] == "Vi graver torsdag"
     assert first(entries, "saved_view")["name"] == "Mine i nord"
     assert first(entries, "submission")["form"]
     number = desk.look(case).number
     assert {entry.about for entry in entries if entry.what == "message"} == {number}
-    did = [entry.details["tag"] for entry in entries if entry.what == "deed"]
+    did = [entry.details["tag"] for entry in entries if entry.what == "activity"]
     assert {"case_created.v1", "case_submitted.v1", "message_sent.v1"} <= set(did)
     assert "case_assigned.v1" not in did
     assert "Fint, si fra" not in repr(entries)
@@ -158,14 +158,14 @@ def test_a_cursor_of_somebody_elses_making_is_refused(desk: Desk, cursor: str) -
 
 
 def test_what_one_did_is_listed_newest_first_without_facts(desk: Desk, case: CaseView) -> None:
-    page = desk.ask(ListDeeds(limit=2), FIRM)
-    rest = desk.ask(ListDeeds(cursor=page.next or "", limit=100), FIRM)
+    page = desk.ask(ListActivity(limit=2), FIRM)
+    rest = desk.ask(ListActivity(cursor=page.next or "", limit=100), FIRM)
     tags = [entry.tag for entry in [*page.items, *rest.items]]
     assert tags[-1] == "case_created.v1"
     assert "message_sent.v1" in tags
     assert "case_assigned.v1" not in tags
     assert all(entry.facts == {} for entry in [*page.items, *rest.items])
-    assert desk.ask(ListDeeds(), STRANGER).items == []
+    assert desk.ask(ListActivity(), STRANGER).items == []
 
 
 def test_auditor_and_administrator_read_the_trail_of_sent_cases(desk: Desk, case: CaseView) -> None:

@@ -6,7 +6,7 @@ import pytest
 
 from services.chassis.messages import RoleMissing
 from services.chassis.objects import ObjectStore
-from services.documents.contract.operations import ExportMine, ListDeeds, ListTrail, OpenContent
+from services.documents.contract.operations import ExportMine, ListActivity, ListTrail, OpenContent
 from services.documents.inspector.inspect_files import inspect_next_file
 from tests.storage.documents.entries import lift, shield
 from tests.storage.documents.stories import (
@@ -51,7 +51,7 @@ def test_a_person_takes_out_what_they_sent_and_read(document_id: str) -> None:
     assert file.details["sha256"]
     [upload] = [entry for entry in entries if entry.what == "upload"]
     assert upload.details["filename"] == "glemt.pdf"
-    did = [entry.details["tag"] for entry in entries if entry.what == "deed"]
+    did = [entry.details["tag"] for entry in entries if entry.what == "activity"]
     assert {"document_uploaded.v1", "document_read"} <= set(did)
     for other in (READER, STRANGER, ELSEWHERE, SIRI):
         assert ask(ExportMine(), other).items == []
@@ -70,10 +70,10 @@ def test_what_is_shielded_is_not_taken_out_by_who_sent_it(document_id: str) -> N
 
 
 def test_one_sees_what_one_did(document_id: str) -> None:
-    found = ask(ListDeeds(), KARI)
+    found = ask(ListActivity(), KARI)
     assert found.items[0].tag == "document_read"
     assert {chain.name for chain in found.chains} == {NUMBER}
-    assert ask(ListDeeds(), READER).items == []
+    assert ask(ListActivity(), READER).items == []
 
 
 def test_the_trail_of_files_and_reads_is_for_auditor_and_administrator(document_id: str) -> None:

@@ -199,7 +199,7 @@ def test_a_file_that_ends_the_scanner_lets_it_work_longer_and_longer(
         due_again()
         claim = quarantine.claim_next()
         assert claim is not None
-        quarantine.give_back(claim, counted=False, patiently=True)
+        quarantine.give_back(claim, counted=False, back_off=True)
         with begin(SYSTEM) as work:
             row = work.session.scalars(select(Document)).one()
             pauses.append(round((row.leased_until - moment).total_seconds()))

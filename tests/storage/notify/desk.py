@@ -155,7 +155,7 @@ class Desk:
         return Envelope(
             id=uuid4().hex,
             type=event.type_name(),
-            source=event.told_by(),
+            source=event.publisher(),
             utility=utility,
             aggregate=event.aggregate,
             sequence=self.sequence,

@@ -26,11 +26,11 @@ def event(database: str) -> str:
     return "e1"
 
 
-def claimed(seconds: float, *, suspect: bool) -> int | None:
+def claimed(seconds: float, *, crashed: bool) -> int | None:
     """Which attempt somebody gets to make that long from now; None when it is not due to him."""
     with begin(SYSTEM) as work:
         at = work.now + timedelta(seconds=seconds)
-        found = inbox.claim_next(work.session, at, suspect=suspect)
+        found = inbox.claim_next(work.session, at, crashed=crashed)
         return found[1] if found else None
 
 
@@ -39,33 +39,33 @@ def test_nobody_spends_an_attempt_on_what_another_has_just_begun(
 ) -> None:
     impatient = settings().model_copy(update={"inbox_first_delay": 0.01})
     monkeypatch.setattr(inbox, "settings", lambda: impatient)
-    assert claimed(0, suspect=False) == 1
-    assert claimed(0.5, suspect=True) is None
-    assert claimed(inbox.LEASE_SECONDS + 0.5, suspect=True) == 2
+    assert claimed(0, crashed=False) == 1
+    assert claimed(0.5, crashed=True) is None
+    assert claimed(inbox.LEASE_SECONDS + 0.5, crashed=True) == 2
 
 
 def test_after_a_failure_it_is_tried_again_after_a_growing_pause(event: str) -> None:
     first = settings().inbox_first_delay
-    assert claimed(0, suspect=False) == 1
+    assert claimed(0, crashed=False) == 1
     with begin(SYSTEM) as work:
         assert not inbox.note_failure(work.session, event, "ValueError", work.now)
-    assert claimed(first * 0.5, suspect=False) is None
-    assert claimed(first * 2, suspect=False) == 2
+    assert claimed(first * 0.5, crashed=False) is None
+    assert claimed(first * 2, crashed=False) == 2
     with begin(SYSTEM) as work:
         assert not inbox.note_failure(work.session, event, "ValueError", work.now)
-    assert claimed(first * 3, suspect=False) is None
-    assert claimed(first * 5, suspect=False) == 3
+    assert claimed(first * 3, crashed=False) is None
+    assert claimed(first * 5, crashed=False) == 3
 
 
 def test_an_event_that_ended_its_process_each_time_is_not_tried_again_but_parked(
     event: str,
 ) -> None:
     often, later = settings().inbox_attempts, 3600.0
-    assert claimed(0, suspect=False) == 1
-    attempts = [claimed(later * number, suspect=True) for number in range(1, often + 2)]
+    assert claimed(0, crashed=False) == 1
+    attempts = [claimed(later * number, crashed=True) for number in range(1, often + 2)]
     assert attempts == [*range(2, often + 1), None, None]
     with begin(SYSTEM) as work:
-        assert not inbox.has_suspects(work.session, work.now + timedelta(days=1))
+        assert not inbox.has_crashed(work.session, work.now + timedelta(days=1))
         assert inbox.park_spent(work.session, work.now + timedelta(days=1)) == 1
         [parked] = parked_events.list_of(work.session, "fjordby").items
     assert (parked.attempts, parked.problem) == (often, "the process died while trying")

@@ -13,7 +13,7 @@ from services.identity.contract.events.secrets import LinkIssued
 from services.notify.domain.outcome import Accepted, NotTaken, Refused, Unknown
 from services.notify.lanes import carry_out, claim, finish
 from tests.storage.notify.desk import CODE, NORAS_EMAIL, NORAS_MOBILE, Desk, code_issued
-from tests.support.waiting import Sleeper
+from tests.support.waiting import Worker
 
 TOKEN = "xxTOKENxxTOKENxx"
 
@@ -125,15 +125,15 @@ def test_a_code_the_provider_surely_did_not_take_is_tried_again(desk: Desk) -> N
 
 
 def test_the_lane_is_woken_for_the_next_try_of_a_code(desk: Desk) -> None:
-    lane = Sleeper()
+    lane = Worker()
     desk.telephone.planned = [NotTaken("not reached")]
     desk.hear(code_issued())
     on_wake("deliver_codes", lane)
     desk.deliver()
     assert len(desk.telephone.texts) == 1
     while len(desk.telephone.texts) < 2:  # what other tests left to be tried may wake it too
-        assert lane.roused.wait(10)
-        lane.roused.clear()
+        assert lane.woken.wait(10)
+        lane.woken.clear()
         desk.deliver()
 
 

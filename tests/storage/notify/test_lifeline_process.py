@@ -19,7 +19,7 @@ from services.chassis import clock
 from services.notify.contract.types.emergencies import EmergencyReport, Place, Reporter
 from services.notify.domain.paging import MOST_CALLS
 from services.notify.lifeline.disk import write_whole
-from services.notify.lifeline.policy import PATIENCE_GATHERED
+from services.notify.lifeline.policy import GRACE_GATHERED
 from tests.storage.notify.outside import Outside
 from tests.support.ports import free_port
 from tests.support.waiting import until
@@ -161,7 +161,7 @@ def test_a_flood_is_gathered_and_hides_no_other(lifeline: Lifeline) -> None:
     lifeline.start()
     for _ in range(MOST_CALLS):
         lifeline.rung(lifeline.report(old()))
-    flood = [lifeline.report(old() - PATIENCE_GATHERED, source_count=9) for _ in range(30)]
+    flood = [lifeline.report(old() - GRACE_GATHERED, source_count=9) for _ in range(30)]
     real = lifeline.report(old())
     until(lambda: any(real in text for text in texts(lifeline)), within=5, what="the real one")
     assert len(lifeline.calls(lifeline.phones[0])) == MOST_CALLS

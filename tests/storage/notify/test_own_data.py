@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from services.chassis.messages import Actor
-from services.notify.contract.operations.housekeeping import ExportMine, ListDeeds, ListTrail
+from services.notify.contract.operations.housekeeping import ExportMine, ListActivity, ListTrail
 from services.notify.contract.operations.news import PublishNews, WriteNews
 from tests.storage.notify.desk import (
     CODE,
@@ -53,12 +53,12 @@ def test_what_another_utility_sent_is_taken_out_there(desk: Desk) -> None:
 
 def test_one_sees_what_one_did_and_takes_it_out(desk: Desk) -> None:
     publish(desk)
-    found = desk.ask(ListDeeds(), EDITOR)
+    found = desk.ask(ListActivity(), EDITOR)
     assert [entry.tag for entry in found.items] == ["news_published.v1", "news_written"]
     assert {chain.name for chain in found.chains} == {SLUG}
-    deeds = [e.details["tag"] for e in desk.ask(ExportMine(), EDITOR).items if e.what == "deed"]
-    assert deeds == ["news_written", "news_published.v1"]
-    assert desk.ask(ListDeeds(), AS_NORA).items == []
+    done = [e.details["tag"] for e in desk.ask(ExportMine(), EDITOR).items if e.what == "activity"]
+    assert done == ["news_written", "news_published.v1"]
+    assert desk.ask(ListActivity(), AS_NORA).items == []
 
 
 def test_the_trail_is_for_auditor_and_administrator_of_the_utility(desk: Desk) -> None:

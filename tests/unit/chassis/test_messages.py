@@ -32,7 +32,7 @@ def test_a_request_knows_its_service_its_operation_and_its_reply() -> None:
 
 def test_an_event_knows_its_type_and_who_tells_it() -> None:
     assert DecisionRecorded.type_name() == "decision_recorded.v1"
-    assert DecisionRecorded.told_by() == "cases"
+    assert DecisionRecorded.publisher() == "cases"
 
 
 def test_a_rejected_value_is_not_repeated() -> None:

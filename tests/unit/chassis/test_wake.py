@@ -1,16 +1,44 @@
-"""Sleeping loops are woken when something is due."""
+"""As many loops are woken as there is work for, not all: each that wakes queries the database."""
 
 from __future__ import annotations
 
-from services.chassis.wake import on_wake, wake_later
-from tests.support.waiting import Sleeper
+from uuid import uuid4
+
+import pytest
+
+from services.chassis.wake import on_wake, wake, wake_later
+from tests.support.waiting import Worker
 
 
-def test_one_sleeper_is_woken_when_the_time_has_come() -> None:
-    sleepers = [Sleeper(), Sleeper()]
-    for sleeper in sleepers:
-        on_wake("test_wake", sleeper)
-    wake_later("test_wake", 0.05)
-    assert sleepers[0].sleeps
-    assert sleepers[0].roused.wait(10)
-    assert sleepers[1].sleeps
+def registered(*workers: Worker) -> str:
+    """The name they are woken by."""
+    name = uuid4().hex
+    for worker in workers:
+        on_wake(name, worker)
+    return name
+
+
+@pytest.mark.parametrize(
+    ("busy", "wanted", "woken"),
+    [
+        ([False, False, False], 1, [True, False, False]),
+        ([True, False, False], 1, [False, True, False]),
+        ([True, False, False], 2, [False, True, True]),
+        ([True, False, False], 3, [True, True, True]),
+        ([True, True, True], 1, [True, True, True]),
+    ],
+)
+def test_idle_workers_are_woken_and_all_when_too_few_are_idle(
+    busy: list[bool], wanted: int, woken: list[bool]
+) -> None:
+    workers = [Worker(busy=each) for each in busy]
+    wake(registered(*workers), wanted)
+    assert [worker.woken.is_set() for worker in workers] == woken
+
+
+def test_one_worker_is_woken_when_the_time_has_come() -> None:
+    first, second = Worker(), Worker()
+    wake_later(registered(first, second), 0.05)
+    assert first.is_idle
+    assert first.woken.wait(10)
+    assert second.is_idle

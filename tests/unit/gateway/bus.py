@@ -76,7 +76,7 @@ class Bus:
         envelope = Envelope(
             id=new_id(),
             type=event.type_name(),
-            source=event.told_by(),
+            source=event.publisher(),
             utility=utility,
             aggregate=event.aggregate,
             sequence=sequence,

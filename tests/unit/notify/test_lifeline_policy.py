@@ -9,14 +9,14 @@ from hypothesis import strategies as st
 
 from services.notify.domain.paging import MOST_TEXTS
 from services.notify.lifeline.policy import (
-    PATIENCE,
-    PATIENCE_GATHERED,
+    GRACE,
+    GRACE_GATHERED,
     PAUSE_BETWEEN_TRIES,
     is_due,
 )
 
 REPORTED = datetime(2026, 2, 1, 3, 30, tzinfo=UTC)
-LATE = REPORTED + PATIENCE
+LATE = REPORTED + GRACE
 A_MOMENT = timedelta(milliseconds=1)
 
 
@@ -28,15 +28,15 @@ def test_notify_has_three_seconds() -> None:
 
 def test_notify_has_longer_for_what_it_gathers() -> None:
     gathered = len(MOST_TEXTS) + 1
-    assert not is_due(REPORTED, gathered, None, REPORTED + PATIENCE_GATHERED - A_MOMENT)
-    assert is_due(REPORTED, gathered, None, REPORTED + PATIENCE_GATHERED)
+    assert not is_due(REPORTED, gathered, None, REPORTED + GRACE_GATHERED - A_MOMENT)
+    assert is_due(REPORTED, gathered, None, REPORTED + GRACE_GATHERED)
 
 
 @given(st.integers(1, 50), st.integers(0, 10_000_000).map(lambda ms: timedelta(milliseconds=ms)))
 def test_a_report_without_an_accepted_ring_is_due_again_and_again(
     source_count: int, since_try: timedelta
 ) -> None:
-    tried = REPORTED + PATIENCE_GATHERED
+    tried = REPORTED + GRACE_GATHERED
     due = is_due(REPORTED, source_count, tried, tried + since_try)
     assert due == (since_try >= PAUSE_BETWEEN_TRIES)
 

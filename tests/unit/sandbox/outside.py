@@ -1,4 +1,4 @@
-"""A running sandbox, a portal that notes what it is told, and patience with an end."""
+"""A running sandbox, a portal that notes what it is told, and waiting with a timeout."""
 
 import asyncio
 import re
@@ -23,11 +23,11 @@ ACCOUNT = "AC" + "1" * 32
 TOKEN = "a-made-up-token"
 PORTAL_NUMBER = "+4759440000"
 PERSON = "+4790000001"
-PATIENCE = 10.0
+TIMEOUT_SECONDS = 10.0
 T = TypeVar("T")
 
 
-def until(look: Callable[[], T], seconds: float = PATIENCE) -> T:
+def until(look: Callable[[], T], seconds: float = TIMEOUT_SECONDS) -> T:
     """Look again and again until there is something to see; fail after ``seconds``."""
     tick, end = threading.Event(), time.monotonic() + seconds
     while not (seen := look()):
@@ -140,8 +140,8 @@ class Sandbox:
         self.ports: Running | None = None
         self._thread = threading.Thread(target=asyncio.run, args=(self._serve(),))
         self._thread.start()
-        assert self._ready.wait(PATIENCE), "the sandbox did not start"
-        self.http = httpx.Client(base_url=self.url, timeout=PATIENCE, trust_env=False)
+        assert self._ready.wait(TIMEOUT_SECONDS), "the sandbox did not start"
+        self.http = httpx.Client(base_url=self.url, timeout=TIMEOUT_SECONDS, trust_env=False)
 
     @property
     def url(self) -> str:
@@ -153,7 +153,7 @@ class Sandbox:
         assert self.ports is not None
         return self.ports.smtp_port
 
-    def client(self, token: str = TOKEN, timeout: float = PATIENCE) -> Client:
+    def client(self, token: str = TOKEN, timeout: float = TIMEOUT_SECONDS) -> Client:
         """The real package, pointed here."""
         return Client(ACCOUNT, token, http_client=_Rerouted(self.url, timeout))
 
@@ -172,7 +172,7 @@ class Sandbox:
         self.http.close()
         if self._loop is not None and self._stop is not None:
             self._loop.call_soon_threadsafe(self._stop.set)
-        self._thread.join(PATIENCE)
+        self._thread.join(TIMEOUT_SECONDS)
         assert not self._thread.is_alive()
 
     async def _serve(self) -> None:

@@ -3,14 +3,14 @@
 from __future__ import annotations
 
 from services.chassis.messages.own_data import ExportMineRequest
-from services.chassis.messages.trail import ListDeedsRequest, ListTrailRequest
+from services.chassis.messages.trail import ListActivityRequest, ListTrailRequest
 
 
 class ExportMine(ExportMineRequest):
     """What oneself has written, sent in, read and set up in cases."""
 
 
-class ListDeeds(ListDeedsRequest):
+class ListActivity(ListActivityRequest):
     """What oneself has done, newest first."""
 
 

@@ -1,4 +1,4 @@
-"""Accounts that rest, and are erased."""
+"""Unused accounts are deactivated, and later erased."""
 
 from __future__ import annotations
 
@@ -10,7 +10,7 @@ from services.identity.contract.types.enums import Language
 
 
 class InactivityWarned(PersonEvent):
-    """An account has not been used for long; it rests from `rests_at` unless its owner logs in."""
+    """An account has not been used for long; without a login it is deactivated at `rests_at`."""
 
     unaudited: ClassVar[frozenset[str]] = frozenset({"email"})
     person_id: str

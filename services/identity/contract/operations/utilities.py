@@ -90,7 +90,7 @@ class SetTwoFactorPolicy(Edit[TwoFactorPolicy]):
 
 
 class GetInactivityTimes(Query[InactivityView]):
-    """When unused accounts of the utility rest and are erased (staff)."""
+    """When unused accounts of the utility are deactivated and erased (staff)."""
 
 
 class SetInactivityTimes(InactivityTimes, Edit[InactivityView]):

@@ -38,7 +38,7 @@ class TwoFactorPolicy(Message):
 
 
 class InactivityTimes(Message):
-    """When an account nobody uses is warned, rests, and is erased, in days after one another."""
+    """When an account nobody uses is warned, deactivated and erased, in days after one another."""
 
     warn_days: int = Field(ge=90, le=3650)
     """Without a login so long, its owner is warned."""

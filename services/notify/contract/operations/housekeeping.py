@@ -8,7 +8,7 @@ from services.chassis.messages.housekeeping import (
     ReplayParkedRequest,
 )
 from services.chassis.messages.own_data import ExportMineRequest
-from services.chassis.messages.trail import ListDeedsRequest, ListTrailRequest
+from services.chassis.messages.trail import ListActivityRequest, ListTrailRequest
 
 
 class Canary(CanaryRequest):
@@ -27,7 +27,7 @@ class ExportMine(ExportMineRequest):
     """How oneself is reached, what was sent there, and what one has said of seminars."""
 
 
-class ListDeeds(ListDeedsRequest):
+class ListActivity(ListActivityRequest):
     """What oneself has done, newest first."""
 
 

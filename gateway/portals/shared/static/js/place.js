@@ -2,7 +2,7 @@
 const DIGITS = 5; // a metre
 const DEGREES = "(-?\\d{1,3}(?:[.,]\\d+)?)";
 const POSITION = new RegExp(`^${DEGREES}\\s*(?:[;,]\\s*|\\s)${DEGREES}$`);
-const PATIENCE = { enableHighAccuracy: true, timeout: 15000, maximumAge: 10000 };
+const POSITION_OPTIONS = { enableHighAccuracy: true, timeout: 15000, maximumAge: 10000 };
 const drawn = new WeakMap();
 
 function fieldOf(spot) {
@@ -57,7 +57,7 @@ function useMine(spot, said) {
       spot.dispatchEvent(new Event("located", { bubbles: true }));
     },
     () => say(spot, said.refused),
-    PATIENCE,
+    POSITION_OPTIONS,
   );
 }
 

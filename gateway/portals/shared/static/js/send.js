@@ -5,7 +5,7 @@ import { tellLoggedOut } from "./events.js";
 import { csrf } from "./requests.js";
 import { isKept, markSent, nameUntouched } from "./typed.js";
 
-const PATIENCE = 4000;
+const TIMEOUT_MS = 4000;
 const AGAIN = 5000;
 const STUCK = 8000;
 const WRITTEN = "form[data-typed] :is(textarea, input:not([type=hidden]))";
@@ -15,7 +15,7 @@ let passing = false; // true while a form that has been checked is handed to the
 export async function hasLine() {
   const icon = document.querySelector("link[rel=icon]").href;
   try {
-    await fetch(icon, { method: "HEAD", cache: "no-store", signal: AbortSignal.timeout(PATIENCE) });
+    await fetch(icon, { method: "HEAD", cache: "no-store", signal: AbortSignal.timeout(TIMEOUT_MS) });
     return true;
   } catch {
     return false;

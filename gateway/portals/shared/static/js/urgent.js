@@ -9,7 +9,7 @@ import { csrf, isFinal, newKey } from "./requests.js";
 import { shelf } from "./shelf.js";
 import { forget, markSent } from "./typed.js";
 
-const PATIENCE = 10_000;
+const TIMEOUT_MS = 10_000;
 const AGAIN = 5000;
 const HOUR = 3_600_000;
 const person = document.body.dataset.signedIn ?? "";
@@ -54,7 +54,7 @@ async function drop({ key }) {
 async function post({ to, fields, pressedAt }) {
   const waited = Math.round((Date.now() - pressedAt) / 1000);
   const said = [...fields.map(([name, value]) => [name, name === "csrf" ? csrf() : value]), ["waited", waited]];
-  const answer = await fetch(to, { method: "POST", body: new URLSearchParams(said), signal: AbortSignal.timeout(PATIENCE) });
+  const answer = await fetch(to, { method: "POST", body: new URLSearchParams(said), signal: AbortSignal.timeout(TIMEOUT_MS) });
   const hasEnded = new URL(answer.url).pathname.startsWith("/logg-inn");
   if (hasEnded || !(answer.ok || isFinal(answer.status))) throw new Error(answer.statusText);
   return { page: await answer.text(), receipt: answer.redirected ? answer.url : "" };

@@ -1,4 +1,4 @@
-"""Loops that take from one table: one keeps the watch, the others sleep until roused."""
+"""Loops that take from one table: one polls, the others sleep until woken."""
 
 from __future__ import annotations
 
@@ -8,56 +8,56 @@ import eventlet
 import pytest
 from eventlet.semaphore import Semaphore
 
-from services.chassis.transport.loops import Loop, Watch
+from services.chassis.transport.loops import Loop, Pool
 
 EVERY = 0.02
 LONGEST_SECONDS = 20
 
 
-def resting(watch: Watch) -> list[Loop]:
-    """Three loops that have gone to rest, and what each was relieved by."""
-    loops = [Loop("at-rest", EVERY, lambda: 0, watch) for _ in range(3)]
-    assert [watch.join(loop) for loop in loops] == [True, False, False]
+def idle_loops(pool: Pool) -> list[Loop]:
+    """Three loops that are idle; the first is the poller."""
+    loops = [Loop("at-rest", EVERY, lambda: 0, pool) for _ in range(3)]
+    assert [pool.join(loop) for loop in loops] == [True, False, False]
     return loops
 
 
-def relieved(loops: list[Loop]) -> list[bool]:
-    """Which of them was told to look up."""
+def interrupted(loops: list[Loop]) -> list[bool]:
+    """Which of them had its sleep interrupted."""
     return [loop._signal.ready() for loop in loops]
 
 
-def test_one_of_them_keeps_the_watch_and_hands_it_on_when_it_goes_to_work() -> None:
-    watch = Watch()
-    loops = resting(watch)
-    watch.leave(loops[0])
-    assert relieved(loops) == [False, True, False]
-    assert [watch.join(loop) for loop in loops] == [False, True, False]
+def test_the_poller_hands_over_when_it_goes_to_work() -> None:
+    pool = Pool()
+    loops = idle_loops(pool)
+    pool.leave(loops[0])
+    assert interrupted(loops) == [False, True, False]
+    assert [pool.join(loop) for loop in loops] == [False, True, False]
 
 
-def test_the_watch_stays_when_another_is_roused() -> None:
-    watch = Watch()
-    loops = resting(watch)
-    watch.leave(loops[2])
-    assert relieved(loops) == [False, False, False]
-    assert watch.join(loops[2]) is False
+def test_the_poller_stays_when_another_is_woken() -> None:
+    pool = Pool()
+    loops = idle_loops(pool)
+    pool.leave(loops[2])
+    assert interrupted(loops) == [False, False, False]
+    assert pool.join(loops[2]) is False
 
 
-def test_whoever_comes_back_first_keeps_it_when_all_were_at_work() -> None:
-    watch = Watch()
-    loops = resting(watch)
+def test_whoever_comes_back_first_polls_when_all_were_at_work() -> None:
+    pool = Pool()
+    loops = idle_loops(pool)
     for loop in loops:
-        watch.leave(loop)
-    assert [watch.join(loop) for loop in (loops[1], loops[0])] == [True, False]
+        pool.leave(loop)
+    assert [pool.join(loop) for loop in (loops[1], loops[0])] == [True, False]
 
 
 class Crew:
-    """Three loops on one watch, which hold on to what they take until let go."""
+    """Three loops of one pool, which hold on to what they take until let go."""
 
     def __init__(self) -> None:
         self.waiting = 0
         self.taken, self.let_go = Semaphore(0), Semaphore(0)
-        watch = Watch()
-        self.loops = [Loop("crew", EVERY, self.once, watch) for _ in range(3)]
+        pool = Pool()
+        self.loops = [Loop("crew", EVERY, self.once, pool) for _ in range(3)]
         self.threads = [eventlet.spawn(loop.run) for loop in self.loops]
 
     def once(self) -> int:
@@ -107,7 +107,7 @@ def test_a_loop_with_a_pace_rests_after_a_round_though_there_is_more_to_do() -> 
     loop = Loop("paced", 60, once, pace=60)
     thread = eventlet.spawn(loop.run)
     with eventlet.Timeout(LONGEST_SECONDS):
-        while not loop.sleeps:
+        while not loop.is_idle:
             eventlet.sleep(0)
     loop.stop()
     thread.wait()

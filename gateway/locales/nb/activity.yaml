@@ -1,4 +1,4 @@
-deeds:
+activity:
   title: Det du har gjort
   lead: Det du har gjort i saker, dokumenter og meldinger her, det nyeste først.
   account: Innlogginger og endringer av brukeren din

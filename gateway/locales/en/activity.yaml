@@ -1,4 +1,4 @@
-deeds:
+activity:
   title: What you have done
   lead: What you have done in cases, documents and messages here, newest first.
   account: Logins and changes to your user

@@ -1,4 +1,4 @@
-deeds:
+activity:
   title: Det du har gjort
   lead: Det du har gjort i saker, dokument og meldingar her, det nyaste først.
   account: Innloggingar og endringar av brukaren din

@@ -1,0 +1,44 @@
+"""The pages a newcomer reads: short, numbered, and with links that lead somewhere."""
+
+from __future__ import annotations
+
+import re
+
+import pytest
+
+from tests.architecture.checks.sources import ROOT, SERVICES, Source, files
+from tests.architecture.verdict import none_of
+
+LONGEST_SERVICE_PAGE = 60
+RELATIVE_LINK = re.compile(r"\]\(([\w.][\w./-]*)(?:#[\w-]+)?\)")
+
+
+def dead_links(page: Source) -> list[str]:
+    """Links to files of the tree that are not there."""
+    folder = (ROOT / page.path).parent
+    targets = RELATIVE_LINK.findall(page.text)
+    return [f"{page.path}: {target}" for target in targets if not (folder / target).exists()]
+
+
+@pytest.mark.parametrize("service", SERVICES)
+def test_a_service_is_described_on_one_page(service: str) -> None:
+    page = (ROOT / "services" / service / "README.md").read_text("utf-8")
+    assert len(page.splitlines()) <= LONGEST_SERVICE_PAGE
+
+
+def test_decisions_are_numbered_without_gaps_or_doubles() -> None:
+    for number, page in enumerate(files("services/decisions", ".md"), start=1):
+        assert page.parts[-1].startswith(f"{number:04d}-"), page.path
+        assert page.text.startswith(f"# {number}. "), page.path
+
+
+def test_links_lead_somewhere() -> None:
+    pages = [Source(file.name, file.read_text("utf-8")) for file in ROOT.glob("*.md")]
+    pages += [page for folder in ("services", "deploy", "docs") for page in files(folder, ".md")]
+    pages += files("gateway", "README.md")
+    none_of(line for page in pages for line in dead_links(page))
+
+
+def test_a_dead_link_is_found() -> None:
+    page = Source("services/a.md", "[a](README.md#rules) [b](gone.md#why) [c](https://a.example)")
+    assert dead_links(page) == ["services/a.md: gone.md"]

@@ -2,11 +2,12 @@
 
 A water-meter notice (VMAL) is created, filled in and submitted over the API. `REFERENCE` names
 another checkout of this repository: its instance is started beside this one and takes turns with
-it, so that both have the same machine.
+it, so that both have the same machine. Bursts then show how many submissions a second each takes.
 """
 
 from __future__ import annotations
 
+import asyncio
 import contextlib
 import os
 import statistics
@@ -24,6 +25,8 @@ from deploy.local.paths import OTHERS_MAY_PASS, DataFolder
 from deploy.local.ports import assign
 from services.cases.catalogue.case_type import CaseType
 from services.cases.catalogue.files import read_types
+from tests.bench import s2_submit
+from tests.bench.people import IGNORED
 from tests.bench.processor_time import by_process
 from tests.bench.report import Result
 from tests.bench.s2_submit import DRAIN_SECONDS, TYPE, waiting_work
@@ -34,7 +37,9 @@ from tests.support.waiting import until
 
 ROUNDS, CASES, AT_ONCE = 3, 60, 2
 IDLE_SECONDS = 15.0
-SHARE, IDLE_SHARE = 0.4, 0.04
+SHARE, IDLE_SHARE, SPEED_UP = 0.4, 0.04, 2.0
+DRAFTS = 3000
+"""More than one burst sends in."""
 Cost = dict[str, float]
 """Milliseconds of processor time by process."""
 
@@ -107,6 +112,30 @@ def _round(bed: Description, idle: Cost) -> Cost:
     }
 
 
+def _rate(bed: Description) -> float:
+    """Submissions a second in a burst; what follows them is done before the next one begins."""
+    with Visitor(bed, cookies=_session(bed), compares=False) as firm:
+        drafts = s2_submit.copy_case(bed, s2_submit.write_draft(firm), DRAFTS)
+        headers = {name: value for name, value in firm.headers().items() if name not in IGNORED}
+    answers = asyncio.run(s2_submit.burst(bed, headers, drafts))
+    s2_submit.drop_unsent(bed, drafts)
+    until(lambda: waiting_work(bed) == 0, within=DRAIN_SECONDS, what="followers")
+    return sum(took is not None for took in answers) / s2_submit.BURST_SECONDS
+
+
+def _speed_up(rates: dict[str, list[float]]) -> Result:
+    ours, reference = (statistics.median(rates[name]) for name in ("ours", "reference"))
+    return Result(
+        "S2",
+        f"submissions a second beside the reference, {s2_submit.AT_ONCE} at once",
+        f">= {SPEED_UP}x",
+        f"{ours:.1f}/s, {ours / reference:.2f}x the reference's {reference:.1f}/s",
+        ours >= SPEED_UP * reference,
+        rates,
+        unit="/s",
+    )
+
+
 def _medians(rounds: list[Cost]) -> Cost:
     return {name: statistics.median(cost[name] for cost in rounds) for name in rounds[0]}
 
@@ -125,7 +154,12 @@ def measure(bed: Description) -> list[Result]:
                 cost = _round(one, idle[name])
                 if number:
                     rounds[name].append(cost)
-    return _results({name: _medians(costs) for name, costs in rounds.items()}, idle, rounds)
+        medians = {name: _medians(costs) for name, costs in rounds.items()}
+        results = _results(medians, idle, rounds)
+        if "reference" in beds:
+            turns = [{name: _rate(one) for name, one in beds.items()} for _ in range(ROUNDS)]
+            results.append(_speed_up({name: [turn[name] for turn in turns] for name in beds}))
+    return results
 
 
 def _results(

@@ -133,14 +133,14 @@ async def _pairs(bed: Description, firm: Person, ids: list[str]) -> tuple[list[f
     return ours, under
 
 
-async def _burst(bed: Description, firm: Person, ids: list[str]) -> list[float | None]:
+async def burst(bed: Description, headers: dict[str, str], ids: list[str]) -> list[float | None]:
     """Milliseconds of every submission that ended within the burst; None for one turned away."""
     waiting = iter(ids)
     took: list[float | None] = []
     end = time.perf_counter() + BURST_SECONDS
 
     async def one() -> None:
-        http = PlainHttp(bed.port, firm.headers)
+        http = PlainHttp(bed.port, headers)
         for case_id in waiting:
             milliseconds = await _submit(http, case_id)
             if time.perf_counter() > end:
@@ -195,7 +195,7 @@ def at(bed: Description, size: int) -> Submitted:
     firm = logged_in(bed, "contractor")
     ids = copy_case(bed, template, WARM_UP + PAIRS + DRAFTS)
     ours, under = asyncio.run(_pairs(bed, firm, ids[: WARM_UP + PAIRS]))
-    answers = asyncio.run(_burst(bed, firm, ids[WARM_UP + PAIRS :]))
+    answers = asyncio.run(burst(bed, firm.headers, ids[WARM_UP + PAIRS :]))
     took = [milliseconds for milliseconds in answers if milliseconds is not None]
     started = time.perf_counter()
     drop_unsent(bed, ids)

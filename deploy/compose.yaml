@@ -32,6 +32,9 @@ services:
     volumes:
       - ./proxy/Caddyfile:/etc/caddy/Caddyfile:ro
       - certificates:/data
+      - lifeline:/srv/lifeline:ro
+    # The volume gets its owner from the first container that is made with it.
+    depends_on: [lifeline]
     restart: unless-stopped
     networks: { outside: { ipv4_address: 172.30.78.2 } }
 

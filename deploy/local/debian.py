@@ -72,6 +72,8 @@ WEBKIT = (
 """Both for `make browsers`."""
 PROMTOOL = (Package("prometheus", lambda: shutil.which("promtool") is not None),)
 """For the tests of the alarms, likewise."""
+PROXY = (_program("caddy"),)
+"""For the test of a site's proxy, likewise."""
 
 
 CONTAINERS = tuple(map(_program, ("podman", "runc", "debootstrap")))
@@ -95,6 +97,7 @@ def ensure(*, for_tests: bool) -> None:
     if for_tests:
         _try_to_install(S3_SERVER, "tests against a real S3 server are skipped")
         _try_to_install(PROMTOOL, "tests of alarms are skipped")
+        _try_to_install(PROXY, "the test of the proxy is skipped")
 
 
 def _try_to_install(packages: tuple[Package, ...], until_then: str) -> None:

@@ -1,6 +1,6 @@
 """What the telephone provider plays to callers when the gateway does not answer: a file that dials.
 
-The site's web server serves the folder, and the file's address is entered at the provider as the
+The site's proxy serves the folder, and the file's address is entered at the provider as the
 number's fallback (method GET). It cannot be guessed, as the phones of those on call stand in it.
 """
 

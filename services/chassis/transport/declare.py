@@ -18,7 +18,18 @@ CONNECTION_ATTEMPTS, SECONDS_BETWEEN_ATTEMPTS = 300, 0.3
 UNHEARD = "unheard"
 """Keeps nothing. What only gateways hear has a way here, as a relay does not get past an event that
 has none, and no gateway may be there."""
-EXTRA_LISTENERS = {"lifeline.standdown": ("notify", ("page_accepted.v1", "on_call_changed.v1"))}
+EXTRA_LISTENERS = {
+    "lifeline.standdown": (
+        "notify",
+        (
+            "page_accepted.v1",
+            "incident_acknowledged.v1",
+            "incident_resolved.v1",
+            "source_resolved.v1",
+            "on_call_changed.v1",
+        ),
+    )
+}
 """Queues of processes that are no service: the lifeline hears when to stand down."""
 
 

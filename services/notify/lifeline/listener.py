@@ -12,7 +12,12 @@ from pika.spec import Basic
 from services.chassis import clock
 from services.chassis.logging import logger
 from services.chassis.messages import Envelope
-from services.notify.contract.events.incidents import PageAccepted
+from services.notify.contract.events.incidents import (
+    IncidentAcknowledged,
+    IncidentResolved,
+    PageAccepted,
+    SourceResolved,
+)
 from services.notify.contract.events.on_call import OnCallChanged
 from services.notify.lifeline.numbers import BROKER, STAND_DOWNS
 from services.notify.lifeline.on_call import OnCallList
@@ -75,9 +80,21 @@ class Listener:
         """Stand down, or ring others from now on. Raises ValueError for others' events."""
         if envelope.source != PageAccepted.publisher():
             raise ValueError("another service's event")
-        if envelope.type == PageAccepted.type_name():
-            told = PageAccepted.model_validate(envelope.data)
-            self._spool.note_stood_down([told.reference, *told.also], clock.now())
-            STAND_DOWNS.inc()
-        elif envelope.type == OnCallChanged.type_name():
+        if envelope.type == OnCallChanged.type_name():
             self._on_call.update(OnCallChanged.model_validate(envelope.data))
+        elif references := _attended_to(envelope):
+            self._spool.note_stood_down(references, clock.now())
+            STAND_DOWNS.inc()
+
+
+def _attended_to(envelope: Envelope) -> list[str]:
+    """Reports that notify rings about, or that somebody took or closed before it had rung."""
+    for kind in (PageAccepted, IncidentAcknowledged):
+        if envelope.type == kind.type_name():
+            told = kind.model_validate(envelope.data)
+            return [told.reference, *told.also]
+    if envelope.type == IncidentResolved.type_name():
+        return [IncidentResolved.model_validate(envelope.data).reference]
+    if envelope.type == SourceResolved.type_name():
+        return SourceResolved.model_validate(envelope.data).closed
+    return []

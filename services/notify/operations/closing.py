@@ -63,8 +63,8 @@ def _close(
     *,
     whole_source: bool = False,
     only: Collection[str] | None = None,
-) -> int:
-    """With the same note in the log of each; how many there were."""
+) -> list[str]:
+    """With the same note in the log of each; which they were."""
     closed = incidents.close(
         work.session,
         incident,
@@ -78,7 +78,7 @@ def _close(
     for reference in closed:
         write_log(work, reference, "resolve", by=work.actor.name, at=work.now, text=request.note)
     fall_silent(work, closed)
-    return len(closed)
+    return closed
 
 
 def _ask_the_firm(incident: LockedIncident) -> None:
@@ -106,18 +106,19 @@ def resolve_source(request: ResolveSource, work: Work) -> ClosedIncidents:
     incident = find_incident(work, request.reference)
     if not incident.source:
         raise IncidentNotFound
-    count = _close(work, incident, request, whole_source=True, only=request.only)
-    if count:
+    closed = _close(work, incident, request, whole_source=True, only=request.only)
+    if closed:
         work.emit(
             SourceResolved(
                 reference=incident.reference,
                 by=work.actor.name,
                 at=work.now,
                 source=incident.source,
-                count=count,
+                count=len(closed),
+                closed=closed,
             )
         )
-    return ClosedIncidents(count=count)
+    return ClosedIncidents(count=len(closed))
 
 
 def reopen_incident(request: ReopenIncident, work: Work) -> IncidentRow:

@@ -7,37 +7,64 @@ from pathlib import Path
 
 import pytest
 
-from services.chassis.messages import Envelope
-from services.notify.contract.events.incidents import PageAccepted
-from services.notify.lifeline.listener import Listener
+from services.chassis.messages import Envelope, Event
+from services.chassis.transport.declare import EXTRA_LISTENERS
+from services.notify.contract.events.incidents import (
+    IncidentAcknowledged,
+    IncidentResolved,
+    PageAccepted,
+    SourceResolved,
+)
+from services.notify.lifeline.listener import QUEUE, Listener
 from services.notify.lifeline.on_call import OnCallList
 from services.notify.lifeline.spool import Spool
 
-REFERENCE = "A-7K3M9Q"
+ONE, OTHER = "A-7K3M9Q", "A-222222"
+AT = datetime(2026, 3, 1, 2, tzinfo=UTC)
+RUNG = PageAccepted(reference=ONE, channel="call", at=AT)
 
 
-@pytest.mark.parametrize(("source", "stands_down"), [("notify", True), ("documents", False)])
-def test_only_notify_ends_the_watch_over_a_report(
-    tmp_path: Path, source: str, *, stands_down: bool
-) -> None:
-    listener = Listener("", Spool(tmp_path), OnCallList(tmp_path, ()))
-    told = PageAccepted(
-        incident_id="i1", reference=REFERENCE, channel="voice", at=datetime.now(UTC)
-    )
+def hear(folder: Path, event: Event, source: str = "notify") -> None:
     envelope = Envelope(
         id="e1",
-        type=told.type_name(),
+        type=event.type_name(),
         source=source,
         utility="fjordby",
-        aggregate=REFERENCE,
+        aggregate=ONE,
         sequence=1,
-        at=datetime.now(UTC),
+        at=AT,
         actor={},
         trace="",
-        data=told.model_dump(mode="json"),
+        data=event.model_dump(mode="json"),
     )
-    try:
-        listener.take(envelope)
-    except ValueError:
-        assert not stands_down
-    assert (tmp_path / f"{REFERENCE}.stood_down").exists() == stands_down
+    Listener("", Spool(folder), OnCallList(folder, ())).take(envelope)
+
+
+def stood_down(folder: Path) -> set[str]:
+    return {file.stem for file in folder.glob("*.stood_down")}
+
+
+@pytest.mark.parametrize(
+    ("event", "references"),
+    [
+        (RUNG, {ONE}),
+        (IncidentAcknowledged(reference=ONE, by="Vera", at=AT, also=[OTHER]), {ONE, OTHER}),
+        (IncidentResolved(reference=ONE, by="Vera", at=AT), {ONE}),
+        (
+            SourceResolved(reference=ONE, by="Vera", at=AT, source="s", count=1, closed=[OTHER]),
+            {OTHER},
+        ),
+    ],
+)
+def test_it_stands_down_for_what_is_rung_taken_or_closed(
+    tmp_path: Path, event: Event, references: set[str]
+) -> None:
+    hear(tmp_path, event)
+    assert stood_down(tmp_path) == references
+    assert event.type_name() in EXTRA_LISTENERS[QUEUE][1], "and its queue gets the event"
+
+
+def test_no_other_service_makes_it_stand_down(tmp_path: Path) -> None:
+    with pytest.raises(ValueError, match="another service"):
+        hear(tmp_path, RUNG, "documents")
+    assert stood_down(tmp_path) == set()

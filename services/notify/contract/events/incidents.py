@@ -80,10 +80,14 @@ class FirmHandledIncident(IncidentEvent):
 class SourceResolved(IncidentEvent):
     """The duty officer closed every open incident of the source that sent this one."""
 
+    unaudited: ClassVar[frozenset[str]] = frozenset({"closed"})
+
     by: str
     at: datetime
     source: str
     count: int
+    closed: list[str] = []
+    """Their references."""
 
 
 class IncidentReopened(IncidentEvent):

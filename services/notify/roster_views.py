@@ -3,12 +3,13 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Mapping
+from datetime import datetime
 
 from sqlalchemy.orm import Session
 
 from services.notify.contract.types.on_call import PersonOnCall, Watch
 from services.notify.contract.types.roster import SwapView
-from services.notify.domain.roster import Line, Shift
+from services.notify.domain.roster import GivenShift, Line, Roster, Shift
 from services.notify.model import DutySwap
 from services.notify.store import contacts, roster
 
@@ -43,8 +44,18 @@ def watch(line: Line, shift: Shift, known: People) -> Watch:
     )
 
 
-def swap_view(row: DutySwap, known: People) -> SwapView:
-    """What one asks the other."""
+def given_shifts(swap: DutySwap, now: datetime) -> list[GivenShift]:
+    """What is left of both shifts, or of the one when nothing is wanted in return."""
+    first, second = swap.asked_by, swap.asked
+    given = [GivenShift(swap.line, max(swap.starts_at, now), swap.ends_at, first, second)]
+    if swap.return_line and swap.return_starts_at and swap.return_ends_at:
+        starts_at = max(swap.return_starts_at, now)
+        given.append(GivenShift(swap.return_line, starts_at, swap.return_ends_at, second, first))
+    return given
+
+
+def swap_view(row: DutySwap, known: People, plan: Roster, now: datetime) -> SwapView:
+    """What one asks the other, and what it would do to the plan."""
     return SwapView(
         swap_id=row.id,
         line=row.line,
@@ -55,4 +66,5 @@ def swap_view(row: DutySwap, known: People) -> SwapView:
         return_line=row.return_line,
         return_starts_at=row.return_starts_at,
         return_ends_at=row.return_ends_at,
+        double_booked=[known[each] for each in plan.double_booked_by(given_shifts(row, now))],
     )

@@ -32,6 +32,7 @@ roster:
   ask: Ask
   swap_asked: '{name} asks whether you can take a shift'
   swap_mine: You have asked {name}
+  swap_doubles: With this swap {name} has two shifts at once.
   in_return: 'In return {name} takes:'
   in_return_you: 'In return you take:'
   answer:

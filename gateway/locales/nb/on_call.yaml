@@ -32,6 +32,7 @@ roster:
   ask: Spør
   swap_asked: '{name} spør om du kan ta en vakt'
   swap_mine: Du har spurt {name}
+  swap_doubles: Med dette byttet får {name} to vakter samtidig.
   in_return: 'Til gjengjeld tar {name}:'
   in_return_you: 'Til gjengjeld tar du:'
   answer:

@@ -32,6 +32,7 @@ roster:
   ask: Spør
   swap_asked: '{name} spør om du kan ta ei vakt'
   swap_mine: Du har spurt {name}
+  swap_doubles: Med dette bytet får {name} to vakter samstundes.
   in_return: 'Til gjengjeld tek {name}:'
   in_return_you: 'Til gjengjeld tek du:'
   answer:

@@ -67,6 +67,17 @@ class Shift:
 
 
 @dataclass(frozen=True)
+class GivenShift:
+    """A shift that changes hands in a swap."""
+
+    line: Line
+    starts_at: datetime
+    ends_at: datetime
+    holder: str
+    taker: str
+
+
+@dataclass(frozen=True)
 class Roster:
     """All that decides who is on call at a utility; overrides in the order they were made."""
 
@@ -99,6 +110,23 @@ class Roster:
     def holds(self, person: str, line: Line, start: datetime, end: datetime) -> bool:
         """True when the person has the line all that time."""
         return all(shift.person == person for shift in self.shifts(line, start, end))
+
+    def double_booked_by(self, swap: Sequence[GivenShift]) -> list[str]:
+        """Who would have another line during a shift that the swap gives them."""
+        overrides = {line: list(self.overrides.get(line, ())) for line in LINES}
+        for each in swap:
+            overrides[each.line].append(Override(each.starts_at, each.ends_at, each.taker))
+        after = replace(self, overrides=overrides)
+        return [
+            each.taker
+            for each in swap
+            if any(
+                shift.person == each.taker
+                for line in LINES
+                if line != each.line
+                for shift in after.shifts(line, each.starts_at, each.ends_at)
+            )
+        ]
 
 
 def _turns(rotations: Sequence[Rotation], start: datetime, end: datetime) -> Iterator[Shift]:

@@ -78,7 +78,7 @@ def list_rosters(request: ListRosters, work: Work) -> Rosters:
             )
             for flaw in flaws(shifts, mobiles)
         ],
-        swaps=[swap_view(row, known) for row in swaps],
+        swaps=[swap_view(row, known, plan, now) for row in swaps],
         people=list(officers.values()),
         rotations_version=roster.rotations_version(session, utility),
         phones=on_call.phones(session, utility),

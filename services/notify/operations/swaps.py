@@ -2,8 +2,7 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass, replace
-from datetime import datetime, timedelta
+from datetime import timedelta
 
 from services.chassis import ids
 from services.chassis.db.work import Work
@@ -19,11 +18,10 @@ from services.notify.contract.errors import (
 from services.notify.contract.operations.swaps import AnswerSwap, AskSwap
 from services.notify.contract.types.roster import SwapView
 from services.notify.domain.access import DUTY, ensure_role
-from services.notify.domain.roster import Line
 from services.notify.messages.catalogue import word
 from services.notify.messenger import tell
 from services.notify.model import DutyOverride, DutySwap
-from services.notify.roster_views import duty_officers, swap_view, with_former
+from services.notify.roster_views import duty_officers, given_shifts, swap_view, with_former
 from services.notify.store import contacts, roster
 
 LONGEST = timedelta(days=366)
@@ -59,7 +57,8 @@ def ask_swap(request: AskSwap, work: Work) -> SwapView:
     work.record("swap_asked", chain=f"on_call:{swap.utility}", facts=_facts(swap))
     _tell(work, "swap_asked", swap, to=swap.asked)
     officers = duty_officers(work.session, swap.utility)
-    return swap_view(swap, with_former(work.session, officers, [swap.asked_by]))
+    known = with_former(work.session, officers, [swap.asked_by])
+    return swap_view(swap, known, roster.roster(work.session, swap.utility, work.now), work.now)
 
 
 def answer_swap(request: AnswerSwap, work: Work) -> Nothing:
@@ -86,33 +85,6 @@ def answer_swap(request: AnswerSwap, work: Work) -> Nothing:
     return Nothing()
 
 
-@dataclass(frozen=True)
-class _Given:
-    """A shift that changes hands."""
-
-    line: Line
-    starts_at: datetime
-    ends_at: datetime
-    holder: str
-    taker: str
-
-
-def _given(swap: DutySwap, now: datetime) -> list[_Given]:
-    """What is left of both shifts, or of the one when nothing is wanted in return."""
-    given = [_Given(swap.line, swap.starts_at, swap.ends_at, swap.asked_by, swap.asked)]
-    if swap.return_line and swap.return_starts_at and swap.return_ends_at:
-        given.append(
-            _Given(
-                swap.return_line,
-                swap.return_starts_at,
-                swap.return_ends_at,
-                swap.asked,
-                swap.asked_by,
-            )
-        )
-    return [replace(each, starts_at=max(each.starts_at, now)) for each in given]
-
-
 def _ensure_possible(work: Work, swap: DutySwap) -> None:
     """Each gives what is theirs, to one who can be rung.
 
@@ -120,7 +92,7 @@ def _ensure_possible(work: Work, swap: DutySwap) -> None:
     """
     plan = roster.roster(work.session, swap.utility, work.now)
     mobiles = contacts.mobiles_on_duty(work.session, swap.utility)
-    for each in _given(swap, work.now):
+    for each in given_shifts(swap, work.now):
         if not each.starts_at < each.ends_at <= work.now + LONGEST:
             raise BadInterval
         if each.taker not in mobiles:
@@ -130,7 +102,7 @@ def _ensure_possible(work: Work, swap: DutySwap) -> None:
 
 
 def _exchange(work: Work, swap: DutySwap) -> None:
-    for each in _given(swap, work.now):
+    for each in given_shifts(swap, work.now):
         override = DutyOverride(
             id=ids.new_id(),
             utility=swap.utility,

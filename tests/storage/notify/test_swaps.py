@@ -75,3 +75,20 @@ def test_the_first_yes_counts_of_several_who_are_asked_to_take_a_shift(roster: D
     assert first_shifts(roster).swaps == []
     late = AnswerSwap(swap_id=cato.swap_id, answer="accept")
     assert roster.refused(late, officer("cato")) == "RosterEntryNotFound"
+
+
+def test_a_double_booking_is_told_before_the_swap_is_answered(roster: Desk) -> None:
+    asked = birk_for_ada(roster)
+    assert roster.ask(asked, officer("birk")).double_booked == []
+    to_cato = AskSwap(
+        line="first", starts_at=asked.starts_at, ends_at=asked.ends_at, person_id="cato"
+    )
+    swap = roster.ask(to_cato, officer("birk"))
+    assert [each.name for each in swap.double_booked] == ["Cato"]
+    assert swap in first_shifts(roster).swaps
+    back = {
+        "return_line": "second",
+        "return_starts_at": asked.starts_at,
+        "return_ends_at": asked.ends_at,
+    }
+    assert roster.ask(to_cato.model_copy(update=back), officer("birk")).double_booked == []

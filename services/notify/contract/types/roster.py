@@ -66,6 +66,8 @@ class SwapView(Message):
     return_line: DutyLine | None
     return_starts_at: datetime | None
     return_ends_at: datetime | None
+    double_booked: list[PersonOnCall] = []
+    """Who would have two lines at once after it."""
 
 
 class FlawView(Message):

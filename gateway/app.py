@@ -53,16 +53,17 @@ def build_gateway(settings: GatewaySettings, services: Services) -> Gateway:
     """The parts, wired to the events they listen to."""
     rates, portals = CallerRates(settings), PortalAddresses(settings)
     objects = store_from(settings.object_store)
+    addresses = Kartverket(settings.addresses_url, settings.addresses_seconds)
     gateway = Gateway(
         settings=settings,
         portals=portals,
         services=services,
         sessions=SessionCheck(services),
         taken=TakenForms(),
-        emergencies=EmergencyLane(Spool(Path(settings.spool_dir)), services, rates.late),
+        emergencies=EmergencyLane(Spool(Path(settings.spool_dir)), services, rates.late, addresses),
         streams=Streams(),
         objects=objects,
-        addresses=Kartverket(settings.addresses_url, settings.addresses_seconds),
+        addresses=addresses,
         rates=rates,
         site=SiteContextCache(services, portals, settings.duty_phone_shown),
         front=FrontPageCache(services),

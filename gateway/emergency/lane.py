@@ -7,7 +7,9 @@ import contextlib
 from datetime import datetime
 from typing import Any
 
+from gateway.addresses.kartverket import Kartverket
 from gateway.emergency.drain import Drain
+from gateway.emergency.nearest import with_nearest_address
 from gateway.emergency.receipt import LONGEST_WAIT, Receipt, read_receipt
 from gateway.emergency.sources import MOST_COUNTED, Sources, source_of
 from gateway.emergency.spool import Spool
@@ -31,12 +33,15 @@ TRIES_FOR_A_NAME = 20
 class EmergencyLane:
     """Owns the spool and the task that empties it towards notify."""
 
-    def __init__(self, spool: Spool, services: Services, late: LateAnswers) -> None:
+    def __init__(
+        self, spool: Spool, services: Services, late: LateAnswers, addresses: Kartverket
+    ) -> None:
         self.spool = spool
         self.drain = Drain(spool, services)
         self._services = services
         self._sources = Sources()
         self._late = late
+        self._addresses = addresses
         self._draining: asyncio.Task[None] | None = None
 
     async def start(self) -> None:
@@ -63,7 +68,10 @@ class EmergencyLane:
         if is_practice(facts["utility"]):
             return await self._practise(facts, key)
         source = source_of(network)
-        sent = {"source": source, "source_count": self._sources.count(source)}
+        count = self._sources.count(source)
+        sent = {"source": source, "source_count": count}
+        if count < MOST_COUNTED:  # a flood is not passed on to the address register
+            facts = await with_nearest_address(self._addresses, facts)
         try:
             report = await asyncio.to_thread(self._keep, {**facts, **sent}, key)
         except OSError:
@@ -159,6 +167,7 @@ class EmergencyLane:
 
 
 def _says_the_same(one: EmergencyReport, other: EmergencyReport) -> bool:
-    """Apart from when, from where and in which language it was sent."""
-    sending = {"reported_at", "written_at", "source", "source_count", "language"}
-    return one.model_dump(exclude=sending) == other.model_dump(exclude=sending)
+    """Apart from when, from where and in which language it was sent, and what was looked up."""
+    sending = ("reported_at", "written_at", "source", "source_count", "language")
+    ignored: dict[str, Any] = {**dict.fromkeys(sending, True), "place": {"near"}}
+    return one.model_dump(exclude=ignored) == other.model_dump(exclude=ignored)

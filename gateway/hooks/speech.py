@@ -190,6 +190,8 @@ def where(place: Place) -> str:
     """The place as one would say it."""
     if place.address or place.text:
         return " ".join(part.strip(". ") for part in (place.address, place.text) if part)
+    if place.near:
+        return _say("voice.near", address=place.near)
     if place.gnr:
         return _say("voice.property", gnr=place.gnr, bnr=place.bnr or "")
     return _say("voice.point", lat=place.lat, lon=place.lon)

@@ -47,17 +47,16 @@ async def status(
 
 @router.post("/sms")
 async def incoming_sms(http: Request, told: Signed) -> Response:
-    """A `1` from somebody on call takes what they were texted about last; others get no answer."""
-    if not is_a_one(told.get("Body", "")):
-        return _twiml(str(MessagingResponse()))
-    request = AcknowledgeByText(phone=told.get("From", ""), at=clock.now())
+    """A `1` from somebody on call takes what they were told of; strangers get no answer."""
+    is_one = is_a_one(told.get("Body", ""))
+    request = AcknowledgeByText(phone=told.get("From", ""), at=clock.now(), is_one=is_one)
     try:
         answer = await gateway_of(http).services.call(
             request, key=told.get("MessageSid", ""), trace=http.scope["trace"]
         )
         said = answer.said
     except CallFailed:
-        said = texts().text("voice.text_not_recorded", "nb")
+        said = texts().text("voice.text_not_recorded", "nb") if is_one else ""
     response = MessagingResponse()
     if said:
         response.message(said)

@@ -47,16 +47,15 @@ async def status(http: Request, told: Signed) -> Response:
 
 @router.post("/sms")
 async def incoming_sms(http: Request, told: Signed) -> Response:
-    """A `1` from somebody on call takes what they were texted about last.
+    """A `1` from somebody on call takes what they were told of.
 
     Notify texts the answer, as there is none to a webhook here. With it away the provider tries
     again.
     """
-    if is_a_one(str(told.get("text", ""))):
-        phone = _e164(told.get("from"))
-        request = AcknowledgeByText(phone=phone, at=clock.now(), answer=True)
-        key = str(told.get("message_uuid", ""))
-        await gateway_of(http).services.call(request, key=key, trace=http.scope["trace"])
+    phone, is_one = _e164(told.get("from")), is_a_one(str(told.get("text", "")))
+    request = AcknowledgeByText(phone=phone, at=clock.now(), is_one=is_one, answer=True)
+    key = str(told.get("message_uuid", ""))
+    await gateway_of(http).services.call(request, key=key, trace=http.scope["trace"])
     return Response(status_code=204)
 
 

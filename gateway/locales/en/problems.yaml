@@ -156,3 +156,4 @@ voice:
   text_not_recorded: "We could not record your answer. Press 1 when we call, or log in to the portal."
   property: "Property number {gnr}, unit number {bnr}"
   point: "Position {lat}, {lon}"
+  near: "Near {address}"

@@ -35,7 +35,8 @@ notice_desk:
   area_help: Streets or areas, as people know them. At most 200 characters.
   draw: Draw the area on a map
   starts: From
-  starts_help: Leave empty if it holds from now on.
+  starts_help: Leave it empty if it applies from now. A planned closure needs both times.
+  colleagues_are_told: For a boil-water notice, the colleagues who can release it get a text and an e-mail at once.
   ends: Until
   ends_help: Leave empty if you do not know.
   note: Anything to add?

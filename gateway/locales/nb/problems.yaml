@@ -156,3 +156,4 @@ voice:
   text_not_recorded: "Vi fikk ikke registrert svaret. Trykk 1 når vi ringer, eller logg inn i portalen."
   property: "Gårdsnummer {gnr}, bruksnummer {bnr}"
   point: "Posisjon {lat}, {lon}"
+  near: "Ved {address}"

@@ -156,3 +156,4 @@ voice:
   text_not_recorded: "Vi fekk ikkje registrert svaret. Trykk 1 når vi ringjer, eller logg inn i portalen."
   property: "Gardsnummer {gnr}, bruksnummer {bnr}"
   point: "Posisjon {lat}, {lon}"
+  near: "Ved {address}"

@@ -26,6 +26,8 @@ class KnownReporter:
     name: str = ""
     phone: str = ""
     role: str = "other"
+    firm: str = ""
+    orgnr: str = ""
 
 
 async def find_reporter(request: Request, stranger: Caller) -> KnownReporter:
@@ -37,7 +39,8 @@ async def find_reporter(request: Request, stranger: Caller) -> KnownReporter:
             if caller.session is None:
                 return found
             actor = caller.actor
-            found = KnownReporter(caller, name=actor.name, role=_role_of(actor))
+            firm = {"firm": actor.firm_name, "orgnr": actor.firm_orgnr}
+            found = KnownReporter(caller, name=actor.name, role=_role_of(actor), **firm)
             contact = (await caller.call(ExportMine(limit=1))).items[:1]
             phone = contact[0].details.get("mobile") if contact else None
             found = replace(found, phone=phone or "")

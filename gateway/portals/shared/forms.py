@@ -32,6 +32,8 @@ SECRETS = (*PASSWORDS, "code", "csrf", KEY)
 FAILURES = (CallFailed, Refusal)
 """What a page catches to show a form again with what was typed."""
 _REFUSED = "refused_form"
+_PER_TRY = (FIELD, "waited")
+"""Fields that differ between two tries at sending the same form."""
 _CARRIED_OUT = "carried_out"
 
 Model = TypeVar("Model", bound=BaseModel)
@@ -187,9 +189,8 @@ def with_idempotency_key(caller: Caller, form: PostedForm) -> Caller:
     key = form.text(KEY)
     if not key:
         return replace(caller, key=new_id())
-    said = "\0".join(
-        f"{name}={_described(value)}" for name, value in form.data.multi_items() if name != FIELD
-    )
+    items = form.data.multi_items()
+    said = "\0".join(f"{name}={_described(value)}" for name, value in items if name not in _PER_TRY)
     return replace(caller, key=hashlib.sha256(f"{caller.utility}\0{said}".encode()).hexdigest())
 
 

@@ -24,6 +24,12 @@ def page_values(report: EmergencyReport, link: str) -> dict[str, str]:
     }
 
 
+def headline(report: EmergencyReport, severity: int) -> str:
+    """How grave it is by now, the dangers and where, in bokmål."""
+    place = describe_place(report.place, "nb")
+    return f"{word(f'severity.{severity}', 'nb')}. {_dangers(report)}{place}"
+
+
 def first_words(values: Mapping[str, str]) -> str:
     """What an alarm call says by itself, of the values of `incident_page`: how grave it is, the
     dangers and where. The gateway says the rest; should it be away, this has been heard. Empty for
@@ -48,7 +54,9 @@ def describe_place(place: Place, language: str) -> str:
     if place.gnr is not None and place.bnr is not None:
         parts.append(word("place.property", language, gnr=place.gnr, bnr=place.bnr))
     has_words = place.address or place.text
-    if not has_words and place.lat is not None and place.lon is not None:
+    if not has_words and place.near:
+        parts.append(word("place.near", language, address=place.near))
+    elif not has_words and place.lat is not None and place.lon is not None:
         parts.append(
             word("place.position", language, lat=f"{place.lat:.5f}", lon=f"{place.lon:.5f}")
         )
@@ -94,7 +102,8 @@ def _written(report: EmergencyReport) -> str:
 def _reporter(report: EmergencyReport) -> str:
     """Whose word it is tells how sure it is."""
     role, name = report.reporter.role, reporter_name(report)
-    return name if role == "other" else f"{name}, {word(f'reporter.{role}', 'nb')}"
+    trade = "" if role == "other" else word(f"reporter.{role}", "nb")
+    return ", ".join(filter(None, (name, trade, report.reporter.firm)))
 
 
 def _as_sentence(description: str) -> str:

@@ -22,7 +22,7 @@ from services.notify.contract.types.emergencies import EmergencyReport
 from services.notify.contract.types.incidents import Alarm, IncidentRow, TextAnswer
 from services.notify.locked_incident import LockedIncident, write_log
 from services.notify.messages.catalogue import word
-from services.notify.messages.incidents import written_phone
+from services.notify.messages.incidents import headline, written_phone
 from services.notify.messenger import send
 from services.notify.model import Incident
 from services.notify.pager import fall_silent, note_answered
@@ -80,32 +80,54 @@ def _name(incident: Incident) -> str:
 
 
 def acknowledge_by_text(request: AcknowledgeByText, work: Work) -> TextAnswer:
-    """A `1` takes all that the latest text or call to that phone told of and nobody has taken.
+    """A `1` takes the worst that the phone was told of and nobody has, with all of the same call.
 
-    It also takes over what a colleague has asked that phone to. Who comes too late is told who has
-    it. One that was told of nothing for a day is not on call: it learns nothing.
+    It also takes over what a colleague has asked that phone to. The answer says what was taken and
+    what else waits, or who was first. Any other text takes nothing, and is answered only while
+    something waits. A phone that was told of nothing for a day is not on call: it learns nothing.
     """
-    reference, waits = incidents.last_told(work.session, request.phone, work.now - TEXTS_ANSWERED)
-    incident = work.session.get(Incident, reference) if reference else None
-    if incident is None:
-        answer = TextAnswer(outcome="not_on_call")
-    elif waits:
-        _take_by_phone(work, incident, request.phone, min(request.at, work.now))
-        answer = TextAnswer(outcome="taken", said=_thanks(incident))
+    told, waiting = _told_and_waiting(work, request.phone)
+    if not told:
+        return TextAnswer(outcome="not_on_call")
+    if not request.is_one:
+        said = (
+            word("text_answer.not_understood", "nb", what=_headline(waiting[0])) if waiting else ""
+        )
+        answer = TextAnswer(outcome="not_understood", said=said)
+    elif waiting:
+        _take_by_phone(work, waiting[0], request.phone, min(request.at, work.now))
+        _, left = _told_and_waiting(work, request.phone)
+        answer = TextAnswer(outcome="taken", said=_thanks(waiting[0], left))
     else:
-        answer = TextAnswer(outcome="nothing_open", said=_too_late(work, incident, request.phone))
+        answer = TextAnswer(outcome="nothing_open", said=_too_late(work, told[0], request.phone))
     if request.answer and answer.said:
-        _text_back(work, request.phone, answer.said, incident.utility if incident else "")
+        _text_back(work, request.phone, answer.said, (waiting or told)[0].utility)
     return answer
 
 
-def _thanks(incident: Incident) -> str:
-    """What whoever took it does next; nothing after a test."""
+def _told_and_waiting(work: Work, phone: str) -> tuple[list[Incident], list[Incident]]:
+    """What the phone was told of, latest first; and what of that it may take, worst first."""
+    told = incidents.told_to(work.session, phone, work.now - TEXTS_ANSWERED)
+    waiting = [each for each in told if each.state == incidents.OPEN or each.asked_phone == phone]
+    return told, sorted(waiting, key=lambda each: (is_test(each.reference), each.severity))
+
+
+def _headline(incident: Incident) -> str:
+    if is_test(incident.reference):
+        return word("test_alarm.title", "nb")
+    return headline(EmergencyReport.model_validate(incident.report), incident.severity)
+
+
+def _thanks(incident: Incident, left: list[Incident]) -> str:
+    """What was taken, whom to ring, and what another `1` would take."""
     if is_test(incident.reference):
         return word("test_alarm.worked", "nb")
-    told = view(incident)
-    phone = written_phone(told.reporter_phone)
-    return word("text_answer.taken", "nb", place=told.place, phone=phone)
+    said = [word("text_answer.taken", "nb", what=_headline(incident))]
+    if phone := view(incident).reporter_phone:
+        said.append(word("text_answer.ring_back", "nb", phone=written_phone(phone)))
+    if left:
+        said.append(word("text_answer.more", "nb", count=len(left), what=_headline(left[0])))
+    return " ".join(said)
 
 
 def _too_late(work: Work, incident: Incident, phone: str) -> str:

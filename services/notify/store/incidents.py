@@ -15,7 +15,6 @@ from sqlalchemy import (
     any_,
     case,
     exists,
-    false,
     func,
     literal,
     or_,
@@ -224,21 +223,21 @@ def ring_on(session: Session, reference: str, at: datetime) -> list[str]:
     return _change(session, chosen, {"escalate_at": at})
 
 
-def last_told(session: Session, phone: str, since: datetime) -> tuple[str | None, bool]:
-    """The incident it was told of last, and whether it may take it; one it may take comes first."""
-    waiting = or_(Incident.state == OPEN, func.coalesce(Incident.asked_phone == phone, false()))
-    told = (
-        select(Incident.reference, waiting)
-        .join(Delivery, Delivery.subject == Incident.reference)
+def told_to(session: Session, phone: str, since: datetime) -> list[Incident]:
+    """The incidents that the phone was called or texted about since then, the latest first."""
+    last = (
+        select(Delivery.subject, func.max(Delivery.created_at).label("at"))
         .where(
             Delivery.recipient == phone,
             Delivery.created_at > since,
             Delivery.urgency == "emergency",
         )
-        .order_by(Delivery.created_at.desc(), Delivery.id)
+        .group_by(Delivery.subject)
+        .subquery()
     )
-    rows = [(row[0], bool(row[1])) for row in session.execute(told)]
-    return next((row for row in rows if row[1]), rows[0] if rows else (None, False))
+    told = select(Incident).join(last, last.c.subject == Incident.reference)
+    ordered = told.order_by(last.c.at.desc(), Incident.reference)
+    return list(session.scalars(ordered.execution_options(populate_existing=True)))
 
 
 def acknowledge_call(

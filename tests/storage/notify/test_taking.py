@@ -12,6 +12,7 @@ from services.notify.contract.operations.taking import (
     HearIncident,
     PassOnIncident,
 )
+from services.notify.contract.types.emergencies import Place, Reporter
 from tests.storage.notify.desk import UTILITY, Desk
 from tests.storage.notify.test_incidents import (
     DUTY,
@@ -74,6 +75,33 @@ def test_a_1_to_the_text_takes_what_it_told_of(watch: Desk) -> None:
     assert taken["reference"] == "A-222222"
     assert watch.ask(texted()).outcome == "taken"
     assert watch.ask(texted()).outcome == "nothing_open"
+
+
+def test_a_1_takes_the_worst_and_says_what_else_waits(watch: Desk) -> None:
+    watch.ask(report(source="one", hazards=["landslide"]))
+    watch.later(minutes=1)
+    low = {"severity": 4, "place": Place(address="Kaien 2"), "reporter": Reporter()}
+    watch.ask(report(reference="A-222222", source="other", **low))
+    watch.deliver()
+    assert watch.ask(texted()).said == (
+        "Takk. Du har tatt hendelsen: KRITISK. Fare: skred. Storgata 1. "
+        "Ring den som meldte: 99 90 00 09. Én til venter: LAV. Kaien 2. Svar 1 for å ta den."
+    )
+    assert [each["reference"] for each in watch.emitted("incident_acknowledged")] == [REFERENCE]
+    assert watch.ask(texted()).said == "Takk. Du har tatt hendelsen: LAV. Kaien 2."
+
+
+def test_another_answer_takes_nothing_and_says_so_while_something_waits(watch: Desk) -> None:
+    yes = texted().model_copy(update={"is_one": False})
+    watch.ask(report())
+    watch.deliver()
+    assert (
+        watch.ask(yes).said
+        == "Hendelsen er ikke tatt: KRITISK. Storgata 1. Svar bare 1 for å ta den."
+    )
+    assert row(watch).state == "reported"
+    watch.ask(texted())
+    assert watch.ask(yes).said == ""
 
 
 def test_who_comes_too_late_hears_who_has_it(watch: Desk) -> None:

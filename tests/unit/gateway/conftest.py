@@ -26,6 +26,7 @@ VESTVIK = UtilityView(
 """A second utility, at addresses of its own."""
 
 
+NOBODY_THERE = "http://127.0.0.1:9"
 _described: dict[str, dict[str, Any]] = {}
 """The description of the API: the same for each application here, and seconds to make."""
 
@@ -51,7 +52,10 @@ def settings(tmp_path: Path) -> GatewaySettings:
         spool_dir=str(tmp_path / "spool"),
         lifeline_dir=str(tmp_path),
         duty_phone_shown="+4712345678",
+        twilio_account_sid="AC1",
         twilio_auth_token="twilio-token",
+        twilio_base_url=NOBODY_THERE,
+        addresses_url=NOBODY_THERE,
         refusals_at_once=10_000,
     )
 

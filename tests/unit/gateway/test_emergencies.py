@@ -11,6 +11,7 @@ from unittest.mock import Mock
 import pytest
 from httpx import AsyncClient
 
+from gateway.addresses.kartverket import Kartverket
 from gateway.emergency.lane import EmergencyLane
 from gateway.emergency.spool import Spool
 from gateway.limits.late_answers import LateAnswers
@@ -27,6 +28,7 @@ from services.notify.contract.types.emergencies import EmergencyReport
 from services.notify.contract.types.incidents import IncidentRow
 from services.notify.messages.incidents import page_values
 from tests.unit.gateway.bus import Bus
+from tests.unit.gateway.conftest import NOBODY_THERE
 
 pytestmark = pytest.mark.anyio
 REPORT: dict[str, Any] = {
@@ -71,7 +73,7 @@ def kept(settings: GatewaySettings) -> EmergencyReport:
 def lane_for(spool: Spool, bus: Bus) -> EmergencyLane:
     """One that answers everybody at once."""
     late = LateAnswers(Rate(at_once=1000, a_minute=1000))
-    return EmergencyLane(spool, bus, late)  # type: ignore[arg-type]  # a bus in memory
+    return EmergencyLane(spool, bus, late, Kartverket(NOBODY_THERE, 1))  # type: ignore[arg-type]  # a bus in memory
 
 
 @pytest.fixture

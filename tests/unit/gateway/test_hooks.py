@@ -240,8 +240,9 @@ async def test_a_1_that_cannot_be_recorded_says_so(client: AsyncClient) -> None:
     assert "Trykk 1 når vi ringer" in answer.text
 
 
-async def test_other_texts_get_no_answer(client: AsyncClient, bus: Bus) -> None:
-    told = {"MessageSid": "SM7", "From": "+4799900001", "Body": "Hei"}
-    answer = await provider(client, "/hooks/twilio/sms", told)
-    assert "<Message>" not in answer.text
-    assert bus.asked == []
+async def test_other_texts_are_answered_by_notify_alone(client: AsyncClient, bus: Bus) -> None:
+    told = {"MessageSid": "SM7", "From": "+4799900001", "Body": "Ja"}
+    assert "<Message>" not in (await provider(client, "/hooks/twilio/sms", told)).text
+    bus.answer(AcknowledgeByText, TextAnswer(outcome="not_understood", said="Svar bare 1."))
+    assert "Svar bare 1." in (await provider(client, "/hooks/twilio/sms", told)).text
+    assert {call.request.is_one for call in bus.of(AcknowledgeByText)} == {False}

@@ -142,7 +142,8 @@ async def test_a_1_to_a_text_is_answered_by_notify(client: AsyncClient, bus: Bus
     assert (await provider(client, "/hooks/vonage/sms", told)).status_code == 204
     assert (await provider(client, "/hooks/vonage/sms", {**told, "text": "Hei"})).status_code == 204
     asked = [call.request for call in bus.of(AcknowledgeByText)]
-    assert [(each.phone, each.answer) for each in asked] == [("+4799900001", True)] * 2
+    assert {(each.phone, each.answer) for each in asked} == {("+4799900001", True)}
+    assert [each.is_one for each in asked] == [True, True, False]
 
 
 async def test_without_a_second_provider_nobody_speaks_for_it(

@@ -99,6 +99,8 @@ async def _with_who_is_known(
         "name": said["name"] or known.name,
         "phone": said["phone"] or known.phone,
         "role": known.role if said["role"] == "other" else said["role"],
+        "firm": known.firm,
+        "orgnr": known.orgnr,
     }
 
 
@@ -115,5 +117,7 @@ def _values(form: PostedForm) -> dict[str, Any]:
             "name": form.text("reporter.name"),
             "phone": form.text("reporter.phone"),
             "role": form.text("reporter.role", "other"),
+            "firm": form.text("reporter.firm"),
+            "orgnr": form.text("reporter.orgnr"),
         },
     }

@@ -21,7 +21,7 @@ class AcknowledgeIncident(Command[IncidentRow]):
 
 
 class AcknowledgeByText(Command[TextAnswer]):
-    """Somebody on call texted a `1`: takes what their latest text or call told of.
+    """Somebody on call has texted; a `1` takes the worst that they were told of and nobody has.
 
     `answer`: notify texts back what came of it, as the gateway cannot. Public: the gateway has
     checked the provider's signature.
@@ -29,6 +29,7 @@ class AcknowledgeByText(Command[TextAnswer]):
 
     phone: str
     at: datetime
+    is_one: bool = True
     answer: bool = False
 
 

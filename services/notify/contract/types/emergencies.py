@@ -26,6 +26,8 @@ class Place(Message):
     lat: float | None = Field(default=None, ge=-90, le=90)
     lon: float | None = Field(default=None, ge=-180, le=180)
     text: Annotated[str, Field(max_length=500), Lines] = ""
+    near: Annotated[str, Field(max_length=200), OneLine] = ""
+    """The address nearest to a position that came without words; the portal looks it up."""
 
 
 class FoundPlace(Place):
@@ -62,6 +64,7 @@ class Reporter(Message):
     phone: Annotated[str, AfterValidator(_dialled), OneLine] = ""
     role: ReporterRole = "other"
     orgnr: Annotated[str, Field(max_length=20), OneLine] | None = None
+    firm: Annotated[str, AfterValidator(_shortened), OneLine] = ""
 
 
 class EmergencyReport(Message):

@@ -234,9 +234,9 @@ class Alarm(Message):
 
 
 class TextAnswer(Message):
-    """What came of a `1` that somebody texted, and what they are texted back, if anything."""
+    """What came of what somebody texted, and what they are texted back, if anything."""
 
-    outcome: Literal["taken", "nothing_open", "not_on_call"]
+    outcome: Literal["taken", "not_understood", "nothing_open", "not_on_call"]
     said: str = ""
 
 

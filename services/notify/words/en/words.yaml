@@ -72,7 +72,8 @@ hazard:
   other: other
 place:
   property: gnr. {gnr} bnr. {bnr}
-  position: 'position {lat}, {lon}'
+  position: 'Position {lat}, {lon}'
+  near: Near {address}
   unknown: not given
 order:
   urgent: urgent, time to be agreed
@@ -88,7 +89,12 @@ documentation_missing:
   other: "{count} parts are missing"
 colleague: A colleague
 text_answer:
-  taken: "Thank you. You have taken it: {place}. Call the reporter: {phone}."
+  taken: "Thank you. You have taken it: {what}."
+  ring_back: "Call the reporter: {phone}."
+  not_understood: "It has not been taken: {what}. Reply just 1 to take it."
+  more:
+    one: "One more is waiting: {what}. Reply 1 to take it."
+    other: "{count} more are waiting, first: {what}. Reply 1 to take it."
   nothing_open: "No emergency is waiting for an answer."
   taken_by: "{name} has already taken it: {place}."
 test_alarm:

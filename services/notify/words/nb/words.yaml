@@ -72,7 +72,8 @@ hazard:
   other: annet
 place:
   property: gnr. {gnr} bnr. {bnr}
-  position: 'posisjon {lat}, {lon}'
+  position: 'Posisjon {lat}, {lon}'
+  near: Ved {address}
   unknown: ikke oppgitt
 order:
   urgent: haster, tid avtales
@@ -88,7 +89,12 @@ documentation_missing:
   other: "{count} deler mangler"
 colleague: En kollega
 text_answer:
-  taken: "Takk. Du har tatt hendelsen: {place}. Ring den som meldte: {phone}."
+  taken: "Takk. Du har tatt hendelsen: {what}."
+  ring_back: "Ring den som meldte: {phone}."
+  not_understood: "Hendelsen er ikke tatt: {what}. Svar bare 1 for å ta den."
+  more:
+    one: "Én til venter: {what}. Svar 1 for å ta den."
+    other: "{count} til venter, først: {what}. Svar 1 for å ta den."
   nothing_open: "Ingen hendelser venter på svar."
   taken_by: "{name} har allerede tatt hendelsen: {place}."
 test_alarm:

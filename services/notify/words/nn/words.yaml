@@ -72,7 +72,8 @@ hazard:
   other: anna
 place:
   property: gnr. {gnr} bnr. {bnr}
-  position: 'posisjon {lat}, {lon}'
+  position: 'Posisjon {lat}, {lon}'
+  near: Ved {address}
   unknown: ikkje oppgitt
 order:
   urgent: hastar, tid blir avtalt
@@ -88,7 +89,12 @@ documentation_missing:
   other: "{count} delar manglar"
 colleague: Ein kollega
 text_answer:
-  taken: "Takk. Du har teke hendinga: {place}. Ring den som melde: {phone}."
+  taken: "Takk. Du har teke hendinga: {what}."
+  ring_back: "Ring den som melde: {phone}."
+  not_understood: "Hendinga er ikkje teken: {what}. Svar berre 1 for å ta ho."
+  more:
+    one: "Ei til ventar: {what}. Svar 1 for å ta ho."
+    other: "{count} til ventar, først: {what}. Svar 1 for å ta ho."
   nothing_open: "Ingen hendingar ventar på svar."
   taken_by: "{name} har alt teke hendinga: {place}."
 test_alarm:

@@ -82,7 +82,10 @@ class GatewaySettings(ProcessSettings):
     duty_phone_shown: str = ""
     heartbeat: Watcher = Watcher()
     """JSON: `{"url": "https://..."}`, the address of a dead man's switch; `{}` for none."""
+    twilio_account_sid: str = ""
     twilio_auth_token: str = ""
+    twilio_base_url: str = ""
+    """Of a stand-in; empty for Twilio itself."""
     vonage: VonageSignature = VonageSignature()
     """JSON, as notify reads it; `{}` when there is no second telephone provider."""
     addresses_url: str = "https://ws.geonorge.no/adresser/v1"

@@ -167,9 +167,10 @@ class Conversation:
         """Until a key is pressed or the person hangs up."""
         self._say("[Pipetone. Opptaket er i gang.]")
         recording = new_sid("RE")
+        account = f"https://api.twilio.com/2010-04-01/Accounts/{self._about['AccountSid']}"
         told = {
             "RecordingSid": recording,
-            "RecordingUrl": f"https://opptak.example/{recording}",
+            "RecordingUrl": f"{account}/Recordings/{recording}",
             "RecordingStatus": "completed",
         }
         try:

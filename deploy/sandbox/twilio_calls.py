@@ -1,8 +1,12 @@
-"""Twilio's Calls resource: call, fetch, list, hang up.
+"""Twilio's Calls resource: call, fetch, list, hang up; and what was recorded.
 
 https://www.twilio.com/docs/voice/api/call-resource
 """
 
+import io
+import math
+import wave
+from array import array
 from typing import Annotated, Any
 
 from fastapi import APIRouter, Query, Request, Response
@@ -16,6 +20,7 @@ from .twilio_http import page as one_page
 from .world import TheWorld
 
 EVENTS = {"initiated", "ringing", "answered", "completed"}
+SAMPLES_A_SECOND = 8000
 
 router = APIRouter(
     prefix="/2010-04-01/Accounts/{account_sid}", dependencies=[authenticated], tags=["Twilio"]
@@ -85,6 +90,19 @@ async def changed(sid: str, request: Request, form: SentForm, world: TheWorld) -
     if status == "completed" or found.answered_at is None:
         await world.exchange.hang_up(sid, status)
     return view(found, world.settings.account_sid)
+
+
+@router.get("/Recordings/RE{name}.wav")
+async def recording(name: str) -> Response:
+    """Nobody speaks into these phones: each recording is a second of a tone."""
+    del name
+    turn = math.tau * 440 / SAMPLES_A_SECOND
+    tone = array("h", (int(8000 * math.sin(turn * at)) for at in range(SAMPLES_A_SECOND)))
+    content = io.BytesIO()
+    with wave.open(content, "wb") as file:
+        file.setparams((1, tone.itemsize, SAMPLES_A_SECOND, 0, "NONE", ""))
+        file.writeframes(tone.tobytes())
+    return Response(content.getvalue(), media_type="audio/x-wav")
 
 
 def _found(sid: str, request: Request, world: TheWorld) -> Call:

@@ -93,6 +93,16 @@ async def download(
     )
 
 
+def playable(sound: bytes, wanted: str | None) -> Response:
+    """A WAV, or the range asked for: Safari plays nothing from a server that has no ranges."""
+    headers = {"Accept-Ranges": "bytes", "Cache-Control": "private, no-store"}
+    if span := span_of(wanted, len(sound)):
+        end = span.start + span.length
+        headers["Content-Range"] = f"bytes {span.start}-{end - 1}/{len(sound)}"
+        sound = sound[span.start : end]
+    return Response(sound, 206 if span else 200, headers=headers, media_type="audio/wav")
+
+
 async def seen_page(objects: ObjectStore, key: str, size: PageSize, *, is_kept: bool) -> Response:
     """The picture of a page, or its text. Refuses PageNotFound when there is none.
 

@@ -8,10 +8,12 @@ from fastapi import Query, Request, Response
 from fastapi.responses import StreamingResponse
 
 from gateway.api.bodies import PathId, from_body
+from gateway.api.downloads import playable
 from gateway.api.photo_form import PHOTO_FORM
 from gateway.api.router import WRITES, resource
 from gateway.composition.incident_photos import incident_on_duty, take_photo
 from gateway.composition.logbook import lines_of, log_lines
+from gateway.composition.recordings import fetch_recording
 from gateway.composition.spreadsheet import MEDIA_TYPE
 from gateway.session import Caller, operator
 from gateway.state import gateway_of
@@ -112,6 +114,20 @@ async def export_incident_log(http: Request, caller: Staff, reference: PathId) -
     named = {"Content-Disposition": f'attachment; filename="{found.reference}.csv"'}
     content = lines_of(caller, _portal(http, caller), found)
     return Response(content, media_type=MEDIA_TYPE, headers=named)
+
+
+@router.get(
+    "/operator/incidents/{reference}/recordings/{recording}",
+    summary="What a caller said when nobody answered",
+    response_class=Response,
+    responses={200: {"content": {"audio/wav": {}}}, 206: {"content": {"audio/wav": {}}}},
+)
+async def get_recording(
+    http: Request, caller: Staff, reference: PathId, recording: PathId
+) -> Response:
+    found = await caller.call(GetIncident(reference=reference))
+    sound = await fetch_recording(gateway_of(http).settings, found, recording)
+    return playable(sound, http.headers.get("range"))
 
 
 @router.get(

@@ -1134,6 +1134,13 @@
     GET /api/v1/operator/incidents/{reference}/log.csv:
     GET /api/v1/operator/incidents/{reference}/map:
 
+- rule: The duty centre hears no recording that the log of its incident does not name
+  of: operator
+  404: [duty_officer, administrator, neighbour]
+  else: 403
+  routes:
+    GET /api/v1/operator/incidents/{reference}/recordings/{recording}: {with: {recording: reference}}
+
 - rule: The roster is the duty centre's
   of: operator
   in: [duty_officer, administrator, neighbour]

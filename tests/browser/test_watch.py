@@ -3,9 +3,11 @@
 from __future__ import annotations
 
 import re
+from functools import partial
 
+import httpx
 import pytest
-from playwright.sync_api import expect
+from playwright.sync_api import Page, expect
 
 from deploy.local.description import Description
 from services.chassis.ids import new_id
@@ -110,6 +112,63 @@ def test_a_night_from_the_text_to_the_note_for_the_next_shift(
     expect(now).to_contain_text("Lekkasje på stikkledning")
 
 
+def test_each_step_pressed_without_coverage_arrives_in_its_order(
+    enter: Enter, bed: Description
+) -> None:
+    reference = burst(bed, f"Grøfteveien {new_id()[-6:]}", "127.0.47.2")
+    duty = enter("operator", **PHONE)
+    duty.log_in(*STAFF["duty"])
+    page = duty.page
+    until(lambda: page.goto(f"{duty.url}/hendelser/{reference}").ok, what="the incident")
+    duty.press("Jeg tar den")
+    page.locator("#hendelse summary").first.click()
+    page.context.set_offline(True)
+    duty.press("Mannskapet er på vei")
+    page.get_by_label("Skriv i loggen").fill("Stenger i kum 12")
+    duty.press("Legg til i loggen")
+    duty.press("Vannet er stengt")
+    waiting = page.locator("#offline li")
+    expect(waiting).to_have_text(["Mannskapet er på vei", "Legg til i loggen", "Vannet er stengt"])
+    look(page, "natt-uten-dekning")
+    page.context.set_offline(False)
+    newest = ["Vannet stengt", "Stenger i kum 12", "Mannskap sendt"]
+    expect(page.locator("#hendelse-logg li")).to_contain_text(newest, timeout=20_000)
+    expect(page.locator("#offline")).to_be_hidden()
+    expect(page.get_by_label("Skriv i loggen")).to_have_value("")
+
+
+def test_what_a_caller_said_when_nobody_answered_is_played_on_the_page(
+    enter: Enter, bed: Description
+) -> None:
+    caller = f"+479{int(new_id()[-6:], 16) % 10**7:07d}"
+    with httpx.Client(base_url=bed.sandbox_url, timeout=20) as outside:
+
+        def is_recorded() -> bool:
+            """Whoever is rung hangs up; so does the caller, after the tone."""
+            calls = outside.get("/api/messages", params={"kind": "call"}).json()
+            for call in calls:
+                if call["listening"] and caller in (call["from"], call["to"]):
+                    outside.post("/api/hangup", json={"call": call["id"]})
+                    return bool(call["id"] == own)
+            return False
+
+        own = outside.post("/api/ring", json={"from": caller}).json()["id"]
+        until(is_recorded, within=60, what="the recording")
+    with Visitor(bed, "operator") as staff:
+        staff.log_in(*STAFF["duty"])
+        open_ones = partial(staff.get, "/operator/incidents", params={"open_only": True})
+        [incident] = until(
+            lambda: [i for i in open_ones()["items"] if i["reporter_phone"] == caller]
+        )
+        staff.post(f"/operator/incidents/{incident['reference']}/actions/ack")
+    duty = enter("operator", **PHONE)
+    duty.log_in(*STAFF["duty"])
+    duty.open(f"/hendelser/{incident['reference']}")
+    player = duty.page.get_by_label("Hør opptaket")
+    assert player.evaluate("sound => sound.play().then(() => sound.duration)") == 1
+    look(duty.page, "opptak")
+
+
 @pytest.mark.parametrize("size", [0, 1])
 def test_the_board_shows_the_worst_first_and_how_old_it_is_without_a_line(
     enter: Enter, bed: Description, size: int
@@ -184,6 +243,12 @@ def test_the_board_is_heard_again_and_again_until_somebody_has_taken_it(
     assert page.evaluate(LOUDNESS) == 0
 
 
+def shows_in_a_while(board: Page, where: str) -> bool:
+    """After the time between two of its refreshes."""
+    board.clock.run_for(16_000)
+    return where in board.locator("#tavle").inner_text()
+
+
 def test_a_screen_nobody_is_logged_in_on_shows_the_board_until_it_is_ended(
     enter: Enter, bed: Description
 ) -> None:
@@ -196,10 +261,12 @@ def test_a_screen_nobody_is_logged_in_on_shows_the_board_until_it_is_ended(
     address = desk.page.get_by_label("Adressen til tavlen").input_value()
     look(desk.page, "skjermer")
     wall = enter("operator", viewport=SIZES[1]).page
+    wall.clock.install()
     wall.goto(address)
-    where = f"Veggveien {new_id()[-6:]}"
-    burst(bed, where, "127.0.48.5")
-    expect(wall.locator("#tavle")).to_contain_text(where, timeout=30_000)
+    for _ in range(2):
+        where = f"Veggveien {new_id()[-6:]}"
+        burst(bed, where, "127.0.48.5")
+        until(partial(shows_in_a_while, wall, where), what=f"{where} on the wall")
     expect(wall.locator(".board a")).to_have_count(0)
     expect(wall.locator("#tavle")).to_contain_text("Vakt nå")
     look(wall, "skjerm")

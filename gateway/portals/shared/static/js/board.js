@@ -19,11 +19,12 @@ let rangAt = 0;
 
 const clock = (at) => new Intl.DateTimeFormat("nb-NO", { hour: "2-digit", minute: "2-digit" }).format(at);
 
+// With its units: 06:27 would be read as a time of day.
 function elapsed(since) {
   const seconds = Math.max(0, Math.floor((Date.now() + ahead - Date.parse(since)) / 1000));
-  const parts = [Math.floor(seconds / 60) % 60, seconds % 60].map((part) => String(part).padStart(2, "0"));
-  const hours = Math.floor(seconds / 3600);
-  return (hours ? [hours, ...parts] : parts).join(":");
+  const [hour, minute, second] = [Math.floor(seconds / 3600), Math.floor(seconds / 60) % 60, seconds % 60];
+  const parts = Object.entries(hour ? { hour, minute } : minute ? { minute, second } : { second });
+  return parts.map(([unit, count]) => count.toLocaleString(document.documentElement.lang, { style: "unit", unit })).join(" ");
 }
 
 function ring() {

@@ -36,8 +36,8 @@ export function tellLoggedOut() {
 }
 
 export function listen() {
+  watchAnswers(); // a screen on a wall has no session, and refreshes by the clock
   if (!document.body.hasAttribute("data-signed-in") || !window.EventSource) return;
-  watchAnswers();
   const channel = new BroadcastChannel(CHANNEL);
   channel.onmessage = ({ data }) => act(data.name, data.body);
   const tell = (name, body) => {

@@ -1,15 +1,19 @@
 // A press on send: once, and not into the void. Without a line the page stays as it is, and its form
-// goes when the line is back, unless somebody writes on in it.
+// goes when the line is back, unless somebody writes on in it. A later press replaces the one that waits,
+// except in forms with `data-queued`: each of their presses is a fact of its own, and all go in their order.
 import { forgetPerson } from "./device.js";
 import { tellLoggedOut } from "./events.js";
-import { csrf } from "./requests.js";
-import { isKept, markSent, nameUntouched } from "./typed.js";
+import { csrf, isFinal } from "./requests.js";
+import { forget, isKept, markSent, nameUntouched } from "./typed.js";
 
 const TIMEOUT_MS = 4000;
 const AGAIN = 5000;
 const STUCK = 8000;
 const WRITTEN = "form[data-typed] :is(textarea, input:not([type=hidden]))";
-let waiting = null;
+let waiting = []; // presses that have not gone yet, the oldest first
+let refusal = ""; // the page that answered a queued press which was refused
+let isTrying = false;
+let timer = 0;
 let passing = false; // true while a form that has been checked is handed to the browser
 
 export async function hasLine() {
@@ -22,22 +26,74 @@ export async function hasLine() {
   }
 }
 
+const isQueued = (form) => form.hasAttribute("data-queued");
+
 function showBar() {
   const bar = document.getElementById("offline");
-  bar.hidden = !waiting && (navigator.onLine || !document.querySelector(WRITTEN));
-  bar.querySelector("[data-waiting]").hidden = !waiting;
+  bar.hidden = !waiting.length && (navigator.onLine || !document.querySelector(WRITTEN));
+  bar.querySelector("[data-waiting]").hidden = !waiting.length;
+  const list = bar.querySelector("ul");
+  list.hidden = !waiting.some(({ form }) => isQueued(form));
+  list.replaceChildren(...waiting.map(({ label }) => Object.assign(document.createElement("li"), { textContent: label })));
 }
 
-function wait(form, button) {
-  waiting = { form, button };
+// The fields are read at once: a live part of the page may be replaced before the line is back.
+function enqueue(form, button) {
+  const fields = new URLSearchParams(new FormData(form));
+  if (button?.name) fields.append(button.name, button.value);
+  const earlier = waiting.filter((press) => isQueued(press.form) && (press.form !== form || press.button !== button));
+  for (const press of waiting) if (press.form !== form) delete press.form.dataset.sending;
+  waiting = [...earlier, { form, button, fields, label: button?.textContent.trim() ?? "" }];
+}
+
+// Throws when it is to be tried again.
+async function postInBackground({ form, fields }) {
+  fields.set("csrf", csrf());
+  const answer = await fetch(form.getAttribute("action"), { method: "POST", body: fields, signal: AbortSignal.timeout(STUCK) });
+  const hasEnded = new URL(answer.url).pathname.startsWith("/logg-inn");
+  if (hasEnded || !(answer.ok || isFinal(answer.status))) throw new Error(answer.statusText);
+  if (answer.ok) {
+    form.reset();
+    forget(form);
+  } else {
+    refusal ||= await answer.text();
+  }
+}
+
+// The last press goes as any form does, so that its answer is the next page; a refusal is shown instead.
+async function sendInOrder() {
+  const isForBackground = ({ form }) => isQueued(form) && (waiting.length > 1 || refusal || !form.isConnected);
+  let hasPosted = false;
+  while (waiting.length && isForBackground(waiting[0])) {
+    const [press] = waiting;
+    await postInBackground(press);
+    waiting = waiting.filter((each) => each !== press);
+    hasPosted = true;
+  }
+  const last = waiting.pop();
+  if (refusal) {
+    window.htmx.swap("main", refusal, { swapStyle: "outerHTML", swapDelay: 0, settleDelay: 0 }, { select: "main" });
+    refusal = "";
+    scrollTo(0, 0);
+  } else if (last?.form.isConnected) {
+    passing = true;
+    delete last.form.dataset.sending;
+    last.form.requestSubmit(last.button);
+    passing = false;
+  } else if (hasPosted) {
+    location.reload();
+  }
+}
+
+async function tryToSend() {
+  if (isTrying || !waiting.length) return;
+  clearTimeout(timer);
+  isTrying = true;
+  if (await hasLine()) await sendInOrder().catch(() => {});
+  isTrying = false;
+  for (const { form } of waiting) delete form.dataset.sending;
+  if (waiting.length) timer = setTimeout(tryToSend, AGAIN);
   showBar();
-  setTimeout(tryAgain, AGAIN);
-}
-
-function tryAgain() {
-  const { form, button } = waiting ?? {};
-  waiting = null;
-  if (form?.isConnected) form.requestSubmit(button);
 }
 
 function renewProof(form) {
@@ -56,24 +112,17 @@ function leave(form) {
   setTimeout(() => { delete form.dataset.sending; }, STUCK);
 }
 
-async function send(event) {
+function send(event) {
   const { target: form, submitter: button } = event;
   if (event.defaultPrevented) return;
   if (button?.formTarget) { renewProof(form); return; } // the answer goes to another window, and the form stays
-  const atOnce = navigator.onLine && !isKept(form);
+  const atOnce = navigator.onLine && !isKept(form) && !isQueued(form) && !waiting.length;
   if (passing || (atOnce && !form.dataset.sending)) { leave(form); return; }
   event.preventDefault();
   if (form.dataset.sending) return;
   form.dataset.sending = "1";
-  const found = await hasLine();
-  delete form.dataset.sending;
-  if (found) {
-    passing = true;
-    form.requestSubmit(button);
-    passing = false;
-  } else {
-    wait(form, button);
-  }
+  enqueue(form, button);
+  tryToSend();
 }
 
 export function sendSafely(root) {
@@ -82,8 +131,8 @@ export function sendSafely(root) {
     form.dataset.safe = "1";
     form.addEventListener("submit", send);
     form.addEventListener("input", () => {
-      if (waiting?.form !== form) return;
-      waiting = null;
+      if (form.dataset.sending || !waiting.some((press) => press.form === form)) return;
+      waiting = waiting.filter((press) => press.form !== form);
       showBar();
     });
   }
@@ -91,7 +140,7 @@ export function sendSafely(root) {
 
 export function watchLine() {
   window.addEventListener("offline", showBar);
-  window.addEventListener("online", () => { showBar(); tryAgain(); });
+  window.addEventListener("online", () => { showBar(); tryToSend(); });
   window.addEventListener("pageshow", ({ persisted }) => {
     if (persisted) for (const form of document.querySelectorAll("form[data-sending]")) delete form.dataset.sending;
   });

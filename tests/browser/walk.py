@@ -22,6 +22,7 @@ NOT_PAGES = {
     "/neste": "sends on to the next case of a list",
     "/start": "sends each member of staff on to their own work",
     "/static/{name}": "files",
+    "/tavle/{secret}": "the board on a wall, looked at in test_watch.py",
     "/varsler": "the notices at the top of every page",
 }
 """Route -> why nobody looks at it by itself."""

@@ -83,7 +83,7 @@ def town(bed: Description) -> Iterator[Town]:
         founder = _Founder(bed)
         accounts, firm_id, spare = founder.found()
         visitors = [stack.enter_context(Visitor(bed, account.portal)) for account in accounts]
-        with ThreadPoolExecutor(4) as pool:
+        with ThreadPoolExecutor(2) as pool:  # as many passwords as are hashed at a time
             entered = pool.map(
                 lambda pair: pair[1].log_in_anew(pair[0].email, pair[0].mobile),
                 zip(accounts, visitors, strict=True),

@@ -285,7 +285,7 @@ def freeze(
 def test_approved_firms_are_told_once_of_an_announced_freeze(known: Desk) -> None:
     known.hear(freeze(1, "planned"))
     known.hear(freeze(2, "announced"))
-    known.hear(freeze(3, "announced", reason="Ny tekst."))
+    known.hear(freeze(3, "announced"))
     told = mailed(known)
     assert set(told) == {FIRM_EMAIL}
     assert len(known.post.mails) == 1

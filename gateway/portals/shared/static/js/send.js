@@ -3,6 +3,7 @@
 // except in forms with `data-queued`: each of their presses is a fact of its own, and all go in their order.
 import { forgetPerson } from "./device.js";
 import { tellLoggedOut } from "./events.js";
+import { focusProblem } from "./refused.js";
 import { csrf, isFinal } from "./requests.js";
 import { forget, isKept, markSent, nameUntouched } from "./typed.js";
 
@@ -75,6 +76,7 @@ async function sendInOrder() {
     window.htmx.swap("main", refusal, { swapStyle: "outerHTML", swapDelay: 0, settleDelay: 0 }, { select: "main" });
     refusal = "";
     scrollTo(0, 0);
+    focusProblem();
   } else if (last?.form.isConnected) {
     passing = true;
     delete last.form.dataset.sending;

@@ -163,9 +163,16 @@ def test_what_a_caller_said_when_nobody_answered_is_played_on_the_page(
         staff.post(f"/operator/incidents/{incident['reference']}/actions/ack")
     duty = enter("operator", **PHONE)
     duty.log_in(*STAFF["duty"])
-    duty.open(f"/hendelser/{incident['reference']}")
+    with duty.page.expect_response(lambda answer: answer.url.endswith("del=logg")):
+        duty.open(f"/hendelser/{incident['reference']}")
     player = duty.page.get_by_label("Hør opptaket")
-    assert player.evaluate("sound => sound.play().then(() => sound.duration)") == 1
+
+    def is_played() -> bool:
+        """By its own button, in a log that has been refreshed."""
+        player.click(position={"x": 27, "y": 27})
+        return bool(player.evaluate("sound => sound.duration === 1"))
+
+    until(is_played, what="the recording")
     look(duty.page, "opptak")
 
 

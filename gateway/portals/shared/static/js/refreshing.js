@@ -87,6 +87,8 @@ function isBeingWritten(part) {
   );
 }
 
+const isPlaying = (part) => [...part.querySelectorAll("audio")].some((sound) => !sound.paused);
+
 // The session has ended, and what came is the login: what was there last stays.
 function isAnotherPage({ xhr, pathInfo }) {
   return new URL(xhr.responseURL).pathname !== new URL(pathInfo.requestPath, location).pathname;
@@ -101,7 +103,7 @@ export function watchAnswers() {
     if (detail.requestConfig?.elt !== part || !isLive(part)) return;
     if (isAnotherPage(detail)) {
       detail.shouldSwap = false;
-    } else if (isBeingWritten(part)) {
+    } else if (isBeingWritten(part) || isPlaying(part)) {
       detail.shouldSwap = false;
       held.add(nameOf(part));
     }

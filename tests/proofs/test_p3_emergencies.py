@@ -25,7 +25,7 @@ from deploy.local.description import Description
 from deploy.local.testbed import Testbed
 from services.chassis import clock
 from services.chassis.ids import new_id
-from services.notify.domain.paging import A_MINUTE, MOST_CALLS
+from services.notify.domain.paging import A_MINUTE, MOST_CALLS, MOST_TEXTS
 from services.notify.model import Delivery
 from tests.bench.report import quantile
 from tests.journeys.breaking import dying
@@ -41,8 +41,8 @@ RANDOM = Random(int(os.environ.get("SEED", "20261124")))
 ON_CALL = {"fjordby": "+4799900001", "vestvik": "+4799900004"}
 """Whose phone rings at each utility."""
 AHEAD = 2000
-SECONDS_BETWEEN_REPORTS = 0.3
-"""As many as the phones take: each may have 90 texts a minute."""
+SECONDS_BETWEEN_REPORTS = 1.3 * A_MINUTE.total_seconds() / (MOST_TEXTS[0] * len(ON_CALL))
+"""A little fewer than the phones take: beyond that reports are gathered, and not told by name."""
 PARTS = (
     "gateway",
     "notify",
@@ -143,11 +143,9 @@ def test_the_phone_rings_at_once_with_2000_texts_queued_ahead(
     after: list[float] = []
     while len(after) < RINGS:
         keep_texts_ahead(settings["DATABASE_URL"])
-        started = clock.monotonic()
         after += [ring(bed, utility, len(after) + n) for n, utility in enumerate(ON_CALL)]
-        if len(after) < RINGS:  # each phone is called so often a minute, and no more
-            pause = A_MINUTE.total_seconds() / MOST_CALLS - (clock.monotonic() - started)
-            time.sleep(max(pause, 0))
+        if len(after) < RINGS:  # each phone is called so often a minute, counted from its rings
+            time.sleep(A_MINUTE.total_seconds() / MOST_CALLS)
     p50, p99 = quantile(after, 0.5), quantile(after, 0.99)
     say(capsys, f"{len(after)} calls behind {AHEAD} texts: p50 {p50:.2f} s, p99 {p99:.2f} s")
     if JUDGED:

@@ -63,7 +63,7 @@ delivery_problem:
   not_reached: The receiving service could not be reached
   answer_lost: Sent, but the answer was lost
   no_answer: Nobody took it after every attempt
-  sending_failed: Sending broke off
+  sending_broke: Sending broke off
   not_delivered: Was not delivered
   not_an_address: The address cannot be used
   smtp: The mail server answered {code}

@@ -63,7 +63,7 @@ delivery_problem:
   not_reached: Mottakstjenesten svarte ikke
   answer_lost: Sendt, men svaret gikk tapt
   no_answer: Ingen tok imot etter alle forsøk
-  sending_failed: Utsendingen stanset underveis
+  sending_broke: Utsendingen stanset underveis
   not_delivered: Ble ikke levert
   not_an_address: Adressen kan ikke brukes
   smtp: E-posttjeneren svarte {code}

@@ -63,7 +63,7 @@ delivery_problem:
   not_reached: Mottakstenesta svara ikkje
   answer_lost: Send, men svaret gjekk tapt
   no_answer: Ingen tok imot etter alle forsøk
-  sending_failed: Utsendinga stansa undervegs
+  sending_broke: Utsendinga stansa undervegs
   not_delivered: Vart ikkje levert
   not_an_address: Adressa kan ikkje brukast
   smtp: E-posttenaren svara {code}

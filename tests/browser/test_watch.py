@@ -121,11 +121,12 @@ def test_each_step_pressed_without_coverage_arrives_in_its_order(
     page = duty.page
     until(lambda: page.goto(f"{duty.url}/hendelser/{reference}").ok, what="the incident")
     duty.press("Jeg tar den")
-    page.locator("#hendelse summary").first.click()
+    expect(page.locator("#hendelse")).to_contain_text("Du har hendelsen")
     page.context.set_offline(True)
     duty.press("Mannskapet er på vei")
     page.get_by_label("Skriv i loggen").fill("Stenger i kum 12")
     duty.press("Legg til i loggen")
+    duty.press("Andre steg")
     duty.press("Vannet er stengt")
     waiting = page.locator("#offline li")
     expect(waiting).to_have_text(["Mannskapet er på vei", "Legg til i loggen", "Vannet er stengt"])

@@ -245,17 +245,20 @@ def test_nobody_lists_what_is_not_theirs(desk: Desk) -> None:
 
 
 def test_a_page_is_two_statements_however_long_a_search_a_few_more_and_a_case_a_handful(
-    desk: Desk,
+    desk: Desk, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     case = desk.asked("Mangler kart", "Mangler mål")
     desk.submitted()
     with counted() as ran:
         assert len(desk.ask(ListCases(), CASEWORKER).items) == 2
     assert len(ran) == 2, ran
-    for q, most in (("storgata", 4), ("164/123", 3)):
+    rare, common = 0.0, 1.0
+    searches = [("storgata", rare, 4), ("164/123", rare, 3), ("storgata", common, 4)]
+    for q, share, statements in searches:
+        monkeypatch.setattr(words.shares, "of", Mock(return_value=[share]))
         with counted() as ran:
             assert len(desk.ask(ListCases(q=q), CASEWORKER).items) == 2
-        assert len(ran) == most, ran
+        assert len(ran) == statements, (q, share, ran)
     with counted() as ran:
         desk.ask(GetCase(case_id=case.case_id), FIRM)
     assert len(ran) <= 8, ran

@@ -86,7 +86,7 @@ def prepare_appeal(case: LockedCase, letter: str, view: str) -> None:
     if appeal is not None:
         written = {"letter": letter, "reason": view, "prepared_at": work.now}
         decided.appeal = appeal.model_copy(update=written)
-    case.gathered = replace(case.gathered, appeal_prepared=True)
+    case.stored_context = replace(case.stored_context, appeal_prepared=True)
     case.emit(
         AppealPrepared,
         letter=letter,
@@ -132,10 +132,12 @@ def handle_on_appealed_case(
     if row is None:
         return
     decided = LockedCase(case.work, row)
-    decided.gathered = replace(decided.gathered, appeal_case_open=False)  # this step is its own
+    decided.stored_context = replace(
+        decided.stored_context, appeal_case_open=False
+    )  # this step is its own
     handle_appeal(decided, action, step, reason, **changes)
     if row.appeal is not None:
-        case.gathered = replace(case.gathered, appeal=row.appeal.state)
+        case.stored_context = replace(case.stored_context, appeal=row.appeal.state)
 
 
 def _lock_appealed_case(case: LockedCase) -> Case | None:

@@ -10,21 +10,21 @@ from services.cases.contract.types.duties import DutyTerms
 from services.cases.contract.types.enums import Status
 from services.cases.domain.deadlines import local_day
 from services.cases.domain.duties import begins, due_at, first_day, remind_at
-from services.cases.domain.rows.row import HOLDS
+from services.cases.domain.rows.row import IN_FORCE
 from services.cases.guarded_case import GuardedCase
 from services.cases.model import Duty
 from services.chassis.ids import new_id
 from services.chassis.norway import add_months
 
 
-def follow_approval(case: GuardedCase, before: Status) -> None:
+def update_for_status(case: GuardedCase, before: Status) -> None:
     """Duties begin when the case comes to what they follow from; open ones go with the approval.
 
     What is done once and was done is not asked for again when the case is approved anew.
     """
     status = case.row.status
-    if status not in HOLDS:
-        if before in HOLDS:
+    if status not in IN_FORCE:
+        if before in IN_FORCE:
             _drop_open(case)
         return
     if case.work_terms is None:

@@ -6,7 +6,9 @@ waits for all of them: the new name in search and in the case's history, the cas
 in the lists of the firm that has them now, cases of a caseworker who left back in the queue.
 
 The first few follow with the change itself, then at most ten a second: 1,000 cases in two minutes,
-50,000 in an hour and a half. Faster, what other services do with each would hold up those who wait.
+50,000 in an hour and a half; one a second while calls come without a pause. Faster, what other
+services do with each would hold up those who wait.
+
 Until then the people of the firm that has a merged firm's case open and handle it by its address.
 
 Each case is compared with what holds now, so a transaction that was lost is simply done again.
@@ -66,7 +68,7 @@ def _continue(work: Work, update: CaseUpdate) -> int:
 
 def _follow_firm(work: Work, firm: KnownFirm, rows: Sequence[Case]) -> None:
     for row in rows:
-        _by_system(work, row).follow_identity()
+        _by_system(work, row).refresh_names()
     if firm.merged_into is not None:
         for party in parties.list_of_firm(work.session, firm, [row.id for row in rows]):
             _move_part(work, party, firm)

@@ -36,7 +36,7 @@ def write(work: Work, request: SendMessage, *, by_mail: bool = False) -> CaseMes
     if case.row.status == "draft":
         raise ActionNotOpen(action="send_message", status="draft", reason="status")
     _ensure_note_fits(request, work.actor)
-    documents.send(work, request.case_id, request.document_ids)
+    documents.mark_submitted(work, request.case_id, request.document_ids)
     message = dialogue.add(work, case.row, request, by_mail=by_mail)
     dialogue.mark_read(work, case.row, message.number)
     case.row.updated_at = work.now

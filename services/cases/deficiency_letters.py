@@ -42,8 +42,8 @@ def send(
     return letter, items
 
 
-def tell(case: LockedCase, letter: Letter, items: Sequence[LetterItem]) -> None:
-    """What is asked for now."""
+def publish(case: LockedCase, letter: Letter, items: Sequence[LetterItem]) -> None:
+    """Emit what the letter asks for now."""
     case.emit(InformationRequested, **letter.facts(items), about=_name_targets(case, items))
 
 

@@ -19,7 +19,7 @@ from services.cases.domain import lifecycle
 from services.cases.domain.deadlines import draft_expires_at
 from services.cases.domain.guard_context import FirmHindrances, GuardContext
 from services.cases.domain.references import can_be_referred_to
-from services.cases.domain.rows.row import HOLDS
+from services.cases.domain.rows.row import IN_FORCE
 from services.cases.model import Case
 from services.cases.store import (
     access,
@@ -56,24 +56,24 @@ class GuardedCase:
     @property
     def context(self) -> GuardContext:
         """What the guards look at: gathered once, with the row as it stands now."""
-        row, gathered = self.row, self.gathered
+        row, stored = self.row, self.stored_context
         own_appeal = row.appeal.state if row.appeal else None
         proposed_by = row.proposal.proposed_by if row.proposal else None
         context = replace(
-            gathered,
+            stored,
             status=row.status,
             proposed_by=proposed_by.person_id if proposed_by else None,
             expected_by=row.expected_by,
             may_appeal=row.may_be_appealed,
             status_before=row.work_status if row.status == "appealed" else None,
-            appeal=gathered.appeal if row.lifecycle == "appeal" else own_appeal,
-            appeal_prepared=gathered.appeal_prepared or bool(row.appeal and row.appeal.prepared_at),
-            urgent=gathered.urgent or self.urgent_order,
+            appeal=stored.appeal if row.lifecycle == "appeal" else own_appeal,
+            appeal_prepared=stored.appeal_prepared or bool(row.appeal and row.appeal.prepared_at),
+            urgent=stored.urgent or self.urgent_order,
         )
-        return self.after_approval.add_to(context) if row.status in HOLDS else context
+        return self.after_approval.add_to(context) if row.status in IN_FORCE else context
 
     @cached_property
-    def gathered(self) -> GuardContext:
+    def stored_context(self) -> GuardContext:
         """What is asked of the database once; `context` adds what has changed on the row since."""
         row, work, by_firm = self.row, self.work, self.by_firm
         appealed = self.find_appealed_case()
@@ -135,7 +135,7 @@ class GuardedCase:
     @property
     def order_kinds(self) -> list[OrderKind]:
         """What may be ordered; for work that is over, that the water is turned on."""
-        if self.row.status in HOLDS and self.after_approval.water_left_off:
+        if self.row.status in IN_FORCE and self.after_approval.water_left_off:
             return ["turn_on"]
         return self.work_terms.orders if self.work_terms else []
 

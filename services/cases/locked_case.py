@@ -17,7 +17,7 @@ from services.cases.contract.party_errors import NotYourPart
 from services.cases.domain import lifecycle
 from services.cases.domain.deadlines import interim_due
 from services.cases.domain.roles import FIRM_WRITERS, ensure_role
-from services.cases.domain.rows.row import HOLDS, TO_BE_BUILT, Transition
+from services.cases.domain.rows.row import IN_FORCE, TO_BE_BUILT, Transition
 from services.cases.model import CaseHistory
 from services.cases.store import (
     access,
@@ -86,18 +86,18 @@ class LockedCase(VisibleCase):
         context = replace(self.context, actor=actor) if actor else self.context
         before = self.row.status
         transition = lifecycle.choose(context, action, outcome)
-        self.follow_identity()
+        self.refresh_names()
         if transition.target and before in transition.sources:
             self.row.status = transition.target
             if lifecycle.waiting_on(self.row.lifecycle, before) == "nobody":
                 self.row.due_at = None  # of a question, which has no date of its own any more
             self._give_turn()
-            case_duties.follow_approval(self, before)
+            case_duties.update_for_status(self, before)
         elif transition.target and self.row.appeal:  # it comes back to where the work is by then
             changes = {"status_before": transition.target}
             self.row.appeal = self.row.appeal.model_copy(update=changes)
         self._write_history(action, facts or {}, context.actor, internal=transition.internal)
-        self.follow_identity()  # a case that is opened again has the names of today
+        self.refresh_names()  # a case that is opened again has the names of today
         if transition.clock != "untouched":
             rule = self.type.definition.deadline
             clocks.advance(self.work.session, self.row, rule, transition.clock, self.work.now)
@@ -120,14 +120,14 @@ class LockedCase(VisibleCase):
     def await_answer(self) -> None:
         """The firm asks something, or asks again."""
         self.row.asked_at = self.row.asked_at or self.work.now
-        self.follow_work()
+        self.update_waiting_on()
 
     def settle_question(self) -> None:
         """It is answered, or needs no answer."""
         self.row.asked_at = None
-        self.follow_work()
+        self.update_waiting_on()
 
-    def follow_work(self) -> None:
+    def update_waiting_on(self) -> None:
         """Where no move is waited for, a question waits for the utility, the oldest first; else the
         firm has the next step while something it builds must be mended, and then the utility, which
         is to look at it again.
@@ -149,9 +149,9 @@ class LockedCase(VisibleCase):
         if row.status == "completion_reported" and self.after_approval.checklist().owed:
             side = "firm"
         row.waiting_on = side
-        self.follow_work()
+        self.update_waiting_on()
 
-    def follow_identity(self) -> None:
+    def refresh_names(self) -> None:
         """Write down what its people are called now, and take over the firm's new name or the firm
         it was merged into; the history tells both. A case keeps the names it ends with.
 
@@ -197,7 +197,7 @@ class LockedCase(VisibleCase):
             place=row.place,
             properties=[each.line for each in self.type.properties(row.form)],
             parties=row.parties,
-            duties_open=row.status in HOLDS and self.after_approval.duties_open,
+            duties_open=row.status in IN_FORCE and self.after_approval.duties_open,
             previous_firms=row.previous_firms,
             **facts,
         )

@@ -132,7 +132,7 @@ class LockedOrder(VisibleOrder):
             row.status = "sent"
         self._write("route", "")
         self.case.note("order_route", self.facts())
-        self.tell(OrderRouted, zone_email=self.zone_email)
+        self.emit(OrderRouted, zone_email=self.zone_email)
 
     def call_off_needless_turn_on(self, reason: str) -> None:
         """With the shutting off given up there is nothing to turn on. Left open, such an order
@@ -169,7 +169,7 @@ class LockedOrder(VisibleOrder):
         self.row.status = "cancelled"
         self._write("cancel", reason)
         self.case.note("order_cancel", {**self.facts(), "reason": reason})
-        self.tell(
+        self.emit(
             OrderCancelled,
             reason=reason,
             zone_email=self.zone_email,
@@ -190,7 +190,7 @@ class LockedOrder(VisibleOrder):
         self.row.status = status or move.target or self.row.status
         self._write(action, reason)
         self.case.note(f"order_{action}", {**self.facts(), "reason": reason})
-        self.case.follow_work()
+        self.case.update_waiting_on()
 
     def reopen(self, reason: str) -> None:
         """It goes on from where it was before it was said to be done.
@@ -275,7 +275,7 @@ class LockedOrder(VisibleOrder):
         self.row.starts_at = self.row.ends_at = None
         self.row.crew = ""
 
-    def tell(self, event: type[OrderEvent], **facts: Any) -> None:
+    def emit(self, event: type[OrderEvent], **facts: Any) -> None:
         """Publish the event with the order as it stands."""
         row = self.row
         order = OrderFacts(

@@ -253,6 +253,6 @@ class CasesService:
     remove_forgotten_files = sweep(sweeps.remove_forgotten_files, every=600)
     lapse_approvals = sweep(sweeps.lapse_approvals, every=60)
     learn_place_words = sweep(sweeps.learn_place_words, every=600)
-    update_cases = sweep(sweeps.update_cases, every=30, pace=0.5)
+    update_cases = sweep(sweeps.update_cases, every=30, pace=0.5, yields=4)
     bring_legacy_cases = sweep(sweeps.bring_legacy_cases, every=5, pace=0.05)
     find_firms_of_legacy_cases = sweep(sweeps.find_firms_of_legacy_cases, every=60, pace=0.05)

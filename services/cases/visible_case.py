@@ -22,7 +22,7 @@ from services.cases.contract.types.parties import CaseLink, PartyView, ZoneView
 from services.cases.contract.types.publishing import NewerVersion
 from services.cases.domain import lifecycle
 from services.cases.domain.inspections import is_to_inspect_again
-from services.cases.domain.rows.row import HOLDS
+from services.cases.domain.rows.row import IN_FORCE
 from services.cases.domain.water import Water
 from services.cases.guarded_case import GuardedCase
 from services.cases.model import Absence, Case, WorkOrder, Zone
@@ -78,7 +78,6 @@ class VisibleCase(GuardedCase):
         listed, applicant = shared_fields(row), self._applicant()
         prepared, newer = self._prepared_letter(), self._newer_version()
         actions = lifecycle.available_actions(self.context)
-        continues = cases.get_link(session, row.continues)
         related = cases.find_related(self.work, row)
         placed = orders.list_of_case(session, row.id) if related.orders else []
         return CaseView(
@@ -119,14 +118,14 @@ class VisibleCase(GuardedCase):
             standing=access.standing_of(row, self.actor),
             contact=row.contact,
             exemptions=self._exemptions() if related.exemptions else [],
-            continues=continues,
+            continues=cases.get_link(session, row.continues),
             follows=self._followed(),
             unread=self._count_unread() if related.messages else 0,
         )
 
     def _after_approval_fields(self) -> dict[str, Any]:
         """The checklist, and what must be ordered before the work starts."""
-        if self.row.status not in HOLDS:
+        if self.row.status not in IN_FORCE:
             return {}
         first = self.after_approval.list_orders_first()
         return {

@@ -30,6 +30,7 @@ TIMES, WARM_UP, ALONE = 10, 20, 150
 PAUSE_SECONDS = 0.3
 """Between two submissions of somebody who has them ready."""
 MOST = 1.3
+RUNNING = "FROM \"case\" WHERE firm_id = %s AND ball <> 'nobody'"
 LAST_NAME_MISSING = f"firm_name <> 'Nyrør {TIMES - 1} AS'"
 
 
@@ -87,16 +88,22 @@ class Scene:
         self.wait("true")
 
     def wait(self, behind: str) -> None:
-        """Until no running case is, or the time is over."""
+        """Until no running case is, or the time is over.
+
+        Counting them all each second would be a load of its own in what is measured.
+        """
         end = time.monotonic() + SECONDS / 2
-        while self.count(behind) and time.monotonic() < end:
-            time.sleep(1)
+        with database(self.bed, "cases") as cursor:
+            while time.monotonic() < end:
+                cursor.execute(f"SELECT 1 {RUNNING} AND {behind} LIMIT 1", (self.firm_id,))
+                if cursor.fetchone() is None:
+                    return
+                time.sleep(5)
 
     def count(self, behind: str) -> int:
         """Running cases of the firm of which that holds."""
-        question = "SELECT count(*) FROM \"case\" WHERE firm_id = %s AND ball <> 'nobody' AND "
         with database(self.bed, "cases") as cursor:
-            cursor.execute(question + behind, (self.firm_id,))
+            cursor.execute(f"SELECT count(*) {RUNNING} AND {behind}", (self.firm_id,))
             return int(cursor.fetchone()[0])
 
 

@@ -22,7 +22,7 @@ from tests.bench.report import Result, quantile
 
 Found = dict[tuple[str, str], list[float]]
 """Milliseconds by who asked and what."""
-ROUNDS, WARM_UP = 120, 15
+ROUNDS, WARM_UP = 300, 15
 MOST_MS, MOST_GROWTH = 50.0, 1.3
 AIM = f"p95 <= {MOST_MS:.0f} ms, growth <= {MOST_GROWTH}x"
 DICE = Random(3)

@@ -29,7 +29,7 @@ def appeal_decision(request: AppealDecision, work: Work) -> CaseView:
     """
     case = LockedCase.load(work, request.case_id)
     case.ensure_open("appeal")
-    documents.send(work, request.case_id, request.document_ids)
+    documents.mark_submitted(work, request.case_id, request.document_ids)
     start_appeal(case, request.text, request.document_ids)
     return case.view()
 

@@ -114,7 +114,7 @@ def deliver_item(request: DeliverItem, work: Work) -> Checklist:
     item = _find(case, request.item)
     if not request.document_ids and not request.text:
         raise EmptyDelivery(errors=[FieldError(field="text", code="required")])
-    documents.send(work, request.case_id, request.document_ids)
+    documents.mark_submitted(work, request.case_id, request.document_ids)
     row = completion.get_or_add(work.session, request.case_id, request.item)
     kept = [] if item.status == "returned" else [*row.document_ids]
     added = [each for each in request.document_ids if each not in kept]
@@ -128,7 +128,7 @@ def deliver_item(request: DeliverItem, work: Work) -> Checklist:
     row.delivered_at, row.delivered_by = work.now, _actor(work)
     facts = {"label": item.label, "document_ids": request.document_ids}
     case.apply("deliver_item", facts=facts)
-    case.follow_work()
+    case.update_waiting_on()
     looked_at = item.status in {"returned", "approved"}
     case.emit(
         ItemDelivered,
@@ -176,7 +176,7 @@ def check_item(request: CheckItem, work: Work) -> Checklist:
         _ensure_reason(request, item)
         _check(case, item, approved=request.approved, reason=request.reason)
     case.apply("check_item", facts={"label": item.label, "reason": request.reason})
-    case.follow_work()
+    case.update_waiting_on()
     case.emit(
         ItemChecked,
         item=item.item,

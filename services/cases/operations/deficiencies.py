@@ -67,7 +67,7 @@ def request_information(request: RequestInformation, work: Work) -> CaseView:
     letter, items = deficiency_letters.send(
         case, request.missing, due_on=request.due_on, severity=request.severity
     )
-    deficiency_letters.tell(case, letter, items)
+    deficiency_letters.publish(case, letter, items)
     return case.view()
 
 
@@ -117,7 +117,7 @@ def send_letter(request: SendLetter, work: Work) -> CaseView:
     letter, items = deficiency_letters.send(
         case, prepared.missing, due_on=prepared.due_on, severity=prepared.severity
     )
-    deficiency_letters.tell(case, letter, items)
+    deficiency_letters.publish(case, letter, items)
     return case.view()
 
 

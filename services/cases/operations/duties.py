@@ -29,7 +29,7 @@ def answer_duty(request: AnswerDuty, work: Work) -> CaseView:
     case = LockedCase.load(work, request.case_id)
     case.ensure_open("answer_duty")
     duty = case_duties.find_open(case, request.duty_id)
-    documents.send(work, request.case_id, request.document_ids)
+    documents.mark_submitted(work, request.case_id, request.document_ids)
     facts = {"label": duty.terms.label, "document_ids": request.document_ids}
     case.apply("answer_duty", facts=facts)
     duty.answered_at, duty.remind_at = work.now, None

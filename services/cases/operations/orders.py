@@ -110,9 +110,9 @@ def _place(case: LockedCase, request: PlaceOrder) -> LockedOrder:
         order.ensure_water_in_order()
     case.apply("order_work", facts=order.facts())
     case.row.lapses_at = None
-    case.follow_work()
+    case.update_waiting_on()
     details = request.details
-    order.tell(
+    order.emit(
         OrderPlaced,
         zone_email=order.zone_email,
         description=details.description,
@@ -184,7 +184,7 @@ def change_order(request: ChangeOrder, work: Work) -> OrderView:
     order.ensure_water_in_order()
     order.row.details, order.row.urgent = details, False
     order.apply("change")
-    order.tell(OrderPlaced, changed=True, zone_email=order.zone_email)
+    order.emit(OrderPlaced, changed=True, zone_email=order.zone_email)
     return order.view()
 
 
@@ -199,7 +199,7 @@ def cancel_order(request: CancelOrder, work: Work) -> OrderView:
     stays_off = order.leaves_water_off
     if stays_off and not (request.sure and request.reason):
         raise InvalidRequest(errors=[FieldError(field="reason", code="who_turns_on")])
-    order.tell(
+    order.emit(
         OrderCancelled,
         reason=request.reason,
         zone_email=order.zone_email,
@@ -222,7 +222,7 @@ def accept_order(request: AcceptOrder, work: Work) -> OrderView:
     RoleMissing."""
     order = LockedOrder.load(work, request.order_id, seen=request.seen)
     order.apply("accept")
-    order.tell(OrderPlanned, told_wrong_time=order.told_wrong_time)
+    order.emit(OrderPlanned, told_wrong_time=order.told_wrong_time)
     return order.view()
 
 
@@ -246,9 +246,9 @@ def move_order(request: MoveOrder, work: Work) -> OrderView:
     stands = status in CONFIRMED and not moved
     order.apply("move", reason=request.reason, status=status if stands else None)
     if stands and not request.reason:
-        order.tell(OrderProgressed)
+        order.emit(OrderProgressed)
         return order.view()
-    order.tell(
+    order.emit(
         OrderPlanned,
         reason=request.reason,
         before=before if moved else None,
@@ -268,7 +268,7 @@ def reject_order(request: RejectOrder, work: Work) -> OrderView:
     stays_off = order.leaves_water_off
     if stays_off and not request.sure:
         raise InvalidRequest(errors=[FieldError(field="reason", code="water_stays_off")])
-    order.tell(OrderRejected, reason=request.reason, turn_on_missing=stays_off)
+    order.emit(OrderRejected, reason=request.reason, turn_on_missing=stays_off)
     order.call_off_needless_turn_on(request.reason)
     return order.view()
 
@@ -303,7 +303,7 @@ def reopen_order(request: ReopenOrder, work: Work) -> OrderView:
     """
     order = LockedOrder.load(work, request.order_id, seen=request.seen)
     order.reopen(request.reason)
-    order.tell(OrderReopened, reason=request.reason)
+    order.emit(OrderReopened, reason=request.reason)
     return order.view()
 
 
@@ -311,7 +311,7 @@ def _progress(request: OrderAction, work: Work, reason: str = "") -> OrderView:
     order = LockedOrder.load(work, request.order_id, seen=request.seen)
     order.apply(request.action, reason=reason)
     forgotten = order.row.status == "done" and order.water.is_forgotten
-    order.tell(OrderProgressed, reason=reason, turn_on_missing=forgotten)
+    order.emit(OrderProgressed, reason=reason, turn_on_missing=forgotten)
     return order.view()
 
 
@@ -336,6 +336,6 @@ def _postpone(request: OrderAction, work: Work, reason: str) -> OrderView:
     order.apply(request.action, reason=reason)
     wasted = request.action == "wasted_trip"
     order.row.wasted_trips += wasted
-    order.tell(OrderPostponed, reason=reason, wasted=wasted)
+    order.emit(OrderPostponed, reason=reason, wasted=wasted)
     order.give_up_window()
     return order.view()

@@ -30,7 +30,7 @@ def submit_case(request: SubmitCase, work: Work) -> CaseView:
         case.apply("submit")
         case.set_form(case.type.visible(row.form))
         attached = case.type.attachments(row.form)
-        files = documents.send(work, row.id, attached)
+        files = documents.mark_submitted(work, row.id, attached)
         row.submitted_at = work.now
         row.contact = PersonRef(person_id=work.actor.user_id, name=work.actor.name)
         submissions.add(work, row)
@@ -49,7 +49,7 @@ def _receive(case: LockedCase, filenames: dict[str, str], *, by: Actor) -> None:
     else:  # it has no property of its own
         row.place, row.property_text = followed.row.place, followed.row.property_text
         zone = followed.row.zone or FALLBACK
-    if row.zone == FALLBACK:  # a crew went out before anybody knew whose it was
+    if row.zone == FALLBACK:  # urgent orders may have been placed while it was a draft
         orders.move_to_zone(work.session, row.id, zone)
     case.move_to_zone(zone)
     case.schedule_interim_answer()

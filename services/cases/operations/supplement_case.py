@@ -32,7 +32,7 @@ def supplement_case(request: SupplementCase, work: Work) -> CaseView:
         raise EmptyAnswer(errors=[FieldError(field="text", code="required")])
     files = [*(each for answer in request.answers for each in answer.document_ids)]
     files = list(dict.fromkeys([*files, *request.document_ids]))
-    documents.send(work, request.case_id, files)
+    documents.mark_submitted(work, request.case_id, files)
     letter, answered, replaced, outcome = _answer_letter(case, request.answers)
     facts: dict[str, Any] = {
         "letter": letter,

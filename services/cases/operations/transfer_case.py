@@ -60,7 +60,7 @@ def _hand_over(case: LockedCase, firm: FirmRef, facts: dict[str, Any]) -> None:
 
     It has no contact until somebody of the new firm takes that.
     """
-    case.follow_identity()
+    case.refresh_names()
     row, work, previous, contact = case.row, case.work, case.row.firm, case.row.contact
     case.note("transfer", {"from": previous.name, "to": firm.name, **facts})
     reader = Actor(

@@ -48,5 +48,5 @@ def register_urgent_order(request: RegisterUrgentOrder, work: Work) -> OrderView
         origin=Origin(urgent_order=number, incident=request.incident),
     )
     order = LockedOrder.place(draft, request, number, for_firm=firm.ref)
-    order.tell(UrgentOrderRegistered, zone_email=order.zone_email, incident=request.incident)
+    order.emit(UrgentOrderRegistered, zone_email=order.zone_email, incident=request.incident)
     return order.view()

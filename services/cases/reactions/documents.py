@@ -44,7 +44,7 @@ def on_document_rejected(event: DocumentRejected, work: Work) -> None:
         return
     case, document_id = LockedCase(work, row), event.document_id
     if completion.take_out(work.session, row.id, document_id):
-        case.follow_work()
+        case.update_waiting_on()
         case.note("reject_document", {"filename": event.filename, "reason": event.reason})
         return
     sent_in = document_id in case.type.attachments(row.form) or letters.is_answered_with(
@@ -71,7 +71,7 @@ def _ask_for_another(case: LockedCase, event: DocumentRejected) -> None:
     facts = {"letter": letter.number, "filename": event.filename, "reason": event.reason}
     case.apply("reject_document", facts=facts)
     row.due_at = letter.due_at
-    deficiency_letters.tell(case, letter, letters.list_items(session, letter))
+    deficiency_letters.publish(case, letter, letters.list_items(session, letter))
 
 
 def _open_or_new_letter(case: LockedCase) -> Letter:

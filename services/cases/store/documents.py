@@ -126,7 +126,7 @@ def find(session: Session, case_id: str, ids: Collection[str]) -> dict[str, Case
     return {row.document_id: row for row in rows}
 
 
-def send(work: Work, case_id: str, ids: Collection[str]) -> dict[str, CaseDocument]:
+def mark_submitted(work: Work, case_id: str, ids: Collection[str]) -> dict[str, CaseDocument]:
     """Those files of the locked case belong to it from now on; being inspected is good enough.
 
     Raises DocumentNotReady for one that was rejected or removed, with `retry_after` for one whose

@@ -17,7 +17,7 @@ from services.chassis import clock
 from services.chassis.logging import logger
 from services.chassis.metrics import RPC_DROPPED
 from services.chassis.settings import settings
-from services.chassis.transport import topology
+from services.chassis.transport import topology, traffic
 from services.chassis.transport.raw_consumer import RawQueueConsumer
 
 log = logger(__name__)
@@ -110,6 +110,7 @@ class CallConsumer(RpcConsumer):
     def _hand_on(self, call: Call, message: Any) -> None:
         for provider in self._providers:
             if provider.method_name == call.method:
+                traffic.note_call()
                 provider.handle_call(call, message)
                 return
         refusal = {"code": "NoSuchOperation", "kind": "not_found", "facts": {}, "errors": []}

@@ -92,7 +92,7 @@ class LoopEntrypoint(Entrypoint):
         service = self.container.service_name
         if isinstance(spec, SweepSpec):
             once = partial(sweep_once, spec, service)
-            self.loops = [Loop(spec.name, spec.every, once, pace=spec.pace)]
+            self.loops = [Loop(spec.name, spec.every, once, pace=spec.pace, yields=spec.yields)]
         else:
             pool = Pool()
             self.loops = [
@@ -165,13 +165,14 @@ def at_start(run: Callable[[Work], int]) -> Any:
     return method
 
 
-def sweep(run: Callable[[Work], int], *, every: float, pace: float = 0) -> Any:
+def sweep(run: Callable[[Work], int], *, every: float, pace: float = 0, yields: float = 0) -> Any:
     """Run in a transaction every so many seconds, in one process at a time; returns items done.
 
     After a round that did something the next follows at once, or after `pace` seconds where that
-    leaves the machine to those who wait. `wake(<its name>, 1)` starts a round now.
+    leaves the machine to those who wait; while calls keep coming, up to `yields` seconds later.
+    `wake(<its name>, 1)` starts a round now.
     """
-    return _loop(SweepSpec(run, every, pace))
+    return _loop(SweepSpec(run, every, pace, yields))
 
 
 def pump(run: Callable[[], int], *, every: float, at_once: int = 1) -> Any:

@@ -10,10 +10,12 @@ from eventlet.event import Event as Signal
 from eventlet.timeout import Timeout
 from sqlalchemy import text
 
+from services.chassis import clock
 from services.chassis.db.transaction import begin
 from services.chassis.logging import logger
 from services.chassis.messages import Actor
 from services.chassis.metrics import SWEEPS, SWEPT
+from services.chassis.transport import traffic
 from services.chassis.transport.specs import PumpSpec, SweepSpec
 from services.chassis.wake import on_wake
 
@@ -50,7 +52,10 @@ class Pool:
 
 
 class Loop:
-    """Rounds of work; one that found something is followed by another after `pace` seconds."""
+    """Rounds of work; one that found something is followed by another after `pace` seconds.
+
+    While calls keep coming it waits longer, for `pace` seconds without one: `yields` at most.
+    """
 
     def __init__(
         self,
@@ -60,9 +65,10 @@ class Loop:
         pool: Pool | None = None,
         *,
         pace: float = 0,
+        yields: float = 0,
     ) -> None:
         self.name = name
-        self._pace = pace
+        self._pace, self._yields = pace, yields
         self._every = every
         self._once = work_once
         self._pool = pool or Pool()
@@ -124,6 +130,15 @@ class Loop:
                 self._sleep(rest)
             else:
                 eventlet.sleep(0)
+            if found:
+                self._yield_to_calls()
+
+    def _yield_to_calls(self) -> None:
+        end = clock.monotonic() + self._yields
+        while clock.monotonic() < end and traffic.seconds_since_call() < self._pace:
+            if self._woken:
+                return
+            self._sleep(self._pace)
 
     def _sleep(self, seconds: float) -> None:
         """Until woken or, as the poller, until the time is over."""

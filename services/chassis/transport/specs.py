@@ -48,6 +48,8 @@ class SweepSpec:
     every: float
     pace: float = 0
     """Seconds between two rounds while there is more to do."""
+    yields: float = 0
+    """Seconds that a round waits beyond that, at most, for a pause in the calls."""
 
     @property
     def name(self) -> str:

@@ -160,7 +160,7 @@ def test_a_round_killed_in_the_middle_is_done_again_and_each_case_follows_once(
 ) -> None:
     running = [desk.assigned() for _ in range(7)]
     desk.hear(renamed("Kran Nord AS", 2))
-    follow, calls = LockedCase.follow_identity, []
+    follow, calls = LockedCase.refresh_names, []
 
     def killed_at_the_second(case: LockedCase) -> None:
         calls.append(case)
@@ -169,7 +169,7 @@ def test_a_round_killed_in_the_middle_is_done_again_and_each_case_follows_once(
         follow(case)
 
     with monkeypatch.context() as broken:
-        broken.setattr(LockedCase, "follow_identity", killed_at_the_second)
+        broken.setattr(LockedCase, "refresh_names", killed_at_the_second)
         with pytest.raises(SystemExit):
             desk.swept("update_cases")
     assert sum(times_renamed(desk, case) for case in running) == 2, "those of the change itself"

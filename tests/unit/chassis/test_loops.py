@@ -8,6 +8,8 @@ import eventlet
 import pytest
 from eventlet.semaphore import Semaphore
 
+from services.chassis import clock
+from services.chassis.transport import traffic
 from services.chassis.transport.loops import Loop, Pool
 
 EVERY = 0.02
@@ -112,3 +114,26 @@ def test_a_loop_with_a_pace_rests_after_a_round_though_there_is_more_to_do() -> 
     loop.stop()
     thread.wait()
     assert len(rounds) == 1
+
+
+@pytest.mark.parametrize(("calls_end_at", "second_round_at"), [(0, 1), (2.5, 4), (100, 6)])
+def test_a_loop_that_yields_waits_for_a_pause_in_the_calls_but_not_for_ever(
+    monkeypatch: pytest.MonkeyPatch, calls_end_at: float, second_round_at: float
+) -> None:
+    now, rounds = [0.0], []
+
+    def sleep(seconds: float) -> None:
+        now[0] += seconds
+
+    def once() -> int:
+        rounds.append(now[0])
+        if len(rounds) == 2:
+            loop.stop()
+        return 1
+
+    loop = Loop("yielding", 60, once, pace=1, yields=5)
+    monkeypatch.setattr(loop, "_sleep", sleep)
+    monkeypatch.setattr(clock, "monotonic", lambda: now[0])
+    monkeypatch.setattr(traffic, "seconds_since_call", lambda: max(0, now[0] - calls_end_at))
+    loop.run()
+    assert rounds == [0, second_round_at]

@@ -49,6 +49,6 @@ TO_BE_BUILT: tuple[Status, ...] = (*APPROVED, "under_construction")
 """Approved, and not yet reported as done."""
 RESTING: tuple[Status, ...] = ("appealed", "closed")
 """An approval holds, if there was one, and the case itself asks for no more work."""
-HOLDS: tuple[Status, ...] = (*APPROVED, *BUILDING, *RESTING)
+IN_FORCE: tuple[Status, ...] = (*APPROVED, *BUILDING, *RESTING)
 """An approval holds, if there was one, and with it what it obliges to."""
 DECIDED: tuple[Status, ...] = (*APPROVED, "refused", "dismissed")

@@ -7,7 +7,7 @@ from dataclasses import replace
 from services.cases.domain.rows.row import (
     APPROVED,
     BUILDING,
-    HOLDS,
+    IN_FORCE,
     RESTING,
     TO_BE_BUILT,
     Transition,
@@ -114,7 +114,7 @@ WORKING: tuple[Transition, ...] = (
 DUTIES: tuple[Transition, ...] = (
     Transition(
         "answer_duty",
-        HOLDS,
+        IN_FORCE,
         None,
         "firm",
         "DutyAnswered",
@@ -123,7 +123,7 @@ DUTIES: tuple[Transition, ...] = (
     ),
     Transition(
         "remind_of_duty",
-        HOLDS,
+        IN_FORCE,
         None,
         "system",
         "DutyReminded",

@@ -7,52 +7,46 @@ import fcntl
 import hashlib
 import shutil
 import subprocess
+from collections.abc import Sequence
+from pathlib import Path
 
 from deploy.local.failure import CannotStart
 from deploy.local.paths import ROOT
 from deploy.local.speech import tell
 
-MADE_OF = (
-    "package.json",
-    "package-lock.json",
-    "gateway/portals/shared/openlayers.js",
-    "gateway/portals/shared/prosemirror.js",
-)
-STAMP = ROOT / "node_modules" / ".installed"
-STEPS = (
-    ("npm", "ci", "--ignore-scripts", "--no-audit", "--no-fund", "--loglevel=error"),
-    ("npm", "run", "--silent", "build"),
-)
+SHARED = ROOT / "gateway/portals/shared"
+PACKAGES = (ROOT / "package.json", ROOT / "package-lock.json")
+INSTALL = ("npm", "ci", "--ignore-scripts", "--no-audit", "--no-fund", "--loglevel=error")
+BUILD = ("npm", "run", "--silent", "build")
 
 
 def ensure() -> None:
-    """Install what is missing or changed.
+    """Install what is missing or changed, and bundle the scripts when one of them has changed."""
+    scripts = sorted([*SHARED.glob("*js"), *SHARED.glob("static/js/*.js")])
+    _ensure_made(".installed", PACKAGES, INSTALL, "Installing front-end packages")
+    _ensure_made(".built", (*PACKAGES, *scripts), BUILD, "Bundling the pages' scripts")
 
-    The stamp is written last, so a broken installation is repeated.
-    """
-    mark = hashlib.sha256(b"".join((ROOT / name).read_bytes() for name in MADE_OF)).hexdigest()
-    if _is_installed(mark):
-        return
-    with (ROOT / "package.json").open() as lock:
+
+def _ensure_made(name: str, sources: Sequence[Path], step: Sequence[str], doing: str) -> None:
+    """The stamp is written last, so a step that broke off is repeated."""
+    stamp = ROOT / "node_modules" / name
+    mark = hashlib.sha256(b"".join(source.read_bytes() for source in sources)).hexdigest()
+    with PACKAGES[0].open() as lock:
         fcntl.flock(lock, fcntl.LOCK_EX)
-        if not _is_installed(mark):
-            _install()
-            STAMP.write_text(mark)
+        if not stamp.exists() or stamp.read_text() != mark:
+            stamp.unlink(missing_ok=True)
+            tell(doing)
+            _run(step)
+            stamp.write_text(mark)
 
 
-def _is_installed(mark: str) -> bool:
-    return STAMP.exists() and STAMP.read_text() == mark
-
-
-def _install() -> None:
+def _run(step: Sequence[str]) -> None:
     if shutil.which("npm") is None:
         raise CannotStart(
             "Node.js with npm is missing: it installs the portal's front-end packages."
         )
-    tell("Installing front-end packages")
-    for step in STEPS:
-        done = subprocess.run(step, cwd=ROOT, capture_output=True, text=True, check=False)
-        if done.returncode != 0:
-            said = (done.stderr or done.stdout).strip().splitlines()
-            reason = next(iter(said), "no reason given")
-            raise CannotStart(f"{' '.join(step[:3])} failed: {reason}")
+    done = subprocess.run(step, cwd=ROOT, capture_output=True, text=True, check=False)
+    if done.returncode != 0:
+        said = (done.stderr or done.stdout).strip().splitlines()
+        reason = next(iter(said), "no reason given")
+        raise CannotStart(f"{' '.join(step[:3])} failed: {reason}")

@@ -43,6 +43,14 @@ def test_from_draft_to_decision(enter: Enter, inputs: dict[str, Path]) -> None:
     assert Path(download.value.path()).read_bytes().startswith(b"%PDF-")
 
 
+def test_a_page_is_a_handful_of_files(enter: Enter) -> None:
+    visitor = enter()
+    visitor.open("/logg-inn")
+    fetched = visitor.page.evaluate("performance.getEntriesByType('resource').map(f => f.name)")
+    scripts = {url for url in fetched if url.endswith(".js")}
+    assert 0 < len(scripts) <= 4, scripts
+
+
 def test_a_firm_registers_and_is_let_in(enter: Enter, phones: Phones) -> None:
     made_up = NewFirm.made_up()
     visitor = enter()

@@ -15,7 +15,7 @@ from tests.support.waiting import until
 
 pytestmark = [pytest.mark.system, pytest.mark.timeout(300)]
 POSITION = '[name="properties.0.position"]'
-LIBRARY = re.compile(r"/static/(openlayers|map)\.\w+\.js")
+LIBRARY = re.compile(r"/static/(openlayers|map-\w+)\.\w+\.js")
 
 
 def kept_point(firm: Window) -> list[float]:

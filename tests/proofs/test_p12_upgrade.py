@@ -13,7 +13,6 @@ from pathlib import Path
 
 import pytest
 
-from deploy.local.frontend import MADE_OF
 from deploy.local.paths import PYTHON, ROOT, DataFolder
 from deploy.local.processes import PROCESSES
 from deploy.local.testbed import Testbed
@@ -24,7 +23,7 @@ pytestmark = [
     pytest.mark.timeout(900),
     pytest.mark.skipif("UPGRADE" not in os.environ, reason="`PROOFS=P12 make proofs` tries it"),
 ]
-PACKAGES = ("requirements.lock", "requirements-dev.lock", *MADE_OF)
+PACKAGES = ("requirements.lock", "requirements-dev.lock", "package-lock.json")
 
 
 def test_the_release_before_is_upgraded_and_comes_back(tmp_path: Path) -> None:

@@ -16,7 +16,7 @@ from gateway.portals.shared.bundle import Sources, sources
 PREFIX = "/static/"
 KEPT = "public, max-age=31536000, immutable"
 _HASH_DIGITS = 10
-_REFERENCE = re.compile(rb"asset:([a-z0-9-]+\.[a-z0-9]+)|(?<=[\"'])\./([a-z0-9_-]+\.js)(?=[\"'])")
+_REFERENCE = re.compile(rb"asset:([a-z0-9-]+\.[a-z0-9]+)|(?<=[\"'])\./([\w-]+\.js)(?=[\"'])")
 _COMPRESSED = ("text/", "application/javascript", "image/svg")
 
 

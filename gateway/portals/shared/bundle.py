@@ -18,8 +18,10 @@ PARTS = (
     "data-size-workaround", "link", "button", "alert", "skip-link", "list", "divider", "badge",
     "breadcrumbs", "card", "details", "tag", "input", "field", "fieldset", "error-summary", "table",
 )  # fmt: skip
-BUNDLED = ("openlayers.js", "prosemirror.js")
-"""Libraries of which `npm run build` makes one file each, with the parts that are used."""
+BUNDLED = PACKAGES / ".bundled"
+"""What `build.mjs` makes of our modules and of the libraries."""
+PLAIN_SCRIPTS = ("boot.js", "offline.js")
+"""No modules: one is for browsers that know none, the other is the service worker."""
 OWN_STYLES = (
     "fonts", "frame", "elements", "forms", "lists", "case", "dialogue", "people", "security",
     "duty", "viewer", "small", "themes", "print",
@@ -32,12 +34,12 @@ def sources() -> Sources:
         "portal.css": b"\n".join(_styles()),
         "map.css": _own_style("map"),
         "editor.css": _own_style("editor"),
-        **{name: (PACKAGES / ".bundled" / name).read_bytes() for name in BUNDLED},
+        **{file.name: file.read_bytes() for file in sorted(BUNDLED.iterdir())},
         "htmx.js": (PACKAGES / "htmx.org/dist/htmx.min.js").read_bytes(),
         "inter.woff2": _inter("latin"),
         "inter-ext.woff2": _inter("latin-ext"),
         "favicon.svg": (OWN / "favicon.svg").read_bytes(),
-        **{file.name: file.read_bytes() for file in sorted((OWN / "js").glob("*.js"))},
+        **{name: (OWN / "js" / name).read_bytes() for name in PLAIN_SCRIPTS},
     }
 
 

@@ -94,6 +94,20 @@ function isAnotherPage({ xhr, pathInfo }) {
   return new URL(xhr.responseURL).pathname !== new URL(pathInfo.requestPath, location).pathname;
 }
 
+// What somebody has unfolded stays so, wherever it stands in the new part.
+function keepUnfolded(part) {
+  const titleOf = (details) => details.querySelector("summary")?.textContent;
+  const unfolded = [...part.querySelectorAll("details.more[open]")].map(titleOf);
+  const unfold = () => {
+    const all = [...(now(part)?.querySelectorAll("details.more") ?? [])];
+    for (const title of unfolded) {
+      const found = all.filter((details) => titleOf(details) === title);
+      if (found.length === 1) found[0].open = true;
+    }
+  };
+  if (unfolded.length) queueMicrotask(unfold); // htmx swaps before it returns
+}
+
 export function watchAnswers() {
   document.body.addEventListener("htmx:oobBeforeSwap", ({ detail }) => {
     if (isBeingWritten(detail.target)) detail.shouldSwap = false;
@@ -106,6 +120,8 @@ export function watchAnswers() {
     } else if (isBeingWritten(part) || isPlaying(part)) {
       detail.shouldSwap = false;
       held.add(nameOf(part));
+    } else {
+      keepUnfolded(part);
     }
   });
   document.body.addEventListener("htmx:afterRequest", answered);

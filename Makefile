@@ -3,7 +3,7 @@
 
 LOCAL = python3 -m deploy.local
 
-.PHONY: up down set-up status follow backup restore test check audit bench proofs fuzz browsers images manual-pictures
+.PHONY: up down set-up status follow backup restore test check audit bench proofs fuzz faults browsers images manual-pictures
 
 up:  ## run everything with demo data until Ctrl-C; ARGS=--no-seed for an empty portal
 	@exec $(LOCAL) up $(ARGS)
@@ -52,3 +52,6 @@ browsers:  ## the main job in Firefox and in Safari's engine
 
 fuzz:  ## generated requests over the whole description of the API, as people of each role
 	@$(LOCAL) fuzz $(ARGS)
+
+faults:  ## put 60 faults into a copy of the code, one at a time, and see how many the tests notice; ARGS="--seed 1"
+	@$(LOCAL) faults $(ARGS)

@@ -22,6 +22,7 @@ TAKE_OPTIONS = {
     "bench": "the measurements",
     "proofs": "the proofs",
     "fuzz": "generated requests",
+    "faults": "the tests with faults put into the code",
     "manual-pictures": "the camera",
 }
 

@@ -1,5 +1,5 @@
-"""`make test`, `make bench`, `make proofs`, `make fuzz`, `make check`, `make set-up` and the status
-list.
+"""`make test`, `make bench`, `make proofs`, `make fuzz`, `make faults`, `make check`, `make set-up`
+and the status list.
 """
 
 import json
@@ -21,6 +21,7 @@ COMMANDS = {
     "manual-pictures": (*PYTEST, "tests/browser/manual_pictures.py"),
     "bench": ("-m", "tests.bench"),
     "fuzz": ("-m", "tests.fuzz"),
+    "faults": ("-m", "tests.faults"),
 }
 NEED_A_SYSTEM = ("bench", "fuzz")
 """The others run tests, and each process of tests starts a system when one asks for it."""

@@ -1,0 +1,99 @@
+"""Draw faults by lot, put each into a copy of the code, and run the tests that run its lines.
+
+Those are unit and storage tests; a first run of them all notes which runs what. A fault that only
+a test of the whole system can notice is tried by its number, with that test named.
+"""
+
+from __future__ import annotations
+
+import argparse
+import re
+import shutil
+import subprocess
+import sys
+import tempfile
+from pathlib import Path
+
+from deploy.local.description import VARIABLE
+from deploy.local.paths import OTHERS_MAY_PASS, ROOT
+from deploy.local.speech import tell
+from deploy.local.testbed import Testbed
+from tests.faults import reach
+from tests.faults.kinds import Fault, draw, find_all
+
+NOTES = ROOT / "var" / "reach"
+LINKED = (".venv", "node_modules")
+PYTEST = (sys.executable, "-m", "pytest", "-q", "-p", "no:cacheprovider")
+MOST_TESTS = 150
+"""Of those that run a line; what is not noticed by so many counts as not noticed."""
+AIM = 0.9
+
+
+def _arguments() -> argparse.Namespace:
+    parser = argparse.ArgumentParser(prog="make faults ARGS=...", description=__doc__)
+    parser.add_argument("--seed", type=int, required=True, help="the same draws the same faults")
+    parser.add_argument("--count", type=int, default=60)
+    parser.add_argument("--only", type=int, action="append", help="the fault of this number")
+    parser.add_argument("--keep-notes", action="store_true", help="the code has not changed since")
+    parser.add_argument("tests", nargs="*", help="these tests instead, with a system of their own")
+    return parser.parse_args()
+
+
+def take_notes(environment: dict[str, str]) -> None:
+    """Of what each test runs. A test that fails without a fault ends the run: it proves nothing."""
+    shutil.rmtree(NOTES, ignore_errors=True)
+    NOTES.mkdir(parents=True)
+    command = [*PYTEST, "-p", reach.__name__, "-n", "2", "tests/unit", "tests/storage"]
+    subprocess.run(command, cwd=ROOT, env={**environment, reach.FOLDER: str(NOTES)}, check=True)
+
+
+def noticed_by(fault: Fault, tests: list[str], copy: Path, environment: dict[str, str]) -> str:
+    """The first of the tests that fails with the fault in the copy; empty when none does."""
+    if not tests:
+        return ""
+    file = copy / fault.path
+    source = file.read_bytes()
+    file.write_bytes(fault.put_into(source))
+    try:
+        command = [*PYTEST, "-x", "--tb=no", *tests]
+        ran = subprocess.run(
+            command, cwd=copy, env=environment, capture_output=True, text=True, check=False
+        )
+    finally:
+        file.write_bytes(source)
+    failed = re.search(r"^(?:FAILED|ERROR) (tests/\S+)", ran.stdout, re.MULTILINE)
+    if ran.returncode and not failed:
+        raise RuntimeError(f"The tests did not run with {fault}: {ran.stdout}{ran.stderr}")
+    return failed[1] if failed else ""
+
+
+def _copy_code(to: Path) -> None:
+    shutil.copytree(ROOT, to, ignore=shutil.ignore_patterns(".git", "var", *LINKED))
+    for name in LINKED:
+        (to / name).symlink_to(ROOT / name)
+
+
+def main() -> int:
+    """1 when less than nine in ten were noticed."""
+    chosen = _arguments()
+    drawn = dict(enumerate(draw(find_all(ROOT), chosen.seed, chosen.count), 1))
+    faults, noticed = {number: drawn[number] for number in chosen.only or drawn}, 0
+    with Testbed(("postgres",)) as bed, tempfile.TemporaryDirectory() as folder:
+        environment = {**bed.environment(), "PYTHONDONTWRITEBYTECODE": "1"}
+        if chosen.tests:
+            del environment[VARIABLE]
+        elif not chosen.keep_notes:
+            take_notes(environment)
+        Path(folder).chmod(OTHERS_MAY_PASS)
+        _copy_code(copy := Path(folder, "code"))
+        for number, fault in faults.items():
+            tests = chosen.tests or reach.find_tests(NOTES, fault)[:MOST_TESTS]
+            test = noticed_by(fault, tests, copy, environment)
+            noticed += bool(test)
+            tell(f"{number:>2} {fault}\n   {test or f'NOT NOTICED by {len(tests)} tests'}")
+    tell(f"{noticed} of {len(faults)} faults noticed")
+    return int(noticed < AIM * len(faults))
+
+
+if __name__ == "__main__":
+    sys.exit(main())

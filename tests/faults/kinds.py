@@ -1,0 +1,147 @@
+"""Small mistakes that a programmer makes, and every place in the product where each would fit."""
+
+from __future__ import annotations
+
+import ast
+from collections.abc import Callable, Iterator
+from dataclasses import dataclass
+from itertools import product
+from pathlib import Path
+from random import Random
+
+PRODUCT = ("services", "gateway")
+Located = ast.expr | ast.stmt
+Changes = Iterator[tuple[Located, str]]
+"""A piece of code, and what stands there instead."""
+FLIPPED: dict[type[ast.cmpop], tuple[ast.cmpop, ...]] = {
+    ast.Eq: (ast.NotEq(),),
+    ast.NotEq: (ast.Eq(),),
+    ast.Lt: (ast.Gt(), ast.LtE()),
+    ast.LtE: (ast.GtE(), ast.Lt()),
+    ast.Gt: (ast.Lt(), ast.GtE()),
+    ast.GtE: (ast.LtE(), ast.Gt()),
+}
+"""An order is turned round, or wrong at its very edge."""
+ENTRIES = {"record", "emit", "note"}
+
+
+@dataclass(frozen=True)
+class Fault:
+    """One mistake at one place."""
+
+    kind: str
+    path: str
+    node: Located
+    instead: str
+    is_in_function: bool
+
+    @property
+    def lines(self) -> range:
+        """Those it changes."""
+        return range(self.node.lineno, (self.node.end_lineno or self.node.lineno) + 1)
+
+    def put_into(self, source: bytes) -> bytes:
+        """The file with the fault in it."""
+        lines, node = source.splitlines(keepends=True), self.node
+        start = len(b"".join(lines[: self.lines[0] - 1])) + node.col_offset
+        end = len(b"".join(lines[: self.lines[-1] - 1])) + (node.end_col_offset or 0)
+        instead = f"({self.instead})" if isinstance(node, ast.expr) else self.instead
+        return source[:start] + instead.encode() + source[end:]
+
+    def __str__(self) -> str:
+        before = " ".join(ast.unparse(self.node).split())
+        return f"{self.path}:{self.node.lineno} {self.kind}: {before[:90]} -> {self.instead[:90]}"
+
+
+def flipped_comparison(node: ast.AST) -> Changes:
+    """`a < b` becomes `a > b` or `a <= b`."""
+    if isinstance(node, ast.Compare) and len(node.ops) == 1:
+        for operator in FLIPPED.get(type(node.ops[0]), ()):
+            yield node, ast.unparse(ast.Compare(node.left, [operator], node.comparators))
+
+
+def dropped_guard(node: ast.AST) -> Changes:
+    """A refusal is never raised, an `ensure_...` never called, a row not locked."""
+    match node:
+        case ast.If(test=test, body=[ast.Raise()]):
+            yield test, "False"
+        case ast.Expr(value=ast.Call() as call) if _name(call).lstrip("_").startswith("ensure"):
+            yield node, "pass"
+        case ast.Call(func=ast.Attribute(attr="with_for_update", value=query)):
+            yield node, ast.unparse(query)
+
+
+def dropped_condition(node: ast.AST) -> Changes:
+    """One of several that must all hold, in Python or in a query."""
+    match node:
+        case ast.BoolOp(op=ast.And(), values=[_, *later]):  # the first often only guards the rest
+            yield from ((each, "True") for each in later)
+        case ast.Call(func=ast.Attribute(attr="where"), args=[_, _, *_] as conditions):
+            yield from ((each, "True") for each in conditions if not isinstance(each, ast.Starred))
+
+
+def lost_entry(node: ast.AST) -> Changes:
+    """Nothing is written to the trail, the timeline or the outbox."""
+    match node:
+        case ast.Expr(value=ast.Call() as call) if _name(call) in ENTRIES:
+            yield node, "pass"
+
+
+def wrong_date(node: ast.AST) -> Changes:
+    """A period is twice as long, or counted the other way."""
+    match node:
+        case ast.Call(keywords=[_, *_]) if _name(node) == "timedelta":
+            yield node, f"2 * {ast.unparse(node)}"
+        case ast.BinOp(op=ast.Add() | ast.Sub() as sign, left=left, right=right) if _is_time(node):
+            other = ast.Sub() if isinstance(sign, ast.Add) else ast.Add()
+            yield node, ast.unparse(ast.BinOp(left, other, right))
+
+
+KINDS: tuple[Callable[[ast.AST], Changes], ...] = (
+    flipped_comparison,
+    dropped_guard,
+    dropped_condition,
+    lost_entry,
+    wrong_date,
+)
+
+
+def find_all(root: Path) -> list[Fault]:
+    """In the product's code, but for its migrations."""
+    paths = sorted(path for folder in PRODUCT for path in (root / folder).rglob("*.py"))
+    return [
+        fault
+        for path in paths
+        if "migrations" not in path.parts
+        for fault in find_in(str(path.relative_to(root)), path.read_bytes())
+    ]
+
+
+def find_in(path: str, source: bytes) -> Iterator[Fault]:
+    """In one file."""
+    nodes = list(ast.walk(ast.parse(source)))
+    functions = [node for node in nodes if isinstance(node, ast.FunctionDef | ast.AsyncFunctionDef)]
+    inside = {node for function in functions for node in ast.walk(function)}
+    for node, kind in product(nodes, KINDS):
+        for piece, instead in kind(node):
+            yield Fault(kind.__name__.replace("_", " "), path, piece, instead, node in inside)
+
+
+def draw(faults: list[Fault], seed: int, count: int) -> list[Fault]:
+    """By lot, equally many of each kind."""
+    dice, kinds = Random(seed), sorted({fault.kind for fault in faults})
+    return [
+        fault
+        for kind in kinds
+        for fault in dice.sample([f for f in faults if f.kind == kind], count // len(kinds))
+    ]
+
+
+def _name(call: ast.Call) -> str:
+    return getattr(call.func, "attr", "") or getattr(call.func, "id", "")
+
+
+def _is_time(node: ast.BinOp) -> bool:
+    left, right = ast.unparse(node.left), ast.unparse(node.right)
+    is_instant = left.endswith(("now", "now()", "today", "today()", "_at")) or left == "at"
+    return right.startswith("timedelta(") or (is_instant and right.isupper())

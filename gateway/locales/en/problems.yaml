@@ -22,6 +22,7 @@ field:
   date_invalid: Write a valid date.
   date_in_the_past: The date must be today or later.
   ends_too_early: The end must come after the beginning, and lie ahead.
+  over_a_year_ahead: That is more than a year ahead. Check the year.
   instant_passed: Choose a time ahead, or leave the field empty.
   answered_meanwhile: A colleague has answered the item. Read the answer, and send again if yours is to take its place.
   email_invalid: 'Write the address like this: name@firm.no'

@@ -22,6 +22,7 @@ field:
   date_invalid: Skriv en gyldig dato.
   date_in_the_past: Datoen må være i dag eller senere.
   ends_too_early: Slutten må komme etter starten, og være fram i tid.
+  over_a_year_ahead: Tidspunktet er mer enn ett år fram i tid. Sjekk årstallet.
   instant_passed: Velg et tidspunkt fram i tid, eller la feltet stå tomt.
   answered_meanwhile: En kollega har svart på punktet. Les svaret, og send på nytt hvis ditt skal stå i stedet.
   email_invalid: 'Skriv adressen slik: navn@firma.no'

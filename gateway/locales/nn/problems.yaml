@@ -22,6 +22,7 @@ field:
   date_invalid: Skriv ein gyldig dato.
   date_in_the_past: Datoen må vere i dag eller seinare.
   ends_too_early: Slutten må kome etter starten, og vere fram i tid.
+  over_a_year_ahead: Tidspunktet er meir enn eitt år fram i tid. Sjekk årstalet.
   instant_passed: Vel eit tidspunkt fram i tid, eller lat feltet stå tomt.
   answered_meanwhile: Ein kollega har svara på punktet. Les svaret, og send på nytt om ditt skal stå i staden.
   email_invalid: 'Skriv adressa slik: namn@firma.no'

@@ -12,6 +12,8 @@ from services.notify.contract.types.public_notices import PublicNoticeKind
 
 GOOD_NEWS_SHOWN = timedelta(days=1)
 """How long the end of a matter stands on the front page."""
+FURTHEST = timedelta(days=366)
+"""A later time is taken for a slip in the year."""
 _CLOSURES: frozenset[PublicNoticeKind] = frozenset(
     {"planned_closure", "acute_closure", "changed_time"}
 )
@@ -72,6 +74,9 @@ def times(
         raise _wrong("ends_at", "missing")
     if end and end <= (max(start, now) if start else now):
         raise _wrong("ends_at", "ends_too_early")
+    for field, at in (("starts_at", start), ("ends_at", end)):
+        if at and at > now + FURTHEST:
+            raise _wrong(field, "over_a_year_ahead")
     return start, end
 
 

@@ -257,6 +257,7 @@ def test_what_does_not_follow_is_refused(desk: Desk) -> None:
         ({"starts_at": None}, "starts_at"),
         ({"ends_at": None}, "ends_at"),
         ({"kind": "acute_closure", "ends_at": clock.now() - timedelta(hours=1)}, "ends_at"),
+        ({"ends_at": clock.now() + timedelta(days=367)}, "ends_at"),
     ],
 )
 def test_a_closure_says_when(desk: Desk, own: dict[str, Any], field: str) -> None:

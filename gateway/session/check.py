@@ -5,12 +5,14 @@ from __future__ import annotations
 import asyncio
 import hashlib
 from collections import OrderedDict
+from collections.abc import Callable
 from dataclasses import dataclass
 
 from gateway.rpc import Services
 from gateway.settings import Portal
 from services.chassis import clock
 from services.chassis.messages import Envelope
+from services.identity.contract.events.firms import FirmMerged
 from services.identity.contract.events.sessions import SessionEnded
 from services.identity.contract.operations.api_keys import CheckApiKey
 from services.identity.contract.operations.origin import Caller as Origin
@@ -81,11 +83,17 @@ class SessionCheck:
         self._known.pop(_name(secret, portal), None)
 
     def on_event(self, envelope: Envelope) -> None:
-        """Drop an ended session at once, wherever it was ended."""
+        """Drop an ended session at once, wherever it was ended, and those of a merged firm: its
+        cases are the other firm's now, and so are its people.
+        """
         if envelope.type == SessionEnded.type_name():
-            ended = envelope.data.get("session_id")
-            for name in [n for n, k in self._known.items() if k.checked.session_id == ended]:
-                del self._known[name]
+            self._drop(lambda checked: checked.session_id == envelope.data.get("session_id"))
+        elif envelope.type == FirmMerged.type_name():
+            self._drop(lambda checked: checked.actor.firm_id == envelope.data.get("firm_id"))
+
+    def _drop(self, is_outdated: Callable[[CheckedSession], bool]) -> None:
+        for name in [name for name, known in self._known.items() if is_outdated(known.checked)]:
+            del self._known[name]
 
     async def _ask(self, name: str, request: Question, trace: str, *, used: bool) -> CheckedSession:
         asked_at = clock.monotonic()

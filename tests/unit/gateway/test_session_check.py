@@ -10,6 +10,7 @@ from httpx import AsyncClient
 from gateway.rpc import RemoteRefusal
 from gateway.session.check import SessionCheck
 from services.chassis import clock
+from services.identity.contract.events.firms import FirmMerged
 from services.identity.contract.events.sessions import SessionEnded
 from services.identity.contract.operations.sessions import CheckSession
 from tests.unit.gateway.bus import Bus
@@ -52,6 +53,16 @@ async def test_an_ended_session_is_refused_at_once(check: SessionCheck, bus: Bus
     )
     with pytest.raises(RemoteRefusal, match="SessionEnded"):
         await check.check("kari", "contractor")
+
+
+async def test_whoever_works_for_a_merged_firm_acts_for_the_other_at_once(
+    check: SessionCheck, bus: Bus
+) -> None:
+    await check.check("kari", "contractor")
+    bus.open_session("kari", KARI.model_copy(update={"firm_id": "larger"}))
+    for merged, acts_for in (("another", KARI.firm_id), (KARI.firm_id, "larger")):
+        bus.tell(FirmMerged.model_construct(firm_id=merged, into="larger"))
+        assert (await check.check("kari", "contractor")).actor.firm_id == acts_for
 
 
 async def test_an_open_stream_keeps_no_idle_session_alive(check: SessionCheck, bus: Bus) -> None:

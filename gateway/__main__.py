@@ -13,7 +13,7 @@ from gateway.edge.timed_connection import TimedConnection
 from gateway.rpc import Services
 from gateway.settings import GatewaySettings, gateway_settings
 from gateway.state import Gateway
-from services.chassis import health
+from services.chassis import garbage, health
 from services.chassis.logging import logger, set_up
 
 log = logger(__name__)
@@ -68,7 +68,9 @@ def main() -> None:
     warnings.filterwarnings("ignore", category=UnsupportedFieldAttributeWarning)
     settings = gateway_settings()
     health.serve(settings.metrics_port, {})  # apart from the portals, whose address anybody may ask
-    server_for(settings, Services(settings.amqp_uri)).run()
+    server = server_for(settings, Services(settings.amqp_uri))
+    garbage.freeze_what_is_loaded()
+    server.run()
 
 
 if __name__ == "__main__":

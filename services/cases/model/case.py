@@ -174,7 +174,7 @@ class Case(Base):
         current = self.current_firm or self.stored_firm
         if self.is_running:
             return current
-        return self.stored_firm.model_copy(update={"firm_id": current.firm_id})
+        return FirmRef(firm_id=current.firm_id, name=self.firm_name, orgnr=self.firm_orgnr)
 
     @firm.setter
     def firm(self, firm: FirmRef) -> None:

@@ -4,17 +4,31 @@ from __future__ import annotations
 
 from collections.abc import Collection, Sequence
 from datetime import datetime
+from functools import cache
+from typing import Any
 
-from sqlalchemy import ColumnElement, exists, func, or_, select
+from sqlalchemy import (
+    ARRAY,
+    ColumnElement,
+    Select,
+    SQLColumnExpression,
+    Text,
+    any_,
+    bindparam,
+    exists,
+    func,
+    or_,
+    select,
+)
 from sqlalchemy.dialects.postgresql import insert
-from sqlalchemy.orm import InstrumentedAttribute, Session, aliased
+from sqlalchemy.orm import Session, aliased
 
 from services.cases.contract.operations.dialogue import ListMessages, SendMessage
 from services.cases.contract.types.dialogue import Side
 from services.cases.model import Case, CaseMessage, MessageReading
 from services.chassis.db.work import Work
 from services.chassis.ids import new_id
-from services.chassis.messages import Actor
+from services.chassis.messages import Actor, Audience
 
 
 def side_of(actor: Actor) -> Side:
@@ -22,9 +36,9 @@ def side_of(actor: Actor) -> Side:
     return "firm" if actor.audience == "contractor" else "utility"
 
 
-def readable_by(actor: Actor) -> ColumnElement[bool]:
+def readable_by(audience: Audience) -> ColumnElement[bool]:
     """Of a case one sees, the messages one may read: internal notes are the utility's own."""
-    if actor.audience == "operator":
+    if audience == "operator":
         return CaseMessage.id.is_not(None)
     return CaseMessage.kind != "internal_note"
 
@@ -33,7 +47,9 @@ def list_page(
     session: Session, actor: Actor, wanted: ListMessages
 ) -> tuple[Sequence[CaseMessage], str | None]:
     """The newest before the cursor, oldest first, and the cursor of older ones."""
-    query = select(CaseMessage).where(CaseMessage.case_id == wanted.case_id, readable_by(actor))
+    query = select(CaseMessage).where(
+        CaseMessage.case_id == wanted.case_id, readable_by(actor.audience)
+    )
     if wanted.cursor:
         query = query.where(CaseMessage.number < int(wanted.cursor))
     rows = session.scalars(query.order_by(CaseMessage.number.desc()).limit(wanted.limit + 1))
@@ -77,7 +93,7 @@ def mark_read(work: Work, case: Case, up_to: int) -> int:
         CaseMessage.case_id == case.id,
         CaseMessage.number <= up_to,
         CaseMessage.by_id != actor.user_id,
-        readable_by(actor),
+        readable_by(actor.audience),
         ~_read_by(actor.user_id),
     )
     ids = work.session.scalars(unread).all()
@@ -119,21 +135,28 @@ def count_unread(session: Session, actor: Actor, case_ids: Collection[str]) -> d
     """
     if not case_ids:
         return {}
-    read = _read_by(actor.user_id)
-    if actor.audience == "operator":
+    asked = {"case_ids": list(case_ids), "reader": actor.user_id}
+    return {row[0]: row[1] for row in session.execute(_unread_by_case(actor.audience), asked)}
+
+
+@cache
+def _unread_by_case(audience: Audience) -> Select[str, int]:
+    """Built once for each side: every list asks it."""
+    reader = bindparam("reader", type_=Text)
+    read = _read_by(reader)
+    if audience == "operator":
         read = or_(read, _read_by(Case.caseworker_id))
-    rows = session.execute(
+    return (
         select(CaseMessage.case_id, func.count())
         .join(Case, Case.id == CaseMessage.case_id)
         .where(
-            CaseMessage.case_id.in_(case_ids),
-            CaseMessage.by_id != actor.user_id,
-            readable_by(actor),
+            CaseMessage.case_id == any_(bindparam("case_ids", type_=ARRAY(Text))),
+            CaseMessage.by_id != reader,
+            readable_by(audience),
             ~read,
         )
         .group_by(CaseMessage.case_id)
     )
-    return {row[0]: row[1] for row in rows}
 
 
 def count_unread_by_side(session: Session, case: Case, side: Side) -> int:
@@ -166,6 +189,6 @@ def count_mailed(session: Session, case_id: str, person_id: str, since: datetime
     return session.scalar(mailed) or 0
 
 
-def _read_by(person_id: str | InstrumentedAttribute[str | None]) -> ColumnElement[bool]:
+def _read_by(person_id: str | SQLColumnExpression[Any]) -> ColumnElement[bool]:
     reading = aliased(MessageReading)
     return exists().where(reading.message_id == CaseMessage.id, reading.person_id == person_id)

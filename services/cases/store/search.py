@@ -12,13 +12,11 @@ from sqlalchemy import (
     Select,
     and_,
     case,
-    cast,
     func,
     select,
     true,
     tuple_,
 )
-from sqlalchemy.dialects.postgresql import REGCONFIG
 from sqlalchemy.orm import InstrumentedAttribute, Session, load_only
 
 from services.cases.contract.case_numbers import full_number
@@ -78,14 +76,19 @@ SHOWN = (
     Case.due_order,
     Case.sent_order,
 )
+_ONLY_SHOWN = load_only(*SHOWN, raiseload=True)
 SEARCHED = (Case.search, Case.pieces, Case.search_text)
 Conditions = list[ColumnElement[bool]]
 FREQUENT, FIRST = 0.01, 4000
 """What more than this share of all cases has fills a page among so many first cases of a list."""
 FEW = 300
 """Hits that are looked up one by one, whoever's they are and whenever they changed."""
-_NORWEGIAN = cast("norwegian", REGCONFIG)
-_QUOTED = 'MaxFragments=1, MaxWords=12, MinWords=5, StartSel="", StopSel=""'
+_QUOTES = """
+SELECT id, ts_headline('norwegian', answers_text, query,
+    'MaxFragments=1, MaxWords=12, MinWords=5, StartSel="", StopSel=""')
+FROM "case", websearch_to_tsquery('norwegian', %(q)s) AS query
+WHERE id = ANY(%(ids)s) AND to_tsvector('norwegian', answers_text) @@ query
+"""
 
 
 @dataclass(frozen=True)
@@ -114,10 +117,8 @@ def quote_answers(session: Session, case_ids: Sequence[str], q: str) -> dict[str
     """Where the answers of those cases say what was searched for, in a few words."""
     if not q.strip() or not case_ids:
         return {}
-    query = func.websearch_to_tsquery(_NORWEGIAN, q)
-    quoted = select(Case.id, func.ts_headline(_NORWEGIAN, Case.answers_text, query, _QUOTED))
-    says_so = func.to_tsvector(_NORWEGIAN, Case.answers_text).op("@@")(query)
-    return {row[0]: row[1] for row in session.execute(quoted.where(Case.id.in_(case_ids), says_so))}
+    found = session.connection().exec_driver_sql(_QUOTES, {"q": q, "ids": list(case_ids)})
+    return {row[0]: row[1] for row in found}
 
 
 def _listed(work: Work, wanted: ListCases) -> list[ListedCase]:
@@ -234,7 +235,7 @@ def _rows(work: Work, wanted: ListCases, query: Select[Case]) -> list[ListedCase
         query.add_columns(CaseSeen.at, Zone.name)
         .outerjoin(CaseSeen, mine)
         .outerjoin(Zone, its_zone)
-        .options(load_only(*SHOWN, raiseload=True))
+        .options(_ONLY_SHOWN)
         .order_by(*_order(wanted, SORTS[wanted.sort][0], Case.id))
         .limit(wanted.limit + 1)
     )

@@ -20,7 +20,7 @@ from eventlet.semaphore import Semaphore  # noqa: E402
 from nameko.runners import ServiceRunner  # noqa: E402
 from sqlalchemy import text  # noqa: E402
 
-from services.chassis import health, offload  # noqa: E402
+from services.chassis import garbage, health, offload  # noqa: E402
 from services.chassis.db.inbox import count_unhandled, park_spent  # noqa: E402
 from services.chassis.db.tidying import tidy  # noqa: E402
 from services.chassis.db.transaction import begin, engine  # noqa: E402
@@ -103,6 +103,7 @@ def main(named: str) -> None:
     eventlet.spawn(house.run)
     eventlet.spawn(tidying.run)
     runner.start()
+    garbage.freeze_what_is_loaded()
     log.info("service_ready", service=service)
     waiter = eventlet.spawn(runner.wait)
     while True:

@@ -13,6 +13,7 @@ from xdist.scheduler.loadscope import LoadScopeScheduling
 from deploy.local.description import VARIABLE, Description
 from deploy.local.failure import CannotStart
 from deploy.local.testbed import Testbed
+from services.chassis import garbage
 from tests.support.s3_server import S3Server
 
 settings.register_profile("any machine", deadline=None)
@@ -65,6 +66,11 @@ class FileByFile(LoadScopeScheduling):
 def pytest_xdist_make_scheduler(config: pytest.Config, log: object) -> FileByFile:
     """Ours, whenever there is more than one process."""
     return FileByFile(config, log)
+
+
+def pytest_collection_finish() -> None:
+    """All of the product and thousands of tests are loaded, and stay."""
+    garbage.freeze_what_is_loaded()
 
 
 def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:

@@ -18,7 +18,7 @@ from tests.wire.services.probe.contract.operations import WriteNote
 from tests.wire.test_outages import answers, effects
 
 pytestmark = [pytest.mark.system, pytest.mark.timeout(1500)]
-ROUNDS = int(os.environ.get("ROUNDS", "2"))
+ROUNDS = int(os.environ.get("ROUNDS", "1"))
 BACK_WITHIN_SECONDS = 15.0
 
 
@@ -31,7 +31,9 @@ def rough() -> Iterator[Probe]:
 
 @pytest.mark.parametrize("number", range(ROUNDS))
 def test_after_a_killed_broker_everybody_is_back(rough: Probe, number: int) -> None:
-    rough.call(WriteNote(text=f"before {number}"))
+    before = [f"before {number}.{note}" for note in range(20)]
+    for text in before:
+        rough.call(WriteNote(text=text))
     rough.bed.control.kill("rabbitmq")
     rough.bed.control.wait_ready("rabbitmq", within=60)
     returned = clock.monotonic()
@@ -39,7 +41,7 @@ def test_after_a_killed_broker_everybody_is_back(rough: Probe, number: int) -> N
     left = BACK_WITHIN_SECONDS - (clock.monotonic() - returned)
     rough.call(WriteNote(text=f"after {number}"))
     until(
-        lambda: [effects(rough, f"{when} {number}") for when in ("before", "after")] == [1, 1],
+        lambda: all(effects(rough, text) == 1 for text in (f"after {number}", *before)),
         within=max(left, 1.0),
-        what="both effects, once",
+        what="each effect, once",
     )

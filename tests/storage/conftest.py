@@ -12,7 +12,7 @@ from contextlib import ExitStack
 from pathlib import Path
 
 import pytest
-from sqlalchemy import create_engine, text
+from sqlalchemy import Engine, create_engine, text
 
 from deploy.local.description import Description
 from services.chassis.db.transaction import engine, sessions
@@ -38,13 +38,24 @@ class Databases:
         self._bed = bed
         self._stack = stack
         self._made: dict[str, str] = {}
+        self._owners: dict[str, Engine] = {}
 
     def url(self, service: str) -> str:
         """Its address."""
         if service not in self._made:
-            made = fresh_database(self._bed.superuser_url, service, f"storage_{service}")
+            made = fresh_database(
+                self._bed.superuser_url, service, f"storage_{service}", durable=False
+            )
             self._made[service] = self._stack.enter_context(made)
         return self._made[service]
+
+    def empty(self, service: str) -> None:
+        """Of every row."""
+        if service not in self._owners:
+            self._owners[service] = create_engine(self.url(service), pool_pre_ping=True)
+            self._stack.callback(self._owners[service].dispose)
+        with self._owners[service].begin() as connection:
+            connection.execute(text(_EMPTY))
 
     def environment(self, service: str) -> dict[str, str]:
         """What the service's own process is given, less where it runs."""
@@ -84,10 +95,7 @@ def database(
     url = databases.url(service)
     for name, value in {**databases.environment(service), "DATABASE_URL": url}.items():
         monkeypatch.setenv(name, value)
-    emptying = create_engine(url)
-    with emptying.begin() as connection:
-        connection.execute(text(_EMPTY))
-    emptying.dispose()
+    databases.empty(service)
     forget_settings(url)
     yield url
     forget_settings(url)

@@ -15,14 +15,21 @@ EXTENSIONS = ("pg_trgm", "unaccent")
 
 
 @contextmanager
-def fresh_database(superuser_url: str, service: str, name: str) -> Iterator[str]:
-    """The address of a new, migrated database; dropped at the end."""
+def fresh_database(
+    superuser_url: str, service: str, name: str, *, durable: bool = True
+) -> Iterator[str]:
+    """The address of a new, migrated database; dropped at the end.
+
+    Commits to one that is not `durable` do not wait for the disk: for tests that kill no server.
+    """
     unique = f"{name}_{os.getpid()}"
     server = create_engine(superuser_url, isolation_level="AUTOCOMMIT", pool_pre_ping=True)
     address = make_url(superuser_url).set(database=unique).render_as_string(hide_password=False)
     with server.connect() as connection:
         connection.execute(text(f'DROP DATABASE IF EXISTS "{unique}" WITH (FORCE)'))
         connection.execute(text(f'CREATE DATABASE "{unique}"'))
+        if not durable:
+            connection.execute(text(f'ALTER DATABASE "{unique}" SET synchronous_commit = off'))
     try:
         inside = create_engine(address, isolation_level="AUTOCOMMIT")
         with inside.connect() as connection:

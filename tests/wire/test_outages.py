@@ -41,21 +41,6 @@ def effects(probe: Probe, text: str) -> int:
     return probe.call(CountEffects(text=text)).count
 
 
-def test_a_killed_broker_comes_back_and_every_event_has_its_effect_once(rough: Probe) -> None:
-    for number in range(20):
-        rough.call(WriteNote(text=f"before-{number}"))
-    rough.bed.control.kill("rabbitmq")
-    rough.bed.control.wait_ready("rabbitmq", within=60)
-    until(lambda: answers(rough), within=30, what="calls after the broker's return")
-    rough.call(WriteNote(text="after"))
-    until(lambda: effects(rough, "after") == 1, within=30, what="events after its return")
-    until(
-        lambda: all(effects(rough, f"before-{number}") == 1 for number in range(20)),
-        within=30,
-        what="each effect once",
-    )
-
-
 def test_with_the_broker_stopped_a_call_is_refused_at_once_and_committed_events_wait(
     rough: Probe,
 ) -> None:

@@ -86,6 +86,8 @@ def exemptions(source: Source) -> list[str]:
 
 
 def _exemptions(source: Source) -> Iterator[tuple[int, str, bool]]:
+    if not _EXEMPTION.search(source.text):
+        return
     for token in tokenize.generate_tokens(io.StringIO(source.text).readline):
         match = _EXEMPTION.match(token.string) if token.type == tokenize.COMMENT else None
         if match:

@@ -158,5 +158,5 @@ def mentioned(name: str, tests: Iterable[Source], package: str = "") -> bool:
     return any(
         name in identifiers(test) or any(value == name for _line, value in strings(test))
         for test in tests
-        if not package or imports_from(test, package)
+        if name in test.text and (not package or imports_from(test, package))
     )

@@ -27,6 +27,7 @@ PYTEST = (sys.executable, "-m", "pytest", "-q", "-p", "no:cacheprovider")
 MOST_TESTS = 150
 """Of those that run a line; what is not noticed by so many counts as not noticed."""
 AIM = 0.9
+FAILED = re.compile(r"^(?:FAILED |ERROR |ImportError while loading conftest .*/)(tests/\S+)", re.M)
 
 
 def _arguments() -> argparse.Namespace:
@@ -61,7 +62,7 @@ def noticed_by(fault: Fault, tests: list[str], copy: Path, environment: dict[str
         )
     finally:
         file.write_bytes(source)
-    failed = re.search(r"^(?:FAILED|ERROR) (tests/\S+)", ran.stdout, re.MULTILINE)
+    failed = FAILED.search(ran.stdout + ran.stderr)
     if ran.returncode and not failed:
         raise RuntimeError(f"The tests did not run with {fault}: {ran.stdout}{ran.stderr}")
     return failed[1] if failed else ""

@@ -62,7 +62,7 @@ def roster(desk: Desk) -> Desk:
     desk.ask(SetOnCall(utility=UTILITY, on_call=OnCall(phones=[RESERVE, ADA])), SEED)
     next_hand_over = in_hours(1).astimezone(OSLO)
     rotate(desk, "first", "ada", "birk", begins=next_hand_over - DAY)
-    rotate(desk, "second", "cato", begins=next_hand_over - DAY)
+    rotate(desk, "second", "cato", begins=next_hand_over - 2 * DAY)
     told(desk)
     return desk
 

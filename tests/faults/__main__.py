@@ -78,7 +78,8 @@ def main() -> int:
     """1 when less than nine in ten were noticed."""
     chosen = _arguments()
     drawn = dict(enumerate(draw(find_all(ROOT), chosen.seed, chosen.count), 1))
-    faults, noticed = {number: drawn[number] for number in chosen.only or drawn}, 0
+    faults = {number: drawn[number] for number in chosen.only or drawn}
+    noticed: list[str] = []
     with Testbed(("postgres",)) as bed, tempfile.TemporaryDirectory() as folder:
         environment = {**bed.environment(), "PYTHONDONTWRITEBYTECODE": "1"}
         if chosen.tests:
@@ -90,10 +91,13 @@ def main() -> int:
         for number, fault in faults.items():
             tests = chosen.tests or reach.find_tests(NOTES, fault)[:MOST_TESTS]
             test = noticed_by(fault, tests, copy, environment)
-            noticed += bool(test)
+            noticed += [test] if test else []
             tell(f"{number:>2} {fault}\n   {test or f'NOT NOTICED by {len(tests)} tests'}")
-    tell(f"{noticed} of {len(faults)} faults noticed")
-    return int(noticed < AIM * len(faults))
+        if again := sorted({test.partition("[")[0] for test in noticed if "::" in test}):
+            tell("Those that noticed must pass without a fault:")
+            subprocess.run([*PYTEST, *again], cwd=copy, env=environment, check=True)
+    tell(f"{len(noticed)} of {len(faults)} faults noticed")
+    return int(len(noticed) < AIM * len(faults))
 
 
 if __name__ == "__main__":

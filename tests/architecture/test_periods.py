@@ -1,0 +1,18 @@
+"""The periods that docs/periods.md promises are those of the code."""
+
+from __future__ import annotations
+
+import re
+from datetime import timedelta
+from pkgutil import resolve_name
+
+from tests.architecture.checks.sources import ROOT
+
+ROW = re.compile(r"\| (\d+) (minute|hour|day)s? \| `([\w.:]+)` \|")
+
+
+def test_each_period_is_as_long_as_the_page_says() -> None:
+    page = (ROOT / "docs/periods.md").read_text("utf-8")
+    said = {name: timedelta(**{f"{unit}s": int(count)}) for count, unit, name in ROW.findall(page)}
+    assert len(said) == page.count("` |\n"), "a row that is not understood"
+    assert {name: resolve_name(name) for name in said} == said

@@ -44,7 +44,10 @@ def test_the_secret_is_told_once_and_kept_as_a_hash(desk: Desk, nora: Actor) -> 
     listed = desk.ask(ListApiKeys(), nora).items
     assert [key.key_id for key in listed] == [made.key_id]
     assert made.secret not in str(listed)
-    assert made.secret not in str(desk.told("api_key_created"))
+    [told] = desk.told("api_key_created")
+    assert (told["key_id"], told["created_by"]) == (made.key_id, "Nora Nordvik")
+    assert told["scopes"] == list(READS)
+    assert made.secret not in str(told)
     with begin(SYSTEM) as work:
         kept = work.session.connection().exec_driver_sql("SELECT api_key::text FROM api_key").all()
     assert made.secret not in str(kept)
@@ -95,6 +98,8 @@ def test_a_key_ended_is_refused_at_once_and_everybody_hears(desk: Desk, nora: Ac
     assert isinstance(desk.refused(CheckApiKey(secret=made.secret)), SessionEnded)
     assert desk.told("session_ended")[-1]["session_id"] == made.key_id
     assert made.key_id in ended_sessions.EndedSessions()
+    [entry] = desk.recorded("api_key_revoked.v1")
+    assert (entry["key_id"], entry["name"]) == (made.key_id, "Rørbok ERP")
     assert desk.ask(ListApiKeys(), nora).items == []
     assert isinstance(desk.refused(RevokeApiKey(key_id=made.key_id), nora), ApiKeyNotFound)
 

@@ -97,6 +97,7 @@ def test_people_rights_and_sessions_move_to_the_firm_that_goes_on(
     desk.person(ODD, mobile=ODDS_MOBILE, orgnr=ORGNR, firm_roles=("reader",), name="Odd")
     desk.person(ODD, mobile=ODDS_MOBILE, orgnr=OTHER_ORGNR, firm_roles=("applicant",), name="Odd")
     session = desk.log_in()
+    changes = len(desk.told("firm_changed"))
 
     view = desk.ask(MergeFirm(firm_id=gone, into=into), registrar)
     assert view.firm_id == into
@@ -109,6 +110,7 @@ def test_people_rights_and_sessions_move_to_the_firm_that_goes_on(
     assert desk.ask(ListApiKeys(), nora).items == []
     [told] = desk.told("firm_merged")
     assert (told["firm_id"], told["into"], told["into_name"]) == (gone, into, "Kobling AS")
+    assert [each["firm_id"] for each in desk.told("firm_changed")[changes:]] == [into]
     moved = desk.told("person_changed")[-1]
     assert gone not in [place["firm_id"] for place in moved["firms"] if place["utility"] == BERGEN]
 

@@ -25,6 +25,8 @@ def test_a_new_profession_opens_nothing_before_the_registrar_has_seen_it(
     registrar = desk.registrar()
     [waiting] = desk.ask(ListFirms(status="waiting"), registrar).items
     assert [each.code for each in waiting.wanted_trades] == WANTED
+    [asked] = desk.recorded("firm_professions_asked.v1")
+    assert [each["code"] for each in asked["wanted"]] == WANTED
 
     about = {"firm_id": nora.firm_id, "professions": WANTED}
     assert isinstance(desk.refused(ApproveFirmProfessions(**about), nora), RoleMissing)

@@ -171,9 +171,10 @@ def test_a_dead_address_is_marked_where_it_is_used_until_another_is_proven(
     desk: Desk, nora: Actor
 ) -> None:
     bounced = AddressBounced(delivery_id="d", email="Post@muffe.example", at="2026-01-02T10:00Z")
-    for utility in (TRAINING, BERGEN, BERGEN):
+    for utility, marks in ((TRAINING, 0), (BERGEN, 1), (BERGEN, 1)):
         with begin(Actor.system("identity", utility)) as work:
             on_address_bounced(bounced, work)
+        assert len(desk.ask(GetFirmProfile(), nora).undeliverable) == marks
     [mark] = desk.ask(GetFirmProfile(), nora).undeliverable
     assert (mark.purpose, mark.email) == ("post", "Post@muffe.example")
     desk.ask(UpdateFirm(emails=NewEmails(post=NEW)), nora)

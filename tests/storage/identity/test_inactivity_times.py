@@ -7,13 +7,15 @@ from pydantic import ValidationError
 
 from services.chassis.db.transaction import begin
 from services.chassis.messages import Actor, RoleMissing
+from services.identity.contract.errors import LinkExpired
+from services.identity.contract.operations.passwords import AskPasswordReset, ResetPassword
 from services.identity.contract.operations.utilities import (
     GetInactivityTimes,
     SetInactivityTimes,
 )
 from services.identity.contract.types.utilities import InactivityTimes
 from services.identity.settings import usual_inactivity
-from services.identity.sweeps import deactivate_inactive
+from services.identity.sweeps import deactivate_inactive, send_reset_links
 from tests.storage.identity.desk import BERGEN, NORA, OTHER_ORGNR, SYSTEM, TRAINING, Desk
 
 DAY = 86400
@@ -82,8 +84,13 @@ def test_an_account_follows_its_utility_from_warning_to_erasure(both: Desk) -> N
     assert sweep() == 2
     both.later(20 * DAY - 120)
     assert sweep() == 0
+    both.ask(AskPasswordReset(email=NORA, portal="contractor", utility=BERGEN))
+    with begin(SYSTEM) as work:
+        send_reset_links(work)
     both.later(240)
     assert sweep() == 2
+    late = ResetPassword(token=both.link(), password="kumlokk-og-rist-88")
+    assert isinstance(both.refused(late), LinkExpired), "a link from before it came to rest"
     assert both.told("person_changed")[-1]["active"] is False
     both.later(40 * DAY + 60)
     assert sweep() == 2

@@ -32,6 +32,11 @@ from tests.storage.identity.desk import BERGEN, NORA, OTHER_ORGNR, TRAINING, Des
 from tests.storage.identity.invited import HOURS, PER, PERS_MOBILE, invited, joining, token
 
 
+def withdrawn(desk: Desk) -> list[str]:
+    """The invitations that the trail says were taken back."""
+    return [entry["invitation_id"] for entry in desk.recorded("invitation_withdrawn.v1")]
+
+
 def test_known_and_unknown_addresses_are_answered_alike(desk: Desk, nora: Actor) -> None:
     desk.firm(OTHER_ORGNR, firm={"name": "Kumlokket AS"})
     desk.person(PER, mobile=PERS_MOBILE, orgnr=OTHER_ORGNR, name="Per Pump")
@@ -65,6 +70,7 @@ def test_an_invitation_is_taken_back(desk: Desk, nora: Actor) -> None:
     refused = desk.refused(withdraw, nora)
     assert isinstance(refused, InvitationNotOpen)
     assert refused.facts == {"state": "withdrawn"}
+    assert withdrawn(desk) == [row.invitation_id]
 
 
 def test_an_invitation_whose_mail_came_back_says_so_until_it_is_sent_again(
@@ -81,11 +87,12 @@ def test_an_invitation_whose_mail_came_back_says_so_until_it_is_sent_again(
 
 
 def test_a_second_invitation_replaces_the_first(desk: Desk, nora: Actor) -> None:
-    invited(desk, nora)
+    row = invited(desk, nora)
     first = token(desk)
     invited(desk, nora, roles=["reader"])
     assert isinstance(desk.refused(OpenInvitationLink(token=first)), LinkExpired)
     assert desk.ask(OpenInvitationLink(token=token(desk))).roles == ["reader"]
+    assert withdrawn(desk) == [row.invitation_id]
 
 
 def test_whoever_is_in_is_not_invited(desk: Desk, nora: Actor) -> None:
@@ -136,10 +143,11 @@ def test_a_firm_that_was_turned_down_takes_nobody_in(desk: Desk) -> None:
 def test_who_was_removed_leaves_no_open_invitations(desk: Desk, nora: Actor) -> None:
     desk.person(PER, mobile=PERS_MOBILE, name="Per Pump")
     per = desk.actor(desk.log_in(PER, PERS_MOBILE))
-    invited(desk, per, "ny@muffe.example")
+    row = invited(desk, per, "ny@muffe.example")
     desk.ask(RemoveUser(person_id=per.user_id), nora)
     link = OpenInvitationLink(token=token(desk, "ny@muffe.example"))
     assert isinstance(desk.refused(link), LinkExpired)
+    assert withdrawn(desk) == [row.invitation_id]
 
 
 def test_a_receiver_and_a_firm_have_limits(desk: Desk, nora: Actor) -> None:

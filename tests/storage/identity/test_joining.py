@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 
 from services.chassis.db.transaction import begin
-from services.chassis.messages import Actor
+from services.chassis.messages import Actor, RoleMissing
 from services.identity.contract.errors import (
     AccountExists,
     InvitationForAnother,
@@ -15,6 +15,7 @@ from services.identity.contract.errors import (
     WeakPassword,
     WrongCode,
 )
+from services.identity.contract.operations.calendars import MakeCalendarAddress
 from services.identity.contract.operations.invitations import (
     AcceptInvitation,
     ConfirmJoining,
@@ -25,7 +26,7 @@ from services.identity.contract.operations.invitations import (
     ResendJoiningCode,
     WithdrawInvitation,
 )
-from services.identity.contract.operations.login import BeginMobileEnrolment
+from services.identity.contract.operations.login import BeginMobileEnrolment, CompleteFactor
 from services.identity.contract.operations.users import RemoveUser
 from services.identity.sweeps import erase_due
 from tests.storage.identity.desk import NORA, OTHER_ORGNR, PASSWORD, SYSTEM, Desk
@@ -51,6 +52,8 @@ def test_somebody_new_proves_a_mobile_and_is_in(desk: Desk, nora: Actor) -> None
     assert (told["what"], told["roles"]) == ("joined", ["applicant"])
     [row] = desk.ask(ListInvitations(), nora).items
     assert row.state == "accepted"
+    [entry] = desk.recorded("invitation_accepted.v1")
+    assert (entry["invitation_id"], entry["person_id"]) == (row.invitation_id, told["person_id"])
 
 
 def test_a_link_works_once(desk: Desk, nora: Actor) -> None:
@@ -106,8 +109,32 @@ def test_an_account_without_any_place_logs_in_by_the_invitation_alone(
     invited(desk, nora)
     per_himself = desk.actor(desk.log_in(PER, PERS_MOBILE))
     assert (per_himself.firm_id, per_himself.roles) == ("", frozenset())
+    assert isinstance(desk.refused(MakeCalendarAddress(), per_himself), RoleMissing)
     desk.ask(AcceptInvitation(token=token(desk)), per_himself)
     assert desk.actor(desk.log_in(PER, PERS_MOBILE)).roles == {"applicant"}
+
+
+def test_a_login_by_an_invitation_that_is_taken_back_meanwhile_opens_nothing(
+    desk: Desk, nora: Actor
+) -> None:
+    per = desk.person(PER, mobile=PERS_MOBILE, name="Per Pump")
+    desk.ask(RemoveUser(person_id=per), nora)
+    row = invited(desk, nora)
+    attempt = desk.begin_login(PER).attempt
+    desk.ask(WithdrawInvitation(invitation_id=row.invitation_id), nora)
+    late = CompleteFactor(attempt=attempt, method="sms", code=desk.code(PERS_MOBILE))
+    assert isinstance(desk.refused(late), LoginExpired)
+    assert [entry["person_id"] for entry in desk.recorded("session_opened.v1")] == [nora.user_id]
+
+
+def test_an_account_made_while_somebody_joins_is_left_as_it_is(desk: Desk, nora: Actor) -> None:
+    invited(desk, nora)
+    desk.ask(joining(token(desk)))
+    desk.firm(OTHER_ORGNR, firm={"name": "Kumlokket AS"})
+    desk.person(PER, mobile="+4799900003", orgnr=OTHER_ORGNR, name="Per Pump")
+    late = ConfirmJoining(token=token(desk), code=desk.code(PERS_MOBILE))
+    assert isinstance(desk.refused(late), AccountExists)
+    assert (desk.count("person"), desk.count("membership")) == (2, 2)
 
 
 def test_a_weak_password_is_refused(desk: Desk, nora: Actor) -> None:

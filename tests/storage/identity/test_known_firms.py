@@ -39,6 +39,7 @@ def test_firms_are_let_in_from_a_file_once(desk: Desk) -> None:
     again = desk.ask(file(MUFFE.replace("Kran", "Krane"), KUM), registrar)
     assert again.counts == {"changed": 1, "unchanged": 1}
     assert len(desk.told("firm_approved")) == 2
+    assert desk.recorded("firms_imported") == [{"new": 2}, {"changed": 1, "unchanged": 1}]
     assert isinstance(desk.refused(file(MUFFE), desk.registrar()), StepUpNeeded)
 
 

@@ -181,6 +181,17 @@ def test_a_copy_with_an_older_counter_is_refused(desk: Desk, phone: Authenticato
     assert desk.ask(by_passkey(attempt, phone.sign(options))).secret  # the check removed
 
 
+def test_of_two_answers_compared_with_the_same_counter_the_later_is_refused(
+    desk: Desk, nora: Actor, phone: Authenticator
+) -> None:
+    attempt, options = asked(desk)
+    with begin(SYSTEM) as work:
+        [compared] = passkeys.of_person(work.session, nora.user_id)
+        desk.ask(by_passkey(attempt, phone.sign(options)))
+        with pytest.raises(PasskeyRefused):
+            passkeys.record_use(work.session, compared, compared.sign_count + 1, work.now)
+
+
 def test_failed_answers_are_counted_and_do_not_touch_other_methods(
     desk: Desk, phone: Authenticator
 ) -> None:

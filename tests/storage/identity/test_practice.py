@@ -49,6 +49,8 @@ def test_one_person_plays_both_sides_and_gets_no_right_elsewhere(desk: Desk, nor
     firm = enter(desk, nora)
     staff = enter(desk, firm, "operator")
     assert is_practice(firm.utility)
+    made = desk.told("utility_configured")[-1]
+    assert (made["utility_id"], made["name"]) == (firm.utility, "ØVELSE Øvingsvann")
     assert (staff.utility, staff.user_id, staff.name) == (firm.utility, firm.user_id, nora.name)
     assert staff.roles == {"approver", "caseworker", "duty_officer", "zone_operator"}
     assert (firm.firm_name, firm.firm_approved) == (nora.firm_name, True)
@@ -118,6 +120,7 @@ def test_what_has_ended_is_erased_and_nothing_else(desk: Desk, nora: Actor) -> N
     assert desk.ask(CountPractices(), ADMINISTRATOR).count == 1
     assert isinstance(desk.refused(EndPractices(), nora), RoleMissing)
     assert desk.ask(EndPractices(), ADMINISTRATOR).count == 1
+    assert desk.recorded("practices_ended") == [{"count": 0}, {"count": 1}]
     assert run(sweeps.erase_ended_practices) == 0, "what is under way comes to rest first"
     desk.later(HOUR + 1)
     assert run(sweeps.erase_ended_practices) == 1

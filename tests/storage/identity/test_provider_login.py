@@ -4,11 +4,13 @@ from __future__ import annotations
 
 import base64
 import json
+from collections.abc import Iterator
 from urllib.parse import parse_qs, urlsplit
 
 import pytest
 
 from services.chassis.db.transaction import begin
+from services.identity.account import Account
 from services.identity.contract.errors import (
     LoginExpired,
     NoLoginProvider,
@@ -23,10 +25,12 @@ from services.identity.contract.operations.login_provider import (
     GetStaffLogin,
 )
 from services.identity.contract.operations.sessions import CheckSession
+from services.identity.settings import identity_settings
 from services.identity.store import login_provider
 from services.identity.sweeps import recheck_provider_accounts
 from tests.storage.identity.desk import BERGEN, PASSWORD, SYSTEM, TRAINING, Desk
 from tests.storage.identity.provider import ADA, EGIL, NILS, SIRI, UTA, Provider
+from tests.unit.sandbox.outside import Portal, PortalServer
 
 
 def test_somebody_new_comes_in_with_the_roles_of_their_claims(
@@ -130,6 +134,8 @@ def test_one_who_lost_their_role_loses_post_and_sessions_at_the_next_login(
     assert isinstance(desk.refused(request), SessionEnded)
     assert desk.told("session_ended")[-1]["session_id"] == opened.session_id
     assert desk.told("person_changed")[-1]["staff_roles"] == []
+    [ended] = desk.recorded("provider_access_ended.v1")
+    assert (ended["person_id"], ended["why"]) == (opened.person.person_id, "no_role")
 
 
 @pytest.mark.parametrize("change", [{"removed": True}, {"groups": ["skole"]}])
@@ -160,6 +166,58 @@ def test_new_roles_come_without_a_login_too_and_an_away_provider_changes_nothing
     desk.later(61)
     assert recheck_provider_accounts() == 0
     assert desk.actor(opened, portal="operator").roles == {"duty_officer"}
+
+
+def test_an_account_that_rests_is_not_opened_by_the_provider(
+    provider: Provider, desk: Desk
+) -> None:
+    siri = provider.opened(SIRI).person.person_id
+    with begin(SYSTEM) as work:
+        Account.lock(work, siri).deactivate(BERGEN)
+    sent = provider.send()
+    refusal = desk.refused(provider.back(sent, provider.choose(sent, SIRI)))
+    assert isinstance(refusal, ProviderDenied)
+    assert len(desk.recorded("provider_vouched.v1")) == 1
+
+
+def test_an_id_token_older_than_ten_minutes_lets_nobody_in(provider: Provider, desk: Desk) -> None:
+    """Although the allowance for clocks that differ would let it pass as not yet expired."""
+    desk.later(602)
+    assert isinstance(provider.refuses(SIRI), ProviderDenied)
+
+
+@pytest.fixture(scope="module")
+def stranger() -> Iterator[Portal]:
+    """A server that answers what it is told to."""
+    server = PortalServer()
+    yield server.portal
+    server.close()
+
+
+@pytest.mark.usefixtures("provider")
+@pytest.mark.parametrize(
+    ("status", "changes", "believed"),
+    [
+        (200, {}, True),
+        (302, {}, False),
+        (200, {"issuer": "https://login.example"}, False),
+        (200, {"token_endpoint": "ftp://login.example/token"}, False),
+    ],
+)
+def test_nobody_is_sent_off_by_a_description_that_is_not_the_providers_own(
+    desk: Desk, stranger: Portal, status: int, changes: dict[str, str], believed: bool
+) -> None:
+    issuer = stranger.url.replace("localhost", "127.0.0.1")
+    configured = {"utility": BERGEN, "name": "Bergen ID", "issuer": issuer, "client_id": "portal"}
+    desk.monkeypatch.setenv("OIDC_PROVIDERS", json.dumps([configured]))
+    identity_settings.cache_clear()
+    own = dict.fromkeys(("issuer", "authorization_endpoint", "token_endpoint", "jwks_uri"), issuer)
+    stranger.will_answer("/.well-known/openid-configuration", (status, json.dumps(own | changes)))
+    begun = BeginProviderLogin(utility=BERGEN)
+    if believed:
+        assert desk.ask(begun).address.startswith(issuer)
+    else:
+        assert isinstance(desk.refused(begun), ProviderUnavailable)
 
 
 FORGED = [

@@ -102,7 +102,9 @@ def test_no_two_utilities_have_one_address(capsys: pytest.CaptureFixture[str]) -
 
 def test_a_logo_is_a_picture_and_has_the_name_of_its_content(desk: Desk) -> None:
     png = base64.b64encode(b"\x89PNG\r\n\x1a\n" + bytes(40)).decode()
+    before = len(desk.told("utility_configured"))
     view = desk.ask(SetLogo(picture=png), BOSS)
+    assert [told["utility_id"] for told in desk.told("utility_configured")[before:]] == [BERGEN]
     assert desk.ask(GetLogo(utility=BERGEN, name=view.logo)).media_type == "image/png"
     script = base64.b64encode(b"<svg onload=alert(1)>").decode()
     assert isinstance(desk.refused(SetLogo(picture=script), BOSS), NotAPicture)
@@ -110,6 +112,7 @@ def test_a_logo_is_a_picture_and_has_the_name_of_its_content(desk: Desk) -> None
     assert found(desk, BERGEN).logo == view.logo
     assert desk.ask(SetLogo(picture=""), BOSS).logo == ""
     assert isinstance(desk.refused(GetLogo(utility=BERGEN, name=view.logo)), NoSuchLogo)
+    assert desk.recorded("logo_set") == [{"logo": view.logo}, {"logo": ""}]
 
 
 def test_an_administrator_describes_the_utility_and_the_trail_says_so(desk: Desk) -> None:

@@ -105,6 +105,7 @@ def test_a_post_ends(desk: Desk, siri: Actor, vera: str) -> None:
 
 def test_the_utility_keeps_an_administrator(desk: Desk, siri: Actor, vera: str) -> None:
     mine = ChangeStaffRoles(person_id=siri.user_id, roles=["editor"])
+    desk.person("else@vann.example", orgnr=None, utility=TRAINING, staff_roles=("administrator",))
     assert isinstance(desk.refused(mine, siri), LastAdministrator)
     for request in (LockStaff(person_id=siri.user_id), RemoveStaff(person_id=siri.user_id)):
         assert isinstance(desk.refused(request, siri), OwnAccount)
@@ -139,6 +140,9 @@ def test_two_administrators_release_a_lost_phone(desk: Desk, siri: Actor, vera: 
 
     confirm = ConfirmStaffPhoneRelease(release_id=asked.release_id)
     assert isinstance(desk.refused(confirm, siri), OwnAccount)
+    elsewhere = odd.model_copy(update={"utility": TRAINING})
+    assert desk.ask(ListStaffPhoneReleases(), elsewhere).items == []
+    assert isinstance(desk.refused(confirm, elsewhere), ReleaseNotFound)
     [waiting] = desk.ask(ListStaffPhoneReleases(), odd).items
     assert (waiting.name, waiting.asked_by, waiting.checked, waiting.own) == (
         "Vera Vannes",

@@ -11,7 +11,7 @@ from services.identity.contract.errors import StepUpNeeded, UnreadableFile
 from services.identity.contract.operations.user_import import ImportUsers
 from services.identity.contract.operations.users import ListUsers
 from services.identity.contract.types.user_import import ImportReport
-from tests.storage.identity.desk import NORA, OTHER_ORGNR, Desk
+from tests.storage.identity.desk import NORA, OTHER_ORGNR, TRAINING, Desk
 
 HEADER = "e-post;navn;orgnr;roller"
 KARI = "kari@kum.example;Kari Kum;312124718;administrator"
@@ -41,6 +41,7 @@ def outcomes(report: ImportReport) -> list[str]:
 
 
 def test_a_dry_run_says_what_would_happen_and_does_nothing(desk: Desk, siri: Actor) -> None:
+    desk.firm("123456785", TRAINING)
     before = (desk.count("person"), desk.count("membership"), desk.count("audit"))
     told = len(desk.told("person_changed"))
     report = desk.ask(file(KARI, NORA_TOO, UNKNOWN, KARI, dry_run=True), siri)

@@ -11,6 +11,7 @@ import pytest
 
 from services.chassis.messages import Actor, Request
 from services.identity.contract.errors import (
+    ProviderDenied,
     SessionEnded,
     SessionNotFound,
     StepUpNeeded,
@@ -74,6 +75,19 @@ def test_a_post_the_login_gave_is_closed_to_a_password_whatever_other_posts_one_
     assert ada.ask(CheckSession(secret=opened.secret, portal="operator")).choices == []
 
 
+def test_who_is_let_out_by_one_utility_keeps_post_and_session_at_another(
+    provider: Provider, ada: Desk
+) -> None:
+    elsewhere = ada.log_in(EMAIL, MOBILE, portal="operator")
+    provider.change(ADA, groups=["skole"])
+    sent = provider.send()
+    refusal = ada.refused(provider.back(sent, provider.choose(sent, ADA)))
+    provider.change(ADA, groups=["va-ansatt", "va-vakt"])
+    assert isinstance(refusal, ProviderDenied)
+    actor = ada.actor(elsewhere, "operator")
+    assert (actor.utility, actor.roles) == (TRAINING, {"editor"})
+
+
 def test_a_stated_address_opens_nobodys_account(provider: Provider, desk: Desk) -> None:
     """Siri's account at the provider is given the address of somebody elsewhere."""
     email = "redaktor@ovingsvann.example"
@@ -126,6 +140,9 @@ def test_sessions_and_events_elsewhere_are_neither_seen_nor_ended(
     opened, actor = vouched(provider)
     assert {row.portal for row in ada.ask(ListSessions(), actor).items} == {"operator"}
     events = ada.ask(ListSecurityEvents(), actor).items
+    ada.later(90)
+    ada.log_in(EMAIL, MOBILE, portal="operator")
+    assert ada.ask(ListSecurityEvents(), actor).items == events, "a login at the other utility"
     assert {event.portal for event in events} == {"operator"}
     elsewhere = EndSession(session_id=firm.session_id)
     assert isinstance(ada.refused(elsewhere, actor), SessionNotFound)
@@ -143,6 +160,8 @@ def test_an_account_the_login_made_gets_no_way_in_that_would_outlive_it(
     for planted in (BeginMobileChange(mobile="+4799900099"), BeginTotp(), BeginPasskey()):
         assert isinstance(desk.refused(planted, actor), StepUpNeeded)
     assert desk.ask(ExportMe(), actor).profile.email == "siri@fjordby.example"
+    [error] = desk.refused(SendStepUpCode(), actor).errors
+    assert (error.field, error.code) == ("method", "not_set_up")
 
 
 def test_our_own_factor_at_the_login_counts_as_the_persons(provider: Provider, ada: Desk) -> None:

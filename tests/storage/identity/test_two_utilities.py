@@ -1,0 +1,109 @@
+"""One firm at two utilities: its people, proofs and name at one count for nothing at the other."""
+
+from __future__ import annotations
+
+import pytest
+
+from services.chassis import clock
+from services.chassis.messages import Actor
+from services.identity.contract.errors import InvitationNotFound, LastAdministrator
+from services.identity.contract.operations.calendars import (
+    ListCalendarAddresses,
+    MakeCalendarAddress,
+)
+from services.identity.contract.operations.firms import GetFirm
+from services.identity.contract.operations.invitations import (
+    InviteStaff,
+    ListInvitations,
+    WithdrawInvitation,
+)
+from services.identity.contract.operations.qualifications import (
+    ListQualifications,
+    StateQualification,
+    VerifyQualification,
+)
+from services.identity.contract.operations.trail import ListTrail
+from services.identity.contract.operations.users import LeaveFirm, RemoveUser
+from tests.storage.identity.desk import BERGEN, NORA, TRAINING, Desk
+from tests.storage.identity.invited import PER, PERS_MOBILE, invited
+
+
+@pytest.fixture
+def per(desk: Desk, nora: Actor) -> Actor:
+    """The administrator of Nora's firm at the other utility, who has just logged in."""
+    assert desk.firm(utility=TRAINING, firm={"name": "Muffe Øving"}) == nora.firm_id
+    desk.person(PER, mobile=PERS_MOBILE, utility=TRAINING, name="Per Pump")
+    return desk.actor(desk.log_in(PER, PERS_MOBILE))
+
+
+def people_of(desk: Desk, firm_id: str, utility: str) -> list[str]:
+    view = desk.ask(GetFirm(firm_id=firm_id), desk.registrar(utility))
+    return [person.email for person in view.people]
+
+
+def test_each_utility_knows_the_firm_by_its_own_people_and_name(desk: Desk, per: Actor) -> None:
+    for utility, email, name in (
+        (BERGEN, NORA, "Muffe og Kran AS"),
+        (TRAINING, PER, "Muffe Øving"),
+    ):
+        assert people_of(desk, per.firm_id, utility) == [email]
+        auditor = desk.registrar(utility).model_copy(update={"roles": frozenset({"auditor"})})
+        [chain] = desk.ask(ListTrail(chain=f"firm:{per.firm_id}"), auditor).chains
+        assert chain.name == name
+
+
+@pytest.mark.usefixtures("per")
+def test_an_administrator_elsewhere_is_none_here(desk: Desk, nora: Actor) -> None:
+    assert isinstance(desk.refused(LeaveFirm(), nora), LastAdministrator)
+
+
+def test_somebody_of_the_firm_elsewhere_is_invited_here_and_has_no_say_in_it(
+    desk: Desk, nora: Actor, per: Actor
+) -> None:
+    row = invited(desk, nora)
+    withdraw = WithdrawInvitation(invitation_id=row.invitation_id)
+    assert isinstance(desk.refused(withdraw, per), InvitationNotFound)
+    assert desk.ask(ListInvitations(), per).items == []
+    assert [each.state for each in desk.ask(ListInvitations(), nora).items] == ["open"]
+
+
+def test_an_invitation_here_replaces_none_elsewhere(desk: Desk, nora: Actor, per: Actor) -> None:
+    for administrator in (per, nora):
+        invited(desk, administrator, "ny@muffe.example")
+    assert [each.state for each in desk.ask(ListInvitations(), per).items] == ["open"]
+
+
+def test_staff_of_another_utility_are_invited_like_anybody(desk: Desk) -> None:
+    desk.person(PER, mobile=PERS_MOBILE, orgnr=None, utility=TRAINING, staff_roles=("editor",))
+    desk.person("sjef@vann.example", orgnr=None, staff_roles=("administrator",), name="Siri Sjef")
+    siri = desk.actor(desk.log_in("sjef@vann.example", portal="operator"), "operator")
+    assert desk.ask(InviteStaff(email=PER, roles=["editor"]), siri).state == "open"
+
+
+def test_a_proof_counts_only_where_it_was_verified(desk: Desk, nora: Actor, per: Actor) -> None:
+    proof = StateQualification(type="sentral_godkjenning", number="SG1", issued_on=clock.today())
+    stated = desk.ask(proof, nora)
+    desk.ask(VerifyQualification(qualification_id=stated.qualification_id), desk.registrar())
+    assert desk.ask(ListQualifications(), per).items == []
+    assert desk.actor(desk.log_in()).qualifications == {"sentral_godkjenning"}
+    assert desk.actor(desk.log_in(PER, PERS_MOBILE)).qualifications == frozenset()
+
+
+def test_who_is_removed_here_keeps_calendar_and_invitations_elsewhere(
+    desk: Desk, nora: Actor, per: Actor
+) -> None:
+    made = desk.ask(MakeCalendarAddress(), per)
+    invited(desk, per, "ny@muffe.example")
+    desk.person(PER, mobile=PERS_MOBILE, name="Per Pump")
+    desk.ask(RemoveUser(person_id=per.user_id), nora)
+    again = desk.actor(desk.log_in(PER, PERS_MOBILE))
+    [kept] = desk.ask(ListCalendarAddresses(), again).items
+    assert kept.address_id == made.address_id
+    assert [each.state for each in desk.ask(ListInvitations(), again).items] == ["open"]
+
+
+def test_registering_at_one_more_utility_puts_nobody_out_at_the_first(
+    desk: Desk, nora: Actor
+) -> None:
+    desk.registered(utility=TRAINING, admin={"email": PER, "mobile": PERS_MOBILE})
+    assert people_of(desk, nora.firm_id, BERGEN) == [NORA]

@@ -23,7 +23,7 @@ from services.identity.contract.operations.api_keys import (
 from services.identity.contract.operations.origin import Caller
 from services.identity.contract.types.api_keys import ApiScope, NewApiKey
 from services.identity.domain.api_keys import MOST_KEYS
-from services.identity.sweeps import warn_of_expiring_keys
+from services.identity.sweeps import erase_due, warn_of_expiring_keys
 from tests.storage.identity.desk import OTHER_ORGNR, SYSTEM, TRAINING, Desk
 
 OFFICE = Caller(address="192.0.2.1")
@@ -123,6 +123,7 @@ def test_a_key_runs_out_and_the_firm_is_warned_once_two_weeks_before(
     desk: Desk, nora: Actor
 ) -> None:
     made = make(desk, nora, days=30)
+    assert (made.expires_at - made.created_at, made.expires_soon) == (timedelta(days=30), False)
     with begin(SYSTEM) as work:
         assert warn_of_expiring_keys(work) == 0
     desk.later(timedelta(days=16, minutes=1).total_seconds())
@@ -130,9 +131,15 @@ def test_a_key_runs_out_and_the_firm_is_warned_once_two_weeks_before(
         with begin(SYSTEM) as work:
             assert warn_of_expiring_keys(work) == expected
     assert [told["key_id"] for told in desk.told("api_key_expiring")] == [made.key_id]
+    assert desk.ask(ListApiKeys(), nora).items[0].expires_soon
     assert desk.ask(CheckApiKey(secret=made.secret)).ends_at == made.expires_at
     desk.later(timedelta(days=14).total_seconds())
     assert isinstance(desk.refused(CheckApiKey(secret=made.secret)), SessionEnded)
+    for days, kept in ((364, 1), (1, 0)):
+        desk.later(timedelta(days=days).total_seconds())
+        with begin(SYSTEM) as work:
+            erase_due(work)
+        assert desk.count("api_key") == kept, "it is erased a year after it ran out"
 
 
 def test_use_is_noted_and_a_new_address_enters_the_trail(desk: Desk, nora: Actor) -> None:

@@ -10,6 +10,7 @@ from typing import ClassVar
 
 import pytest
 
+from services.chassis.db.transaction import begin
 from services.chassis.messages import Actor
 from services.identity.contract.operations.firm_profile import UpdateFirm
 from services.identity.contract.operations.firms import (
@@ -23,8 +24,8 @@ from services.identity.contract.operations.firms import (
 from services.identity.contract.types.registry import RegistryAnswer
 from services.identity.settings import identity_settings
 from services.identity.store.enhetsregisteret import _pause
-from services.identity.sweeps import look_up_waiting
-from tests.storage.identity.desk import BERGEN, ORGNR, TRAINING, Desk
+from services.identity.sweeps import erase_due, look_up_waiting
+from tests.storage.identity.desk import BERGEN, ORGNR, SYSTEM, TRAINING, Desk
 
 FIRMS = {
     "311153056": "Trestien Rør AS",
@@ -159,6 +160,11 @@ def test_the_register_s_answer_is_kept_for_a_day(desk: Desk, register: _Register
     desk.later(24 * 3600 + 1)
     desk.ask(LookUpFirm(orgnr=ORGNR))
     assert register.asked == 2
+    for days, kept in ((29, 1), (2, 0)):
+        desk.later(days * 24 * 3600)
+        with begin(SYSTEM) as work:
+            erase_due(work)
+        assert desk.count("registry_entry") == kept, "it is erased after 30 days"
 
 
 @pytest.mark.parametrize(

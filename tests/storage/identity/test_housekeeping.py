@@ -12,6 +12,7 @@ from services.chassis.settings import settings
 from services.identity.contract.operations.housekeeping import Canary, ListParked, ReplayParked
 from services.identity.sweeps import erase_due, expire_sessions
 from tests.storage.identity.desk import SYSTEM, Desk
+from tests.storage.identity.provider import Provider
 
 DAY = 24 * 3600
 
@@ -46,14 +47,34 @@ def test_counts_are_kept_for_90_days_and_sessions_for_30(desk: Desk) -> None:
     desk.firm()
     desk.person()
     desk.log_in()
-    desk.later(31 * DAY)
+    desk.later(30 * DAY)
     with begin(SYSTEM) as work:
         expire_sessions(work)
+    erase()
+    assert desk.count("login_session") == 1
+    desk.later(DAY)
     erase()
     assert (desk.count("login_session"), desk.count("guard")) == (0, 2)
     desk.later(60 * DAY)
     erase()
     assert desk.count("guard") == 0
+
+
+def test_a_device_is_known_for_400_days(desk: Desk, nora: Actor) -> None:
+    for days, kept in ((399, 1), (2, 0)):
+        desk.later(days * DAY)
+        erase()
+        assert desk.count("known_device") == kept
+
+
+def test_a_login_at_a_provider_is_erased_an_hour_after_its_ten_minutes(
+    desk: Desk, provider: Provider
+) -> None:
+    provider.send()
+    for minutes, kept in ((65, 1), (6, 0)):
+        desk.later(minutes * 60)
+        erase()
+        assert desk.count("provider_login") == kept
 
 
 def test_the_canary_answers(desk: Desk) -> None:

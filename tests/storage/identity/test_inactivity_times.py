@@ -2,9 +2,12 @@
 
 from __future__ import annotations
 
+from datetime import datetime, timedelta
+
 import pytest
 from pydantic import ValidationError
 
+from services.chassis import clock
 from services.chassis.db.transaction import begin
 from services.chassis.messages import Actor, RoleMissing
 from services.identity.contract.errors import LinkExpired
@@ -100,9 +103,11 @@ def test_an_account_follows_its_utility_from_warning_to_erasure(both: Desk) -> N
 def test_with_places_at_several_the_longest_counts(both: Desk) -> None:
     chosen(both, BERGEN)
     both.later(101 * DAY)
+    before = clock.now()
     assert sweep() == 1, "Per has a place where nothing shorter was chosen"
     [warned] = both.told("inactivity_warned")
     assert warned["email"] == NORA
+    assert before <= datetime.fromisoformat(warned["rests_at"]) - timedelta(days=20) <= clock.now()
     longer = SHORT.model_copy(update={"warn_days": 200, "rest_days": 60})
     chosen(both, TRAINING, longer)
     both.later(100 * DAY)

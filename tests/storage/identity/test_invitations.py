@@ -82,7 +82,7 @@ def test_an_invitation_whose_mail_came_back_says_so_until_it_is_sent_again(
         with begin(Actor.system("identity", utility)) as work:
             on_address_bounced(bounced, work)
         assert [each.state for each in desk.ask(ListInvitations(), nora).items] == [state]
-    desk.later(300)
+    desk.later(61)
     assert desk.ask(ResendInvitation(invitation_id=row.invitation_id), nora).state == "open"
 
 

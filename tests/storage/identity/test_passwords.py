@@ -2,9 +2,12 @@
 
 from __future__ import annotations
 
+from datetime import datetime, timedelta
+
 import pytest
 from sqlalchemy import select
 
+from services.chassis import clock
 from services.chassis.db.tables import Outbox
 from services.chassis.db.transaction import begin
 from services.chassis.messages import Actor
@@ -120,7 +123,10 @@ def test_a_link_lives_half_an_hour_and_dies_with_a_change(desk: Desk, nora: Acto
     desk.ask(ChangePassword(current=PASSWORD, password=NEW), nora)
     late = ResetPassword(token=token, password=NEW)
     assert isinstance(desk.refused(late), LinkExpired)
+    before = clock.now()
     token = linked(desk)
+    ends = datetime.fromisoformat(desk.told("link_issued")[-1]["expires_at"])
+    assert before <= ends - timedelta(minutes=30) <= clock.now(), "as the e-mail says"
     desk.later(1801)
     assert isinstance(desk.refused(ResetPassword(token=token, password=NEW)), LinkExpired)
 

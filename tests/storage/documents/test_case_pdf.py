@@ -118,10 +118,11 @@ def test_what_does_not_fit_is_said_and_nothing_stays(
     store: ObjectStore, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     arrived(store, pdf_fdv_separator())
-    with monkeypatch.context() as narrow:
-        narrow.setattr(case_pdf, "MOST_PARTS", 0)
-        with pytest.raises(TooMuchForOnePdf):
-            bound(store)
+    for limit, most in (("MOST_PARTS", 0), ("MOST_BYTES", 100)):
+        with monkeypatch.context() as narrow:
+            narrow.setattr(case_pdf, limit, most)
+            with pytest.raises(TooMuchForOnePdf):
+                bound(store)
     bound(store)
     monkeypatch.setattr(sweeps, "BOUND_KEPT", timedelta(0))
     with begin(SYSTEM) as work:

@@ -11,7 +11,7 @@ import pytest
 from sqlalchemy import select, update
 
 from services.chassis.db.transaction import begin
-from services.chassis.objects import ObjectStore, content_key
+from services.chassis.objects import NoSuchObject, ObjectStore, content_key
 from services.documents.catalogue import kinds
 from services.documents.inspector import inspect_files, quarantine
 from services.documents.inspector.inspect_files import inspect_next_file
@@ -243,6 +243,19 @@ def test_two_inspectors_of_one_file_give_one_verdict(store: ObjectStore) -> None
     quarantine.give_back(slow, counted=False)
     assert journal()[0].state == "accepted"
     assert told() == ["document_uploaded.v1", "document_accepted.v1"]
+
+
+def test_a_file_whose_bytes_were_erased_meanwhile_is_inspected_again(store: ObjectStore) -> None:
+    uploaded(store, SMALL)
+    claim = quarantine.claim_next()
+    assert claim is not None
+    with pytest.raises(NoSuchObject):
+        quarantine.accept(claim, sha256(SMALL), None)
+    assert (journal()[0].state, told()) == ("quarantined", ["document_uploaded.v1"])
+
+    due_again()
+    inspect_next_file()
+    assert b"".join(store.get(content_key(sha256(SMALL)))) == SMALL
 
 
 def test_the_same_file_twice_is_kept_once(store: ObjectStore) -> None:

@@ -68,6 +68,10 @@ def test_only_what_is_shielded_has_one_and_staff_alone_put_it_there(store: Objec
         redacted(store, note)
     with pytest.raises(DocumentNotFound):
         redacted(store, "none")
+    hear(*(each.model_copy(update={"case_id": "case-2"}) for each in (created(), submitted())))
+    astray = Entry(journal_type="X", title="I en annen sak", redacts=plan)
+    with pytest.raises(DocumentNotFound):
+        announce(oversized(2048), actor=SIRI, case_id="case-2", entry=astray)
     entry = Entry(journal_type="I", title="Min egen", redacts=plan)
     with pytest.raises(RoleMissing):
         announce(oversized(2048), actor=KARI, entry=entry)

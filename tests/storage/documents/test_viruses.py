@@ -142,6 +142,23 @@ def test_while_the_scanner_is_away_files_wait_and_letters_do_not(
     assert {each.state for each in journal()} == {"accepted"}
 
 
+def test_no_file_is_sent_to_what_does_not_say_that_it_is_a_scanner(
+    store: ObjectStore, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    def all_is_well() -> None:
+        with server.accept()[0] as connection:
+            connection.recv(100)
+            connection.sendall(b"stream: OK\0")
+        server.close()
+
+    uploaded(store, PAPER)
+    with socket.create_server(("127.0.0.1", 0)) as server:
+        monkeypatch.setenv("VIRUS_SCANNER", f"127.0.0.1:{server.getsockname()[1]}")
+        documents_settings.cache_clear()
+        threading.Thread(target=all_is_well, daemon=True).start()
+        assert inspect_next_file() == 0
+
+
 @pytest.mark.parametrize("lie", LIARS)
 def test_a_scanner_that_does_not_say_clearly_that_it_is_clean_keeps_it_in_quarantine(
     store: ObjectStore, monkeypatch: pytest.MonkeyPatch, lie: str

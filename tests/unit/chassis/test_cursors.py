@@ -21,3 +21,12 @@ def test_a_cursor_says_where_to_go_on() -> None:
 def test_anything_else_is_a_wrong_field(cursor: str) -> None:
     with pytest.raises(InvalidRequest):
         cursors.read_time(cursor)
+
+
+@pytest.mark.parametrize("at", ["2026-03-01T12:00:00", "noon"])
+def test_a_time_that_is_no_instant_is_a_wrong_field(at: str) -> None:
+    with pytest.raises(InvalidRequest) as refused:
+        cursors.read_time(cursors.write(at, "firm"))
+    assert [(each.field, each.code) for each in refused.value.errors] == [
+        ("cursor", "cursor_invalid")
+    ]

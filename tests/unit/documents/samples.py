@@ -80,6 +80,14 @@ def with_object(content: bytes) -> bytes:
     return office.docx("Se vedlegget.", beside={"word/embeddings/oleObject1.bin": content})
 
 
+def _listed_with(at: int, said: bytes) -> bytes:
+    """A text document whose list of parts says that, so far into the line of the first."""
+    content = bytearray(office.docx("x"))
+    start = content.index(b"PK\x01\x02") + at
+    content[start : start + len(said)] = said
+    return bytes(content)
+
+
 def _wide(text: str) -> bytes:
     """As names stand in an object."""
     return text.encode("utf-16-le")
@@ -144,6 +152,17 @@ TYPE_CONFUSION: dict[str, tuple[str, bytes, str]] = {
     "half a docx": ("a.docx", docx_method()[:300], "unreadable"),
     "an old document named docx": ("a.docx", OLE + bytes(4096), "type_mismatch"),
     "a locked docx": ("a.docx", OLE + bytes(4096) + _wide("EncryptedPackage"), "encrypted"),
+    "a docx with a locked part": ("a.docx", _listed_with(8, b"\x01"), "encrypted"),
+    "a docx that unpacks to over 500 MiB": (
+        "a.docx",
+        _listed_with(24, struct.pack("<I", 500 * 1024 * 1024)),
+        "too_complex",
+    ),
+    "a sheet three documents deep": (
+        "a.docx",
+        with_object(with_object(with_object(xlsx_pressure_loss()))),
+        "too_complex",
+    ),
     "a locked odt": (
         "a.odt",
         office.odt("x", beside={"META-INF/manifest.xml": "<manifest:encryption-data/>"}),
@@ -172,6 +191,7 @@ TYPE_CONFUSION: dict[str, tuple[str, bytes, str]] = {
     ),
     "a web page named SOSI": ("a.sos", HTML, "type_mismatch"),
     "a web page named GMI": ("a.gmi", b"\xef\xbb\xbf  " + HTML, "type_mismatch"),
+    "a script named GMI": ("a.gmi", b"#!/bin/sh\necho hei\n", "type_mismatch"),
     "a program named GMI": ("a.gmi", exe_named_pdf(), "type_mismatch"),
     "prose named KOF": ("a.kof", b"Dette er ikke KOF.\n", "type_mismatch"),
     "prose named GeoJSON": ("a.geojson", b"Dette er ikke JSON.\n", "type_mismatch"),

@@ -80,6 +80,13 @@ def test_each_page_has_its_own_picture_and_no_more_than_there_are() -> None:
     assert picture.convert("L").getextrema() == (255, 255)
 
 
+def test_a_picture_has_no_second_page_though_it_moves() -> None:
+    frames, out = [Image.new("L", (8, 8), shade) for shade in (0, 255)], io.BytesIO()
+    frames[0].save(out, "PNG", save_all=True, append_images=frames[1:])
+    with pytest.raises(IndexError):
+        page_pictures.draw(io.BytesIO(out.getvalue()), "png", 2, ["page"])
+
+
 def test_a_page_is_read_as_text() -> None:
     said, _, words = answer(DRAWN["pdf"], "pdf", 1, "text").partition(b"\n")
     assert json.loads(said)["lengths"] == [len(words)]

@@ -7,9 +7,11 @@ from typing import Any
 import pytest
 from httpx import AsyncClient
 
+from gateway.rpc import RemoteRefusal
 from services.cases.contract.operations.deficiencies import SupplementCase
 from services.cases.contract.types.catalogue import Choice, FieldView
 from services.chassis import clock
+from services.documents.contract.operations import StartUpload
 from tests.unit.gateway.bus import Bus
 from tests.unit.gateway.cases import WORDS, show_case
 from tests.unit.gateway.people import KARI, by_cookie
@@ -66,3 +68,26 @@ async def test_properties_and_several_choices_have_their_own_fields(
     assert (await client.post("/saker/case-1/svar", data=typed, headers=headers)).status_code == 303
     (sent,) = asked.of(SupplementCase)
     assert [answer.value for answer in sent.request.answers] == [[RIGHT], ["foul"]]
+
+
+async def test_an_answer_to_nothing_leads_to_the_first_item(
+    client: AsyncClient, asked: Bus
+) -> None:
+    empty = await client.post("/saker/case-1/svar", data={}, headers=by_cookie("kari"))
+    assert (empty.status_code, asked.of(SupplementCase)) == (422, [])
+    assert "Legg ved en fil, eller skriv hvorfor dere ikke kan." in empty.text
+    assert 'href="#f-answers-i1-text"' in empty.text
+
+
+async def test_no_answer_is_sent_without_a_file_that_was_refused(
+    client: AsyncClient, asked: Bus
+) -> None:
+    asked.answer(StartUpload, RemoteRefusal("FileTypeNotAllowed", "invalid"))
+    files = [("answers.i1.files", (name, b"MZ")) for name in ("kart.exe", "plan.exe")]
+    typed = {"answers.i1.text": "Se vedleggene."}
+    refused = await client.post(
+        "/saker/case-1/svar", data=typed, files=files, headers=by_cookie("kari")
+    )
+    assert (refused.status_code, asked.of(SupplementCase)) == (422, [])
+    assert len(asked.of(StartUpload)) == 2, "one that is refused keeps no other back"
+    assert "plan.exe ble ikke tatt med." in refused.text

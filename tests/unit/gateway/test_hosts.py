@@ -56,6 +56,13 @@ async def test_probes_ask_under_any_name(client: AsyncClient, path: str) -> None
     assert answer.status_code in (200, 503)
 
 
+async def test_a_gateway_without_its_broker_is_not_ready(client: AsyncClient, bus: Bus) -> None:
+    bus.connected = False
+    answer = await client.get("/readyz")
+    assert (answer.status_code, answer.json()["spool"]) == (503, "ok")
+    assert answer.json()["broker"] != "ok"
+
+
 @pytest.mark.parametrize(
     ("domain", "status"),
     [("localhost:8000", 200), ("OPERATOR.localhost:8000", 200), ("stranger.example", 404)],

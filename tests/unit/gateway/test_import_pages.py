@@ -47,6 +47,8 @@ async def test_a_file_is_tried_before_it_is_brought_in(
     tried = (await staff_client.post(address, headers=signed, data=sent)).text
     assert "<td data-label" in tried
     assert 'value="run"' in tried
+    empty = await staff_client.post(address, headers=signed, data={"go": "try"})
+    assert (empty.status_code, len(bus.of(answer[0]))) == (422, 1)
 
 
 async def test_a_file_that_is_too_large_is_refused_in_words(

@@ -50,3 +50,5 @@ async def test_a_duty_leads_to_the_municipalitys_form(client: AsyncClient, bus: 
     bus.open_session("kari", KARI)
     page = (await client.get("/saker/case-1/plikter/duty-1", headers=by_cookie("kari"))).text
     assert f'href="{address}"' in page
+    other = await client.get("/saker/case-1/plikter/duty-2", headers=by_cookie("kari"))
+    assert other.status_code == 404

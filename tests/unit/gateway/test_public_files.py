@@ -78,6 +78,8 @@ async def test_nothing_is_stored_before_the_words_are_right(
         refused = await staff_client.post(address, files=PHOTO, data=words, headers=headers)
         assert refused.status_code == 422
         assert f'href="#f-{missing.replace(".", "-")}"' in refused.text
+    without = await staff_client.post(address, data=WORDS, headers=headers)
+    assert (without.status_code, "Velg en fil." in without.text) == (422, True)
     assert bus.of(StartPublicFile) == []
     added = await staff_client.post(address, files=PHOTO, data=WORDS, headers=headers)
     assert (added.status_code, added.headers["location"]) == (303, "/nyheter/fagdag#filer")

@@ -50,3 +50,15 @@ async def test_a_provider_that_does_not_answer_is_said_to_be_out_of_service(
 ) -> None:
     answer = await staff_client.get(f"{RECORDINGS}/{NAME}", headers=by_cookie("vigdis"))
     assert (answer.status_code, answer.json()["code"]) == (503, "OutOfService")
+
+
+@pytest.mark.parametrize(
+    ("theirs", "ours"), [(404, (404, "PageNotFound")), (401, (503, "OutOfService"))]
+)
+async def test_a_refusal_of_the_provider_is_not_played_as_a_recording(
+    staff_client: AsyncClient, monkeypatch: pytest.MonkeyPatch, theirs: int, ours: tuple[int, str]
+) -> None:
+    refusal = Mock(ok=False, status_code=theirs, content=b"<RestException/>")
+    monkeypatch.setattr(requests, "get", Mock(return_value=refusal))
+    answer = await staff_client.get(f"{RECORDINGS}/{NAME}", headers=by_cookie("vigdis"))
+    assert (answer.status_code, answer.json()["code"]) == ours

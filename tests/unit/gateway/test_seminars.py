@@ -95,6 +95,8 @@ async def test_a_firm_that_changes_its_sign_up_reads_that_it_keeps_its_place(
         page = (await client.get(address, headers=by_cookie("kari"))).text
         assert words in page
         assert "Dere kommer på ventelisten" not in page
+    no_slot = await client.get("/fagdager/fagdag/pamelding/2", headers=by_cookie("kari"))
+    assert no_slot.status_code == 404
 
 
 def test_a_firm_on_the_list_runs_nothing_in_a_spreadsheet() -> None:

@@ -5,6 +5,8 @@ from __future__ import annotations
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
+import pytest
+
 from services.chassis.objects.folder import FolderStore
 
 
@@ -20,3 +22,11 @@ def test_a_folder_that_others_empty_and_remove_takes_every_file(tmp_path: Path) 
 
     with ThreadPoolExecutor(8) as people:
         list(people.map(come_and_go, range(8)))
+
+
+def test_a_file_that_finds_no_place_is_not_said_to_be_stored(tmp_path: Path) -> None:
+    store = FolderStore(tmp_path)
+    (tmp_path / "uploads").write_text("no folder")
+
+    with pytest.raises(FileExistsError):
+        store.put("uploads/part", [b"x"])

@@ -1,0 +1,30 @@
+"""A service that is put together wrongly does not start."""
+
+from __future__ import annotations
+
+from types import ModuleType
+
+import pytest
+
+from services.chassis.db.work import Work
+from services.chassis.messages import Nothing
+from services.chassis.transport.specs import operation_spec, service_class
+from services.documents.contract.operations import ListDocuments
+
+
+def test_an_operation_is_named_as_the_request_it_answers() -> None:
+    def list_letters(_request: ListDocuments, _work: Work) -> Nothing:
+        return Nothing()
+
+    with pytest.raises(TypeError, match="list_letters answers ListDocuments"):
+        operation_spec(list_letters, ListDocuments, "operator")
+
+
+@pytest.mark.parametrize("names", [(), ("One", "Another")])
+def test_a_module_holds_exactly_one_service(names: tuple[str, ...]) -> None:
+    module = ModuleType("service")
+    for name in names:
+        setattr(module, name, type(name, (), {"name": name, "__module__": "service"}))
+
+    with pytest.raises(TypeError, match=f"holds {len(names)} service classes"):
+        service_class(module)

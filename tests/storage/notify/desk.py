@@ -22,6 +22,7 @@ from services.identity.contract.events.people import PersonChanged
 from services.identity.contract.events.secrets import CodeIssued
 from services.identity.contract.events.utilities import UtilityConfigured
 from services.notify import lanes
+from services.notify.contract.operations.housekeeping import ListTrail
 from services.notify.domain.outcome import Accepted, Found, NeverSeen, Outcome
 from services.notify.messages.rendering import Mail
 from services.notify.model import Attempt, Delivery
@@ -216,11 +217,27 @@ class Desk:
             told = select(Outbox.data).where(Outbox.type == f"{kind}.v1").order_by(Outbox.sequence)
             return list(work.session.scalars(told))
 
+    def trail(self, beginning: str) -> list[tuple[str, dict[str, Any]]]:
+        """Tag and facts of what the utility's auditor reads under such tags, oldest first."""
+        found = self.ask(ListTrail(tag=beginning, limit=100), staff("auditor"))
+        return [(entry.tag, entry.facts) for entry in reversed(found.items)]
+
     def everything_kept(self) -> str:
         """Every column of every row of the database, as text."""
         whole = "SELECT database_to_xml(true, false, '')::text"
         with begin(SYSTEM) as work:
             return str(work.session.scalar(text(whole)))
+
+    def know_neighbour(self) -> None:
+        """Identity has told of the other utility."""
+        known = UtilityConfigured(
+            utility_id=OTHER_UTILITY,
+            name="Øvingsvann",
+            short_name="Øving",
+            duty_phone="+4755500099",
+            training=False,
+        )
+        self.hear(known, utility=OTHER_UTILITY)
 
     def know_nora(self, **own: Any) -> None:
         """Identity has told of the utility and of Nora."""

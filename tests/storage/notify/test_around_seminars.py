@@ -6,6 +6,7 @@ import pytest
 
 from services.chassis import clock
 from services.chassis.db.transaction import begin
+from services.chassis.messages import InvalidRequest
 from services.chassis.norway import at_local_time
 from services.documents.contract.events import PublicFileInspected
 from services.notify import sweeps
@@ -71,9 +72,13 @@ def test_firms_of_the_professions_are_invited_once_unless_they_said_no(desk: Des
         own = {"firm_id": name, "professions": [profession], "language": "nb"}
         emails = {"post": f"post@{name}.example"}
         desk.hear(approved(**own, emails=emails))
+    neighbours = approved(firm_id="nabo", emails={"post": "post@nabo.example"})
+    desk.hear(neighbours, utility=OTHER_UTILITY)
     subjects(desk)
     no_thanks = firm("nei")
     assert not desk.ask(ChooseSeminarMail(wanted=False), no_thanks).wanted
+    for name, wanted in (("nei", True), ("ror", False)):  # said to the neighbour, it counts there
+        desk.ask(ChooseSeminarMail(wanted=wanted), firm(name, utility=OTHER_UTILITY))
     slug = publish(desk, plan(slots=[MORNING]))
     invite, reading = InviteToSeminar(slug=slug), GetSeminar(utility=UTILITY, slug=slug)
     desk_view = desk.ask(reading, EDITOR).desk
@@ -94,6 +99,8 @@ def test_firms_of_the_professions_are_invited_once_unless_they_said_no(desk: Des
     assert desk.refused(ChooseSeminarMail(wanted=False), reader) == "RoleMissing"
     hold(desk)
     assert desk.refused(invite, EDITOR) == "SignUpClosed"
+    assert [facts for _, facts in desk.trail("seminar_invitation")] == [{"firms": 2}, {"firms": 1}]
+    assert [facts["wanted"] for _, facts in desk.trail("seminar_mail_chosen")] == [False, True]
 
 
 def test_who_has_not_answered_is_reminded_once_and_says_no_from_the_mail(desk: Desk) -> None:
@@ -111,6 +118,7 @@ def test_who_has_not_answered_is_reminded_once_and_says_no_from_the_mail(desk: D
     for _ in range(2):
         desk.ask(EndSeminarMail(secret=secret))
     assert not desk.ask(GetSeminarMail(), firm("orker-ikke")).wanted
+    assert desk.trail("seminar_mail") == [("seminar_mail_chosen", {"wanted": False})]
     come(desk, slug, 1, "svarer")
     subjects(desk)
 
@@ -132,6 +140,7 @@ def test_a_firm_has_the_seminars_it_has_seats_at(desk: Desk) -> None:
     asked = ListOwnSeminars(after=clock.today(), before=DAY)
     for name, found in (("kom", [slug]), ("vent", [])):
         assert [each.slug for each in desk.ask(asked, firm(name)).items] == found
+    assert desk.ask(asked, firm("kom", utility=OTHER_UTILITY)).items == []
 
 
 def test_who_has_seats_is_reminded_the_day_before_and_forgotten_after_three_months(
@@ -169,6 +178,8 @@ def test_who_came_is_counted_at_the_door(desk: Desk) -> None:
     elsewhere = counted.model_copy(update={"slot": 2})
     assert desk.refused(elsewhere, EDITOR) == "SeminarNotFound"
     assert desk.refused(counted, staff("caseworker")) == "RoleMissing"
+    counts = [facts for _, facts in desk.trail("seminar_attendance_counted")]
+    assert counts == [{"slot": 1, "came": came} for came in (3, 5, 6)]
 
 
 @pytest.fixture
@@ -195,6 +206,9 @@ def test_those_who_came_are_thanked_once(known: Desk, held: str) -> None:
     assert seen.thanks == {"nb": "Takk til alle som kom."}
     late = ThankForSeminar(slug=held, thanks={"nb": "Takk."}, seen=f"{seen.revision - 1}")
     assert known.refused(late, EDITOR) == "Overtaken"
+    with pytest.raises(InvalidRequest) as said:
+        known.ask(ThankForSeminar(slug=held, thanks={"en": "Thank you."}), EDITOR)
+    assert [each.field for each in said.value.errors] == ["thanks.nb"]
 
 
 def test_presentations_and_photos_stand_on_its_page(known: Desk, held: str) -> None:
@@ -252,3 +266,7 @@ def test_questions_and_feedback_are_followed_up_until_each_is_settled(
     assert (shown.question, shown.answer) == ("Hva med vannmålere?", "De bestilles her.")
     own = {entry.what for entry in known.ask(ExportMine(), NORA).items}
     assert {"sign_up", "remark"} <= own
+    elsewhere = known.ask(ExportMine(), firm(user_id="nora", utility=OTHER_UTILITY)).items
+    assert not {"sign_up", "remark"} & {entry.what for entry in elsewhere}
+    assert [facts for _, facts in known.trail("seminar_feedback")] == [{"useful": 2}, {"useful": 4}]
+    assert [facts["answered"] for _, facts in known.trail("seminar_remark")] == [True, False]

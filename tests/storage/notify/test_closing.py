@@ -41,6 +41,8 @@ def test_a_closed_incident_says_who_closed_it_and_what_was_done(watch: Desk) -> 
     closed = row(watch)
     assert (closed.resolved_by, closed.note) == (DUTY.name, "Stengt kran 12")
     assert closed.resolved_at is not None
+    [told] = watch.emitted("incident_resolved")
+    assert (told["reference"], told["by"]) == (REFERENCE, DUTY.name)
 
 
 def test_what_a_second_person_writes_when_closing_stands_in_the_log(watch: Desk) -> None:
@@ -88,6 +90,10 @@ def test_a_flood_closed_by_mistake_is_opened_again_at_once(watch: Desk) -> None:
     }
     by = {each.reference: each.acknowledged_by for each in watch.ask(ListIncidents(), DUTY).items}
     assert (by["A-222222"], by["A-222223"]) == (COLLEAGUE.name, DUTY.name)
+    [closed], [opened] = watch.emitted("source_resolved"), watch.emitted("incident_reopened")
+    assert (closed["by"], closed["source"], closed["count"]) == (DUTY.name, "one", 3)
+    assert sorted(closed["closed"]) == ["A-222222", "A-222223", "A-222224"]
+    assert (opened["reference"], opened["by"], opened["count"]) == ("A-222224", COLLEAGUE.name, 3)
 
 
 def test_it_is_not_closed_with_the_water_off_unless_somebody_says_so(watch: Desk) -> None:
@@ -112,6 +118,7 @@ def test_of_a_network_only_what_was_chosen_is_closed(watch: Desk) -> None:
     for number, reference in enumerate(references, start=1):
         watch.ask(report(reference=reference, source="one", source_count=number))
     watch.ask(JoinIncidents(reference=references[1], into=references[0]), DUTY)
+    watch.ask(report(utility=OTHER_UTILITY, source="one"))
     listed = watch.ask(ListIncidents(), DUTY).items
     assert {each.same_source for each in listed} == {3}, "two reports of one are one"
     assert len({each.source for each in listed}) == 1

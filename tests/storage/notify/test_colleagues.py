@@ -99,6 +99,8 @@ def test_who_takes_over_has_it_and_whoever_had_it_is_told(two: Desk) -> None:
     taken = page(two)
     assert (taken.state, taken.acknowledged_by_id) == ("on_site", "kolbein")
     assert (taken.log[-1].kind, taken.log[-1].text) == ("take_over", DUTY.name)
+    told = [(each["what"], each["by"]) for each in two.emitted("incident_changed")]
+    assert told == [("arrive", DUTY.name), ("take_over", KOLBEIN.name)]
 
 
 def test_a_colleague_who_is_asked_takes_over_with_a_1_and_nobody_lets_go_before(two: Desk) -> None:
@@ -115,6 +117,7 @@ def test_a_colleague_who_is_asked_takes_over_with_a_1_and_nobody_lets_go_before(
     waiting = page(two)
     assert (waiting.acknowledged_by, waiting.asked) == (DUTY.name, KOLBEIN.name)
     assert waiting.asked_id == "kolbein"
+    assert ("ask_colleague", KOLBEIN.name) in [(each.kind, each.text) for each in waiting.log]
     assert two.ask(AcknowledgeByText(phone=FIRST, at=clock.now())).outcome != "taken"
     assert two.ask(AcknowledgeByText(phone=SECOND, at=clock.now())).outcome == "taken"
     taken = page(two)
@@ -162,10 +165,13 @@ def test_who_is_asked_takes_over_all_that_was_joined_meanwhile(two: Desk) -> Non
     assert page(two, OTHER).acknowledged_by == KOLBEIN.name
 
 
-def test_only_the_duty_centre_can_be_asked(two: Desk) -> None:
+def test_only_the_duty_centre_can_be_asked_and_only_while_it_is_open(two: Desk) -> None:
     two.ask(report())
     asked = AskColleague(reference=REFERENCE, person_id="nora")
     assert two.refused(asked, DUTY) == "ColleagueNotFound"
+    two.ask(ResolveIncident(reference=REFERENCE, note="Reparert"), DUTY)
+    late = AskColleague(reference=REFERENCE, person_id="kolbein")
+    assert two.refused(late, DUTY) == "IncidentMovedOn"
 
 
 def test_the_next_is_rung_at_once_when_somebody_says_so(two: Desk) -> None:
@@ -177,6 +183,7 @@ def test_the_next_is_rung_at_once_when_somebody_says_so(two: Desk) -> None:
     assert [to for to, _ in two.telephone.rings] == [FIRST, SECOND]
     two.ask(AcknowledgeIncident(reference=REFERENCE), DUTY)
     assert two.refused(RingNext(reference=REFERENCE), DUTY) == "IncidentMovedOn"
+    assert ("ring_next", DUTY.name) in [(each.kind, each.by) for each in page(two).log]
 
 
 @pytest.fixture
@@ -257,6 +264,8 @@ def test_they_are_closed_and_opened_together_and_parted_again(joined: Desk) -> N
     joined.ask(PartIncident(reference=REFERENCE), KOLBEIN)
     taken = {row.reference: row.acknowledged_by for row in joined.ask(ListIncidents(), DUTY).items}
     assert taken == {OTHER: DUTY.name, REFERENCE: KOLBEIN.name}
+    told = [(each["reference"], each["what"]) for each in joined.emitted("incident_changed")]
+    assert told[:3] == [(REFERENCE, "join"), (OTHER, "join"), (REFERENCE, "part")]
 
 
 @pytest.mark.parametrize("into", [REFERENCE, OTHER])
@@ -293,3 +302,6 @@ def test_a_shift_tells_the_next_and_no_other_utility(watch: Desk) -> None:
     neighbour = staff("duty_officer", utility=OTHER_UTILITY)
     assert watch.ask(ListShiftNotes(), neighbour).items == []
     assert watch.refused(WriteShiftNote(text="Hei"), staff("caseworker")) == "RoleMissing"
+    assert watch.refused(ListShiftNotes(), staff("caseworker")) == "RoleMissing"
+    written = ("shift_note_written.v1", {"utility_id": UTILITY, "by": DUTY.name})
+    assert watch.trail("shift_note") == [written, written]

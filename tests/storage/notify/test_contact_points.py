@@ -67,6 +67,7 @@ def test_an_editor_sets_one_and_everybody_reads_it_at_once(desk: Desk) -> None:
         }
     ]
     assert desk.ask(ListContacts(utility=OTHER_UTILITY)).items == []
+    assert desk.trail("contact_configured") == [("contact_configured", {"purpose": "project"})]
 
 
 def test_a_page_from_before_a_colleagues_change_brings_no_old_number_back(desk: Desk) -> None:

@@ -16,7 +16,7 @@ from services.notify.contract.operations.taking import AcknowledgeByText, Acknow
 from services.notify.contract.operations.watching import CheckWatch
 from services.notify.contract.types.incidents import IncidentRow
 from services.notify.domain.weekly_test import WeeklyTest
-from tests.storage.notify.desk import SYSTEM, UTILITY, Desk
+from tests.storage.notify.desk import OTHER_UTILITY, SYSTEM, UTILITY, Desk
 from tests.storage.notify.duty_roster import ADA, BIRK, deliver, officer, roster, rotate, told
 from tests.storage.notify.test_incidents import REFERENCE, escalate, report
 
@@ -56,6 +56,7 @@ def test_it_rings_whoever_is_on_call_once_and_says_that_it_is_a_test(weekly: Des
     assert weekly.telephone.rings == [(ADA, reference)]
     ((phone, words),) = weekly.telephone.texts
     assert (phone, words[:6]) == (ADA, "PRØVE:")
+    assert weekly.emitted("incident_reported") == [{"reference": reference, "severity": 4}]
 
 
 def test_who_takes_it_ends_it_and_it_counts_for_nothing(weekly: Desk) -> None:
@@ -72,6 +73,8 @@ def test_who_takes_it_ends_it_and_it_counts_for_nothing(weekly: Desk) -> None:
     weekly.later(minutes=11)
     assert escalate(weekly) == 0
     assert weekly.ask(CountIncidents(), officer("ada")).items == []
+    [(_, closed)] = weekly.trail("incident_resolved")
+    assert (closed["reference"], closed["by"]) == (ended.reference, "Ada")
 
 
 def test_when_nobody_takes_it_the_leader_hears_of_it_once(weekly: Desk) -> None:
@@ -90,7 +93,8 @@ def test_it_waits_while_a_real_one_does(weekly: Desk) -> None:
     weekly.deliver()
     assert sweep(weekly) == 0
     weekly.ask(AcknowledgeIncident(reference=REFERENCE, phone=ADA))
-    assert sweep(weekly) == 1
+    weekly.ask(report(reference="A-222222", utility=OTHER_UTILITY))
+    assert sweep(weekly) == 1, "the neighbour's does not hold it up"
 
 
 def test_the_watcher_hears_of_what_is_a_minute_late(roster: Desk) -> None:

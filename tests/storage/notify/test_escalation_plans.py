@@ -52,8 +52,10 @@ def test_what_does_not_hurry_may_only_be_texted(roster: Desk) -> None:
 
 
 def test_plans_are_the_utilitys_own(roster: Desk) -> None:
-    plan = SetEscalationPlan(severity=2, steps=ONE_AFTER_THE_OTHER)
+    seen = roster.ask(ListEscalationPlans(), officer("ada")).items[1].version
+    plan = SetEscalationPlan(severity=2, steps=ONE_AFTER_THE_OTHER, seen=seen)
     roster.ask(plan, officer("ada"))
+    assert roster.refused(plan, officer("birk")) == "Overtaken"
     waits = {
         utility: [
             [step.minutes for step in each.steps]
@@ -66,6 +68,9 @@ def test_plans_are_the_utilitys_own(roster: Desk) -> None:
         [[5, 5, 5], [15, 15, 15], [60, 60, 60], [60, 60, 60]],
     ]
     assert roster.refused(plan, staff("caseworker")) == "RoleMissing"
+    assert roster.refused(ListEscalationPlans(), staff("caseworker")) == "RoleMissing"
+    [(_, facts)] = roster.trail("escalation_plan_set")
+    assert (facts["severity"], [step["minutes"] for step in facts["steps"]]) == (2, [1, 2])
 
 
 def test_an_overdue_step_is_taken_once_by_whoever_comes_back_first(roster: Desk) -> None:

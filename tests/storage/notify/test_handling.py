@@ -110,6 +110,7 @@ def test_what_is_found_out_is_kept_and_the_worst_comes_first(watch: Desk) -> Non
     watch.know_nora()
     watch.hear(approved())
     watch.hear(happened(CaseCreated))
+    watch.hear(approved(firm_id="nabo", orgnr="314007913"), utility=OTHER_UTILITY)
     found = {"streets": "Storgata 1-9", "crew": "Lag 2", "case_number": NUMBER.lower()}
     wanted = DescribeIncident(reference=REFERENCE, severity=1, orgnr="311153056", **found)
     watch.ask(wanted, DUTY)

@@ -78,20 +78,34 @@ def test_who_reports_the_same_hears_the_same_and_when_it_is_mended(known: Desk) 
     assert mailed(known) == {}
     known.ask(JoinIssues(reference=again), ADMINISTRATOR)
     assert known.ask(FollowIssue(reference=again)).state == "new"
+    assert known.trail("issue_") == [
+        *[("issue_reported", {})] * 3,
+        ("issue_joined", {"into": first}),
+        ("issue_settled", {"state": "known", "answered": True}),
+        *[("issue_settled", {"state": "mended", "answered": False})] * 2,
+        ("issue_parted", {}),
+    ]
+    assert known.refused(FollowIssue(reference="F-222222")) == "IssueNotFound"
 
 
 def test_everybody_is_told_of_a_known_one_until_two_weeks_after_it_was_mended(desk: Desk) -> None:
     issue = desk.ask(report("Kartet er tomt")).reference
     assert desk.ask(KNOWN).items == []
     words = {"title": {"nb": "Kartet er tomt"}, "workaround": {"nb": "Skriv adressen."}}
+    seen = desk.ask(GetIssue(reference=issue), ADMINISTRATOR).version
     for _ in range(2):
         desk.ask(PublishIssue.model_validate({"reference": issue, **words}), ADMINISTRATOR)
     [told] = desk.ask(KNOWN).items
+    late = PublishIssue.model_validate({"reference": issue, **words, "seen": seen})
+    assert desk.refused(late, ADMINISTRATOR) == "Overtaken"
+    assert desk.trail("issue_published") == [("issue_published", {})] * 2
     assert (told.title["nb"], told.workaround["nb"]) == ("Kartet er tomt", "Skriv adressen.")
     assert desk.ask(ListKnownIssues(utility=OTHER_UTILITY)).items == []
     desk.ask(SettleIssue(reference=issue, state="mended"), ADMINISTRATOR)
     assert desk.ask(KNOWN).items[0].mended_at
-    desk.later(days=15)
+    desk.later(days=13)
+    assert desk.ask(KNOWN).items[0].mended_at
+    desk.later(days=2)
     assert desk.ask(KNOWN).items == []
 
 
@@ -117,10 +131,15 @@ def test_what_was_settled_is_deleted_after_half_a_year_and_names_before_that(kno
         known.ask(report(text, email=OLA), NORA).reference for text in ("Første", "Andre")
     )
     assert [e.what for e in known.ask(ExportMine(), NORA).items].count("issue") == 2
+    elsewhere = firm(user_id="nora", utility=OTHER_UTILITY)
+    assert "issue" not in [e.what for e in known.ask(ExportMine(), elsewhere).items]
     known.ask(SettleIssue(reference=settled, state="no_fault"), ADMINISTRATOR)
     known.hear(PersonErased(person_id="nora", revision=9))
     assert known.ask(GetIssue(reference=waiting), ADMINISTRATOR).reporter == ""
-    known.later(days=181)
+    known.later(days=179)
+    with begin(SYSTEM) as work:
+        assert sweeps.forget_issues(work) == 0
+    known.later(days=2)
     with begin(SYSTEM) as work:
         assert sweeps.forget_issues(work) == 1
     assert known.emitted("issue_forgotten") == [{"reference": settled}]

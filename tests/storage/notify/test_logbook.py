@@ -2,6 +2,10 @@
 
 from __future__ import annotations
 
+from datetime import date, timedelta
+
+import pytest
+
 from services.cases.contract.events.orders import UrgentOrderRegistered
 from services.cases.contract.events.urgent_work import ApplicationOwed, DocumentationOwed
 from services.cases.contract.types.parties import FirmRef
@@ -44,23 +48,25 @@ def test_a_firm_that_did_the_work_is_asked_once_for_what_it_owes(watch: Desk) ->
     assert "graveløyve i ettertid" in mail.text
     page = watch.ask(GetIncident(reference=REFERENCE), DUTY)
     assert (page.log[-1].kind, page.log[-1].text) == ("application", "Muffe & Sønn AS")
+    elsewhere = happened(ApplicationOwed, incident=REFERENCE, number=None, contact=None)
+    watch.hear(elsewhere, utility=OTHER_UTILITY)
+    assert watch.ask(GetIncident(reference=REFERENCE), DUTY).log == page.log
 
 
 def test_a_firm_that_may_not_send_it_in_hears_what_to_keep_and_for_whom(watch: Desk) -> None:
     handled_by_muffe(watch)
     watch.deliver()
     watch.post.mails.clear()
-    watch.hear(
-        DocumentationOwed(
-            incident=REFERENCE,
-            firm=FirmRef(firm_id="muffe", orgnr="311153056", name="Muffe & Sønn AS"),
-            place="Storgata 1",
-            type_title=in_all("Rørleggermelding"),
-            for_whom=in_all("Godkjente rørleggerforetak."),
-            manual="/hjelp/rorleggermelding",
-            parts=[in_all("Bilder fra åpen grøft"), in_all("Ledningsplan")],
-        )
+    owed = DocumentationOwed(
+        incident=REFERENCE,
+        firm=FirmRef(firm_id="muffe", orgnr="311153056", name="Muffe & Sønn AS"),
+        place="Storgata 1",
+        type_title=in_all("Rørleggermelding"),
+        for_whom=in_all("Godkjente rørleggerforetak."),
+        manual="/hjelp/rorleggermelding",
+        parts=[in_all("Bilder fra åpen grøft"), in_all("Ledningsplan")],
     )
+    watch.hear(owed)
     watch.deliver()
     ((to, mail),) = watch.post.mails
     assert to == FIRM_EMAIL
@@ -68,6 +74,8 @@ def test_a_firm_that_may_not_send_it_in_hears_what_to_keep_and_for_whom(watch: D
     assert "/hjelp/rorleggermelding" in mail.text
     page = watch.ask(GetIncident(reference=REFERENCE), DUTY)
     assert (page.log[-1].kind, page.log[-1].text) == ("documentation", "Muffe & Sønn AS")
+    watch.hear(owed, utility=OTHER_UTILITY)
+    assert watch.ask(GetIncident(reference=REFERENCE), DUTY).log == page.log
 
 
 def in_all(words: str) -> dict[str, str]:
@@ -104,6 +112,7 @@ def test_how_fast_it_went_is_counted_by_month_and_severity(watch: Desk) -> None:
     assert counted.month.day == 1
     neighbour = staff("duty_officer", utility=OTHER_UTILITY)
     assert watch.ask(CountIncidents(), neighbour).items == []
+    assert watch.refused(CountIncidents(), staff("caseworker")) == "RoleMissing"
 
 
 def test_the_logbook_is_read_page_by_page(watch: Desk) -> None:
@@ -118,3 +127,14 @@ def test_the_logbook_is_read_page_by_page(watch: Desk) -> None:
     assert ([each.reference for each in read], rest.next) == (references, None)
     assert read[0].log[0].kind == "report"
     assert watch.refused(asked, staff("caseworker")) == "RoleMissing"
+    assert watch.ask(asked, staff("duty_officer", utility=OTHER_UTILITY)).items == []
+
+
+@pytest.mark.parametrize(("within", "beyond"), [(0, -1), (3650, 3651)])
+def test_a_period_runs_forwards_and_for_ten_years_at_most(
+    desk: Desk, within: int, beyond: int
+) -> None:
+    since = date(2015, 1, 1)
+    assert desk.ask(CountIncidents(since=since, until=since + timedelta(within)), DUTY).items == []
+    wrong = CountIncidents(since=since, until=since + timedelta(beyond))
+    assert desk.refused(wrong, DUTY) == "InvalidRequest"

@@ -55,7 +55,13 @@ def test_readers_have_the_newest_and_all_versions_are_kept(desk: Desk) -> None:
 def test_it_is_written_in_by_the_utilitys_editor_in_bokmal_with_own_pictures(desk: Desk) -> None:
     for other in (Actor(), staff("caseworker")):
         assert desk.refused(chapter("Mitt"), other) == "RoleMissing"
-        assert desk.refused(ListManualQuestions(), other) == "RoleMissing"
+        for request in (
+            ListManualQuestions(),
+            ListManualVersions(slug="nedetid"),
+            DropManualChapter(slug="nedetid"),
+            SettleManualQuestion(portal="contractor", words="nøkkel"),
+        ):
+            assert desk.refused(request, other) == "RoleMissing"
     assert desk.refused(chapter(" "), EDITOR) == "TextMissing"
     with pytest.raises(InvalidRequest) as said:
         desk.ask(chapter("![kart](https://vann.example/kart.png)"), EDITOR)
@@ -69,6 +75,9 @@ def test_it_is_written_in_by_the_utilitys_editor_in_bokmal_with_own_pictures(des
     assert desk.emitted("public_files_changed")[-1]["public_since"] is not None
     assert [file.document_id for file in desk.ask(READ, EDITOR).items[0].files] == ["d1"]
     assert desk.ask(READ).items[0].files == [], "it is not inspected yet"
+    assert desk.refused(picture, staff("editor", utility=OTHER_UTILITY)) == "ManualChapterNotFound"
+    desk.ask(DropManualChapter(slug="nedetid"), EDITOR)
+    assert desk.refused(picture, EDITOR) == "ManualChapterNotFound"
 
 
 def test_what_nobody_found_is_counted_without_who_asked(
@@ -92,3 +101,4 @@ def test_what_nobody_found_is_counted_without_who_asked(
     assert sorted(listed()) == [("nøkkel", 1), ("parkering", 1)], "the oldest gives way"
     desk.ask(SettleManualQuestion(portal="contractor", words="nøkkel"), EDITOR)
     assert listed() == [("parkering", 1)]
+    assert desk.trail("manual_question") == [("manual_question_settled", {"portal": "contractor"})]

@@ -83,6 +83,7 @@ def test_the_list_is_paged_newest_first(desk: Desk) -> None:
         desk.ask(post(f"post-{number}"), EDITOR)
         at = clock.now() - timedelta(days=number // 2)
         desk.ask(PublishNews(slug=f"post-{number}", published_at=at), EDITOR)
+    desk.ask(post("post-0"), staff("editor", utility=OTHER_UTILITY))
     seen: list[str] = []
     cursor: str | None = ""
     while cursor is not None:

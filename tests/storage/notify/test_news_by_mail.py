@@ -9,6 +9,7 @@ import pytest
 from services.chassis import clock
 from services.chassis.db.transaction import begin
 from services.notify import news_mail, sweeps
+from services.notify.contract.operations.housekeeping import ExportMine
 from services.notify.contract.operations.news import GetNews, PublishNews, WithdrawNews
 from services.notify.contract.operations.news_readers import (
     AskForNews,
@@ -18,7 +19,8 @@ from services.notify.contract.operations.news_readers import (
 )
 from services.notify.contract.types.news import NewsReaders
 from tests.storage.notify.case_events import FIRM_EMAIL, approved, registered
-from tests.storage.notify.desk import OTHER_UTILITY, SYSTEM, UTILITY, Desk, staff
+from tests.storage.notify.desk import NORAS_EMAIL, OTHER_UTILITY, SYSTEM, UTILITY, Desk, staff
+from tests.storage.notify.seminars import firm
 from tests.storage.notify.test_news import EDITOR, post
 
 OLA = "Ola@hage.example"
@@ -78,6 +80,8 @@ def test_nothing_is_sent_before_the_address_is_proven_and_nothing_after_it_said_
     publish(desk, "enda-en")
     assert mailed(desk) == []
     assert desk.refused(EndNews(secret="x" * 30)) == "NewsReaderNotFound"
+    assert desk.trail("news_confirmed") == [("news_confirmed", {})]
+    assert desk.trail("news_ended") == [("news_ended", {})]
 
 
 def test_a_post_dated_ahead_is_mailed_when_it_is_public(desk: Desk) -> None:
@@ -143,7 +147,25 @@ def test_many_readers_are_written_to_some_at_a_time_each_once(
 def test_an_address_nobody_confirmed_is_forgotten(desk: Desk) -> None:
     desk.ask(ASK)
     secret = secret_of(desk)
-    desk.later(days=8)
+    desk.later(days=6)
+    with begin(SYSTEM) as work:
+        assert sweeps.forget_unconfirmed_readers(work) == 0
+    desk.later(days=2)
     with begin(SYSTEM) as work:
         assert sweeps.forget_unconfirmed_readers(work) == 1
     assert desk.refused(ConfirmNews(secret=secret)) == "NewsReaderNotFound"
+
+
+def test_a_yes_or_no_to_the_neighbours_news_counts_only_there(known: Desk) -> None:
+    for email in (NORAS_EMAIL, FIRM_EMAIL):
+        known.ask(AskForNews(utility=OTHER_UTILITY, email=email, language="nb"))
+        secret = secret_of(known)
+        known.ask(ConfirmNews(secret=secret))
+    known.ask(EndNews(secret=secret))
+    counted = known.ask(CountNewsReaders(professions=["rorlegger"]), EDITOR)
+    assert (counted.subscribers, counted.firms) == (0, 1)
+    publish(known, "nedetid", professions=["rorlegger"])
+    assert mailed(known) == [(FIRM_EMAIL, "nedetid")]
+    for utility, is_kept in ((UTILITY, False), (OTHER_UTILITY, True)):
+        own = known.ask(ExportMine(), firm(user_id="nora", utility=utility)).items
+        assert any("confirmed_at" in entry.details for entry in own) == is_kept

@@ -16,7 +16,7 @@ from services.notify.contract.operations.preferences import (
     SetPreferences,
 )
 from tests.storage.notify.case_events import CASE, NUMBER, happened
-from tests.storage.notify.desk import NORA, NORAS_EMAIL, SYSTEM, UTILITY, Desk
+from tests.storage.notify.desk import NORA, NORAS_EMAIL, OTHER_UTILITY, SYSTEM, UTILITY, Desk, staff
 from tests.storage.notify.test_nights import wait_until
 
 AS_NORA = Actor(audience="contractor", user_id=NORA, name="Nora", firm_id="muffe", utility=UTILITY)
@@ -41,6 +41,7 @@ def test_a_text_for_what_can_wait_is_left_out(known: Desk) -> None:
     known.ask(SetPreferences(texts=False), AS_NORA)
     known.hear(waiting)
     assert told(known) == (subjects, 0)
+    assert known.trail("preferences") == [("preferences_set", {})]
 
 
 def test_of_a_muted_case_only_what_must_be_told_comes(known: Desk) -> None:
@@ -75,3 +76,13 @@ def test_what_is_gathered_comes_in_one_mail_on_the_next_working_day(known: Desk)
     [(to, mail)] = known.post.mails
     assert to == NORAS_EMAIL
     assert mail.text.count(f"/saker/{CASE}") == 2
+
+
+def test_muting_the_case_of_others_does_not_tell_its_number(known: Desk) -> None:
+    known.hear(happened(SupplementAccepted, letter=1))
+    for actor, number in (
+        (staff("caseworker"), NUMBER),
+        (staff("caseworker", utility=OTHER_UTILITY), ""),
+        (AS_NORA.model_copy(update={"firm_id": "sluk"}), ""),
+    ):
+        assert [each.number for each in known.ask(MuteCase(case_id=CASE), actor).muted] == [number]

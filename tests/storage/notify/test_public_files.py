@@ -95,3 +95,5 @@ def test_each_utilitys_editors_have_their_own(desk: Desk) -> None:
         assert desk.refused(request, neighbour) == "PublicFileNotFound"
         assert desk.refused(request, staff("caseworker")) == "RoleMissing"
     assert desk.refused(PutPicture(**PICTURE), staff("caseworker")) == "RoleMissing"
+    desk.ask(post(), neighbour)
+    assert desk.ask(GetNews(utility=OTHER_UTILITY, slug=SLUG), neighbour).files == []

@@ -30,6 +30,7 @@ from tests.storage.notify.test_incidents import REFERENCE, report
 
 VERA = staff("duty_officer")
 SONJA = staff("zone_operator").model_copy(update={"user_id": "sonja", "name": "Sonja Sone"})
+NEIGHBOUR = staff("duty_officer", utility=OTHER_UTILITY)
 
 
 def closure(**own: Any) -> WritePublicNotice:
@@ -100,6 +101,8 @@ def test_firms_and_the_utilitys_own_lists_have_it_by_mail(
     )
     for event in (registered(), approved()):
         desk.hear(event)
+    neighbours = approved(firm_id="nabo", orgnr="312124718", emails={"post": "post@nabo.example"})
+    desk.hear(neighbours, utility=OTHER_UTILITY)
     for to_firms in (True, False):
         draft = desk.ask(closure(note={"nb": "Vi skifter en ventil."}), VERA)
         desk.ask(release(draft).model_copy(update={"to_firms": to_firms}), VERA)
@@ -133,6 +136,10 @@ def test_a_correction_is_marked_and_the_words_before_it_stay(desk: Desk) -> None
         ("Kirkegata", True, True),
         ("Storgata", False, False),
     ]
+    assert [facts for _, facts in desk.trail("public_notice_written")] == [
+        {"kind": "planned_closure", "area": "Storgata"},
+        {"kind": "planned_closure", "area": "Kirkegata"},
+    ]
 
 
 @pytest.mark.parametrize("kind", ["boil_water", "boil_water_lifted"])
@@ -146,6 +153,8 @@ def test_nobody_releases_their_own_boil_water_notice_or_its_lifting(desk: Desk, 
     assert desk.refused(release(draft), VERA) == "SecondPersonNeeded"
     rewritten = desk.ask(closure(kind=kind, notice_id=draft.notice_id, area="Torget"), SONJA)
     assert desk.refused(release(draft), VERA) == "PublicNoticeOvertaken"
+    late = closure(kind=kind, notice_id=draft.notice_id, seen=f"{draft.desk.revision}")
+    assert desk.refused(late, VERA) == "Overtaken"
     assert desk.refused(release(rewritten), SONJA) == "SecondPersonNeeded"
     assert publish(desk, rewritten, VERA).area == "Torget"
     desk.later(hours=20)
@@ -236,6 +245,9 @@ def test_of_two_things_told_of_one_matter_the_second_is_read_again(desk: Desk) -
     assert desk.refused(release(drafts[1]), VERA) == "PublicNoticeOvertaken"
     desk.ask(DiscardPublicNotice(notice_id=drafts[1].notice_id), SONJA)
     assert shown(desk, "drafts", VERA) == []
+    assert desk.trail("public_notice_discarded") == [
+        ("public_notice_discarded", {"kind": "water_back"})
+    ]
     for gone in drafts:
         asked = DiscardPublicNotice(notice_id=gone.notice_id)
         assert desk.refused(asked, VERA) == "PublicNoticeNotFound"
@@ -249,6 +261,10 @@ def test_what_does_not_follow_is_refused(desk: Desk) -> None:
         {"kind": "flood", "follows": boil.notice_id, "correction": True},
     ):
         assert desk.refused(closure(**own), VERA) == "PublicNoticeMisplaced"
+    unpublished = desk.ask(closure(), VERA).notice_id
+    for by, follows in ((VERA, unpublished), (NEIGHBOUR, boil.notice_id)):
+        back = closure(kind="water_back", follows=follows)
+        assert desk.refused(back, by) == "PublicNoticeNotFound"
 
 
 @pytest.mark.parametrize(
@@ -269,16 +285,19 @@ def test_a_closure_says_when(desk: Desk, own: dict[str, Any], field: str) -> Non
 def test_only_the_utilitys_own_duty_and_zone_speak_to_its_public(desk: Desk) -> None:
     draft = desk.ask(closure(), VERA)
     reading = GetPublicNotice(utility=UTILITY, notice_id=draft.notice_id)
-    for other in (Actor(), staff("editor"), staff("duty_officer", utility=OTHER_UTILITY)):
+    for other in (Actor(), staff("editor"), NEIGHBOUR):
         assert desk.refused(reading, other) == "PublicNoticeNotFound"
     assert desk.refused(closure(), staff("editor")) == "RoleMissing"
-    neighbour = staff("duty_officer", utility=OTHER_UTILITY)
     for request in (
         closure(notice_id=draft.notice_id),
         release(draft),
         DiscardPublicNotice(notice_id=draft.notice_id),
     ):
-        assert desk.refused(request, neighbour) == "PublicNoticeNotFound"
+        assert desk.refused(request, NEIGHBOUR) == "PublicNoticeNotFound"
+        assert desk.refused(request, staff("editor")) == "RoleMissing"
+    as_own = GetPublicNotice(utility=OTHER_UTILITY, notice_id=draft.notice_id)
+    assert desk.refused(as_own, NEIGHBOUR) == "PublicNoticeNotFound"
+    assert desk.ask(ListPublicNotices(utility=OTHER_UTILITY, which="drafts"), NEIGHBOUR).items == []
 
 
 def test_older_ones_come_page_by_page(desk: Desk) -> None:

@@ -6,7 +6,7 @@ import pytest
 
 from services.notify.contract.operations.reporting import FollowReport
 from services.notify.contract.operations.taking import AcknowledgeIncident
-from tests.storage.notify.desk import Desk
+from tests.storage.notify.desk import OTHER_UTILITY, Desk
 from tests.storage.notify.test_incidents import DUTY, FIRST, REFERENCE, report, watch
 
 __all__ = ["watch"]
@@ -79,3 +79,12 @@ def test_a_report_is_followed_without_learning_who_took_it(watch: Desk) -> None:
     watch.ask(AcknowledgeIncident(reference=REFERENCE, phone=FIRST))
     assert watch.ask(FollowReport(reference=REFERENCE)).acknowledged_at is not None
     assert watch.refused(FollowReport(reference="A-999999")) == "IncidentNotFound"
+
+
+def test_a_text_from_the_neighbour_holds_none_of_ours_back(watch: Desk) -> None:
+    watch.know_nora()
+    watch.know_neighbour()
+    watch.ask(report(utility=OTHER_UTILITY))
+    watch.ask(AcknowledgeIncident(reference=REFERENCE, phone=FIRST))
+    take(watch, 0, "+4799900009")
+    assert [to for to, _ in told(watch)] == ["+4799900009"] * 2

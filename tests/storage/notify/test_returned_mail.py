@@ -15,7 +15,7 @@ from services.notify.contract.operations.deliveries import ListDeliveries, ListF
 from services.notify.providers.inbox import Inbox
 from services.notify.settings import MailboxAccount
 from tests.storage.notify.case_events import CASE, happened
-from tests.storage.notify.desk import NORAS_EMAIL, Desk, staff
+from tests.storage.notify.desk import NORAS_EMAIL, OTHER_UTILITY, Desk, staff
 from tests.storage.notify.test_people_news import invitation
 
 REPORT = """From: MAILER-DAEMON@mx.example
@@ -136,5 +136,7 @@ def test_an_invitation_that_did_not_arrive_waits_until_it_is_sent_again(
     failed = ListDeliveries(failed=True)
     [waits] = desk.ask(failed, staff("administrator")).items
     assert waits.message == "staff_invitation"
+    desk.hear(offered, utility=OTHER_UTILITY)
+    assert desk.ask(failed, staff("administrator")).items == [waits], "that was the neighbour's"
     desk.hear(offered)
     assert desk.ask(failed, staff("administrator")).items == []

@@ -11,7 +11,7 @@ from services.chassis.clock import OSLO
 from services.chassis.db.transaction import begin
 from services.chassis.messages import Actor
 from services.notify.contract.events.on_call import OnCallChanged
-from services.notify.contract.operations.on_call import AskTestCall, GetOnCall
+from services.notify.contract.operations.on_call import AskTestCall, GetOnCall, SetOnCall
 from services.notify.contract.operations.roster import (
     ListOwnShifts,
     ListRosters,
@@ -20,6 +20,7 @@ from services.notify.contract.operations.roster import (
     RemoveRotation,
     SetRotation,
 )
+from services.notify.contract.types.on_call import OnCall
 from services.notify.lifeline.on_call import OnCallList
 from services.notify.sweeps import tell_coming_shifts
 from tests.storage.notify.desk import OTHER_UTILITY, SYSTEM, UTILITY, Desk, staff
@@ -100,12 +101,19 @@ def test_somebody_stands_in_for_a_while(roster: Desk) -> None:
     roster.ask(report())
     roster.deliver()
     assert roster.telephone.rings == [(BIRK, REFERENCE)]
-    roster.ask(RemoveOverride(override_id=made.override_id), officer("ada"))
     again = RemoveOverride(override_id=made.override_id)
+    neighbour = officer("ada", OTHER_UTILITY)
+    assert roster.ask(GetOnCall(), neighbour).now == []
+    assert roster.refused(again, neighbour) == "RosterEntryNotFound"
+    for request in (late, again):
+        assert roster.refused(request, staff("caseworker")) == "RoleMissing"
+    roster.ask(again, officer("ada"))
     assert roster.refused(again, officer("ada")) == "RosterEntryNotFound"
     now = roster.ask(GetOnCall(), officer("ada")).now[0].person
     assert now is not None
     assert now.name == "Ada"
+    done = [(tag, facts["line"], facts["person_id"]) for tag, facts in roster.trail("override")]
+    assert done == [("override_made", "first", "birk"), ("override_removed", "first", "birk")]
 
 
 def test_a_substitute_and_whoever_is_replaced_are_told_also_when_it_is_undone(roster: Desk) -> None:
@@ -135,6 +143,13 @@ def test_whoever_has_the_line_soon_is_told_when_others_take_turns(roster: Desk) 
     assert told(roster) == {}, "what is planned further ahead is read in the roster"
     roster.ask(RemoveRotation(line="second", begins_on=(now - HOUR).date()), officer("ada"))
     assert told(roster)[CATO].startswith("Du har bakvakten fra")
+    *_, (_, planned), removed = roster.trail("rotation")
+    assert (planned["line"], planned["people"], planned["days"]) == ("second", ["cato"], 1)
+    assert planned["begins_on"] == f"{(now + 9 * DAY).date()}"
+    assert removed == (
+        "rotation_removed",
+        {"line": "second", "begins_on": f"{(now - HOUR).date()}"},
+    )
 
 
 def test_turns_a_colleague_planned_are_not_written_over_unseen(roster: Desk) -> None:
@@ -179,7 +194,11 @@ def test_nobody_else_sees_or_changes_the_roster(roster: Desk, actor: Actor) -> N
     if actor.utility == OTHER_UTILITY:
         assert roster.ask(GetOnCall(), actor).now == []
     else:
-        assert roster.refused(ListRosters(), actor) == "RoleMissing"
+        turns = SetRotation(
+            line="first", begins_on=clock.today(), hand_over=time(8), days=7, people=["ada"]
+        )
+        for request in (ListRosters(), GetOnCall(), AskTestCall(), turns, gone):
+            assert roster.refused(request, actor) == "RoleMissing"
     assert roster.ask(GetOnCall(), officer("ada")).now[0].line == "first"
 
 
@@ -235,3 +254,13 @@ def test_a_test_call_rings_whoever_asks_and_nobody_else(roster: Desk) -> None:
     assert "prøve" in words
     know(roster, "cato", 2, mobile=None)
     assert roster.refused(AskTestCall(), officer("cato")) == "NoMobileKnown"
+    assert roster.trail("test_call") == [("test_call", {"person": "cato"})]
+
+
+def test_a_reserve_a_colleague_has_named_is_not_written_over_unseen(roster: Desk) -> None:
+    first = SetOnCall(
+        utility=UTILITY, on_call=OnCall(phones=[CATO]), seen=first_shifts(roster).phones_version
+    )
+    roster.ask(first, officer("ada"))
+    late = first.model_copy(update={"on_call": OnCall(phones=[BIRK])})
+    assert roster.refused(late, officer("birk")) == "Overtaken"

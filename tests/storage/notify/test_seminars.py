@@ -14,11 +14,14 @@ from services.chassis.norway import end_of_day
 from services.identity.contract.events.firms import FirmMerged
 from services.identity.contract.types.firms import FirmEmails
 from services.notify.contract.operations.public_files import PutAttachment
+from services.notify.contract.operations.seminar_invitations import InviteToSeminar
+from services.notify.contract.operations.seminar_remarks import ListRemarks
 from services.notify.contract.operations.seminars import (
     CallOffSeminar,
     GetSeminar,
     ListSeminars,
     PublishSeminar,
+    ThankForSeminar,
 )
 from services.notify.contract.operations.sign_ups import (
     ListSignUps,
@@ -83,6 +86,12 @@ def test_firms_sign_up_for_the_slot_of_their_profession(desk: Desk) -> None:
         (firm(utility=OTHER_UTILITY), "SeminarNotFound"),
     ):
         assert desk.refused(morning, other) == code
+    assert desk.trail("seminar_") == [
+        ("seminar_written", {"day": f"{DAY}"}),
+        ("seminar_published.v1", {"slug": draft.slug, "title": draft.title, "day": f"{DAY}"}),
+        ("seminar_signed_up", {"slot": 1, "headcount": 4}),
+        ("seminar_signed_up", {"slot": 2, "headcount": 4}),
+    ]
 
 
 def test_the_waiting_list_moves_up_and_those_who_get_seats_are_told(
@@ -120,6 +129,7 @@ def test_the_waiting_list_moves_up_and_those_who_get_seats_are_told(
     assert ("Stor", 5, 1) in seats(known, seminar)
     known.ask(WithdrawSignUp(slug=seminar, slot=1), firm("liten"))
     assert ("Stor", 5, None) in seats(known, seminar)
+    assert [facts for _, facts in known.trail("seminar_sign_up_withdrawn")] == [{"slot": 1}] * 2
 
 
 def test_firms_who_sign_up_at_once_get_no_more_seats_than_there_are(
@@ -205,6 +215,7 @@ def test_called_off_it_is_told_why_and_a_draft_is_gone(known: Desk, seminar: str
     known.ask(CallOffSeminar(slug=draft), EDITOR)
     assert known.emitted("public_files_changed")[-1]["removed"] == ["plan"]
     assert known.refused(PublishSeminar(slug=draft), EDITOR) == "SeminarNotFound"
+    assert known.trail("seminar_discarded") == [("seminar_discarded", {})]
 
 
 @pytest.mark.parametrize(
@@ -227,9 +238,15 @@ def test_seminars_are_the_utilitys_own_editors(desk: Desk, seminar: str) -> None
         PublishSeminar(slug=seminar),
         CallOffSeminar(slug=seminar),
         ListSignUps(slug=seminar),
+        InviteToSeminar(slug=seminar),
+        ListRemarks(slug=seminar),
+        ThankForSeminar(slug=seminar, thanks={"nb": "Takk."}),
+        PutAttachment(shown_on=f"seminar:{seminar}", document_id="plan", caption={"nb": "Plan"}),
     ):
         assert desk.refused(request, neighbour) == "SeminarNotFound"
         assert desk.refused(request, staff("caseworker")) == "RoleMissing"
+    assert desk.ask(ListSeminars(utility=OTHER_UTILITY)).items == []
+    assert desk.ask(plan(), neighbour).slug == seminar, "the address is free there"
 
 
 def test_older_ones_come_page_by_page(desk: Desk) -> None:

@@ -27,6 +27,7 @@ def test_a_failed_message_is_seen_on_its_case_and_sent_again_once(known: Desk) -
     assert (failed.message, failed.problem) == ("case_closed", "smtp 550")
     again = ResendDelivery(delivery_id=failed.delivery_id)
     assert known.ask(FAILED, staff("editor")).items == []
+    assert known.ask(FAILED, staff("caseworker", utility=OTHER_UTILITY)).items == []
     assert known.refused(again, staff("editor")) == "RoleMissing"
     assert known.refused(again, staff("caseworker", utility=OTHER_UTILITY)) == "DeliveryNotFound"
     listed = known.ask(ListDeliveries(failed=True), staff("administrator")).items
@@ -39,6 +40,7 @@ def test_a_failed_message_is_seen_on_its_case_and_sent_again_once(known: Desk) -
     assert [to for to, _ in known.post.mails] == [NEW]
     assert known.ask(FAILED, SIRI).items == []
     assert known.refused(again, SIRI) == "NotSentAgain"
+    assert known.trail("delivery_resent") == [("delivery_resent", {"message": "case_closed"})]
 
 
 def test_a_code_is_never_sent_again(known: Desk) -> None:

@@ -2,10 +2,18 @@
 
 from __future__ import annotations
 
-from services.notify.contract.operations.roster import MakeOverride
+from services.notify.contract.operations.roster import ListRosters, MakeOverride
 from services.notify.contract.operations.swaps import AnswerSwap, AskSwap
-from tests.storage.notify.desk import Desk
-from tests.storage.notify.duty_roster import ADA, BIRK, first_shifts, know, officer, roster
+from tests.storage.notify.desk import OTHER_UTILITY, Desk, staff
+from tests.storage.notify.duty_roster import (
+    ADA,
+    BIRK,
+    first_shifts,
+    in_hours,
+    know,
+    officer,
+    roster,
+)
 
 __all__ = ["roster"]
 
@@ -34,12 +42,21 @@ def test_a_swap_is_asked_for_and_accepted(roster: Desk) -> None:
     assert roster.telephone.texts[-1][0] == ADA
     yes = AnswerSwap(swap_id=swap.swap_id, answer="accept")
     assert roster.refused(yes, officer("cato")) == "RosterEntryNotFound"
+    neighbour = officer("ada", OTHER_UTILITY)
+    assert roster.ask(ListRosters(), neighbour).swaps == []
+    assert roster.refused(yes, neighbour) == "RosterEntryNotFound"
+    for request in (asked, yes):
+        assert roster.refused(request, staff("caseworker")) == "RoleMissing"
     roster.ask(yes, officer("ada"))
     roster.deliver()
     assert roster.telephone.texts[-1][0] == BIRK
     people = [each.person and each.person.name for each in first_shifts(roster).items[0].shifts]
     assert people[:4] == ["Ada", "Ada", "Birk", "Birk"]
     assert roster.refused(yes, officer("ada")) == "RosterEntryNotFound"
+    assert [
+        (tag, facts["state"], facts["asked_by"], facts["asked"])
+        for tag, facts in roster.trail("swap")
+    ] == [("swap_asked", "asked", "birk", "ada"), ("swap_answered", "accept", "birk", "ada")]
 
 
 def test_nobody_gets_a_shift_in_return_who_has_left(roster: Desk) -> None:
@@ -92,3 +109,15 @@ def test_a_double_booking_is_told_before_the_swap_is_answered(roster: Desk) -> N
         "return_ends_at": asked.ends_at,
     }
     assert roster.ask(to_cato.model_copy(update=back), officer("birk")).double_booked == []
+
+
+def test_what_is_swapped_ends_after_it_begins_and_within_a_year(roster: Desk) -> None:
+    def until(hours: int) -> AskSwap:
+        return AskSwap(
+            line="second", starts_at=in_hours(2), ends_at=in_hours(hours), person_id="ada"
+        )
+
+    for hours in (1, 367 * 24):
+        assert roster.refused(until(hours), officer("cato")) == "BadInterval"
+    swap = roster.ask(until(365 * 24), officer("cato"))
+    assert first_shifts(roster).swaps == [swap]

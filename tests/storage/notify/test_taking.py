@@ -5,6 +5,7 @@ from __future__ import annotations
 import pytest
 
 from services.chassis import clock
+from services.chassis.messages import Actor
 from services.notify.contract.operations.deliveries import RecordDeliveryStatus
 from services.notify.contract.operations.taking import (
     AcknowledgeByText,
@@ -13,7 +14,7 @@ from services.notify.contract.operations.taking import (
     PassOnIncident,
 )
 from services.notify.contract.types.emergencies import Place, Reporter
-from tests.storage.notify.desk import UTILITY, Desk
+from tests.storage.notify.desk import OTHER_UTILITY, UTILITY, Desk
 from tests.storage.notify.test_incidents import (
     DUTY,
     FIRST,
@@ -202,3 +203,12 @@ def test_the_list_says_how_often_and_when_it_rang_last(watch: Desk) -> None:
     assert seen.paged_at is not None
     assert seen.called_at is not None
     assert (seen.called_at - seen.paged_at).total_seconds() > 300
+
+
+def test_a_key_press_takes_nothing_unknown_and_nothing_of_another_utility(watch: Desk) -> None:
+    watch.ask(report())
+    unknown = AcknowledgeIncident(reference="A-222222", phone=FIRST)
+    assert watch.refused(unknown) == "IncidentNotFound"
+    pressed = AcknowledgeIncident(reference=REFERENCE, phone=FIRST)
+    assert watch.refused(pressed, Actor(utility=OTHER_UTILITY)) == "IncidentNotFound"
+    assert row(watch).state == "reported"

@@ -24,12 +24,13 @@ from services.cases.contract.events.orders import (
 )
 from services.cases.contract.types.parties import FirmRef, PersonRef
 from services.chassis.messages import Actor
-from services.notify.contract.operations.incidents import ListIncidents
+from services.notify.contract.operations.incidents import GetIncident, ListIncidents
 from services.notify.contract.operations.on_call import SetOnCall
 from services.notify.contract.references import is_reference
 from services.notify.contract.types.on_call import OnCall
 from tests.storage.notify.case_events import FIRM_EMAIL, happened, local
-from tests.storage.notify.desk import NORAS_EMAIL, NORAS_MOBILE, UTILITY, Desk, staff
+from tests.storage.notify.desk import NORAS_EMAIL, NORAS_MOBILE, OTHER_UTILITY, UTILITY, Desk, staff
+from tests.storage.notify.test_incidents import report
 
 ON_CALL, ZONE_EMAIL = "+4799900011", "nord@vann.example"
 TUESDAY = OrderWindow(starts_at=local(2026, 12, 29, 7), ends_at=local(2026, 12, 29, 9))
@@ -68,6 +69,9 @@ def test_an_urgent_order_rings_whoever_is_on_call(known: Desk) -> None:
     assert (row.place, row.reporter_phone) == ("Storgata 1", NORAS_MOBILE)
     assert ON_CALL in [to for to, _ in known.telephone.texts]
     assert {to for to, _ in known.post.mails} == {ZONE_EMAIL}
+    assert known.emitted("incident_reported") == [
+        {"reference": row.reference, "severity": row.severity}
+    ]
 
 
 def test_whoever_ordered_is_told_that_the_water_stays_off(known: Desk) -> None:
@@ -100,6 +104,20 @@ def test_a_firm_that_orders_without_end_does_not_fill_the_line(known: Desk) -> N
     rows = known.ask(ListIncidents(), staff("duty_officer")).items
     assert {row.same_source for row in rows} == {12}
     assert len(known.telephone.texts) < 12, "the rest are gathered"
+
+
+def test_an_order_is_counted_with_the_firms_of_ten_minutes_at_this_utility(known: Desk) -> None:
+    known.ask(report(utility=OTHER_UTILITY, source="firm:muffe"))
+    for number, minutes in enumerate((9, 11, 0)):
+        own = {"order_id": f"order-{number}", "number": f"B-2026-{number}"}
+        urgent = order(urgent=True, starts_at=None, ends_at=None, **own)
+        known.hear(happened(OrderPlaced, order=urgent))
+        known.later(minutes=minutes)
+    pages = [
+        known.ask(GetIncident(reference=told["reference"]), staff("duty_officer"))
+        for told in known.emitted("incident_reported")[1:]
+    ]
+    assert [page.report.source_count for page in pages] == [1, 2, 1]
 
 
 def test_an_ordinary_order_rings_nobody(known: Desk) -> None:

@@ -94,6 +94,9 @@ def test_an_order_that_the_emergency_called_for_stands_on_its_page(watch: Desk) 
     page = watch.ask(GetIncident(reference=REFERENCE), DUTY)
     assert (page.facts.order_id, page.facts.firm) == ("order-1", "Muffe & Sønn AS")
     assert page.facts.case_number == event.number
+    assert [each.text for each in page.log if each.kind == "order"] == [
+        "Stenge vann, B-2026-000012"
+    ]
     assert watch.emitted("firm_handled_incident") == [], "it has a draft to complete already"
 
 

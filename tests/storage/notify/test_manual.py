@@ -102,3 +102,9 @@ def test_what_nobody_found_is_counted_without_who_asked(
     desk.ask(SettleManualQuestion(portal="contractor", words="nøkkel"), EDITOR)
     assert listed() == [("parkering", 1)]
     assert desk.trail("manual_question") == [("manual_question_settled", {"portal": "contractor"})]
+    desk.later(days=179)
+    ask("parkering")
+    assert listed() == [("parkering", 2)]
+    desk.later(days=181)
+    ask("gebyr")
+    assert listed() == [("gebyr", 1)], "what nobody has asked for half a year is forgotten"

@@ -84,6 +84,13 @@ def test_nothing_is_sent_before_the_address_is_proven_and_nothing_after_it_said_
     assert desk.trail("news_ended") == [("news_ended", {})]
 
 
+def test_another_link_goes_to_the_same_address_after_ten_minutes(desk: Desk) -> None:
+    for minutes, links in ((0, 1), (9, 0), (2, 1)):
+        desk.later(minutes=minutes)
+        desk.ask(ASK)
+        assert len(mailed(desk)) == links
+
+
 def test_a_post_dated_ahead_is_mailed_when_it_is_public(desk: Desk) -> None:
     desk.ask(ASK)
     desk.ask(ConfirmNews(secret=secret_of(desk)))

@@ -12,9 +12,11 @@ from services.chassis.db.transaction import begin
 from services.identity.contract.events.secrets import MobileEnrolled
 from services.notify.domain.outcome import Accepted, NotTaken, Outcome, Refused, Unknown
 from services.notify.lanes import claim, finish
+from services.notify.messenger import tell
 from services.notify.model import Delivery
 from services.notify.store import deliveries
-from tests.storage.notify.desk import NORAS_EMAIL, NORAS_MOBILE, SYSTEM, Desk
+from services.notify.store.contacts import Recipient
+from tests.storage.notify.desk import NORAS_EMAIL, NORAS_MOBILE, SYSTEM, UTILITY, Desk
 
 
 def tell_nora(desk: Desk, *, email: str = "") -> None:
@@ -194,3 +196,11 @@ def test_what_another_has_dealt_with_since_it_was_found_is_left_alone(
     monkeypatch.setattr(deliveries, "take_next", Mock(side_effect=[found, []]))
     assert claim("ordinary") == []
     assert desk.delivery().attempts == task.attempt == 1
+
+
+@pytest.mark.parametrize("values", [{}, {"link": "/nyheter", "name": "Nora"}])
+def test_a_message_is_given_exactly_the_values_it_names(desk: Desk, values: dict[str, str]) -> None:
+    reader = Recipient("reader:nora", "nb", NORAS_EMAIL)
+    with pytest.raises(KeyError, match="news_wanted wants"), begin(SYSTEM) as work:
+        tell(work, "news_wanted", [reader], lambda _: values, utility=UTILITY)
+    assert desk.deliveries() == []

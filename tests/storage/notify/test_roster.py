@@ -89,6 +89,7 @@ def test_colleagues_see_who_is_on_call_until_when_and_who_is_next(roster: Desk) 
     assert [(each.line, each.person and each.person.name) for each in seen.next] == [
         ("first", "Birk")
     ]
+    assert len(first_shifts(roster).items[0].shifts) == 8, "what is left of today's, and a week"
 
 
 def test_somebody_stands_in_for_a_while(roster: Desk) -> None:

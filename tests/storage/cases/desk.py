@@ -14,13 +14,13 @@ from services.cases.contract.operations.decisions import DecideCase, ProposeDeci
 from services.cases.contract.operations.deficiencies import RequestInformation
 from services.cases.contract.operations.drafts import CreateCase, SaveForm, SubmitCase
 from services.cases.contract.operations.handling import AssignCase
-from services.cases.contract.operations.reading import GetCase
+from services.cases.contract.operations.reading import GetCase, GetTimeline
 from services.cases.contract.types.case import CaseView
 from services.cases.contract.types.deficiencies import MissingItem
 from services.cases.contract.types.enums import Outcome
 from services.cases.service import CasesService
 from services.chassis import clock
-from services.chassis.db.tables import Outbox
+from services.chassis.db.tables import Audit, Outbox
 from services.chassis.db.transaction import begin
 from services.chassis.ids import new_id
 from services.chassis.messages import Actor, Event, Refusal, Request
@@ -79,6 +79,18 @@ class Desk:
         with begin(SYSTEM) as work:
             rows = work.session.scalars(select(Outbox).order_by(Outbox.sequence)).all()
             return [{"told": row.type, **row.data} for row in rows if row.type.startswith(kind)]
+
+    def recorded(self, tag: str) -> list[tuple[str, str, dict[str, Any]]]:
+        """The trail's entries with that tag, each as its chain, who acted, and the facts."""
+        with begin(SYSTEM) as work:
+            found = select(Audit).where(Audit.tag == tag).order_by(Audit.chain, Audit.position)
+            rows = work.session.scalars(found)
+            return [(row.chain, row.actor["user_id"], row.facts) for row in rows]
+
+    def noted(self, case: CaseView, action: str, actor: Actor = FIRM) -> list[dict[str, Any]]:
+        """The facts of each such step on the case's timeline, oldest first."""
+        steps = self.ask(GetTimeline(case_id=case.case_id), actor).items
+        return [step.facts for step in steps if step.action == action]
 
     def at(self, instant: datetime) -> None:
         """It is that instant now."""

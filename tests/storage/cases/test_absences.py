@@ -74,10 +74,10 @@ def test_a_stand_in_hears_what_waits_and_decides_in_anothers_place(desk: Desk) -
     again = desk.refused(away, ARNE)
     assert [each.code for each in again.errors] == ["already_away"], "nothing is written over"
     assert (planned.stand_in.name, planned.ends_on) == ("Arne Avløser", tomorrow)
-    assert (
-        desk.ask(ListAbsences(), OTHER_STAFF.model_copy(update={"roles": APPROVER.roles})).items
-        == []
-    )
+    elsewhere = OTHER_STAFF.model_copy(update={"roles": APPROVER.roles})
+    assert desk.ask(ListAbsences(), elsewhere).items == []
+    desk.ask(EndAbsence(person_id="grete"), elsewhere)
+    assert desk.ask(ListAbsences(), APPROVER).items == [planned], "only its own utility ends it"
     assert (desk.swept("tell_stand_ins"), desk.look(case, APPROVER).away) == (0, [])
 
     desk.later(days=1)
@@ -96,3 +96,6 @@ def test_a_stand_in_hears_what_waits_and_decides_in_anothers_place(desk: Desk) -
     assert decided.decision.stands_in_for == "Grete Godkjenner"
     assert desk.told("decision_recorded")[0]["stands_in_for"] == "Grete Godkjenner"
     assert desk.ask(EndAbsence(person_id="grete"), ARNE).items == []
+    [(chain, by, facts)] = desk.recorded("absence_added")
+    assert (chain, by, facts["stand_in_id"]) == ("absence:grete", "grete", "arne")
+    assert desk.recorded("absence_ended")[-1] == ("absence:grete", "arne", {})

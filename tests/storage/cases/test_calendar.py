@@ -98,3 +98,10 @@ def test_final_documentation_is_due_on_a_day(desk: Desk, approved: CaseView) -> 
     assert done.due_at is not None
     found = calendar(desk, FIRM, MONDAY.date(), date(2026, 12, 31))
     assert [entry.kind for entry in found] == ["documentation"]
+
+
+def test_this_week_runs_from_monday_to_sunday(desk: Desk, approved: CaseView) -> None:
+    ordered(desk, approved)
+    for today, shown in ((6, []), (13, [THURSDAY]), (14, [])):
+        desk.at(datetime(2026, 9, today, 12, tzinfo=OSLO))
+        assert [entry.day for entry in desk.ask(GetCalendar(), FIRM).items] == shown

@@ -155,6 +155,8 @@ def test_an_old_form_leads_to_its_type(desk: Desk) -> None:
     assert [item.code for item in hits] == ["MIDL"]
     elsewhere = FindOldForm(utility=TRAINING, address="BK446")
     assert desk.refused(elsewhere).code == "NoSuchCaseType"
+    [(chain, by, facts)] = desk.recorded("catalogue_configured")
+    assert (chain, by, facts["old_forms"][0]["code"]) == ("catalogue:bergen", "adam", "MIDL")
 
 
 def test_only_an_administrator_says_where_forms_are_and_never_for_another(desk: Desk) -> None:

@@ -240,6 +240,7 @@ def test_all_cases_of_a_caseworker_who_left_come_back_to_the_queue(desk: Desk) -
     finish(desk)
     free = desk.ask(ListCases(assignee="none"), CASEWORKER).items
     assert {row.case_id for row in free} == {case.case_id for case in cases}
+    assert desk.noted(cases[-1], "unassign", CASEWORKER) == [{"caseworker": "Signe Saker"}]
 
 
 def test_the_last_look_comes_after_every_token_has_run_out() -> None:

@@ -79,6 +79,7 @@ def test_from_an_accepted_notice_to_a_closed_case(desk: Desk) -> None:
     assert (ended.status, ended.waiting_on) == ("closed", "nobody")
     states = {each.status for each in ended.checklist.items if each.required}
     assert states == {"approved"}, "what was delivered is approved with the whole"
+    assert [each["status"] for each in desk.told("documentation_approved")] == ["closed"]
 
 
 def test_papers_on_work_that_ended_long_ago_are_due_now_and_not_in_the_past(desk: Desk) -> None:
@@ -203,6 +204,7 @@ def test_the_wrong_photo_is_taken_back_until_somebody_has_looked(desk: Desk) -> 
     desk.ask(take_back, FIRM)
     assert (_photos(desk, case).status, _photos(desk, case).document_ids) == ("missing", [])
     assert [each["document_id"] for each in desk.told("file_taken_back")] == [wrong]
+    assert desk.noted(case, "take_back_file") == [{"label": _photos(desk, case).label}]
     assert desk.refused(take_back, FIRM).code == "NoSuchItem"
 
     _deliver(desk, case, "trench_photos")
@@ -266,6 +268,7 @@ def test_a_delivered_file_that_cannot_be_used_is_missing_again(desk: Desk) -> No
     photos, drawing, *_ = desk.look(case).checklist.items
     assert (photos.status, photos.document_ids) == ("delivered", [good])
     assert (drawing.status, drawing.document_ids) == ("missing", [])
+    assert [each["reason"] for each in desk.noted(case, "reject_document")] == ["encrypted"] * 2
 
 
 def test_what_must_be_mended_in_an_open_trench_is_told_at_once_and_waits_for_the_firm(

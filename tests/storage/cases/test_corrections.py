@@ -43,6 +43,7 @@ def test_a_contact_is_chosen_among_those_who_write_for_the_firm(desk: Desk) -> N
     contact = desk.ask(asked, CASEWORKER).contact
     assert contact is not None
     assert (contact.name, last_step(desk, case)) == ("Odd Kobling", "take_contact")
+    assert [each["contact"]["person_id"] for each in desk.told("contact_changed")] == ["odd"]
     stranger = ReplaceContact(case_id=case.case_id, person_id="stig")
     assert desk.refused(stranger, CASEWORKER).code == "NotOfTheFirm"
     for who_sees_no_case in (EDITOR, OTHER_STAFF):
@@ -61,3 +62,10 @@ def test_a_partys_role_and_right_are_corrected_at_once(desk: Desk) -> None:
     desk.ask(asked, CASEWORKER)
     assert len(desk.told("party_corrected")) == 1
     assert desk.refused(asked, OTHER_STAFF).code == "CaseInvitationNotFound"
+
+
+def test_the_parties_of_a_draft_are_not_the_utilitys_to_correct(desk: Desk) -> None:
+    draft = desk.draft()
+    asked = CorrectParty(party_id=joined(desk, draft), role="UTF", right="contribute")
+    assert desk.refused(asked, CASEWORKER).code == "CaseNotFound"
+    assert desk.look(draft, PRO).standing == "read"

@@ -34,10 +34,13 @@ def test_a_draft_is_found_again_by_a_colleague(desk: Desk) -> None:
     assert found.values["description"] == "Reparasjon"
     assert found.properties[0].key == "4601-164/123/0/0"
     assert desk.ask(ListCases(), CASEWORKER).items == [], "a draft is the firm's own"
+    assert [each["case_id"] for each in desk.told("case_created")] == [case.case_id]
 
 
 def test_the_second_of_two_tabs_is_told_and_overwrites_nothing(desk: Desk) -> None:
     seen_by_both = desk.ask(CreateCase(type="RORM"), FIRM)
+    unsaved = desk.refused(_save(seen_by_both).model_copy(update={"version": 9}), FIRM)
+    assert (unsaved.code, unsaved.facts) == ("StaleVersion", {"version": seen_by_both.version})
     first = desk.ask(_save(seen_by_both, description="Fra den ene fanen"), FIRM)
     refusal = desk.refused(_save(seen_by_both, description="Fra den andre"), FIRM)
     assert refusal.code == "StaleVersion"

@@ -109,6 +109,8 @@ def test_an_exemption_taken_back_holds_no_more(desk: Desk, frozen: FreezeView) -
     assert desk.refused(answer(case), FIRM).code == "IntakeFrozen"
     assert desk.refused(revoke, ZONE).code == "ExemptionNotFound"
     assert desk.look(case).exemptions == []
+    [told] = desk.told("exemption_revoked")
+    assert (told["exemption_id"], told["firm_id"]) == (given.exemption_id, "muffe")
 
 
 def test_an_exemption_goes_with_a_freeze_that_is_cancelled(desk: Desk, frozen: FreezeView) -> None:
@@ -153,6 +155,7 @@ def test_firms_with_something_outstanding_are_reminded_once(desk: Desk, frozen: 
     (told,) = desk.told("freeze_comes_up")
     assert (told["case_id"], told["status"]) == (waiting.case_id, "information_requested")
     assert datetime.fromisoformat(told["starts_at"]) == STARTS
+    assert [each["letter"] for each in desk.noted(waiting, "remind_before_freeze")] == [1]
     late = desk.asked("Bilde")
     assert desk.swept("remind_before_freezes") == 1, "asked for after the others were reminded"
     assert desk.told("freeze_comes_up")[-1]["case_id"] == late.case_id

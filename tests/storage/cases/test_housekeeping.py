@@ -89,3 +89,5 @@ def test_the_narrowest_zone_takes_the_case_and_setting_it_up_again_changes_nothi
     assert desk.submitted(properties=[{**PROPERTY, "gnr": 170}]).zone == "vest"
     elsewhere = [{**PROPERTY, "kommunenr": "4624"}]
     assert desk.submitted(properties=elsewhere).zone == "fordeling"
+    chains = {chain for chain, _, _ in desk.recorded("zone_configured")}
+    assert chains == {"zone:bergen:vest", "zone:bergen:sentrum"}

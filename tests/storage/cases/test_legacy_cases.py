@@ -165,6 +165,9 @@ def test_a_word_is_explained_once_for_all_rows(desk: Desk) -> None:
     desk.ask(BringOverLegacyCases(), ADMINISTRATOR)
     work_on(desk)
     assert the_case(desk, "2019/1").status == "closed"
+    by = ("legacy_import:bergen", "adam")
+    assert desk.recorded("legacy_word_explained") == [(*by, {**means, "means": "closed"})]
+    assert desk.recorded("legacy_cases_brought_over") == [(*by, {"go": True})] * 2
 
 
 def test_a_number_that_stands_twice_waits_for_somebody_to_look(desk: Desk) -> None:
@@ -176,6 +179,8 @@ def test_a_number_that_stands_twice_waits_for_somebody_to_look(desk: Desk) -> No
     assert (row.other.line, row.other.cells["title"]) == (3, "Noe annet")
     desk.ask(MendLegacyRow(number=row.number, cells={}), ADMINISTRATOR)
     assert brought(desk, ENDED, other, upload="samme fil").done == 1
+    looked_at = {"number": "2019/1234", "changed": {}}
+    assert desk.recorded("legacy_row_mended") == [("legacy_import:bergen", "adam", looked_at)]
 
 
 def test_a_number_of_the_portals_own_is_taken(desk: Desk) -> None:
@@ -226,6 +231,9 @@ def test_rows_can_be_discarded_and_only_administrators_do_any_of_it(desk: Desk) 
         ListLegacyRows(),
         BringOverLegacyCases(),
         DiscardLegacyRows(),
+        StageLegacyCases(upload="x", columns=HEADER.split(";"), rows=[], first_line=2),
+        MendLegacyRow(number="2019/1234", cells={}),
+        ExplainLegacyWord(column="status", written="Godkjent", means="closed"),
     ):
         assert desk.refused(request, CASEWORKER).code == "RoleMissing"
     wrong = StageLegacyCases(upload="x", columns=["navn"], rows=[], first_line=2)
@@ -234,3 +242,4 @@ def test_rows_can_be_discarded_and_only_administrators_do_any_of_it(desk: Desk) 
     assert desk.refused(missing, ADMINISTRATOR).code == "LegacyRowNotFound"
     desk.ask(DiscardLegacyRows(), ADMINISTRATOR)
     assert desk.ask(GetLegacyImport(), ADMINISTRATOR).ready == 0
+    assert desk.recorded("legacy_rows_discarded") == [("legacy_import:bergen", "adam", {})]

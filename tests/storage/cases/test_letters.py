@@ -74,6 +74,8 @@ def test_several_items_are_prepared_over_days_and_sent_as_one(desk: Desk) -> Non
     assert desk.refused(nothing, CASEWORKER).code == "ActionNotOpen"
     with begin(SYSTEM) as work:
         assert audit.breaks(work.session, f"case:{case.case_id}") == []
+    prepared = [(by, facts["items"]) for _, by, facts in desk.recorded("letter_prepared")]
+    assert prepared == [("signe", 1), ("signe", 2)]
 
 
 def test_what_was_prepared_is_thrown_away_or_replaced_by_what_is_sent_at_once(desk: Desk) -> None:

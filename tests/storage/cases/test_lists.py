@@ -173,6 +173,9 @@ def test_a_deadline_narrows_by_now_by_days_or_by_a_day(desk: Desk) -> None:
         rows = desk.ask(ListCases(due=due, sort="due"), CASEWORKER).items
         assert [row.case_id for row in rows] == [case.case_id for case in expected], due
     desk.later(days=6)
+    desk.asked(due_on=clock.today() + timedelta(days=8))
+    rows = desk.ask(ListCases(due="week"), CASEWORKER).items
+    assert [row.case_id for row in rows] == [asked.case_id], "eight days are more than a week"
     rows = desk.ask(ListCases(due="overdue"), CASEWORKER).items
     assert [row.case_id for row in rows] == [asked.case_id]
     assert desk.refused(ListCases(due="2026-02-30"), FIRM).errors[0].field == "due"

@@ -4,7 +4,10 @@ from __future__ import annotations
 
 from datetime import datetime, time, timedelta
 
-from services.cases.contract.operations.order_rules import SetOrderRules
+import pytest
+from pydantic import ValidationError
+
+from services.cases.contract.operations.order_rules import GetOrderRules, SetOrderRules
 from services.cases.contract.operations.orders import (
     AcceptOrder,
     ChangeOrder,
@@ -16,7 +19,7 @@ from services.cases.contract.operations.orders import (
 )
 from services.cases.contract.operations.zones import RouteCase, SetZone
 from services.cases.contract.types.case import CaseView
-from services.cases.contract.types.orders import Crew, OrderDetails, WantedTime
+from services.cases.contract.types.orders import Crew, Hours, OrderDetails, WantedTime
 from services.cases.model import OrderSetup
 from services.cases.store import order_rules
 from services.chassis.clock import OSLO
@@ -82,6 +85,9 @@ def test_the_zone_comes_on_no_day_that_has_been(desk: Desk, approved: CaseView) 
     wanted = WantedTime(day=MONDAY.date() - timedelta(days=1), from_=time(8), to=time(9))
     refused = desk.refused(MoveOrder(order_id=order.order_id, wanted=wanted), ZONE)
     assert [error.code for error in refused.errors] == ["date_in_the_past"]
+    no_time = WantedTime(day=FRIDAY, from_=time(9), to=time(9))
+    refused = desk.refused(MoveOrder(order_id=order.order_id, wanted=no_time), ZONE)
+    assert [error.code for error in refused.errors] == ["hours_backwards"]
 
 
 def test_water_is_not_moved_on_before_it_is_shut_off(desk: Desk, approved: CaseView) -> None:
@@ -97,10 +103,12 @@ def test_another_crew_at_the_same_time_is_no_news(desk: Desk, approved: CaseView
     order = desk.ask(ordering(approved), FIRM)
     desk.ask(AcceptOrder(order_id=order.order_id), ZONE)
     desk.ask(ReportTold(order_id=order.order_id), FIRM)
+    progressed = len(desk.told("order_progressed"))
     wanted = WantedTime(day=THURSDAY, from_=time(8), to=time(10))
     moved = desk.ask(MoveOrder(order_id=order.order_id, wanted=wanted, crew="2"), ZONE)
     assert (moved.crew, moved.status) == ("Lag 2", "told"), "those affected know the time"
     assert len(desk.told("order_planned")) == 1
+    assert len(desk.told("order_progressed")) == progressed + 1, "open pages show the other crew"
 
 
 def test_only_who_took_it_on_says_that_those_affected_know(desk: Desk, approved: CaseView) -> None:
@@ -113,3 +121,21 @@ def test_only_who_took_it_on_says_that_those_affected_know(desk: Desk, approved:
         desk.ask(AcceptOrder(order_id=order.order_id), ZONE)
         refused = desk.refused(ReportTold(order_id=order.order_id), FIRM)
         assert refused.facts["reason"] == "nobody_to_tell"
+
+
+def test_a_firm_orders_only_the_hours_and_the_work_that_are_offered(
+    desk: Desk, approved: CaseView
+) -> None:
+    at_night = desk.refused(ordering(approved, at=3), FIRM)
+    assert [error.code for error in at_night.errors] == ["no_such_window"]
+    rule = next(each for each in desk.ask(GetOrderRules(), FIRM).kinds if each.kind == "shut_off")
+    no_more = rule.model_dump(include={"windows", "lead", "change"}) | {"offered": False}
+    desk.ask(SetOrderRules.model_validate({"kinds": {"shut_off": no_more}}), ADMINISTRATOR)
+    assert desk.refused(ordering(approved), FIRM).code == "KindNotOffered"
+    assert desk.ask(ListOrders(), ZONE).items == []
+
+
+@pytest.mark.parametrize("to", [time(8), time(9)])
+def test_a_window_ends_after_it_begins(to: time) -> None:
+    with pytest.raises(ValidationError, match="hours_backwards"):
+        Hours(from_=time(9), to=to)

@@ -109,6 +109,10 @@ def test_the_last_window_goes_to_one_and_the_other_is_offered_the_next(
     assert taken.facts["next"] == {"date": "2026-09-10", "from": "10:00", "to": "12:00"}
     days = desk.ask(ListOrderDays(kind="shut_off", case_id=approved.case_id), FIRM).items
     assert [each.free for each in days[0].windows] == [False, True, True]
+    for hour in (10, 12):
+        desk.ask(ordering(approved, at=hour), FIRM)
+    full = desk.refused(ordering(approved, at=None), FIRM)
+    assert full.facts["next"] == {"date": "2026-09-11", "from": "08:00", "to": "10:00"}
     _crews(desk, "1", "2")
     second = desk.ask(ordering(approved, at=8), FIRM)
     assert second.crew == "Lag 2"
@@ -149,6 +153,7 @@ def test_the_zone_moves_rejects_postpones_and_comes_in_vain(desk: Desk, approved
     assert desk.told("order_postponed")[0]["wasted"] is True
     again = WantedTime(day=date(2026, 9, 18))
     assert desk.ask(ChangeOrder(order_id=order.order_id, wanted=again), FIRM).status == "sent"
+    assert [each["changed"] for each in desk.told("order_placed")] == [False, False, True]
     assert desk.ask(PostponeOrder(**why), ZONE).status == "postponed"
     assert desk.ask(RejectOrder(**why), ZONE).status == "rejected"
 
@@ -240,6 +245,8 @@ def test_a_utility_sets_its_own_rules(desk: Desk, approved: CaseView) -> None:
     change = SetOrderRules.model_validate({"kinds": {"shut_off": own}, "closed": [THURSDAY]})
     assert desk.refused(change, ZONE).code == "RoleMissing"
     desk.ask(change, ADMINISTRATOR)
+    [(_, by, facts)] = desk.recorded("order_rules_set")
+    assert (by, facts["before"]["closed"], facts["after"]["closed"]) == ("adam", [], ["2026-09-10"])
     days = desk.ask(ListOrderDays(kind="shut_off", case_id=approved.case_id), FIRM).items
     assert (days[0].day, days[0].windows[0].from_) == (FRIDAY, time(7))
     stale = change.model_copy(update={"seen": desk.ask(GetOrderRules(), ADMINISTRATOR).version})

@@ -91,6 +91,7 @@ def test_another_zone_finds_the_orders_of_a_case_it_gets(desk: Desk, approved: C
     assert (found.number, found.window, found.crew) == (order.number, order.window, "")
     assert found.status == "sent", "the new zone has promised nothing"
     assert desk.told("order_routed")[0]["zone_email"] == "nord@vann.example"
+    assert [each["order"] for each in desk.noted(approved, "order_route")] == [order.number]
     accept = AcceptOrder(order_id=order.order_id)
     assert desk.refused(accept, ZONE).facts["reason"] == "no_crew"
     wanted = WantedTime(day=THURSDAY, from_=time(8), to=time(10))

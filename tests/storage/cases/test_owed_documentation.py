@@ -68,6 +68,8 @@ def test_a_freeze_that_is_planned_later_moves_the_last_day(desk: Desk) -> None:
         blocks=["supplements"],
         reason={"nb": "Flytting", "nn": "Flytting", "en": "Moving"},
     )
+    desk.ask(freeze, ADMINISTRATOR.model_copy(update={"utility": OTHER_STAFF.utility}))
+    assert _last_day(desk, case) == date(2026, 9, 21), "another utility's moves nothing"
     desk.ask(freeze, ADMINISTRATOR)
     assert _last_day(desk, case) == date(2026, 10, 1), "three working days after it"
 

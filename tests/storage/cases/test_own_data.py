@@ -109,6 +109,7 @@ def test_what_they_ordered_delivered_and_answered_is_theirs_too(desk: Desk) -> N
     assert first(entries, "duty")["text"] == "Sak 2026/88"
     on_both_sides = CASEWORKER.model_copy(update={"user_id": FIRM.user_id})
     assert taken_out(desk, on_both_sides) == taken_out(desk, COLLEAGUE) == []
+    assert taken_out(desk, ELSEWHERE) == [], "nor is it shown at another utility"
 
 
 def test_pages_of_one_tell_the_same_as_one_page_of_all(desk: Desk, case: CaseView) -> None:

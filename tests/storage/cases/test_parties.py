@@ -8,7 +8,13 @@ import pytest
 
 from services.cases.contract.operations.deficiencies import SupplementCase
 from services.cases.contract.operations.dialogue import ListMessages, SendMessage
-from services.cases.contract.operations.drafts import SaveForm, SubmitCase, WithdrawCase
+from services.cases.contract.operations.drafts import (
+    CreateCase,
+    ListDraftVersions,
+    SaveForm,
+    SubmitCase,
+    WithdrawCase,
+)
 from services.cases.contract.operations.parties import (
     AnswerInvitation,
     EndParty,
@@ -89,6 +95,8 @@ def test_an_invited_firm_sees_the_invitation_and_then_the_case(desk: Desk) -> No
     actions = [entry.action for entry in desk.ask(GetTimeline(case_id=case.case_id), PRO).items]
     assert actions[-2:] == ["invite_party", "accept_invitation"]
     assert desk.told("party_answered")[0]["parties"] == {"sluk": "read"}
+    [told] = desk.told("party_invited")
+    assert (told["party_id"], told["party"]["firm_id"], told["right"]) == (party_id, "sluk", "read")
 
 
 def test_who_declines_sees_nothing_and_may_be_asked_again(desk: Desk) -> None:
@@ -151,6 +159,7 @@ def test_who_leaves_or_is_taken_off_sees_the_case_no_more(desk: Desk, leaver: Ac
     assert listed(desk, PRO, shared=True) == []
     assert desk.told("party_ended")[0]["parties"] == {}
     assert desk.refused(EndParty(party_id=party_id), leaver).code == "CaseInvitationNotFound"
+    assert desk.noted(case, "end_party") == [{"firm": "Sluk AS", "role": "PRO"}]
 
 
 def test_only_an_approved_firm_that_is_not_on_the_case_is_asked(desk: Desk) -> None:
@@ -193,6 +202,7 @@ def test_a_colleague_becomes_the_contact(desk: Desk) -> None:
     desk.ask(TakeContact(case_id=case.case_id), COLLEAGUE)
     assert len(desk.told("contact_changed")) == 1
     assert desk.refused(TakeContact(case_id=case.case_id), READER).code == "RoleMissing"
+    assert desk.noted(case, "take_contact") == [{"from": "Nora Muffe", "to": "Odd Kobling"}]
 
 
 def test_an_invitation_is_answered_once(desk: Desk) -> None:
@@ -202,3 +212,15 @@ def test_an_invitation_is_answered_once(desk: Desk) -> None:
         again = AnswerInvitation(party_id=party_id, accept=accept)
         assert desk.refused(again, PRO).code == "CaseInvitationNotFound"
     assert desk.look(case, PRO).standing == "read"
+
+
+def test_who_takes_part_neither_copies_a_draft_nor_reads_its_earlier_versions(desk: Desk) -> None:
+    draft = desk.draft()
+    joined(desk, draft, "contribute")
+    assert desk.refused(ListDraftVersions(case_id=draft.case_id), PRO).code == "NotYourPart"
+    for begun_from in (
+        CreateCase(type="RORM", copy_of=draft.case_id),
+        CreateCase(type="RORM", reference_case=draft.case_id),
+    ):
+        assert desk.refused(begun_from, PRO).code == "CaseNotFound"
+    assert listed(desk, PRO, shared=False) == []

@@ -116,6 +116,8 @@ def test_a_new_type_is_added_without_a_deploy(desk: Desk) -> None:
     codes = [item.code for item in desk.ask(ListCaseTypes(utility=BERGEN)).items]
     assert "NYTYPE" in codes
     assert desk.ask(CreateCase(type="NYTYPE"), FIRM).type_version == 1001
+    [(chain, by, facts)] = desk.recorded("case_type_published")
+    assert (chain, by, facts["version"]) == ("case_type:bergen:NYTYPE", "adam", 1001)
 
 
 def test_what_it_means_is_shown_before_it_is_published(desk: Desk) -> None:
@@ -194,6 +196,8 @@ def test_whoever_opens_a_draft_is_told_what_changed_and_may_take_it_over(desk: D
     renewed = desk.ask(RenewDraft(case_id=draft.case_id, version=draft.version), FIRM)
     assert (renewed.type_version, renewed.newer) == (1001, None)
     assert "own_reference" not in renewed.values
+    renewal = {"before": draft.type_version, "after": 1001, "dropped": ["own_reference"]}
+    assert desk.noted(draft, "renew") == [renewal]
     assert renewed.values["description"] == draft.values["description"]
     kept = desk.ask(ListDraftVersions(case_id=draft.case_id), FIRM).items
     assert kept, "what was dropped can be found again"

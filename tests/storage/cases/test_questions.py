@@ -84,6 +84,7 @@ def test_a_question_answered_by_telephone_is_settled_with_a_trace(desk: Desk) ->
     assert desk.ask(settle, CASEWORKER).waiting_on == "nobody"
     before = desk.look(case, CASEWORKER).sequence
     assert desk.ask(settle, CASEWORKER).sequence == before
+    assert desk.noted(case, "settle_question", CASEWORKER) == [{}]
 
 
 def test_what_is_over_is_not_among_those_one_handles(desk: Desk) -> None:

@@ -158,6 +158,7 @@ def test_to_a_colleague_and_to_nobody(town: Desk) -> None:
     town.ask(AssignCase(case_id=case.case_id, person_id="none"), CASEWORKER)
     assert [told["caseworker"] for told in town.told("case_assigned")][-1] is None
     assert len(town.told("case_assigned")) == 3
+    assert town.noted(case, "unassign", CASEWORKER) == [{"caseworker": "Sara Sak"}]
     assert town.ask(ListCases(assignee="none"), CASEWORKER).items[0].case_id == case.case_id
     nobody = AssignCase(case_id=case.case_id, person_id="adam")
     assert town.refused(nobody, CASEWORKER).code == "NoSuchCaseworker"
@@ -232,6 +233,10 @@ def test_a_page_from_before_a_colleagues_change_undoes_nothing_of_a_zone(town: D
     taken = zone("sentrum", CENTRE, seen="nothing")
     assert town.refused(taken, ADMINISTRATOR).code == "Overtaken", "it was to be a new one"
     assert town.ask(zone("sentrum", CENTRE, seen=now.version), ADMINISTRATOR).version != now.version
+    [(chain, by, facts)] = town.recorded("zone_contact_set")
+    assert (chain, by, facts["phone"]) == ("zone:bergen:sentrum", "eva", now.phone)
+    chain, by, facts = town.recorded("zone_set")[-1]
+    assert (chain, by, facts["ranges"]) == ("zone:bergen:sentrum", "adam", [CENTRE.model_dump()])
 
 
 def test_an_editor_says_how_a_zone_is_reached(town: Desk) -> None:

@@ -91,6 +91,7 @@ def test_a_deleted_draft_takes_its_words_and_files_along(desk: Desk) -> None:
     gone = desk.look(draft)
     assert (gone.status, gone.values, gone.title) == ("withdrawn", {}, "")
     assert photo in removed(desk)
+    assert [each["case_id"] for each in desk.told("case_withdrawn")] == [draft.case_id]
     listed = desk.ask(ListCases(), FIRM).items
     assert [case.case_id for case in listed] == [other.case_id]
     assert desk.refused(DeleteDraft(case_id=other.case_id), FIRM).code == "ActionNotOpen"

@@ -163,3 +163,11 @@ def test_writing_and_sending_in_cost_a_bounded_number_of_statements(desk: Desk) 
     assert len(creating) <= 10, creating
     assert len(saving) <= 7, saving
     assert len(submitting) <= 18, submitting
+
+
+def test_sending_in_is_told_and_the_receipt_stands_on_the_timeline(desk: Desk) -> None:
+    case = desk.submitted()
+    [(_, _, sent)], [received] = desk.recorded("case_submitted.v1"), desk.told("case_received")
+    assert set(case.values["pipe_map"]) <= set(sent["document_ids"])
+    assert (received["number"], received["document_ids"]) == (case.number, sent["document_ids"])
+    assert desk.noted(case, "issue_letter") == [{"letter": "receipt"}]

@@ -155,6 +155,8 @@ def test_where_a_new_application_is_demanded_the_new_firm_gets_a_draft(desk: Des
     assert "pipe_map" not in draft.values, "files are the firm's own that sent them"
     assert desk.refused(GetCase(case_id=case.case_id), PRO).code == "CaseNotFound"
     assert desk.refused(SubmitCase(case_id=draft.case_id), PRO).code == "FormIncomplete"
+    [asked] = desk.noted(case, "ask_for_new_application", CASEWORKER)
+    assert (asked["to"], asked["case_id"]) == ("Sluk AS", draft.case_id)
 
 
 def test_an_administrator_chooses_and_others_only_read(desk: Desk) -> None:
@@ -227,3 +229,5 @@ def test_a_merged_firm_brings_its_parts_in_other_cases_with_it(desk: Desk) -> No
     for gone in (case, lost):
         assert desk.refused(GetCase(case_id=gone.case_id), PRO).code == "CaseNotFound"
     assert desk.told("firm_replaced")[-1]["parties"] == {"tredje": "contribute"}
+    [merger] = desk.noted(case, "firm_merged")
+    assert (merger["from"], merger["to"]["name"]) == ("Sluk AS", "Tredje AS")

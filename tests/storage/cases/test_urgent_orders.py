@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import pytest
+import yaml
 
 from services.cases.contract.errors import ActionNotOpen
 from services.cases.contract.operations.drafts import DeleteDraft, SubmitCase
@@ -11,6 +12,7 @@ from services.cases.contract.operations.orders import (
     GetOrder,
     PlaceOrder,
 )
+from services.cases.contract.operations.publishing import GetTypeSource, PublishTypeVersion
 from services.cases.contract.operations.reading import GetCase
 from services.cases.contract.operations.urgent_orders import RegisterUrgentOrder
 from services.cases.contract.operations.zones import SetZone
@@ -148,3 +150,13 @@ def test_an_excavating_contractor_is_told_what_to_document_and_who_sends_it_in(d
 def test_a_firm_that_is_not_approved_has_nothing_to_send_in(desk: Desk) -> None:
     desk.hear(HANDLED)
     assert desk.told("case_created") == []
+
+
+@pytest.mark.usefixtures("known")
+def test_no_crew_goes_for_work_that_nothing_is_sent_in_for_afterwards(desk: Desk) -> None:
+    source = desk.ask(GetTypeSource(code="RORM"), ADMINISTRATOR).source
+    content = yaml.safe_load(source)
+    content["work"]["orders"].remove("flushing")
+    desk.ask(PublishTypeVersion(source=yaml.safe_dump(content, sort_keys=False)), ADMINISTRATOR)
+    refusal = desk.refused(CALL.model_copy(update={"kind": "flushing"}), DUTY)
+    assert (refusal.code, desk.told("case_created")) == ("KindNotOffered", [])

@@ -5,7 +5,9 @@ from __future__ import annotations
 from dataclasses import dataclass
 
 import pytest
+from pydantic import ValidationError
 
+from services.cases.contract.types.zones import ZoneRange
 from services.cases.domain.polygons import Point
 from services.cases.domain.zones import FALLBACK, zone_of
 from services.chassis.norway import Property
@@ -84,3 +86,10 @@ def test_where_it_is_on_the_map_counts_more_than_its_number() -> None:
     unknown = Property(kommunenr="4601", gnr=165, bnr=1)
     found = [zone_of([place], AREAS, outlines) for place in (here, near, away, unknown)]
     assert found == ["kvartal", "by", "sentrum", "sentrum"]
+
+
+@pytest.mark.parametrize("end", ["gnr_to", "bnr_to"])
+def test_a_range_may_be_one_property_but_does_not_run_backwards(end: str) -> None:
+    one = ZoneRange(kommunenr="4601", gnr_from=7, gnr_to=7, bnr_from=7, bnr_to=7)
+    with pytest.raises(ValidationError, match="range_backwards"):
+        ZoneRange.model_validate({**one.model_dump(), end: 6})

@@ -1,0 +1,197 @@
+"""The same firms, people and codes at two utilities: what one does is nothing to the other."""
+
+from __future__ import annotations
+
+from datetime import date, datetime
+
+from services.cases.contract.operations.deficiencies import GetDeficiencyStatistics
+from services.cases.contract.operations.drafts import CheckCase, CreateCase
+from services.cases.contract.operations.endings import AcceptNotice
+from services.cases.contract.operations.exemptions import GrantExemption
+from services.cases.contract.operations.legacy_cases import (
+    BringOverLegacyCases,
+    DiscardLegacyRows,
+    ExplainLegacyWord,
+    GetLegacyImport,
+    StageLegacyCases,
+)
+from services.cases.contract.operations.order_rules import SetOrderRules
+from services.cases.contract.operations.orders import ChangeOrder
+from services.cases.contract.operations.publishing import (
+    CheckTypeVersion,
+    GetTypeSource,
+    PublishTypeVersion,
+)
+from services.cases.contract.operations.reading import GetCase, ListCases
+from services.cases.contract.operations.zones import ListZones, SetZone, SetZoneContact
+from services.cases.contract.types.case import CaseView
+from services.cases.contract.types.orders import Crew, WantedTime
+from services.cases.contract.types.zones import ZoneRange
+from services.chassis.clock import OSLO
+from services.chassis.messages import Actor
+from services.chassis.norway import end_of_day
+from services.identity.contract.events.firms import FirmApproved, FirmMerged, FirmSuspended
+from tests.storage.cases.complete_forms import PROPERTY
+from tests.storage.cases.desk import Desk
+from tests.storage.cases.ordering import FRIDAY, ordering
+from tests.storage.cases.people import ADMINISTRATOR, APPROVER, CASEWORKER, FIRM
+from tests.storage.cases.test_firms_change import WHO
+from tests.storage.cases.test_freezes import _plan
+from tests.storage.cases.test_legacy_cases import ENDED, HEADER, OPEN, brought, stage, work_on
+from tests.storage.cases.test_parties import ORGNR, PRO, joined, know
+
+NEIGHBOUR = "askoy"
+THEIR_SYSTEM = Actor.system("identity", NEIGHBOUR)
+THEIR_FIRM, THEIR_CASEWORKER, THEIR_ADMINISTRATOR = (
+    actor.model_copy(update={"utility": NEIGHBOUR}) for actor in (FIRM, CASEWORKER, ADMINISTRATOR)
+)
+SLUK = {**WHO, "firm_id": "sluk", "orgnr": ORGNR, "name": "Sluk AS"}
+EVERYWHERE = [ZoneRange(kommunenr="4601", gnr_from=1, gnr_to=999)]
+
+
+def test_a_merger_at_one_gives_away_no_case_or_order_at_the_other(
+    desk: Desk, approved: CaseView
+) -> None:
+    know(desk, "muffe", FIRM.firm_orgnr, name=FIRM.firm_name)
+    order = desk.ask(ordering(approved), FIRM)
+    merged = FirmMerged(**WHO, revision=5, into="sluk", into_orgnr=ORGNR, into_name="Sluk AS")
+    desk.hear(merged, THEIR_SYSTEM)
+    assert desk.look(approved).firm.name == FIRM.firm_name
+    assert desk.refused(GetCase(case_id=approved.case_id), PRO).code == "CaseNotFound"
+    joined(desk, approved, "contribute")
+    change = ChangeOrder(order_id=order.order_id, wanted=WantedTime(day=FRIDAY))
+    assert desk.refused(change, PRO).code == "RoleMissing"
+
+
+def test_a_firm_that_is_stopped_or_merged_at_one_takes_part_at_the_other(desk: Desk) -> None:
+    desk.hear(FirmSuspended(**SLUK, revision=3, reason="Mangler forsikring"), THEIR_SYSTEM)
+    case = desk.assigned()
+    joined(desk, case)
+    merged = FirmMerged(
+        **SLUK, revision=5, into="tredje", into_orgnr="314159209", into_name="Tredje AS"
+    )
+    desk.hear(merged, THEIR_SYSTEM)
+    assert desk.swept("update_cases") == 0
+    assert desk.look(case, PRO).standing == "read"
+
+
+def test_each_writes_in_the_language_the_firm_chose_there(desk: Desk) -> None:
+    def asked_for_another_map() -> str:
+        case = desk.submitted()
+        desk.rejected(case, case.values["pipe_map"][0])
+        return desk.look(case).deficiencies[0].items[0].text
+
+    in_bokmal = asked_for_another_map()
+    english = FirmApproved(**WHO | {"language": "en"}, revision=1, professions=["rorlegger"])
+    desk.hear(english, THEIR_SYSTEM)
+    assert asked_for_another_map() == in_bokmal
+
+
+def test_a_freeze_at_one_moves_no_date_at_the_other(desk: Desk) -> None:
+    desk.at(datetime(2023, 2, 1, 12, tzinfo=OSLO))
+    inside = date(2023, 3, 1)
+    before = desk.asked(due_on=inside)
+    desk.ask(_plan(), THEIR_ADMINISTRATOR)
+    after = desk.asked(due_on=inside)
+    assert [desk.look(case).due_at for case in (before, after)] == [end_of_day(inside)] * 2
+
+
+def test_an_exemption_at_one_is_not_shown_at_the_other(desk: Desk) -> None:
+    desk.at(datetime(2023, 2, 1, 12, tzinfo=OSLO))
+    case = desk.submitted()
+    for utility in (FIRM.utility, NEIGHBOUR):
+        there = {"utility": utility}
+        let_in = FirmApproved(**WHO, revision=1, professions=["rorlegger"])
+        desk.hear(let_in, THEIR_SYSTEM.model_copy(update=there))
+        freeze = desk.ask(_plan(), ADMINISTRATOR.model_copy(update=there))
+        exempt = GrantExemption(freeze_id=freeze.freeze_id, orgnr=FIRM.firm_orgnr, reason=utility)
+        desk.ask(exempt, APPROVER.model_copy(update=there))
+    desk.at(freeze.starts_at)
+    assert [each.reason for each in desk.look(case).exemptions] == [FIRM.utility]
+
+
+def test_a_case_at_one_is_neither_counted_nor_warned_of_at_the_other(desk: Desk) -> None:
+    desk.asked()
+    counted = desk.ask(GetDeficiencyStatistics(), THEIR_CASEWORKER)
+    assert (counted.cases_received, counted.cases_asked, counted.items) == (0, 0, [])
+    same_property = desk.draft(actor=THEIR_FIRM)
+    assert desk.ask(CheckCase(case_id=same_property.case_id), THEIR_FIRM).duplicates == []
+
+
+def test_a_misspelled_street_is_taken_for_one_of_the_utilitys_own(desk: Desk) -> None:
+    ours = desk.submitted(properties=[{**PROPERTY, "address": "Eksempelveien 14"}])
+    desk.submitted(actor=THEIR_FIRM, properties=[{**PROPERTY, "address": "Eksempelvein 14"}])
+    desk.swept("learn_place_words")
+    found = desk.ask(ListCases(q="eksempelvein 14"), CASEWORKER)
+    assert found.searched_for == "eksempelveien 14"
+    assert [row.case_id for row in found.items] == [ours.case_id]
+
+
+def test_each_has_its_own_zone_of_the_same_code(desk: Desk) -> None:
+    centre = SetZone(code="sentrum", name="Sentrum", ranges=EVERYWHERE, seen="nothing")
+    ours = desk.ask(centre, ADMINISTRATOR)
+    reached = SetZoneContact(code="sentrum", phone="55 50 00 77")
+    assert desk.refused(reached, THEIR_ADMINISTRATOR).code == "ZoneNotFound"
+    desk.ask(centre, THEIR_ADMINISTRATOR)
+    desk.ask(reached, THEIR_ADMINISTRATOR)
+    assert desk.ask(ListZones(), CASEWORKER).items == [ours]
+
+
+def test_a_crew_is_not_busy_with_the_order_of_its_namesake(desk: Desk, approved: CaseView) -> None:
+    desk.ask(SetZone(code="sentrum", name="Sentrum", ranges=EVERYWHERE), THEIR_ADMINISTRATOR)
+    crews = SetOrderRules(crews=[Crew(code="1", name="Lag 1", zone="sentrum")])
+    for administrator in (ADMINISTRATOR, THEIR_ADMINISTRATOR):
+        desk.ask(crews, administrator)
+    theirs = desk.assigned_elsewhere(THEIR_FIRM, THEIR_CASEWORKER)
+    desk.ask(AcceptNotice(case_id=theirs.case_id), THEIR_CASEWORKER)
+    assert desk.ask(ordering(theirs), THEIR_FIRM).crew == "Lag 1"
+    assert desk.ask(ordering(approved), FIRM).crew == "Lag 1"
+
+
+def test_versions_and_drafts_of_a_type_are_counted_for_each(desk: Desk) -> None:
+    ours = desk.ask(GetTypeSource(code="RORM"), ADMINISTRATOR).source
+    theirs = ours.replace("version: 1001", "version: 1005")
+    desk.ask(PublishTypeVersion(source=theirs), THEIR_ADMINISTRATOR)
+    for firm in (FIRM, THEIR_FIRM):
+        desk.ask(CreateCase(type="RORM"), firm)
+    report = desk.ask(CheckTypeVersion(source=ours), ADMINISTRATOR)
+    assert (report.faults, report.drafts) == ([], 1)
+
+
+def _stage_theirs(desk: Desk, line: str) -> None:
+    rows = [line.split(";")]
+    asked = StageLegacyCases(upload="deres", columns=HEADER.split(";"), rows=rows, first_line=2)
+    desk.ask(asked, THEIR_ADMINISTRATOR)
+
+
+def test_old_cases_are_read_explained_and_discarded_by_each_for_itself(desk: Desk) -> None:
+    word = ExplainLegacyWord(column="status", written="Ferdigattest", means="closed")
+    desk.ask(word, ADMINISTRATOR)
+    finished = ENDED.replace("Godkjent", "Ferdigattest")
+    _stage_theirs(desk, finished)
+    stage(desk, finished)
+    ours = desk.ask(GetLegacyImport(), ADMINISTRATOR)
+    assert (ours.ready, desk.ask(GetLegacyImport(), THEIR_ADMINISTRATOR).stopped) == (1, 1)
+    desk.ask(word, THEIR_ADMINISTRATOR)
+    desk.ask(DiscardLegacyRows(), THEIR_ADMINISTRATOR)
+    assert desk.ask(GetLegacyImport(), ADMINISTRATOR) == ours
+
+
+def test_an_old_number_is_taken_and_its_firm_known_at_one_utility_alone(desk: Desk) -> None:
+    know(desk, "muffe", FIRM.firm_orgnr, name=FIRM.firm_name)
+    assert brought(desk, ENDED).done == 1
+    _stage_theirs(desk, ENDED)
+    desk.ask(BringOverLegacyCases(), THEIR_ADMINISTRATOR)
+    work_on(desk)
+    assert desk.ask(GetLegacyImport(), THEIR_ADMINISTRATOR).done == 1
+    assert desk.ask(ListCases(), THEIR_FIRM).items == [], "it has not been let in there"
+
+
+def test_two_that_bring_old_cases_over_at_once_get_each_their_own(desk: Desk) -> None:
+    _stage_theirs(desk, ENDED)
+    stage(desk, OPEN)
+    for administrator in (ADMINISTRATOR, THEIR_ADMINISTRATOR):
+        desk.ask(BringOverLegacyCases(), administrator)
+    work_on(desk)
+    for staff, number in ((CASEWORKER, "2026/88"), (THEIR_CASEWORKER, "2019/1234")):
+        assert [row.number for row in desk.ask(ListCases(), staff).items] == [number]

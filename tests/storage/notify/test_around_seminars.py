@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from datetime import timedelta
+
 import pytest
 
 from services.chassis import clock
@@ -131,6 +133,15 @@ def test_who_has_not_answered_is_reminded_once_and_says_no_from_the_mail(desk: D
     desk.later(days=(ANSWER_BY - clock.today()).days - 2)
     assert reminded() == [("post@glemmer.example", "Husk å melde på: Fagdag på Kaien")]
     assert reminded() == []
+
+
+def test_who_was_invited_less_than_four_days_ago_is_not_reminded(known: Desk) -> None:
+    slug = publish(known, plan(answer_by=clock.today() + timedelta(days=6)))
+    known.ask(InviteToSeminar(slug=slug), EDITOR)
+    for hours, reminded in ((95, 0), (2, 1)):
+        known.later(hours=hours)
+        with begin(SYSTEM) as work:
+            assert sweeps.remind_invited_firms(work) == reminded
 
 
 def test_a_firm_has_the_seminars_it_has_seats_at(desk: Desk) -> None:

@@ -98,7 +98,10 @@ def test_an_unknown_word_changes_nothing(desk: Desk, status: str) -> None:
 def test_a_callback_about_nothing_of_ours_is_forgotten_after_a_day(desk: Desk) -> None:
     says(desk, "SMnobody", "delivered", delivery_id="nothing")
     assert early(desk) == 1
-    desk.later(hours=25)
+    desk.later(hours=23)
+    with begin(SYSTEM) as work:
+        assert forget_stray_callbacks(work) == 0
+    desk.later(hours=2)
     with begin(SYSTEM) as work:
         assert forget_stray_callbacks(work) == 1
     assert early(desk) == 0

@@ -118,6 +118,13 @@ def test_another_source_is_texted_at_once_and_begins_the_next_call(watch: Desk) 
     assert len(watch.telephone.texts) == 5
 
 
+def test_a_third_report_has_no_text_of_its_own_after_ten_within_a_minute(watch: Desk) -> None:
+    for number in range(11):
+        report(watch, f"S-{number:02}", f"S{number}", 3)
+    deliver(watch)
+    assert len(watch.telephone.texts) == 10
+
+
 def test_calls_about_gathered_reports_leave_one_for_another_source(watch: Desk) -> None:
     for number in range(MOST_GATHERED_CALLS + 2):
         send(watch, f"S-{number}", "S", 10)
@@ -205,6 +212,7 @@ def test_the_fourth_of_a_network_stands_first_while_nobody_has_it_and_rings_on(
         watch.ask(AcknowledgeIncident(reference=reference), DUTY)
     watch.later(minutes=2)
     report(watch, "GRAVE", "S", 4)
+    assert sweep(watch) == 0, "it waits a moment for more"
     watch.later(seconds=11)
     sweep(watch)
     assert list(rows(watch)) == ["GRAVE", "S-003", "S-002", "S-001", "CALM"]

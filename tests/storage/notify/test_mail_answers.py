@@ -81,7 +81,8 @@ def test_a_machine_that_answers_everything_is_answered_once(known: Desk, address
 def test_what_proves_nothing_reaches_no_case(known: Desk, address: str) -> None:
     name, _, domain = address.partition("@")
     returned.handle(answer(address, sender="x@y.example"))
-    returned.handle(answer(f"{name[:-2]}aa@{domain}"))
+    other = "ba" if name[-2] == "a" else "aa"
+    returned.handle(answer(f"{name[:-2]}{other}@{domain}"))
     returned.handle(answer(f"portal@{domain}"))
     returned.handle(answer(address, text="x" * 4001))
     known.later(days=31)

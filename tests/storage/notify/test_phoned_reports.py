@@ -7,7 +7,7 @@ from typing import Any
 import pytest
 
 from services.notify.contract.operations.incidents import GetIncident, ListIncidents
-from services.notify.contract.operations.reporting import WriteDownReport
+from services.notify.contract.operations.reporting import KeepRecording, WriteDownReport
 from services.notify.contract.types.emergencies import FoundPlace, Place, Reporter
 from tests.storage.notify.desk import OTHER_UTILITY, Desk, staff
 from tests.storage.notify.test_incidents import DUTY, REFERENCE, escalate, report, watch
@@ -60,6 +60,15 @@ def test_what_was_said_in_a_call_is_written_on_its_incident(watch: Desk) -> None
     stood, graver = page.log[-1].text.splitlines()
     assert stood == "Anrop til vakttelefonen. Vakten svarte."
     assert graver == "Alvorlighet endret fra middels til kritisk"
+
+
+def test_what_was_said_to_the_answering_machine_stands_in_the_log(watch: Desk) -> None:
+    kept = KeepRecording(reference=REFERENCE, recording="https://telefon.example/opptak/1")
+    assert watch.refused(kept) == "IncidentNotFound"
+    watch.ask(report())
+    watch.ask(kept)
+    log = watch.ask(GetIncident(reference=REFERENCE), DUTY).log
+    assert ("recording", kept.recording) in [(each.kind, each.text) for each in log]
 
 
 @pytest.mark.parametrize(

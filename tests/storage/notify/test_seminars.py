@@ -3,10 +3,11 @@
 from __future__ import annotations
 
 from concurrent.futures import ThreadPoolExecutor
-from datetime import date, time
+from datetime import date, time, timedelta
 from typing import Any
 
 import pytest
+from pydantic import ValidationError
 
 from services.chassis import clock
 from services.chassis.messages import Actor, InvalidRequest
@@ -229,6 +230,11 @@ def test_a_plan_holds(desk: Desk, own: dict[str, Any], field: str) -> None:
     with pytest.raises(InvalidRequest) as refused:
         desk.ask(plan(**own), EDITOR)
     assert [each.field for each in refused.value.errors] == [field]
+
+
+def test_the_last_day_to_sign_up_is_not_after_the_seminar() -> None:
+    with pytest.raises(ValidationError, match="after_the_day"):
+        plan(answer_by=DAY + timedelta(days=1))
 
 
 def test_seminars_are_the_utilitys_own_editors(desk: Desk, seminar: str) -> None:

@@ -4,6 +4,8 @@ from __future__ import annotations
 
 from typing import Any
 
+import pytest
+
 from services.cases.contract.events.completion import (
     DocumentationReminded,
     ItemChecked,
@@ -24,10 +26,12 @@ from services.cases.contract.events.orders import (
 )
 from services.cases.contract.types.parties import FirmRef, PersonRef
 from services.chassis.messages import Actor
+from services.identity.contract.events.utilities import UtilityConfigured
 from services.notify.contract.operations.incidents import GetIncident, ListIncidents
 from services.notify.contract.operations.on_call import SetOnCall
 from services.notify.contract.references import is_reference
 from services.notify.contract.types.on_call import OnCall
+from services.notify.messenger import NotHeardOfYet
 from tests.storage.notify.case_events import FIRM_EMAIL, happened, local
 from tests.storage.notify.desk import NORAS_EMAIL, NORAS_MOBILE, OTHER_UTILITY, UTILITY, Desk, staff
 from tests.storage.notify.test_incidents import report
@@ -118,6 +122,24 @@ def test_an_order_is_counted_with_the_firms_of_ten_minutes_at_this_utility(known
         for told in known.emitted("incident_reported")[1:]
     ]
     assert [page.report.source_count for page in pages] == [1, 2, 1]
+
+
+def test_an_urgent_order_is_tried_again_until_there_is_a_number_to_ring_back(desk: Desk) -> None:
+    urgent = order(urgent=True, starts_at=None, ends_at=None, contact=None)
+    placed = happened(OrderPlaced, order=urgent)
+    with pytest.raises(NotHeardOfYet):
+        desk.hear(placed)
+    desk.hear(
+        UtilityConfigured(
+            utility_id=UTILITY, name="Eksempel", short_name="E", duty_phone="", training=False
+        )
+    )
+    with pytest.raises(NotHeardOfYet):
+        desk.hear(placed)
+    desk.ask(SetOnCall(utility=UTILITY, on_call=OnCall(phones=[ON_CALL])), Actor.system("seed"))
+    desk.hear(placed)
+    [row] = desk.ask(ListIncidents(), staff("duty_officer")).items
+    assert row.reporter_phone == ON_CALL
 
 
 def test_an_ordinary_order_rings_nobody(known: Desk) -> None:

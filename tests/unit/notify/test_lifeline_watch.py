@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import os
 from datetime import timedelta
 from pathlib import Path
 from unittest.mock import Mock
@@ -27,3 +28,12 @@ def test_it_is_silent_about_itself_when_a_report_is_a_minute_late(
     watch = Watch(Spool(tmp_path), Mock(ring=Mock(return_value=False)), tmp_path / "lifeline")
     watch.look()
     assert (tmp_path / "lifeline" / VOUCHED).exists() == vouches
+
+
+def test_it_drops_its_markers_of_reports_that_are_gone_after_eight_days(tmp_path: Path) -> None:
+    for name, days in (("A-222222.rung", 7), ("A-333333.rung", 9)):
+        put(tmp_path, name)
+        written = (clock.now() - timedelta(days=days)).timestamp()
+        os.utime(tmp_path / name, (written, written))
+    Watch(Spool(tmp_path), Mock(), tmp_path / "lifeline").look()
+    assert [file.name for file in tmp_path.glob("*.rung")] == ["A-222222.rung"]

@@ -19,6 +19,7 @@ from services.notify.domain.paging import (
     has_own_text,
     is_gathered,
 )
+from services.notify.lifeline.phone_use import PhoneUse
 
 BEGAN = datetime(2026, 2, 1, 3, 30, tzinfo=UTC)
 FLOODS = st.lists(st.tuples(st.integers(0, 600), st.integers(1, 60)), min_size=1, max_size=300).map(
@@ -98,3 +99,9 @@ def test_a_call_begins_with_the_newest_of_those_who_sent_the_fewest() -> None:
     reports = [(5, later), (1, BEGAN), (2, later), (1, later)]
     in_order = sorted(reports, key=lambda each: call_order(*each))
     assert in_order == [(1, later), (1, BEGAN), (2, later), (5, later)]
+
+
+def test_the_lifeline_calls_a_phone_three_times_within_a_minute() -> None:
+    use, first = PhoneUse(), datetime(2026, 3, 2, 3, tzinfo=UTC)
+    asked = [first + timedelta(seconds=seconds) for seconds in (0, 1, 2, 59, 75)]
+    assert [use.may_call("+4799900011", 1, at) for at in asked] == [True, True, True, False, True]

@@ -77,6 +77,7 @@ def test_only_a_fresh_administrator_of_an_approved_firm_makes_keys(desk: Desk, n
     asked = CreateApiKey(name="ERP", scopes=["cases:read"])
     assert isinstance(desk.refused(asked, applicant), RoleMissing)
     assert isinstance(desk.refused(ListApiKeys(), applicant), RoleMissing)
+    assert isinstance(desk.refused(RevokeApiKey(key_id="x"), applicant), RoleMissing)
     machine = desk.ask(CheckApiKey(secret=make(desk, nora).secret)).actor
     as_admin = machine.model_copy(update={"roles": frozenset({"firm_admin"})})
     assert isinstance(desk.refused(asked, as_admin), StepUpNeeded)

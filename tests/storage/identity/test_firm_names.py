@@ -83,6 +83,11 @@ def test_the_old_name_again_takes_the_wish_back(desk: Desk, nora: Actor) -> None
     assert desk.ask(UpdateFirm(name=OLD), nora).wanted_name == ""
 
 
+def test_a_web_address_is_no_new_name_either(desk: Desk, nora: Actor) -> None:
+    refused = desk.refused(UpdateFirm(name="Bekreft på fjordby-id.no/x"), nora)
+    assert [(error.field, error.code) for error in refused.errors] == [("name", "name_link")]
+
+
 def test_a_web_address_is_no_name_unless_the_firm_is_registered_so(desk: Desk) -> None:
     bait = registration(firm={"name": "Bekreft på fjordby-id.no/x"})
     refused = desk.refused(bait)

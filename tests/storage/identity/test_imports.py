@@ -82,3 +82,6 @@ def test_what_an_import_refuses(desk: Desk) -> None:
     assert isinstance(desk.refused(homeless, SYSTEM), FirmNotFound)
     weak = ImportPerson(utility=BERGEN, password="Passord1234", **person)
     assert isinstance(desk.refused(weak, SYSTEM), WeakPassword)
+    view = desk.ask(ListUtilities()).items[0].model_copy(update={"professions": ["dykker"]})
+    [error] = desk.refused(ConfigureUtility(view=view), SYSTEM).errors
+    assert error.field == "professions"

@@ -113,6 +113,7 @@ def test_only_administrators_invite_and_only_to_their_own(desk: Desk, nora: Acto
     kari = desk.actor(desk.log_in("kari@kum.example", "+4799900003"))
     withdraw = WithdrawInvitation(invitation_id=row.invitation_id)
     assert isinstance(desk.refused(withdraw, kari), InvitationNotFound)
+    assert isinstance(desk.refused(withdraw, per), RoleMissing)
     assert desk.ask(ListInvitations(), kari).items == []
 
 
@@ -175,6 +176,8 @@ def test_staff_are_invited_by_an_administrator(desk: Desk) -> None:
     assert isinstance(desk.refused(asked, desk.registrar()), RoleMissing)
     row = desk.ask(asked, siri)
     assert (row.firm_id, row.firm_name) == ("", "Bergen Vann")
+    withdraw = WithdrawInvitation(invitation_id=row.invitation_id)
+    assert isinstance(desk.refused(withdraw, desk.registrar()), RoleMissing)
     secret = token(desk, "ny@vann.example")
     desk.ask(joining(secret, name="Nils Ny"))
     joined = desk.ask(ConfirmJoining(token=secret, code=desk.code(PERS_MOBILE)))

@@ -7,10 +7,10 @@ from itertools import count, islice
 
 from stdnum.no import orgnr as register
 
-from services.chassis.messages import RoleMissing
+from services.chassis.messages import Overtaken, RoleMissing
 from services.identity.contract.errors import FirmElsewhere, StepUpNeeded
 from services.identity.contract.operations.firm_import import ImportFirms
-from services.identity.contract.operations.firms import CorrectFirm, ListFirms
+from services.identity.contract.operations.firms import CorrectFirm, GetFirm, ListFirms
 from tests.storage.identity.desk import ORGNR, OTHER_ORGNR, TRAINING, Desk
 
 HEADER = "Org.nr;Navn;Kommune;Telefon;E-post;Fagområder"
@@ -41,6 +41,8 @@ def test_firms_are_let_in_from_a_file_once(desk: Desk) -> None:
     assert len(desk.told("firm_approved")) == 2
     assert desk.recorded("firms_imported") == [{"new": 2}, {"changed": 1, "unchanged": 1}]
     assert isinstance(desk.refused(file(MUFFE), desk.registrar()), StepUpNeeded)
+    caseworker = registrar.model_copy(update={"roles": frozenset({"caseworker"})})
+    assert isinstance(desk.refused(file(MUFFE), caseworker), RoleMissing)
 
 
 def test_two_hundred_firms_of_every_profession_fit_and_are_told_apart(desk: Desk) -> None:
@@ -64,12 +66,15 @@ def test_two_hundred_firms_of_every_profession_fit_and_are_told_apart(desk: Desk
 
 def test_a_mistyped_name_or_number_is_corrected_and_told(desk: Desk) -> None:
     registrar, firm_id = desk.stepped_up_registrar(), desk.firm()
-    asked = CorrectFirm(firm_id=firm_id, name="Muffe AS", orgnr="313264688")
+    seen = desk.ask(GetFirm(firm_id=firm_id), registrar).edition
+    asked = CorrectFirm(firm_id=firm_id, name="Muffe AS", orgnr="313264688", seen=seen)
     view = desk.ask(asked, registrar)
     assert (view.name, view.orgnr) == ("Muffe AS", "313264688")
     assert desk.told("firm_changed")[-1]["orgnr"] == "313264688"
     [entry] = desk.recorded("firm_corrected")
     assert entry["before"] == ["Muffe og Kran AS", ORGNR]
+    late = CorrectFirm(firm_id=firm_id, name="Kran AS", orgnr=ORGNR, seen=seen)
+    assert isinstance(desk.refused(late, registrar), Overtaken)
     assert isinstance(desk.refused(asked, desk.registrar()), StepUpNeeded)
 
 

@@ -12,6 +12,7 @@ from services.chassis.db.transaction import begin
 from services.chassis.messages import Actor, InvalidRequest
 from services.identity.contract.errors import (
     FactorNotFound,
+    LastFactor,
     LoginExpired,
     PasskeyRefused,
     StepUpNeeded,
@@ -28,7 +29,7 @@ from services.identity.contract.operations.factors import (
 from services.identity.contract.operations.login import AskLoginPasskey, CompleteFactor
 from services.identity.contract.operations.step_up import AskStepUpPasskey, StepUp
 from services.identity.domain.factors import MOST_PASSKEYS
-from services.identity.model import Passkey
+from services.identity.model import Passkey, Person
 from services.identity.settings import identity_settings
 from services.identity.store import passkeys
 from tests.storage.identity.desk import SYSTEM, Desk
@@ -228,6 +229,14 @@ def test_named_listed_renamed_and_removed(desk: Desk, nora: Actor, phone: Authen
     assert desk.ask(ListPasskeys(), nora).items == []
     assert desk.begin_login().methods == ["sms"]
     assert desk.told("factor_changed")[-1]["change"] == "passkey_removed"
+
+
+def test_the_only_way_in_is_not_removed(desk: Desk, nora: Actor, phone: Authenticator) -> None:
+    with begin(SYSTEM) as work:
+        work.session.execute(update(Person).values(mobile=None))
+    [only] = desk.ask(ListPasskeys(), nora).items
+    assert isinstance(desk.refused(RemovePasskey(passkey_id=only.passkey_id), nora), LastFactor)
+    assert desk.begin_login().methods == ["passkey"]
 
 
 def test_nobody_touches_anothers(desk: Desk, nora: Actor, phone: Authenticator) -> None:

@@ -119,6 +119,7 @@ def test_what_has_ended_is_erased_and_nothing_else(desk: Desk, nora: Actor) -> N
     )
     assert desk.ask(CountPractices(), ADMINISTRATOR).count == 1
     assert isinstance(desk.refused(EndPractices(), nora), RoleMissing)
+    assert isinstance(desk.refused(CountPractices(), nora), RoleMissing)
     assert desk.ask(EndPractices(), ADMINISTRATOR).count == 1
     assert desk.recorded("practices_ended") == [{"count": 0}, {"count": 1}]
     assert run(sweeps.erase_ended_practices) == 0, "what is under way comes to rest first"

@@ -180,6 +180,14 @@ def test_an_account_that_rests_is_not_opened_by_the_provider(
     assert len(desk.recorded("provider_vouched.v1")) == 1
 
 
+def test_an_account_that_rests_is_not_linked_either(provider: Provider, desk: Desk) -> None:
+    siri = desk.person("siri@fjordby.example", orgnr=None, staff_roles=("caseworker",))
+    with begin(SYSTEM) as work:
+        Account.lock(work, siri).deactivate(BERGEN)
+    assert isinstance(provider.refuses(SIRI), ProviderDenied)
+    assert desk.told("code_issued") == []
+
+
 def test_an_id_token_older_than_ten_minutes_lets_nobody_in(provider: Provider, desk: Desk) -> None:
     """Although the allowance for clocks that differ would let it pass as not yet expired."""
     desk.later(602)

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from services.chassis.messages import Actor, RoleMissing
+from services.chassis.messages import Actor, Overtaken, RoleMissing
 from services.identity.contract.errors import (
     LastAdministrator,
     OwnAccount,
@@ -78,11 +78,14 @@ def test_administrators_and_auditors_see_the_staff(desk: Desk, siri: Actor, vera
 
 
 def test_roles_change_and_are_told(desk: Desk, siri: Actor, vera: str) -> None:
-    wanted = ChangeStaffRoles(person_id=vera, roles=["approver", "caseworker"])
+    [row] = desk.ask(ListStaff(q="vera"), siri).items
+    wanted = ChangeStaffRoles(person_id=vera, roles=["approver", "caseworker"], seen=row.version)
     assert desk.ask(wanted, siri).roles == ["approver", "caseworker"]
     [told] = desk.told("standing_changed")
     assert (told["what"], told["place"], told["firm_id"]) == ("roles", "Bergen Vann", "")
     assert desk.told("person_changed")[-1]["posts"][0]["roles"] == ["approver", "caseworker"]
+    late = ChangeStaffRoles(person_id=vera, roles=["editor"], seen=row.version)
+    assert isinstance(desk.refused(late, siri), Overtaken)
     desk.later(601)
     assert isinstance(desk.refused(wanted, siri), StepUpNeeded)
 

@@ -7,7 +7,7 @@ import pytest
 
 from services.chassis import clock
 from services.chassis.db.transaction import begin
-from services.chassis.messages import Actor, RoleMissing
+from services.chassis.messages import Actor, Overtaken, RoleMissing
 from services.identity.contract.errors import (
     BlockedByFirm,
     InOtherFirms,
@@ -315,6 +315,14 @@ def test_the_open_invitations_of_somebody_who_administers_no_more_end(
     desk.ask(lock if loses == "login" else demote, nora)
     [invitation] = desk.ask(ListInvitations(), nora).items
     assert (invitation.invitation_id, invitation.state) == (row.invitation_id, "withdrawn")
+
+
+def test_roles_a_colleague_changed_are_not_written_over_unseen(desk: Desk, nora: Actor) -> None:
+    per = desk.person(PER, mobile=PERS_MOBILE, firm_roles=("applicant",), name="Per Pump")
+    [row] = desk.ask(ListUsers(role="applicant"), nora).items
+    desk.ask(ChangeUserRoles(person_id=per, roles=["reader"], seen=row.version), nora)
+    late = ChangeUserRoles(person_id=per, roles=["firm_admin"], seen=row.version)
+    assert isinstance(desk.refused(late, nora), Overtaken)
 
 
 def test_a_locked_last_administrator_can_be_removed(desk: Desk, nora: Actor) -> None:

@@ -18,6 +18,7 @@ from services.identity.contract.errors import (
     UnknownUtility,
 )
 from services.identity.contract.operations.factors import BeginPasskey, BeginTotp, MakeRecoveryCodes
+from services.identity.contract.operations.invitations import AcceptInvitation
 from services.identity.contract.operations.login import CompleteFactor
 from services.identity.contract.operations.mobile import BeginMobileChange
 from services.identity.contract.operations.people import GetMe, UpdateMe
@@ -32,7 +33,8 @@ from services.identity.contract.operations.sessions import (
 )
 from services.identity.contract.operations.step_up import SendStepUpCode, StepUp
 from services.identity.contract.types.login import OpenedSession
-from tests.storage.identity.desk import BERGEN, TRAINING, Desk
+from tests.storage.identity.desk import BERGEN, OTHER_ORGNR, TRAINING, Desk
+from tests.storage.identity.invited import invited, token
 from tests.storage.identity.provider import ADA, SIRI, Provider
 
 EMAIL, MOBILE = "admin@rorlegger.example", "+4799900007"
@@ -131,6 +133,16 @@ def test_what_is_the_persons_own_needs_a_factor_of_their_own(
     again = ada.ask(StepUp(method="sms", code=ada.code(MOBILE)), actor)
     assert again.session_id == opened.session_id
     ada.ask(OWN[what], actor)
+
+
+def test_a_place_elsewhere_is_not_accepted_on_the_logins_word_alone(
+    provider: Provider, ada: Desk
+) -> None:
+    other = ada.firm(OTHER_ORGNR)
+    invited(ada, ada.stepped_up_registrar(), EMAIL, firm_id=other)
+    accept = AcceptInvitation(token=token(ada, EMAIL))
+    assert isinstance(ada.refused(accept, vouched(provider)[1]), StepUpNeeded)
+    assert ada.ask(accept, ada.actor(ada.log_in(EMAIL, MOBILE))).firm_id == other
 
 
 def test_sessions_and_events_elsewhere_are_neither_seen_nor_ended(

@@ -1,0 +1,79 @@
+"""What gives or takes a way in needs a fresh factor, and waits a day after a new mobile."""
+
+from __future__ import annotations
+
+from typing import Any
+
+import pytest
+
+from services.chassis.messages import Actor, Request
+from services.identity.contract.operations.factors import (
+    AddPasskey,
+    ConfirmTotp,
+    RemovePasskey,
+    RemoveTotp,
+)
+from services.identity.contract.operations.firm_import import ImportFirms
+from services.identity.contract.operations.invitations import InviteStaff, InviteUser
+from services.identity.contract.operations.mobile import BeginMobileChange, ConfirmMobileChange
+from services.identity.contract.operations.privacy import EraseMe
+from services.identity.contract.operations.staff import (
+    AskStaffPhoneRelease,
+    ChangeStaffRoles,
+    ConfirmStaffPhoneRelease,
+)
+from services.identity.contract.operations.user_import import ImportUsers
+from services.identity.contract.operations.users import ChangeUserRoles, ReleasePhone
+from tests.storage.identity.desk import Desk
+from tests.storage.identity.invited import PER, PERS_MOBILE
+
+SIRI, NEW_MOBILE = "siri@vann.example", "+4799900044"
+CHECKED = "Ringte tilbake på husets eget nummer"
+
+
+@pytest.fixture
+def siri(desk: Desk) -> Actor:
+    """An administrator and registrar of the utility, who has just logged in."""
+    desk.person(SIRI, orgnr=None, staff_roles=("administrator", "firm_registrar"), name="Siri Sjef")
+    return desk.actor(desk.log_in(SIRI, portal="operator"), "operator")
+
+
+@pytest.fixture
+def sensitive(desk: Desk) -> list[Request[Any]]:
+    """About oneself, about a firm's people and about the staff."""
+    firm_id = desk.firm()
+    per = desk.person(PER, mobile=PERS_MOBILE, firm_roles=("reader",), name="Per Pump")
+    vera = desk.person("vera@vann.example", orgnr=None, staff_roles=("caseworker",))
+    return [
+        ConfirmTotp(code="123456"),
+        RemoveTotp(),
+        AddPasskey(name="Nøkkel", credential="{}"),
+        RemovePasskey(passkey_id="x"),
+        EraseMe(),
+        InviteUser(email="ny@muffe.example", roles=["firm_admin"], firm_id=firm_id),
+        ChangeUserRoles(person_id=per, firm_id=firm_id, roles=["firm_admin"]),
+        ReleasePhone(person_id=per, firm_id=firm_id, checked=CHECKED),
+        ImportFirms(content="eA=="),
+        ImportUsers(content="eA=="),
+        InviteStaff(email="ny@vann.example", roles=["administrator"]),
+        ChangeStaffRoles(person_id=vera, roles=["administrator"]),
+        AskStaffPhoneRelease(person_id=vera, checked=CHECKED),
+        ConfirmStaffPhoneRelease(release_id="x"),
+    ]
+
+
+def test_none_is_done_ten_minutes_after_the_last_factor(
+    desk: Desk, siri: Actor, sensitive: list[Request[Any]]
+) -> None:
+    desk.later(601)
+    for request in sensitive:
+        assert desk.refused(request, siri).code == "StepUpNeeded", type(request).__name__
+
+
+def test_none_is_done_by_somebody_whose_mobile_is_new(
+    desk: Desk, siri: Actor, sensitive: list[Request[Any]]
+) -> None:
+    desk.ask(BeginMobileChange(mobile=NEW_MOBILE), siri)
+    desk.ask(ConfirmMobileChange(code=desk.code(NEW_MOBILE)), siri)
+    for request in sensitive:
+        assert desk.refused(request, siri).code == "OnHold", type(request).__name__

@@ -36,6 +36,8 @@ def test_a_stand_ins_own_proposal_waits_for_the_absent_and_says_so(desk: Desk) -
     today = clock.today()
     away = AddAbsence(person_id="grete", stand_in_id="arne", starts_on=today, ends_on=today)
     desk.ask(away, ARNE)
+    for request in (ListAbsences(), EndAbsence(person_id="grete"), away):
+        assert desk.refused(request, CASEWORKER).code == "RoleMissing"
     arne = ARNE.model_copy(update={"roles": frozenset({"caseworker", "approver"})})
     case_id = desk.assigned().case_id
     own = ProposeDecision(case_id=case_id, outcome="approved", text="Greit")

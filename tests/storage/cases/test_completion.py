@@ -75,6 +75,8 @@ def test_from_an_accepted_notice_to_a_closed_case(desk: Desk) -> None:
     _deliver(desk, case, *_missing(desk, case))
     sent = desk.ask(DeliverFinalDocumentation(case_id=case.case_id), FIRM)
     assert (sent.status, sent.waiting_on, sent.due_at) == ("completion_reported", "utility", None)
+    old_page = ApproveDocumentation(case_id=case.case_id, seen=done.updated_at)
+    assert desk.refused(old_page, CASEWORKER).code == "CaseChanged"
     ended = desk.ask(ApproveDocumentation(case_id=case.case_id), CASEWORKER)
     assert (ended.status, ended.waiting_on) == ("closed", "nobody")
     states = {each.status for each in ended.checklist.items if each.required}

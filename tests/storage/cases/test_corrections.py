@@ -11,7 +11,7 @@ from services.cases.contract.operations.reading import GetTimeline
 from services.cases.contract.types.case import CaseView
 from services.identity.contract.events.people import PersonChanged
 from tests.storage.cases.desk import Desk
-from tests.storage.cases.people import BERGEN, CASEWORKER, EDITOR, FIRM, OTHER_STAFF
+from tests.storage.cases.people import ADMINISTRATOR, BERGEN, CASEWORKER, EDITOR, FIRM, OTHER_STAFF
 from tests.storage.cases.test_parties import PRO, SYSTEM_OF_BERGEN, joined, know
 
 
@@ -48,6 +48,8 @@ def test_a_contact_is_chosen_among_those_who_write_for_the_firm(desk: Desk) -> N
     assert desk.refused(stranger, CASEWORKER).code == "NotOfTheFirm"
     for who_sees_no_case in (EDITOR, OTHER_STAFF):
         assert desk.refused(asked, who_sees_no_case).code == "CaseNotFound"
+    for request in (asked, ListFirmPeople(case_id=case.case_id)):
+        assert desk.refused(request, ADMINISTRATOR).code == "RoleMissing"
 
 
 def test_a_partys_role_and_right_are_corrected_at_once(desk: Desk) -> None:
@@ -62,6 +64,7 @@ def test_a_partys_role_and_right_are_corrected_at_once(desk: Desk) -> None:
     desk.ask(asked, CASEWORKER)
     assert len(desk.told("party_corrected")) == 1
     assert desk.refused(asked, OTHER_STAFF).code == "CaseInvitationNotFound"
+    assert desk.refused(asked, ADMINISTRATOR).code == "RoleMissing"
 
 
 def test_the_parties_of_a_draft_are_not_the_utilitys_to_correct(desk: Desk) -> None:

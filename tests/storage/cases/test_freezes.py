@@ -182,6 +182,8 @@ def test_why_and_what_is_closed_can_be_changed_as_the_times_can(desk: Desk) -> N
     assert (changed.starts_at, changed.ends_at) == (STARTS, ENDS)
     assert desk.look(inside).due_at == end_of_day(date(2023, 3, 1)), "supplements are open then"
     assert desk.refused(change, ADMINISTRATOR).code == "Overtaken"
+    unexplained = ChangeFreeze(freeze_id=planned.freeze_id, reason=nowhere.reason)
+    assert [each.field for each in desk.refused(unexplained, ADMINISTRATOR).errors] == ["reason.nb"]
 
 
 @pytest.mark.parametrize("day", [date(2023, 3, 12), date(2023, 3, 13)])

@@ -32,7 +32,7 @@ from services.cases.contract.types.case import CaseView
 from services.cases.contract.types.deficiencies import MissingItem
 from services.chassis.messages import Actor, Event, Query
 from tests.storage.cases.desk import Desk
-from tests.storage.cases.people import APPROVER, CASEWORKER, FIRM, OTHER_STAFF
+from tests.storage.cases.people import ADMINISTRATOR, APPROVER, CASEWORKER, FIRM, OTHER_STAFF
 
 IN_PASSING = (
     "decided_at",
@@ -81,6 +81,7 @@ def test_a_decision_is_seen_by_who_proposes_and_by_who_decides(desk: Desk) -> No
     assert proposed["decided_by"]["name"] == "", "nobody knows yet"
     empty = propose.model_copy(update={"conditions": []})
     assert desk.refused(PreviewProposal(move=empty), CASEWORKER).code == "ConditionsMissing"
+    assert desk.refused(PreviewProposal(move=propose), ADMINISTRATOR).code == "RoleMissing"
 
     desk.ask(propose, CASEWORKER)
     decide = PreviewDecision(move=DecideCase(case_id=case.case_id))

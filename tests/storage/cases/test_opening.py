@@ -91,6 +91,10 @@ def test_a_utility_is_set_up_with_its_opening(desk: Desk) -> None:
     assert desk.ask(set_up, SYSTEM).opens_at == later
     desk.ask(SetRules(utility=TRAINING, transfer="new_application"), ADMINISTRATOR)
     assert desk.ask(GetRules(utility=TRAINING)).transfer == "confirmed", "one's own alone"
+    old_page = SetRules(transfer="new_application", seen=desk.ask(GetRules(utility=BERGEN)).version)
+    desk.ask(SetRules(opens_at=later + timedelta(days=1)), ADMINISTRATOR)
+    desk.ask(SetRules(transfer="confirmed"), ADMINISTRATOR)
+    assert desk.refused(old_page, ADMINISTRATOR).code == "Overtaken"
 
 
 def test_the_trail_says_what_was_chosen_and_what_held_before(closed: Desk) -> None:

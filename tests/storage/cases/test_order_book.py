@@ -139,3 +139,15 @@ def test_a_firm_orders_only_the_hours_and_the_work_that_are_offered(
 def test_a_window_ends_after_it_begins(to: time) -> None:
     with pytest.raises(ValidationError, match="hours_backwards"):
         Hours(from_=time(9), to=to)
+
+
+def test_no_days_are_listed_for_work_that_the_case_has_no_use_for(desk: Desk) -> None:
+    meter = desk.decided("VMAL", "approved")
+    days = ListOrderDays(kind="flushing", case_id=meter.case_id)
+    assert desk.refused(days, FIRM).code == "KindNotOffered"
+
+
+def test_a_changed_order_answers_what_a_new_one_must(desk: Desk, approved: CaseView) -> None:
+    order_id = desk.ask(ordering(approved), FIRM).order_id
+    silent = ChangeOrder(order_id=order_id, wanted=WantedTime(day=FRIDAY), details=OrderDetails())
+    assert [error.field for error in desk.refused(silent, FIRM).errors] == ["details.affected"]

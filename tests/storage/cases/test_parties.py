@@ -84,6 +84,8 @@ def test_an_invited_firm_sees_the_invitation_and_then_the_case(desk: Desk) -> No
     assert seen.applicant.name == "Muffe Rør AS"
     assert seen.invited_by.name == "Nora Muffe"
     assert desk.ask(ListInvitations(), THIRD).items == []
+    by_a_reader = desk.refused(AnswerInvitation(party_id=party_id, accept=True), PRO_READER)
+    assert by_a_reader.code == "RoleMissing"
 
     desk.ask(AnswerInvitation(party_id=party_id, accept=True), PRO)
     page = desk.look(case, PRO)

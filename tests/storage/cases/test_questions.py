@@ -2,10 +2,14 @@
 
 from __future__ import annotations
 
-from services.cases.contract.operations.decisions import PreviewProposal, ProposeDecision
+from services.cases.contract.operations.decisions import (
+    AnswerStatement,
+    PreviewProposal,
+    ProposeDecision,
+)
 from services.cases.contract.operations.dialogue import SendMessage, SettleQuestion
 from services.cases.contract.operations.drafts import WithdrawCase
-from services.cases.contract.operations.endings import CloseCase, ReopenCase
+from services.cases.contract.operations.endings import AcceptNotice, CloseCase, ReopenCase
 from services.cases.contract.operations.reading import ListCases
 from services.cases.contract.types.case import CaseView
 from services.chassis.messages import Actor
@@ -51,10 +55,23 @@ def test_nobody_answers_a_case_past_a_question_without_meaning_to(desk: Desk) ->
     assert (row.question, row.waiting_on, row.due_at) == (True, "utility", None)
     propose = ProposeDecision(case_id=case.case_id, outcome="approved", text="Det er i orden.")
     assert [error.code for error in desk.refused(propose, CASEWORKER).errors] == ["question_open"]
+    accept = AcceptNotice(case_id=case.case_id)
+    assert [error.code for error in desk.refused(accept, CASEWORKER).errors] == ["question_open"]
+    for old_page in (AcceptNotice, CloseCase):
+        unread = old_page(case_id=case.case_id, seen=case.updated_at, sure=True)
+        assert desk.refused(unread, CASEWORKER).code == "CaseChanged"
     shown = desk.ask(PreviewProposal(move=propose), CASEWORKER)
     assert shown.outcome == "approved", "looking at the letter asks nothing"
     write(desk, case, CASEWORKER, "answer")
     assert not desk.ask(propose, CASEWORKER).question
+
+
+def test_no_statement_is_given_past_a_question_without_meaning_to(desk: Desk) -> None:
+    case = desk.assigned("FORH")
+    write(desk, case, FIRM, "question")
+    answer = AnswerStatement(case_id=case.case_id, text="Kan bygges.")
+    assert [error.code for error in desk.refused(answer, CASEWORKER).errors] == ["question_open"]
+    assert desk.ask(answer.model_copy(update={"sure": True}), CASEWORKER).decision is not None
 
 
 def test_what_a_firm_asked_about_a_case_it_withdraws_waits_for_nobody(desk: Desk) -> None:

@@ -152,6 +152,8 @@ def test_to_a_colleague_and_to_nobody(town: Desk) -> None:
     assert names == ["Sara Sak", "Signe Saker"]
     given = town.ask(AssignCase(case_id=case.case_id, person_id="sara"), CASEWORKER)
     assert given.caseworker is not None
+    give_back = AssignCase(case_id=case.case_id, person_id="none")
+    assert town.refused(give_back, ADMINISTRATOR).code == "RoleMissing"
     assert given.caseworker.name == "Sara Sak"
     left = town.ask(AssignCase(case_id=case.case_id, person_id="none"), CASEWORKER)
     assert (left.status, left.caseworker) == ("in_progress", None)
@@ -190,7 +192,8 @@ def test_many_cases_change_hands_at_once_and_each_is_told_of_once(town: Desk) ->
         {"signe": 2},
     )
     back = give.model_copy(update={"person_id": "none"})
-    assert town.ask(back, CASEWORKER).items[0].outcome == "given"
+    outcomes = [each.outcome for each in town.ask(back, CASEWORKER).items]
+    assert outcomes == ["given", "given", "given", "refused", "refused"]
     assert town.look(ours[0], CASEWORKER).caseworker is None
 
 

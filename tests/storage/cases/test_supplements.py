@@ -203,3 +203,10 @@ def test_what_was_answered_stays_answered_when_the_firm_withdraws(desk: Desk) ->
     gone = desk.ask(WithdrawCase(case_id=case.case_id), FIRM)
     states = [item.state for item in gone.deficiencies[0].items]
     assert states == ["answered", "cancelled"], "nobody has accepted it"
+
+
+def test_an_answer_is_not_accepted_on_a_page_from_before_it_came(desk: Desk) -> None:
+    read = desk.asked()
+    desk.ask(_answer(read, Answer(item_id=_first(read), text="Svar")), FIRM)
+    unread = AcceptSupplement(case_id=read.case_id, seen=read.updated_at)
+    assert desk.refused(unread, CASEWORKER).code == "CaseChanged"

@@ -5,7 +5,6 @@ from __future__ import annotations
 import ctypes
 import io
 from collections.abc import Callable, Iterator
-from datetime import timedelta
 
 import pypdfium2
 import pypdfium2.raw as pdfium
@@ -31,6 +30,7 @@ from tests.storage.documents.stories import (
     created,
     hear,
     journal,
+    later,
     submitted,
     trail,
 )
@@ -124,7 +124,8 @@ def test_what_does_not_fit_is_said_and_nothing_stays(
             with pytest.raises(TooMuchForOnePdf):
                 bound(store)
     bound(store)
-    monkeypatch.setattr(sweeps, "BOUND_KEPT", timedelta(0))
-    with begin(SYSTEM) as work:
-        assert sweeps.clear_bound(work) == 1
+    for moment, cleared in ((later(minutes=50), 0), (later(minutes=70), 1)):
+        monkeypatch.setattr("services.chassis.clock.now", lambda at=moment: at)
+        with begin(SYSTEM) as work:
+            assert sweeps.clear_bound(work) == cleared
     assert list(store.walk(BOUND)) == []

@@ -5,6 +5,7 @@ from __future__ import annotations
 import threading
 from collections.abc import Iterator
 from concurrent.futures import ThreadPoolExecutor
+from datetime import timedelta
 from queue import Queue
 
 import pytest
@@ -157,6 +158,19 @@ def test_killed_anywhere_it_is_inspected_again(
     assert inspect_next_file() == 1
     assert journal()[0].state == "accepted"
     assert told() == ["document_uploaded.v1", "document_accepted.v1"]
+
+
+def test_a_file_is_one_inspectors_for_65_seconds_and_one_more_for_every_4_megabytes(
+    store: ObjectStore, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    uploaded(store, PAPER)
+    began, claims = later(), []
+    for seconds in (0, 67, 68):
+        moment = began + timedelta(seconds=seconds)
+        monkeypatch.setattr("services.chassis.clock.now", lambda at=moment: at)
+        claims.append(quarantine.claim_next() is not None)
+
+    assert claims == [True, False, True]
 
 
 def test_a_file_that_ends_every_inspector_is_given_up_after_five(

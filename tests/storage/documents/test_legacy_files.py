@@ -53,6 +53,8 @@ def test_each_file_comes_once_and_internal_ones_stay_internal(
 ) -> None:
     del store
     hear(brought())
+    assert main([str(folder), "--utility", "utility-2"]) == 0
+    assert "2019-1234: no such case" in capsys.readouterr().out, "the number is another utility's"
     assert main([str(folder), "--utility", UTILITY]) == 0
     said = capsys.readouterr().out
     assert "1998-1: no such case" in said

@@ -114,9 +114,12 @@ def test_what_left_its_page_or_never_came_onto_one_is_erased(
     on_page(kept, public=True, removed=(removed,))
     with pytest.raises(DocumentNotFound):
         ask(OpenContent(document_id=removed.document_id), NOBODY)
-    monkeypatch.setattr(sweeps, "UNUSED_FOR", timedelta(0))
-    with begin(SYSTEM) as work:
-        assert sweeps.remove_unused_public_files(work) == 1
+    began = clock.now()
+    for hours, unused in ((23, 0), (25, 1)):
+        moment = began + timedelta(hours=hours)
+        monkeypatch.setattr(clock, "now", lambda at=moment: at)
+        with begin(SYSTEM) as work:
+            assert sweeps.remove_unused_public_files(work) == unused
     with begin(SYSTEM) as work:
         assert sweeps.erase_removed(work) == 2
     for gone in (removed, forgotten):

@@ -11,7 +11,7 @@ import pytest
 from sqlalchemy import select, update
 
 from services.chassis.db.transaction import begin
-from services.chassis.objects import ObjectStore
+from services.chassis.objects import NoSuchObject, ObjectStore
 from services.documents import issuing
 from services.documents.contract.errors import DocumentNotFound
 from services.documents.contract.operations import GetDocument, OpenContent
@@ -19,6 +19,7 @@ from services.documents.contract.types import DocumentView, OpenDocument
 from services.documents.inspector.write_letters import (
     typeset_next_receipt,
     typeset_receipts_when_idle,
+    write_next_letter,
 )
 from services.documents.model import Document
 from services.identity.contract.events.firms import FirmRegistered
@@ -29,6 +30,7 @@ from tests.storage.documents.stories import (
     SYSTEM,
     ask,
     created,
+    decision_recorded,
     hear,
     journal,
     received,
@@ -66,6 +68,27 @@ def test_the_first_to_open_it_has_it_made(store: ObjectStore, receipt: DocumentV
     assert (known.size, known.sha256) == (len(pdf), content.sha256)
     assert opened(receipt) == content
     assert told() == ["receipt_issued.v1"]
+
+
+def test_no_receipt_names_bytes_that_were_erased_as_they_were_stored(
+    store: ObjectStore, receipt: DocumentView, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    with monkeypatch.context() as erasing:
+        erasing.setattr(type(store), "put", lambda *_: None)
+        with pytest.raises(NoSuchObject):
+            typeset_next_receipt()
+    assert journal()[0].sha256 == ""
+    assert store.head(opened(receipt).key)
+
+
+def test_no_letter_is_entered_whose_bytes_were_erased_as_they_were_stored(
+    store: ObjectStore, receipt: DocumentView, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    hear(decision_recorded())
+    monkeypatch.setattr(type(store), "put", lambda *_: None)
+    with pytest.raises(NoSuchObject):
+        write_next_letter()
+    assert (journal(), told()) == ([receipt], ["receipt_issued.v1"])
 
 
 def test_making_it_again_gives_the_same_bytes(receipt: DocumentView) -> None:

@@ -75,3 +75,10 @@ def test_only_what_is_shielded_has_one_and_staff_alone_put_it_there(store: Objec
     entry = Entry(journal_type="I", title="Min egen", redacts=plan)
     with pytest.raises(RoleMissing):
         announce(oversized(2048), actor=KARI, entry=entry)
+    zone = SIRI.model_copy(update={"roles": frozenset({"zone_operator"})})
+    note_of_theirs = Entry(journal_type="X", title="Fra sonen")
+    announce(oversized(2048), actor=zone, entry=note_of_theirs)
+    with pytest.raises(RoleMissing):
+        announce(
+            oversized(2048), actor=zone, entry=note_of_theirs.model_copy(update={"redacts": plan})
+        )

@@ -27,6 +27,7 @@ from tests.storage.documents.stories import (
     hear,
     journal,
     received,
+    sent_events,
     sha256,
     submitted,
     uploaded,
@@ -89,6 +90,8 @@ def test_a_sent_file_gets_its_number_once_and_at_that_moment(store: ObjectStore)
     numbers = {each.document_id: each.journal_number for each in journal(SIRI)}
     assert (numbers[second], numbers[first]) == (1, 2)
     assert ask(GetDocument(document_id=second), COLLEAGUE).case_id == CASE
+    entered = sent_events("documents_entered.v1")
+    assert [each["document_ids"] for each in entered] == [[second], [second, first]]
 
 
 def test_a_corrected_file_leads_to_its_next_version(store: ObjectStore) -> None:

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import os
 from collections.abc import Callable
-from datetime import timedelta
+from datetime import UTC, datetime, timedelta
 from pathlib import Path
 from random import Random
 
@@ -14,14 +14,14 @@ from sqlalchemy import update
 from services.chassis import clock
 from services.chassis.db.transaction import begin
 from services.chassis.messages import RoleMissing
-from services.chassis.objects import ObjectStore
+from services.chassis.objects import NoSuchObject, ObjectStore
 from services.documents.contract.operations import GetStoredFiles
 from services.documents.contract.stored_files import StoredFiles
 from services.documents.inspector import check_store
-from services.documents.inspector.check_store import check_next_files
+from services.documents.inspector.check_store import check_next_files, next_night
 from services.documents.model import Document
 from services.documents.settings import documents_settings
-from services.documents.store.files import store_content
+from services.documents.store.files import LAST_BACKUP, store_content
 from tests.storage.documents.kept_files import keep, path_of
 from tests.storage.documents.stories import (
     ADMINISTRATOR,
@@ -116,6 +116,8 @@ def test_what_a_firm_has_not_sent_is_counted_and_not_named(
 
     found = night(0)
     assert (found.faulty, found.unsent) == ([], 1)
+    elsewhere = ADMINISTRATOR.model_copy(update={"utility": OTHER_UTILITY.utility})
+    assert ask(GetStoredFiles(), elsewhere).unsent == 0
 
 
 def test_files_of_no_document_are_told_and_erased_after_a_month(
@@ -131,6 +133,8 @@ def test_files_of_no_document_are_told_and_erased_after_a_month(
     store_content(b"kommer akkurat inn")
 
     assert night(0).unclaimed == 2
+    noted = {entry.facts["sha256"]: entry.facts["size"] for entry in trail("file_unclaimed")}
+    assert noted == {nobodys: 6, again: 28}
     assert night(29).unclaimed == 3
     with begin(SYSTEM) as work:
         taken = update(Document).where(Document.sha256 == rejected)
@@ -173,14 +177,23 @@ def test_a_store_that_is_away_has_lost_nothing(
     def away(*_: object) -> None:
         raise ConnectionError
 
+    def away_from_the_first_file(_: ObjectStore, key: str) -> None:
+        raise NoSuchObject if key == LAST_BACKUP else ConnectionError
+
     keep(store, b"plan")
     monkeypatch.setenv("NIGHTS_TO_READ_ALL", "1")
     documents_settings.cache_clear()
     with monkeypatch.context() as patched:
-        patched.setattr(type(store), "get", away)
+        patched.setattr(type(store), "get", away_from_the_first_file)
         patched.setattr(type(store), "ensure_reachable", away)
         with pytest.raises(ConnectionError):
             night(0)
 
     assert night(1).faulty == []
     assert trail("file_damaged") == []
+
+
+def test_the_next_round_begins_at_one_in_the_coming_night() -> None:
+    one = datetime(2023, 3, 14, 0, tzinfo=UTC)
+    assert next_night(one - timedelta(hours=12)) == next_night(one - timedelta(minutes=1)) == one
+    assert next_night(one) == one + timedelta(days=1)

@@ -179,6 +179,15 @@ def test_a_scanner_that_does_not_say_clearly_that_it_is_clean_keeps_it_in_quaran
         assert (row.attempts, row.leased_until > work.now) == (0, True)
 
 
+def test_no_more_of_a_file_is_sent_when_the_time_is_up(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(virus_scanner, "LONGEST_SCAN_SECONDS", -1)
+    pieces = iter([b"first", b"second"])
+    with pytest.raises(virus_scanner.NoAnswer):
+        virus_scanner.scan(pieces, lambda: None)
+
+    assert list(pieces) == [b"second"]
+
+
 def test_a_slow_scanner_holds_up_one_file_and_one_inspector(
     store: ObjectStore, monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -314,7 +323,9 @@ def test_what_no_document_has_is_forgotten(
     uploaded(store, PAPER, "a.pdf")
     uploaded(store, INFECTED["a ZIP"], "b.pdf")
     inspect_all()
-    moment = later(days=2)
+    with begin(SYSTEM) as work:
+        assert forget_virus_checks(work) == 0, "it is remembered for a day"
+    moment = later(hours=25)
     monkeypatch.setattr("services.chassis.clock.now", lambda: moment)
     with begin(SYSTEM) as work:
         assert forget_virus_checks(work) == 1

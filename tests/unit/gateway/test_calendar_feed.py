@@ -14,6 +14,7 @@ from services.cases.contract.operations.calendar import GetCalendar
 from services.cases.contract.types.calendar import Calendar, CalendarEntry
 from services.cases.contract.types.orders import Hours
 from services.cases.contract.types.parties import CaseLink, FirmRef
+from services.chassis import clock
 from services.identity.contract.operations.calendars import CheckCalendarAddress
 from services.identity.contract.types.calendars import CalendarReader
 from services.notify.contract.operations.roster import ListOwnShifts
@@ -84,6 +85,15 @@ async def test_a_program_reads_orders_and_deadlines(client: AsyncClient, feed: B
     ]
 
 
+async def test_it_reaches_two_weeks_back_and_a_hundred_days_ahead(
+    client: AsyncClient, feed: Bus, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(clock, "now", lambda: AT)
+    await client.get(PATH)
+    [asked] = feed.of(GetCalendar)
+    assert (asked.request.from_, asked.request.to) == (date(2026, 2, 16), date(2026, 6, 10))
+
+
 async def test_what_has_not_changed_is_not_sent_again(client: AsyncClient, feed: Bus) -> None:
     first = await client.get(PATH)
     known = {"If-None-Match": first.headers["etag"]}
@@ -101,6 +111,7 @@ async def test_an_address_that_has_ended_is_not_found_and_guesses_are_counted(
     answers = [await client.get(f"{PATH}{guess}") for guess in range(40)]
     assert (answers[0].status_code, answers[0].json()["code"]) == (404, "CalendarAddressNotFound")
     assert answers[-1].status_code == 429
+    assert len(bus.of(CheckCalendarAddress)) < 40, "further guesses are not tried"
     assert len([asked for asked in bus.asked if isinstance(asked.request, GetCalendar)]) == 0
 
 

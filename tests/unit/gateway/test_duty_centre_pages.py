@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import re
-from datetime import time, timedelta
+from datetime import UTC, datetime, time, timedelta
 
 import pytest
 from httpx import AsyncClient
@@ -25,8 +25,8 @@ from services.notify.contract.types.escalation import (
 )
 from services.notify.contract.types.incidents import Incidents, IncidentView
 from services.notify.contract.types.logbook import IncidentCounts
-from services.notify.contract.types.on_call import PersonOnCall
-from services.notify.contract.types.roster import Rosters, RotationView, SwapView
+from services.notify.contract.types.on_call import PersonOnCall, Watch
+from services.notify.contract.types.roster import Rosters, RosterView, RotationView, SwapView
 from services.notify.contract.types.shift_notes import ShiftNotes
 from tests.unit.gateway.bus import Bus
 from tests.unit.gateway.people import SIGRID, by_cookie
@@ -216,6 +216,22 @@ async def test_both_read_rightly_who_takes_which_shift_in_a_swap(
         said[person.name] = (await staff_client.get("/vaktplan", headers=headers)).text
     assert "Til gjengjeld tar du: Bakvakt" in said["Vigdis Vakt"]
     assert "Til gjengjeld tar Vigdis Vakt: Bakvakt" in said["Birgit Bakvakt"]
+
+
+@pytest.mark.parametrize(("begins", "is_marked"), [(15, True), (13, False), (18, False)])
+async def test_a_shift_over_a_public_holiday_says_so(
+    staff_client: AsyncClient, bus: Bus, begins: int, *, is_marked: bool
+) -> None:
+    """Two days in May 2028, when the 17th is the only one for a week on either side."""
+    starts_at = datetime(2028, 5, begins, 6, tzinfo=UTC)
+    shift = Watch(
+        line="first", starts_at=starts_at, ends_at=starts_at + timedelta(days=2), person=None
+    )
+    roster = RosterView(roster_id="first", rotations=[], overrides=[], shifts=[shift])
+    bus.open_session("vigdis", VIGDIS, "operator")
+    bus.answer(ListRosters, Rosters(items=[roster], flaws=[], swaps=[], people=[], phones=[]))
+    page = (await staff_client.get("/vaktplan", headers=by_cookie("vigdis"))).text
+    assert ("Med helligdag" in page) == is_marked
 
 
 async def test_a_rotation_is_saved_as_the_form_has_it(staff_client: AsyncClient, bus: Bus) -> None:

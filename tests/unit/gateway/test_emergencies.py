@@ -311,10 +311,12 @@ async def test_a_settled_report_is_forgotten_after_a_week(
     kept = await lane.take_in(FACTS, "key", ADDRESS)
     bus.answer(ReportEmergency, incident(kept.reference))
     await lane.drain.round()
-    later = clock.now() + timedelta(days=8)
-    monkeypatch.setattr(clock, "now", lambda: later)
-    await lane.drain.round()
-    assert list(lane.spool.references()) == []
+    now = clock.now()
+    for days, left in ((6, [kept.reference]), (8, [])):
+        later = now + timedelta(days=days)
+        monkeypatch.setattr(clock, "now", lambda at=later: at)
+        await lane.drain.round()
+        assert list(lane.spool.references()) == left
 
 
 async def test_the_background_task_hands_on_at_once(lane: EmergencyLane, bus: Bus) -> None:

@@ -128,6 +128,16 @@ async def test_one_who_hangs_up_or_hides_their_number_is_not_forgotten(
     )
 
 
+async def test_a_call_is_not_lost_in_another_utilitys_report_of_the_same_name(
+    client: AsyncClient, gateway: Gateway
+) -> None:
+    for utility in ("vestvik", "fjordby"):
+        await provider(client, f"{VOICE}/ended?utility={utility}", TOLD)
+    spool = gateway.emergencies.spool
+    reports = [spool.report(reference) for reference in spool.references()]
+    assert sorted(report.utility for report in reports if report) == ["fjordby", "vestvik"]
+
+
 @pytest.mark.parametrize("path", ["", "/screen", "/answered", "/ended", "/recorded"])
 async def test_only_the_provider_rings(client: AsyncClient, gateway: Gateway, path: str) -> None:
     address = f"{VOICE}{path}?utility=fjordby&call={CALL}&ref=A-222222"

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import re
+from datetime import timedelta
 
 import pytest
 from httpx import AsyncClient
@@ -95,8 +96,14 @@ async def test_a_picture_follows_from_whoever_has_the_reports_address(
     assert (await client.get(OWN_PAGE)).status_code == 404
 
 
-async def test_what_is_new_is_marked_until_it_is_read(client: AsyncClient) -> None:
-    newest = releases()[0].title.nb
+async def test_what_is_new_is_marked_for_thirty_days_or_until_it_is_read(
+    client: AsyncClient, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    newest, came = releases()[0].title.nb, releases()[0].day
+    monkeypatch.setattr(clock, "today", lambda: came + timedelta(days=30))
+    assert "Nytt siden sist" not in (await client.get("/nytt")).text
+    client.cookies.clear()
+    monkeypatch.setattr(clock, "today", lambda: came + timedelta(days=29))
     first = await client.get("/nytt")
     assert newest in first.text
     assert "Nytt siden sist" in first.text

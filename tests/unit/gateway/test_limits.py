@@ -100,6 +100,9 @@ async def test_a_stranger_s_body_is_small(client: AsyncClient, bus: Bus) -> None
     answer = await client.post("/api/v1/sessions", content=body, headers=headers)
     assert (answer.status_code, answer.json()["facts"]) == (413, {"limit": STRANGERS_LIMIT})
     assert answer.json()["detail"].endswith("64 kB.")
+    unread, stated = Endless(), {"Content-Length": str(len(body))}
+    answer = await client.post("/api/v1/sessions", content=unread, headers=headers | stated)
+    assert (answer.status_code, unread.read) == (413, 0)
     endless = Endless()
     answer = await client.post("/api/v1/emergencies", content=endless, headers=headers)
     assert answer.status_code == 413

@@ -82,7 +82,7 @@ async def week_of(client: AsyncClient, bus: Bus, *orders: OrderView) -> dict[str
     bus.answer(ListZones, Zones(items=[]))
     bus.answer(GetCalendar, Calendar(items=[]))
     bus.answer(ListOrders, lambda asked: Orders(items=[] if asked.status else list(orders)))
-    page = (await client.get(f"/bestillinger?uke={MONDAY}", headers=by_cookie("zone"))).text
+    page = (await client.get(f"/bestillinger?uke={SATURDAY}", headers=by_cookie("zone"))).text
     rows = re.findall(r'<tr><th scope="row">(.*?)</th>(.*?)</tr>', page, re.DOTALL)
     return {
         " ".join(re.sub("<.*?>", " ", name).split()): re.findall(r'data-order="(.*?)"', row)

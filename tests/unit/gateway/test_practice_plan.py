@@ -3,12 +3,15 @@
 from __future__ import annotations
 
 import re
+from datetime import date
 
 import phonenumbers
+import pytest
 
 from gateway.composition.practice.moves import MOVES
 from gateway.composition.practice.plan import plan
 from services.cases.contract.types.case import CaseView
+from services.chassis import clock
 
 NUMBER = re.compile(r"\+47\d{8}|\b\d\d(?: \d\d){3}\b")
 
@@ -21,3 +24,10 @@ def test_nobody_has_any_of_its_telephone_numbers() -> None:
         each for each in numbers if phonenumbers.is_valid_number(phonenumbers.parse(each, "NO"))
     ]
     assert theirs == []
+
+
+def test_its_days_are_counted_from_today(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(clock, "today", lambda: date(2026, 3, 10))
+    answers = [plan().values_of(case) for case in plan().cases]
+    assert "2026-03-24" in [each.get("planned_start") for each in answers]
+    assert "2026-03-07" in [each.get("handed_out_on") for each in answers]

@@ -94,8 +94,9 @@ async def test_a_submitted_case_is_told_to_the_utility_too(gateway: Gateway, bus
     assert [len(stream.taken()) for stream in (kari, ola, sigrid)] == [1, 0, 1]
 
 
-async def test_another_utility_hears_nothing(gateway: Gateway, bus: Bus) -> None:
-    elsewhere = SIGRID.model_copy(update={"utility": "ovingsvann"})
+@pytest.mark.parametrize("actor", [SIGRID, KARI], ids=["staff", "the same firm"])
+async def test_another_utility_hears_nothing(gateway: Gateway, bus: Bus, actor: Actor) -> None:
+    elsewhere = actor.model_copy(update={"utility": "ovingsvann"})
     stream = await stream_of(gateway, bus, elsewhere)
     bus.tell(created("received"))
     bus.tell(uploaded())

@@ -4,10 +4,16 @@ from __future__ import annotations
 
 from datetime import UTC, datetime, timedelta
 
+import pytest
+from httpx import AsyncClient
+
 from gateway.composition.trails import merge
 from gateway.portals.shared.trail_labels import choices, did, key_of
 from services.chassis.i18n import LANGUAGES
 from services.chassis.messages.trail import Chain, TrailEntry, TrailPage
+from services.identity.contract.operations.trail import ListTrail
+from tests.unit.gateway.bus import Bus
+from tests.unit.gateway.people import SIGRID, by_cookie
 
 NOON = datetime(2026, 5, 4, 12, tzinfo=UTC)
 
@@ -80,3 +86,19 @@ def test_every_tag_can_be_chosen_in_the_order_of_its_words() -> None:
         words = [name.casefold() for _key, name in choices(language)]
         assert words == sorted(words)
         assert len(words) > 100
+
+
+@pytest.mark.anyio
+async def test_the_last_day_that_is_asked_for_is_read_to_its_end(
+    staff_client: AsyncClient, bus: Bus
+) -> None:
+    bus.open_session(
+        "rita", SIGRID.model_copy(update={"roles": frozenset({"auditor"})}), "operator"
+    )
+    bus.answer(ListTrail, trail(1))
+    await staff_client.get("/sporing?since=2026-05-04&until=2026-05-05", headers=by_cookie("rita"))
+    [asked] = bus.of(ListTrail)
+    assert (asked.request.since, asked.request.until) == (
+        datetime(2026, 5, 3, 22, tzinfo=UTC),
+        datetime(2026, 5, 5, 22, tzinfo=UTC),
+    )

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import shutil
 from collections.abc import Iterator
 from pathlib import Path
 
@@ -37,3 +38,11 @@ def test_the_former_store_is_read_and_erased_from_and_never_written_to(store: Mo
     assert [each.key for each in store.walk()] == ["new", "old"]
     store.delete("old")
     assert store.former.head("old") is None
+
+
+@pytest.mark.parametrize("away", ["present", "former"])
+def test_it_is_reachable_only_while_both_are(store: MovingStore, tmp_path: Path, away: str) -> None:
+    shutil.rmtree(tmp_path / away)
+
+    with pytest.raises(FileNotFoundError):
+        store.ensure_reachable()

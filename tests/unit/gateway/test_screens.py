@@ -1,0 +1,23 @@
+"""The address of a screen on a wall cannot be guessed at."""
+
+from __future__ import annotations
+
+import pytest
+from httpx import AsyncClient
+
+from gateway.rpc import RemoteRefusal
+from services.identity.contract.operations.screens import CheckScreen
+from services.notify.contract.operations.incidents import ListIncidents
+from tests.unit.gateway.bus import Bus
+
+pytestmark = pytest.mark.anyio
+
+
+async def test_after_many_wrong_addresses_no_more_are_tried(
+    staff_client: AsyncClient, bus: Bus
+) -> None:
+    bus.answer(CheckScreen, RemoteRefusal("ScreenNotFound", "not_found"))
+    said = [(await staff_client.get(f"/tavle/gjettet{guess}")).status_code for guess in range(40)]
+    assert (said[0], said[-1]) == (404, 429)
+    assert len(bus.of(CheckScreen)) == said.count(404)
+    assert bus.of(ListIncidents) == []

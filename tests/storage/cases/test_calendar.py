@@ -73,6 +73,7 @@ def test_a_deadline_stands_on_its_last_day_for_the_firm_alone(desk: Desk) -> Non
     asked = desk.asked(due_on=last)
     (entry,) = calendar(desk, FIRM, last, last)
     assert (entry.kind, entry.entry_id, entry.hours) == ("answer", asked.case_id, None)
+    assert entry.day == last
     assert calendar(desk, FIRM, date(2026, 9, 29), date(2026, 9, 30)) == []
     assert calendar(desk, CASEWORKER, last, last) == []
 
@@ -87,6 +88,7 @@ def test_a_duty_stands_on_its_last_day_until_it_is_done(desk: Desk) -> None:
     day = last_day(duty.due_at)
     (entry,) = calendar(desk, FIRM, day, day)
     assert (entry.kind, entry.entry_id, entry.title) == ("duty", duty.duty_id, duty.label)
+    assert entry.day == day
     assert calendar(desk, ZONE, day, day) == calendar(desk, STRANGER, day, day) == []
     answer = AnswerDuty(case_id=duty.case.case_id, duty_id=duty.duty_id, text="Tømt")
     desk.ask(answer, FIRM)

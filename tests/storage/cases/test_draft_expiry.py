@@ -6,12 +6,13 @@ from datetime import datetime, timedelta
 from typing import Any
 
 from services.cases.contract.operations.drafts import CreateCase, SaveForm, SubmitCase
+from services.cases.contract.operations.parties import TakeContact
 from services.cases.contract.types.case import CaseView
 from services.cases.model import DraftChange
 from services.chassis import clock
 from services.chassis.db.transaction import begin
 from tests.storage.cases.desk import Desk
-from tests.storage.cases.people import FIRM, SYSTEM
+from tests.storage.cases.people import COLLEAGUE, FIRM, SYSTEM
 
 
 def _begun(desk: Desk, **values: Any) -> CaseView:
@@ -57,6 +58,16 @@ def test_one_save_begins_the_time_anew(desk: Desk) -> None:
     desk.later(days=2)
     desk.swept("expire_drafts")
     assert _told(desk) == ["draft_expiring"] * 2
+
+
+def test_a_draft_somebody_takes_over_after_the_warning_stays(desk: Desk) -> None:
+    case = _begun(desk, description="Nesten glemt")
+    desk.later(days=80)
+    desk.swept("expire_drafts")
+    desk.ask(TakeContact(case_id=case.case_id), COLLEAGUE)
+    desk.later(days=15)
+    desk.swept("expire_drafts")
+    assert (desk.look(case).status, _told(desk)) == ("draft", ["draft_expiring"])
 
 
 def test_a_sweep_that_was_away_for_months_still_warns_first(desk: Desk) -> None:

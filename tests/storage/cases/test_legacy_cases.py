@@ -19,6 +19,7 @@ from services.cases.contract.operations.legacy_cases import (
 from services.cases.contract.operations.reading import GetCase, GetTimeline, ListCases
 from services.cases.contract.types.case import CaseView
 from services.cases.contract.types.legacy_cases import LegacyImport, StagedRows
+from services.chassis.db import cursors
 from services.chassis.messages import Actor
 from services.identity.contract.events.firms import FirmChanged
 from tests.storage.cases.desk import Desk, reasons
@@ -240,6 +241,8 @@ def test_rows_can_be_discarded_and_only_administrators_do_any_of_it(desk: Desk) 
     assert desk.refused(wrong, ADMINISTRATOR).code == "UnreadableLegacyFile"
     missing = MendLegacyRow(number="1999/1", cells={})
     assert desk.refused(missing, ADMINISTRATOR).code == "LegacyRowNotFound"
+    forged = ListLegacyRows(cursor=cursors.write("første", "2019/1234"))
+    assert desk.refused(forged, ADMINISTRATOR).code == "InvalidRequest"
     desk.ask(DiscardLegacyRows(), ADMINISTRATOR)
     assert desk.ask(GetLegacyImport(), ADMINISTRATOR).ready == 0
     assert desk.recorded("legacy_rows_discarded") == [("legacy_import:bergen", "adam", {})]

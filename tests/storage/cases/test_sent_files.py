@@ -78,10 +78,11 @@ def test_files_nobody_sends_are_erased_after_three_weeks_but_not_a_drafts(desk: 
     forgotten = desk.uploaded(sent_in)
     desk.uploaded(draft)
     desk.later(days=20)
+    desk.uploaded(sent_in, "ny.pdf")
     assert desk.swept("remove_forgotten_files") == 0
     desk.later(days=2)
     assert (desk.swept("remove_forgotten_files"), desk.swept("remove_forgotten_files")) == (1, 0)
-    assert removed(desk) == [forgotten]
+    assert removed(desk) == [forgotten], "the newer one has its own three weeks"
 
 
 def test_a_deleted_draft_takes_its_words_and_files_along(desk: Desk) -> None:

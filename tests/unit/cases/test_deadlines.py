@@ -16,6 +16,7 @@ from services.cases.domain.deadlines import (
     answer_within,
     appeal_until,
     closes_after,
+    draft_expires_at,
     expected_by,
     interim_due,
     lapse_warnings,
@@ -213,3 +214,10 @@ def test_an_approval_lapses_after_three_years_with_two_warnings() -> None:
     assert lapses_at(_oslo(2024, 2, 29, 12), None) is None
     assert lapse_warnings(lapses) == (_oslo(2026, 12, 1), _oslo(2027, 2, 15))
     assert lapses_after_warning(_oslo(2027, 5, 1, 12)) == _oslo(2027, 5, 15)
+
+
+def test_a_draft_lasts_ninety_days_and_two_weeks_after_its_warning() -> None:
+    edited = datetime(2026, 1, 1, tzinfo=UTC)
+    assert draft_expires_at(edited, datetime(2026, 1, 2, tzinfo=UTC)) == edited + timedelta(days=90)
+    late = datetime(2026, 6, 1, tzinfo=UTC)
+    assert draft_expires_at(edited, late) == late + timedelta(weeks=2)

@@ -60,13 +60,6 @@ def test_counts_are_kept_for_90_days_and_sessions_for_30(desk: Desk) -> None:
     assert desk.count("guard") == 0
 
 
-def test_a_device_is_known_for_400_days(desk: Desk, nora: Actor) -> None:
-    for days, kept in ((399, 1), (2, 0)):
-        desk.later(days * DAY)
-        erase()
-        assert desk.count("known_device") == kept
-
-
 def test_a_login_at_a_provider_is_erased_an_hour_after_its_ten_minutes(
     desk: Desk, provider: Provider
 ) -> None:

@@ -87,9 +87,10 @@ def test_a_name_of_anothers_browser_is_new_for_oneself(desk: Desk, nora: Actor) 
 
 
 def test_a_device_unseen_for_400_days_is_forgotten(desk: Desk, nora: Actor) -> None:
-    desk.later(401 * 24 * 3600)
-    with begin(SYSTEM) as work:
-        assert devices.forget_unseen(work.session, work.now) == 1
+    for days, forgotten in ((399, 0), (2, 1)):
+        desk.later(days * 24 * 3600)
+        with begin(SYSTEM) as work:
+            assert devices.forget_unseen(work.session, work.now) == forgotten
 
 
 def test_signing_out_everywhere_ends_every_session(desk: Desk, nora: Actor) -> None:

@@ -2,8 +2,11 @@
 
 from __future__ import annotations
 
+from datetime import datetime, timedelta
+
 import pytest
 
+from services.chassis import clock
 from services.chassis.messages import Actor, InvalidRequest
 from services.identity.contract.errors import (
     CodeExpired,
@@ -40,8 +43,13 @@ def test_a_code_steps_up_and_the_old_secret_is_worth_nothing(
     desk: Desk, opened: OpenedSession, nora: Actor
 ) -> None:
     assert isinstance(desk.refused(MakeRecoveryCodes(), nora), StepUpNeeded)
+    before = clock.now()
     desk.ask(SendStepUpCode(), nora)
-    assert desk.told("code_issued")[-1]["purpose"] == "step_up"
+    sent = desk.told("code_issued")[-1]
+    assert sent["purpose"] == "step_up"
+    assert (
+        before <= datetime.fromisoformat(sent["expires_at"]) - timedelta(minutes=5) <= clock.now()
+    )
     again = desk.ask(StepUp(method="sms", code=desk.code()), nora)
     old = CheckSession(secret=opened.secret, portal="contractor")
     assert isinstance(desk.refused(old), SessionEnded)

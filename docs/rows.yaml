@@ -327,7 +327,7 @@
   tests:
     - tests/storage/notify/test_issues.py::test_who_reports_the_same_hears_the_same_and_when_it_is_mended
     - tests/storage/notify/test_issues.py::test_everybody_is_told_of_a_known_one_until_two_weeks_after_it_was_mended
-    - tests/unit/gateway/test_issues.py::test_what_is_new_is_marked_until_it_is_read
+    - tests/unit/gateway/test_issues.py::test_what_is_new_is_marked_for_thirty_days_or_until_it_is_read
     - tests/browser/test_issues.py::test_a_fault_is_reported_without_a_login_and_mended
 - id: R40
   says: A contact box that can be edited stands on every page.

@@ -42,6 +42,7 @@ def test_who_writes_it_down_has_it_and_nobody_is_rung(watch: Desk) -> None:
     assert [each["reference"] for each in watch.emitted("incident_reported")] == [told.reference]
     again = watch.ask(written(), DUTY)
     assert again.reference != told.reference, "two calls are two incidents"
+    assert watch.refused(written(), staff("caseworker")) == "RoleMissing"
 
 
 def test_what_was_said_in_a_call_is_written_on_its_incident(watch: Desk) -> None:

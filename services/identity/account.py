@@ -9,6 +9,7 @@ from services.chassis.db.work import Work
 from services.chassis.messages import Event
 from services.identity.catalogue.common_passwords import is_common
 from services.identity.contract.events.factors import FactorChange, FactorChanged, PasswordChanged
+from services.identity.contract.events.invitations import InvitationWithdrawn
 from services.identity.contract.events.people import PersonChanged
 from services.identity.contract.events.privacy import PersonErased
 from services.identity.contract.events.secrets import MobileEnrolled
@@ -22,6 +23,7 @@ from services.identity.store import (
     attempts,
     factors,
     hashing,
+    invitations,
     login_sessions,
     people,
     personal_data,
@@ -92,6 +94,12 @@ class Account:
         for open_session in login_sessions.of_person(session, self.person.person_id, self.work.now):
             if open_session.session_id != keep:
                 end_session(self.work, open_session, why)
+
+    def withdraw_invitations(self, utility: str, firm_id: str | None = None) -> None:
+        """Whoever may not invite to the firm, or to a post, any more leaves none open behind."""
+        work, person_id = self.work, self.person.person_id
+        for each in invitations.withdraw_by(work.session, person_id, firm_id, utility, work.now):
+            work.emit(InvitationWithdrawn(invitation_id=each), utility=utility)
 
     def shut_out(self, why: EndReason) -> None:
         """Every session ends, and no login under way gets further."""

@@ -13,7 +13,7 @@ from services.identity.contract.types.enums import StaffRole
 from services.identity.domain.login_provider import LoginProvider
 from services.identity.model import Person, ProviderAccount
 from services.identity.settings import identity_settings
-from services.identity.store import at_rest, login_sessions, people, provider_logins
+from services.identity.store import at_rest, calendars, login_sessions, people, provider_logins
 from services.identity.store.login_provider import Vouched
 
 LONGEST_NAME = 120
@@ -89,13 +89,16 @@ def recheck(
 
 
 def let_out(work: Work, account: ProviderAccount, why: Literal["no_role", "gone"]) -> None:
-    """The post is taken away and its sessions end, at once and everywhere."""
+    """The post is taken away; its sessions, invitations and calendar end, at once."""
     account.sealed_token, account.checked_at = "", work.now
     people.leave_post(work.session, account.person_id, account.utility)
     for session in login_sessions.of_person(work.session, account.person_id, work.now):
         if session.portal == "operator" and session.utility == account.utility:
             end_session(work, session, "locked")
-    Account(work, people.get(work.session, account.person_id)).publish(account.utility)
+    calendars.end_at(work.session, account.person_id, account.utility, firm_id="")
+    leaver = Account(work, people.get(work.session, account.person_id))
+    leaver.withdraw_invitations(account.utility)
+    leaver.publish(account.utility)
     ended = ProviderAccessEnded(person_id=account.person_id, issuer=account.issuer, why=why)
     work.emit(ended, utility=account.utility)
 
@@ -144,6 +147,8 @@ def _update(work: Work, person: Person, link: ProviderLink) -> None:
     posts = people.posts_of(work.session, person.person_id)
     if {post.utility: sorted(post.roles) for post in posts}.get(link.utility) != link.roles:
         people.take_post(work.session, person.person_id, link.utility, link.roles)
+        if "administrator" not in link.roles:
+            Account(work, person).withdraw_invitations(link.utility)
         Account(work, person).publish(link.utility)
 
 

@@ -9,11 +9,10 @@ from services.chassis.db.work import Work
 from services.chassis.messages import RoleMissing
 from services.identity.account import Account
 from services.identity.contract.errors import LastAdministrator
-from services.identity.contract.events.invitations import InvitationWithdrawn
 from services.identity.contract.events.standing import StandingChange, StandingChanged
 from services.identity.domain.roles import ensure_may_administer_users
 from services.identity.model import FirmAtUtility, Membership, Person, Staff
-from services.identity.store import calendars, invitations, staff, users, utilities
+from services.identity.store import calendars, staff, users, utilities
 from services.identity.store.staff import Post
 from services.identity.store.users import Place
 
@@ -117,13 +116,8 @@ class Standing(Generic[P]):
         self._withdraw_invitations()
 
     def _withdraw_invitations(self) -> None:
-        """Whoever may not invite there any more leaves no open invitations behind."""
         firm_id = self.firm.firm_id if self.firm else None
-        utility, now = self.row.utility, self.work.now
-        for invitation_id in invitations.withdraw_by(
-            self.work.session, self.person.person_id, firm_id, utility, now
-        ):
-            self.work.emit(InvitationWithdrawn(invitation_id=invitation_id), utility=utility)
+        Account(self.work, self.person).withdraw_invitations(self.row.utility, firm_id)
 
 
 def place_to_change(work: Work, person_id: str, firm_id: str) -> Standing[Place]:

@@ -74,7 +74,11 @@ def provider(desk: Desk, outside: Sandbox, monkeypatch: pytest.MonkeyPatch) -> I
         "client_id": "entreprenorportalen",
         "roles_claim": "groups",
         "required_role": "va-ansatt",
-        "roles": {"va-saksbehandler": ["caseworker"], "va-vakt": ["duty_officer"]},
+        "roles": {
+            "va-saksbehandler": ["caseworker"],
+            "va-vakt": ["duty_officer"],
+            "va-administrator": ["administrator"],
+        },
         "trusted_amr": ["mfa"],
     }
     monkeypatch.setenv("OIDC_PROVIDERS", json.dumps([configured]))

@@ -5,12 +5,14 @@ Whoever runs the provider, or broke into it, can state any address and any proof
 
 from __future__ import annotations
 
+from contextlib import suppress
 from typing import Any
 
 import pytest
 
 from services.chassis.messages import Actor, Request
 from services.identity.contract.errors import (
+    LinkExpired,
     ProviderDenied,
     SessionEnded,
     SessionNotFound,
@@ -18,7 +20,7 @@ from services.identity.contract.errors import (
     UnknownUtility,
 )
 from services.identity.contract.operations.factors import BeginPasskey, BeginTotp, MakeRecoveryCodes
-from services.identity.contract.operations.invitations import AcceptInvitation
+from services.identity.contract.operations.invitations import AcceptInvitation, InviteStaff
 from services.identity.contract.operations.login import CompleteFactor
 from services.identity.contract.operations.mobile import BeginMobileChange
 from services.identity.contract.operations.people import GetMe, UpdateMe
@@ -34,7 +36,7 @@ from services.identity.contract.operations.sessions import (
 from services.identity.contract.operations.step_up import SendStepUpCode, StepUp
 from services.identity.contract.types.login import OpenedSession
 from tests.storage.identity.desk import BERGEN, OTHER_ORGNR, TRAINING, Desk
-from tests.storage.identity.invited import invited, token
+from tests.storage.identity.invited import invited, joining, token
 from tests.storage.identity.provider import ADA, SIRI, Provider
 
 EMAIL, MOBILE = "admin@rorlegger.example", "+4799900007"
@@ -88,6 +90,23 @@ def test_who_is_let_out_by_one_utility_keeps_post_and_session_at_another(
     assert isinstance(refusal, ProviderDenied)
     actor = ada.actor(elsewhere, "operator")
     assert (actor.utility, actor.roles) == (TRAINING, {"editor"})
+
+
+@pytest.mark.parametrize("groups", [["skole"], ["va-ansatt", "va-vakt"]], ids=["gone", "demoted"])
+def test_who_administers_no_more_leaves_no_invitation_behind(
+    provider: Provider, desk: Desk, groups: list[str]
+) -> None:
+    friend = "venn@fjordby.example"
+    provider.change(SIRI, groups=["va-ansatt", "va-administrator"])
+    siri = desk.actor(provider.opened(SIRI), "operator")
+    desk.ask(InviteStaff(email=friend, roles=["administrator"]), siri)
+    provider.change(SIRI, groups=["va-ansatt", "va-administrator", "va-vakt"])
+    provider.opened(SIRI)
+    desk.ask(joining(token(desk, friend)))
+    provider.change(SIRI, groups=groups)
+    with suppress(ProviderDenied):
+        provider.log_in(SIRI)
+    assert isinstance(desk.refused(joining(token(desk, friend))), LinkExpired)
 
 
 def test_a_stated_address_opens_nobodys_account(provider: Provider, desk: Desk) -> None:

@@ -132,9 +132,8 @@ def handle_on_appealed_case(
     if row is None:
         return
     decided = LockedCase(case.work, row)
-    decided.stored_context = replace(
-        decided.stored_context, appeal_case_open=False
-    )  # this step is its own
+    # The appeal's own case takes this step, so that it is open hinders nothing.
+    decided.stored_context = replace(decided.stored_context, appeal_case_open=False)
     handle_appeal(decided, action, step, reason, **changes)
     if row.appeal is not None:
         case.stored_context = replace(case.stored_context, appeal=row.appeal.state)

@@ -12,7 +12,7 @@ from uuid import uuid4
 import httpx
 
 from deploy.local.description import Description
-from gateway.rpc import Services
+from gateway.rpc import CallTimedOut, Services, ServiceUnavailable
 from services.chassis import clock
 from services.chassis.messages import Actor
 from services.chassis.tokens import TokenSigner
@@ -21,6 +21,7 @@ from tests.journeys.visitor import PASSWORD, Visitor
 
 FIRM = "311153056"
 LONGEST_SECONDS = 60.0
+TRIES = 10
 
 
 @dataclass(frozen=True)
@@ -46,7 +47,7 @@ async def _brought_in(bed: Description, number: int) -> list[str]:
     first = int(run, 16) % 9_000_000
     services = Services(bed.amqp_uris["gateway"])
     await services.start()
-    turns = asyncio.Semaphore(8)
+    turns = asyncio.Semaphore(4)
 
     async def one(which: int) -> str:
         email = f"folk{which}-{run}@rorlegger.example"
@@ -60,8 +61,13 @@ async def _brought_in(bed: Description, number: int) -> list[str]:
             firm_roles=["reader"],
         )
         async with turns:
-            await services.call(request, token=token, key=uuid4().hex)
-        return email
+            for _ in range(TRIES):  # hashing yields to all else, and the same key is safe to repeat
+                try:
+                    await services.call(request, token=token, key=email)
+                    return email
+                except (CallTimedOut, ServiceUnavailable):
+                    await asyncio.sleep(1)
+        raise TimeoutError(f"identity did not take {email} in")
 
     try:
         return await asyncio.gather(*(one(which) for which in range(number)))

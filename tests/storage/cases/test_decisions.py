@@ -225,7 +225,7 @@ def test_a_page_that_has_grown_old_takes_no_case_from_a_colleague(desk: Desk) ->
 def test_a_slip_is_mended_and_the_decision_stands(desk: Desk) -> None:
     case = desk.decided(outcome="approved_with_conditions")
     assert case.decision is not None
-    desk.later(days=2)
+    desk.later(days=7)  # a few days' difference is lost when both limits move past a weekend
     mend = CorrectDecision(
         case_id=case.case_id, conditions=["Meld fra til Sone nord"], reason="Feil sone"
     )

@@ -34,6 +34,8 @@ class Expected:
 
 def check(reading: Reading, expected: Expected) -> None:
     """Add what is wrong to what the reader found; `empty` for a file that has no point."""
+    if reading.stopped_early:
+        return
     points = reading.every_point()
     if points:
         _check_system(reading, expected)

@@ -32,6 +32,7 @@ def read(text: str, reading: Reading) -> None:
         written = text.rstrip()
         is_cut = problem.pos >= len(written) or not written.endswith("}")
         reading.add_fault("cut_off" if is_cut else "not_json", problem.lineno)
+        reading.stopped_early = True
         return
     _find_system(whole, reading)
 

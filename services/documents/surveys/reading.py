@@ -52,6 +52,8 @@ class Reading:
     """EPSG code; None when the file names none that we know."""
     unknown_system: str = ""
     """How it names one that we do not know."""
+    stopped_early: bool = False
+    """The reader gave up at a fault: what seems to be missing may stand behind it."""
     points: list[Point] = field(default_factory=list)
     lines: list[Line] = field(default_factory=list)
     faults: list[Fault] = field(default_factory=list)

@@ -261,7 +261,7 @@ def test_numbers_without_end_are_no_coordinates() -> None:
 
 def test_geojson_that_is_none_says_from_which_line() -> None:
     assert faults(geojson().replace('"Point"', "Point"), "geojson") == [(4, "not_json")]
-    assert (5, "not_json") in faults(geojson().replace("]}},\n", "]}}\n"), "geojson")
+    assert faults(geojson().replace("]}},\n", "]}}\n"), "geojson") == [(5, "not_json")]
 
 
 def test_of_many_lines_with_one_fault_some_are_named_and_the_rest_counted() -> None:

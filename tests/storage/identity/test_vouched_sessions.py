@@ -12,12 +12,17 @@ import pytest
 
 from services.chassis.messages import Actor, Request
 from services.identity.contract.errors import (
+    CalendarAddressNotFound,
     LinkExpired,
     ProviderDenied,
     SessionEnded,
     SessionNotFound,
     StepUpNeeded,
     UnknownUtility,
+)
+from services.identity.contract.operations.calendars import (
+    CheckCalendarAddress,
+    MakeCalendarAddress,
 )
 from services.identity.contract.operations.factors import BeginPasskey, BeginTotp, MakeRecoveryCodes
 from services.identity.contract.operations.invitations import AcceptInvitation, InviteStaff
@@ -107,6 +112,21 @@ def test_who_administers_no_more_leaves_no_invitation_behind(
     with suppress(ProviderDenied):
         provider.log_in(SIRI)
     assert isinstance(desk.refused(joining(token(desk, friend))), LinkExpired)
+
+
+def test_who_is_let_out_and_comes_back_has_no_calendar_address(
+    provider: Provider, desk: Desk
+) -> None:
+    provider.change(SIRI, groups=["va-ansatt", "va-vakt"])
+    made = desk.ask(MakeCalendarAddress(), desk.actor(provider.opened(SIRI), "operator"))
+    fetch = CheckCalendarAddress(secret=made.secret, portal="operator")
+    desk.ask(fetch)
+    provider.change(SIRI, groups=[])
+    with pytest.raises(ProviderDenied):
+        provider.log_in(SIRI)
+    provider.change(SIRI, groups=["va-ansatt", "va-vakt"])
+    provider.opened(SIRI)
+    assert isinstance(desk.refused(fetch), CalendarAddressNotFound)
 
 
 def test_a_stated_address_opens_nobodys_account(provider: Provider, desk: Desk) -> None:

@@ -10,6 +10,8 @@ from typing import Any
 import pytest
 from httpx import AsyncClient
 
+from gateway.portals.shared.pages.factors import APP, CODES, MOBILE, PASSKEYS
+from gateway.portals.shared.step_up import SECURITY
 from gateway.rpc import RemoteRefusal
 from gateway.session.csrf import csrf_token
 from services.chassis import clock
@@ -63,6 +65,14 @@ def kari(bus: Bus) -> dict[str, str]:
     bus.answer(GetFactors, ways_in)
     bus.answer(InviteUser, RemoteRefusal("StepUpNeeded", "forbidden"))
     return by_cookie("kari")
+
+
+@pytest.mark.parametrize("form", [f"{SECURITY}/passord", APP, PASSKEYS, CODES, MOBILE])
+async def test_a_sensitive_form_is_not_shown_before_the_step_up(
+    client: AsyncClient, kari: dict[str, str], form: str
+) -> None:
+    shown = await client.get(form, headers=kari)
+    assert (shown.status_code, shown.headers["location"]) == (303, f"{STEP_UP}?til={form}")
 
 
 async def test_what_one_asked_for_is_sent_on_after_the_step_up(

@@ -15,10 +15,11 @@ def test_uploads_that_became_nothing_lose_the_name(store: ObjectStore) -> None:
     hear(created())
     uploaded(store, b"%PDF-1.7 plan")
     announce(b"%PDF-1.7 never sent")
+    announce(b"%PDF-1.7 a colleague's", actor=KARI.model_copy(update={"user_id": "ola"}))
     hear(PersonErased(person_id=KARI.user_id, revision=2))
     with begin(SYSTEM) as work:
         uploads = work.session.scalars(select(Upload).order_by(Upload.created_at)).all()
-        assert [bool(each.document_id) for each in uploads] == [True, False]
-        assert [each.uploader_name for each in uploads] == [KARI.name, ""]
+        assert [bool(each.document_id) for each in uploads] == [True, False, False]
+        assert [each.uploader_name for each in uploads] == [KARI.name, "", KARI.name]
         document = work.session.scalars(select(Document)).one()
         assert document.uploader_name == KARI.name

@@ -16,6 +16,7 @@ from services.documents.contract.errors import (
 from services.documents.contract.folders import firm_folder, is_firm_folder
 from services.documents.contract.operations import (
     GetDocument,
+    ListDocuments,
     OpenContent,
     StartFirmUpload,
     StartUpload,
@@ -24,6 +25,7 @@ from services.documents.contract.types import DocumentView
 from services.identity.contract.events.firms import FirmMerged
 from services.identity.contract.types.firms import FirmEmails
 from tests.storage.documents.stories import (
+    CASE,
     ELSEWHERE,
     KARI,
     NOBODY,
@@ -33,6 +35,7 @@ from tests.storage.documents.stories import (
     UTILITY,
     ask,
     complete,
+    created,
     hear,
     send,
     told,
@@ -101,6 +104,9 @@ def test_a_stranger_does_not_finish_it_and_a_program_is_no_paper(store: ObjectSt
 
 def test_the_papers_of_a_merged_firm_are_the_other_s(store: ObjectStore) -> None:
     look = GetDocument(document_id=proof(store).document_id)
+    hear(created())
+    third = ADMIN.model_copy(update={"firm_id": "firm-3"})
+    theirs = ask(StartFirmUpload(filename="a.pdf", size=9), third)
     merged = FirmMerged(
         firm_id="firm-1",
         orgnr="310529915",
@@ -118,3 +124,6 @@ def test_the_papers_of_a_merged_firm_are_the_other_s(store: ObjectStore) -> None
     assert ask(look, STRANGER).document_id == look.document_id
     with pytest.raises(DocumentNotFound):
         ask(look, ADMIN)
+    for folder in (CASE, theirs.case_id):
+        with pytest.raises(CaseUnknown):
+            ask(ListDocuments(case_id=folder), STRANGER)

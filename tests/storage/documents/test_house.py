@@ -57,8 +57,9 @@ def test_an_administrator_sees_and_replays_what_is_parked_once(store: ObjectStor
     (parked,) = ask(ListParked(), ADMINISTRATOR).items
     assert (parked.event_id, parked.problem) == ("e1", "ValueError")
 
+    park("e2")
     ask(ReplayParked(event_id="e1"), ADMINISTRATOR)
-    assert ask(ListParked(), ADMINISTRATOR).items == []
+    assert [each.event_id for each in ask(ListParked(), ADMINISTRATOR).items] == ["e2"]
     assert len(trail("event_replayed")) == 1
     with pytest.raises(parked_events.NoSuchParkedEvent):
         ask(ReplayParked(event_id="e1"), ADMINISTRATOR)

@@ -42,6 +42,7 @@ from tests.storage.documents.stories import (
     ask,
     complete,
     hear,
+    later,
     send,
     sent_events,
 )
@@ -152,6 +153,9 @@ def test_strangers_fill_neither_an_incident_nor_the_store(
         ask(photo(**next_one), NOBODY)
     ask(photo(utility="utility-2", reference="A-333333", source="third"), NOBODY)
     ask(photo(), VERA)
+    tomorrow = later(hours=25)
+    monkeypatch.setattr("services.chassis.clock.now", lambda: tomorrow)
+    ask(photo(**next_one), NOBODY)
 
 
 def test_a_picture_of_a_fault_is_for_administrators_until_the_report_is_forgotten(

@@ -196,6 +196,7 @@ def test_what_came_on_paper_is_incoming_and_its_firm_sees_it(store: ObjectStore)
         refused = Outbox.type == "document_rejected.v1"
         [data] = work.session.scalars(select(Outbox.data).where(refused))
     assert data["direction"] == "outgoing", "the firm did not choose the file and is not told"
+    assert "document_published.v1" not in told(), "it is no news from the utility"
 
 
 def test_firms_are_told_once_when_it_has_passed_inspection(store: ObjectStore) -> None:

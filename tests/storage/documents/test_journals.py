@@ -11,7 +11,7 @@ from services.chassis.messages import InvalidRequest
 from services.chassis.objects import ObjectStore
 from services.documents.contract.journals import JournalPage, JournalView
 from services.documents.contract.operations import ListJournal, SettleFollowUp
-from tests.storage.documents.entries import ARCHIVIST, entered, shield
+from tests.storage.documents.entries import ARCHIVIST, entered, redacted, sent, shield
 from tests.storage.documents.stories import (
     NUMBER,
     OTHER_UTILITY,
@@ -71,3 +71,13 @@ def test_pages_follow_each_other_without_gap_or_repetition(store: ObjectStore) -
         assert read == listed(view)
     with pytest.raises(InvalidRequest):
         ask(ListJournal(cursor="tull"), ARCHIVIST)
+
+
+def test_a_redacted_edition_and_what_has_no_number_are_no_entries(store: ObjectStore) -> None:
+    hear(utility(), created(), submitted())
+    plan = sent(store, "plan.pdf")
+    assert listed("period") == []
+    hear(received())
+    shield(plan)
+    redacted(store, plan)
+    assert listed("period") == ["Kvittering på mottatt sak", "plan"]

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import pytest
 
+from services.cases.contract.events.drafts import FilesRemoved
 from services.chassis.messages import RoleMissing
 from services.chassis.objects import ObjectStore
 from services.documents.contract.operations import ExportMine, ListActivity, ListTrail, OpenContent
@@ -18,6 +19,7 @@ from tests.storage.documents.stories import (
     READER,
     SIRI,
     STRANGER,
+    about,
     announce,
     ask,
     created,
@@ -94,3 +96,14 @@ def test_the_files_of_a_draft_are_not_in_the_utilitys_trail(store: ObjectStore) 
     hear(submitted())
     found = ask(ListTrail(limit=100), AUDITOR).items
     assert [entry.tag for entry in found] == ["document_uploaded.v1"]
+
+
+def test_a_removed_file_and_what_one_did_on_the_other_side_are_not_taken_out(
+    store: ObjectStore,
+) -> None:
+    hear(created())
+    chosen = uploaded(store, b"%PDF-1.7 plan").document_id
+    hear(FilesRemoved(**about(0, "draft"), document_ids=[chosen]))
+    assert {entry.what for entry in ask(ExportMine(), KARI).items} == {"activity"}
+    as_staff = SIRI.model_copy(update={"user_id": KARI.user_id})
+    assert ask(ExportMine(), as_staff).items == []

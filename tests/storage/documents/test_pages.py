@@ -252,3 +252,14 @@ def test_what_is_erased_leaves_no_picture(store: ObjectStore) -> None:
         with begin(SYSTEM) as work:
             erase_removed(work)
         assert (store.head(key) is not None) == is_left
+
+
+def test_it_looks_at_no_file_in_quarantine_and_at_none_a_month_old(
+    store: ObjectStore, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    uploaded(store, picture("PNG"), "skisse.png")
+    assert draw_next_page() == 0
+    inspect_next_file()
+    monkeypatch.setenv("ENVIRONMENT", "sandbox")
+    monkeypatch.setenv("CLOCK_OFFSET", str(31 * 24 * 3600))
+    assert draw_next_page() == 0

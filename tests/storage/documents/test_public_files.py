@@ -99,6 +99,9 @@ def test_a_file_of_a_case_never_becomes_public(store: ObjectStore) -> None:
     hear(created())
     secret = uploaded(store, PDF)
     assert inspect_next_file() == 1
+    on_page(secret, public=True)
+    with pytest.raises(DocumentNotFound):
+        ask(OpenContent(document_id=secret.document_id), NOBODY)
     on_page(secret, public=True, removed=(secret,))
     with pytest.raises(DocumentNotFound):
         ask(OpenContent(document_id=secret.document_id), NOBODY)
@@ -112,8 +115,10 @@ def test_what_left_its_page_or_never_came_onto_one_is_erased(
     kept, removed, forgotten = (inspected(store, "attachment") for _ in range(3))
     on_page(kept, removed, public=True)
     on_page(kept, public=True, removed=(removed,))
-    with pytest.raises(DocumentNotFound):
-        ask(OpenContent(document_id=removed.document_id), NOBODY)
+    on_page(removed, public=True)  # an older word, heard late
+    for hidden in (removed, forgotten):
+        with pytest.raises(DocumentNotFound):
+            ask(OpenContent(document_id=hidden.document_id), NOBODY)
     began = clock.now()
     for hours, unused in ((23, 0), (25, 1)):
         moment = began + timedelta(hours=hours)

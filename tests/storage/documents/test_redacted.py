@@ -82,3 +82,13 @@ def test_only_what_is_shielded_has_one_and_staff_alone_put_it_there(store: Objec
         announce(
             oversized(2048), actor=zone, entry=note_of_theirs.model_copy(update={"redacts": plan})
         )
+
+
+def test_an_edition_replaces_the_last_one_of_its_own_document_alone(store: ObjectStore) -> None:
+    plan, section = sent(store), sent(store, "snitt.pdf")
+    for each in (plan, section):
+        shield(each)
+    other = redacted(store, section)
+    first, second, third = (redacted(store, plan) for _ in range(3))
+    assert set(seen()) == {other, third}
+    assert [listed(each).replaced_by for each in (plan, first, second)] == [None, second, third]

@@ -11,7 +11,7 @@ from services.cases.contract.events.decisions import DecisionCorrected
 from services.chassis.objects import ObjectStore
 from services.documents.contract.operations import OpenCaseFiles
 from services.documents.inspector.write_letters import write_next_letter
-from tests.storage.documents.entries import entered
+from tests.storage.documents.entries import entered, redacted, sent, shield
 from tests.storage.documents.stories import (
     CASE,
     NOON,
@@ -21,6 +21,7 @@ from tests.storage.documents.stories import (
     created,
     decision_recorded,
     hear,
+    information_requested,
     journal,
     submitted,
 )
@@ -68,6 +69,9 @@ def test_a_corrected_decision_says_so_and_replaces_the_first(
 
 def test_the_appeal_body_gets_its_letter_first_and_nothing_internal(store: ObjectStore) -> None:
     entered(store, "X", "Internt notat")
+    plan = sent(store)
+    shield(plan)
+    redacted(store, plan)
     prepared = AppealPrepared(
         **about(11, "appealed"),
         letter="Vi sender klagen til dere.",
@@ -91,7 +95,7 @@ def test_the_appeal_body_gets_its_letter_first_and_nothing_internal(store: Objec
     write_next_letter()
 
     files = ask(OpenCaseFiles(case_id=CASE, for_appeal=True), SIRI).items
-    assert [each.document.letter for each in files] == ["appeal", "decision"]
+    assert [each.document.letter for each in files] == ["appeal", "decision", None]
     text = text_of(store, files[0].document.document_id)
     for said in (
         "Klagenemnda",
@@ -102,4 +106,16 @@ def test_the_appeal_body_gets_its_letter_first_and_nothing_internal(store: Objec
         "Oversending av klage til avgjerd",
     ):
         assert said in text, "in the language it was written in"
-    assert len(ask(OpenCaseFiles(case_id=CASE), SIRI).items) == 4
+    assert len(ask(OpenCaseFiles(case_id=CASE), SIRI).items) == 6
+
+
+def test_it_replaces_no_other_kind_of_letter_and_none_of_another_case() -> None:
+    another = (created(), submitted(), decision_recorded())
+    hear(*(each.model_copy(update={"case_id": "case-2"}) for each in another))
+    hear(information_requested())
+    while write_next_letter():
+        pass
+    hear(corrected(appeal_anew=False))
+    write_next_letter()
+    first, between, second = journal()
+    assert (first.replaced_by, between.replaced_by) == (second.document_id, None)

@@ -10,8 +10,8 @@ from services.cases.contract.events.drafts import FilesRemoved
 from services.chassis.db.transaction import begin
 from services.chassis.messages import Actor
 from services.chassis.objects import ObjectStore, content_key
-from services.documents.contract.errors import DocumentNotFound
-from services.documents.contract.operations import GetDocument, OpenContent
+from services.documents.contract.errors import DocumentNotFound, UploadNotFound
+from services.documents.contract.operations import GetDocument, GetUpload, OpenContent
 from services.documents.inspector import quarantine
 from services.documents.inspector.inspect_files import inspect_next_file
 from services.documents.model import Document, Upload
@@ -22,11 +22,14 @@ from tests.storage.documents.stories import (
     SIRI,
     SYSTEM,
     about,
+    announce,
     ask,
+    complete,
     created,
     hear,
     journal,
     received,
+    send,
     sent_events,
     sha256,
     submitted,
@@ -186,3 +189,22 @@ def test_bytes_erased_while_an_equal_file_was_accepted_are_stored_again(
         work.session.get_one(Document, document_id).leased_until = work.now
     inspect_next_file()
     assert ask(OpenContent(document_id=document_id)).sha256 == sha256(PHOTO)
+
+
+def test_the_upload_of_a_removed_file_is_gone_too(store: ObjectStore) -> None:
+    hear(created())
+    upload = announce(PHOTO)
+    send(store, upload, PHOTO)
+    hear(removed(complete(upload).document_id))
+    with pytest.raises(UploadNotFound):
+        ask(GetUpload(upload_id=upload.upload_id))
+
+
+def test_no_event_sends_removes_or_replaces_a_file_of_another_case(store: ObjectStore) -> None:
+    hear(created(), submitted(), received())
+    document_id = chosen(store)
+    replacing = answered(document_id).model_copy(update={"replaced": {document_id: document_id}})
+    for event in (created(), removed(document_id), replacing):
+        hear(event.model_copy(update={"case_id": "case-2"}))
+    assert ask(GetDocument(document_id=document_id)).replaced_by is None
+    assert document_id not in [each.document_id for each in journal(SIRI)]

@@ -96,3 +96,18 @@ def test_a_letter_comes_back_with_the_last_of_the_files_it_names(
     assert seen() == [file_id]
     lift(other)
     assert seen() == [file_id, other, letter_id]
+
+
+def test_files_and_letters_of_another_case_have_no_part_in_it(
+    store: ObjectStore, file_id: str
+) -> None:
+    name = "tørr grøft æøå.pdf"
+    letter_id = receipt_naming(name)
+    another = (created(), submitted(), information_requested(f"Hva viser {name}?"))
+    hear(*(each.model_copy(update={"case_id": "case-2"}) for each in another))
+    assert write_next_letter() == 1
+    entry = Entry(journal_type="U", title="Skisse")
+    uploaded(store, oversized(2048), name, actor=SIRI, case_id="case-2", entry=entry)
+    inspect_next_file()
+    named_in = ask(GetDocument(document_id=file_id), SIRI).named_in
+    assert [each.document_id for each in named_in] == [letter_id]

@@ -313,3 +313,13 @@ def test_what_the_firm_has_had_is_taken_from_it_only_when_that_is_meant(
     ask(slip.model_copy(update={"sure": True}), SIRI)
     assert document_id not in seen()
     ask(slip.model_copy(update={"reason": "Et annet ord"}), SIRI)
+
+
+def test_the_shield_of_a_rejected_file_does_not_run_out(
+    store: ObjectStore, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    until_tomorrow = at_once().model_copy(update={"ends_on": clock.today() + timedelta(days=1)})
+    entry = Entry(journal_type="U", title="Notat", shield=until_tomorrow)
+    uploaded(store, exe_named_pdf(), actor=SIRI, entry=entry)
+    inspect_next_file()
+    assert sweep_at(clock.now() + timedelta(days=5), monkeypatch) == 0

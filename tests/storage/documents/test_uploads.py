@@ -113,6 +113,9 @@ def test_two_promises_that_differ_are_refused(store: ObjectStore) -> None:
     with pytest.raises(InvalidRequest):
         complete(upload, sha256=sha256(b"annet"))
     assert complete(upload).sha256 == sha256(PAPER)
+    again = announce(PAPER, sha256=sha256(PAPER))
+    send(store, again, PAPER)
+    assert complete(again, sha256=sha256(PAPER)).state == "quarantined"
 
 
 def test_a_case_not_heard_of_is_unknown_until_it_is(store: ObjectStore) -> None:

@@ -103,6 +103,12 @@ def test_a_key_ended_is_refused_at_once_and_everybody_hears(desk: Desk, nora: Ac
     assert (entry["key_id"], entry["name"]) == (made.key_id, "Rørbok ERP")
     assert desk.ask(ListApiKeys(), nora).items == []
     assert isinstance(desk.refused(RevokeApiKey(key_id=made.key_id), nora), ApiKeyNotFound)
+    kept, ended = make(desk, nora, days=30), make(desk, nora, days=30)
+    desk.ask(RevokeApiKey(key_id=ended.key_id), nora)
+    desk.later(timedelta(days=17).total_seconds())
+    with begin(SYSTEM) as work:
+        warn_of_expiring_keys(work)
+    assert [told["key_id"] for told in desk.told("api_key_expiring")] == [kept.key_id]
 
 
 def test_nobody_sees_or_ends_another_firms_key_or_one_of_another_utility(

@@ -6,6 +6,7 @@ import pytest
 
 from services.chassis.db.transaction import begin
 from services.chassis.messages import Actor
+from services.identity.account import Account
 from services.identity.contract.errors import CalendarAddressNotFound, StepUpNeeded
 from services.identity.contract.operations.calendars import (
     CheckCalendarAddress,
@@ -14,9 +15,9 @@ from services.identity.contract.operations.calendars import (
     MakeCalendarAddress,
 )
 from services.identity.contract.operations.privacy import EraseMe, ExportMe
-from services.identity.contract.operations.users import LeaveFirm, LockUser, UnlockUser
+from services.identity.contract.operations.users import LeaveFirm, LockUser, RemoveUser, UnlockUser
 from services.identity.contract.types.enums import Portal
-from tests.storage.identity.desk import NORA, SYSTEM, TRAINING, Desk
+from tests.storage.identity.desk import BERGEN, NORA, OTHER_ORGNR, SYSTEM, TRAINING, Desk
 
 OLA, OLAS_MOBILE = "ola@muffe.example", "+4799900002"
 
@@ -113,3 +114,24 @@ def test_staff_have_one_for_each_zone(desk: Desk) -> None:
     assert (reader.zone, reader.actor.roles) == ("sentrum", {"zone_operator"})
     assert reads(desk, every.secret, "operator")
     assert NORA not in str(desk.ask(ListCalendarAddresses(), sonja))
+    without_a_firm = sonja.model_copy(update={"audience": "contractor"})
+    assert desk.ask(ListCalendarAddresses(), without_a_firm).items == []
+
+
+def test_who_leaves_a_firm_ends_no_colleagues_address_and_none_in_another_firm(
+    desk: Desk, nora: Actor, ola: Actor
+) -> None:
+    other = desk.firm(OTHER_ORGNR)
+    desk.person(OLA, orgnr=OTHER_ORGNR)
+    there = ola.model_copy(update={"firm_id": other})
+    made = [desk.ask(MakeCalendarAddress(), who) for who in (nora, ola, there)]
+    assert [reads(desk, each.secret) for each in made] == [True, True, True]
+    desk.ask(RemoveUser(person_id=ola.user_id), nora)
+    assert [reads(desk, each.secret) for each in made] == [True, False, True]
+
+
+def test_it_rests_with_an_unused_account(desk: Desk, nora: Actor) -> None:
+    made = desk.ask(MakeCalendarAddress(), nora)
+    with begin(SYSTEM) as work:
+        Account.lock(work, nora.user_id).deactivate(BERGEN)
+    assert not reads(desk, made.secret)

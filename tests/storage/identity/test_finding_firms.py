@@ -21,11 +21,12 @@ from services.identity.contract.operations.firms import (
     NameFirm,
     RejectFirm,
 )
+from services.identity.contract.operations.practice import OpenPractice
 from services.identity.contract.types.registry import RegistryAnswer
 from services.identity.settings import identity_settings
 from services.identity.store.enhetsregisteret import _pause
 from services.identity.sweeps import erase_due, look_up_waiting
-from tests.storage.identity.desk import BERGEN, ORGNR, SYSTEM, TRAINING, Desk
+from tests.storage.identity.desk import BERGEN, ORGNR, OTHER_ORGNR, SYSTEM, TRAINING, Desk
 
 FIRMS = {
     "311153056": "Trestien Rør AS",
@@ -286,3 +287,13 @@ def test_a_firm_that_is_in_is_asked_about_again_after_a_month(
     assert look_up_waiting() == 1
     [row] = desk.ask(ListFirms(warned=True), desk.registrar()).items
     assert row.status == "approved"
+
+
+def test_nobody_asks_about_a_firm_that_was_turned_down_or_made_up_for_practice(
+    desk: Desk, register: _Register, nora: Actor
+) -> None:
+    assert look_up_waiting() == 1
+    turned_down = desk.firm(OTHER_ORGNR, status="waiting")
+    desk.ask(RejectFirm(firm_id=turned_down, reason="Konkurs"), desk.registrar())
+    desk.ask(OpenPractice(), nora)
+    assert (look_up_waiting(), register.asked) == (0, 1)

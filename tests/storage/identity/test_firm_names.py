@@ -66,6 +66,7 @@ def test_the_registrar_approves_or_refuses_the_name_that_was_looked_at(
 
 def test_the_registers_name_is_taken_at_once(desk: Desk, nora: Actor) -> None:
     registered(desk, "MUFFE.NO AS")
+    assert desk.ask(UpdateFirm(name=BAIT), nora).name == OLD, "and no other"
     assert desk.ask(UpdateFirm(name="Muffe.no AS"), nora).name == "Muffe.no AS"
 
 
@@ -73,6 +74,9 @@ def test_a_name_that_waits_is_taken_when_the_register_says_the_same(
     desk: Desk, nora: Actor
 ) -> None:
     desk.ask(UpdateFirm(name="Muffe Nord AS"), nora)
+    registered(desk, "MUFFE OG KRAN AS")
+    assert desk.ask(GetFirmProfile(), nora).name == OLD, "not while it says another"
+    assert desk.told("firm_changed") == []
     registered(desk, "MUFFE NORD AS")
     profile = desk.ask(GetFirmProfile(), nora)
     assert (profile.name, profile.wanted_name) == ("Muffe Nord AS", "")

@@ -30,7 +30,7 @@ from services.identity.contract.types.firm_profile import NewEmails
 from services.identity.reactions.notify import on_address_bounced
 from services.identity.sweeps import erase_due, remind_firms
 from services.notify.contract.events.contacts import AddressBounced
-from tests.storage.identity.desk import BERGEN, NORA, SYSTEM, TRAINING, Desk
+from tests.storage.identity.desk import BERGEN, NORA, OTHER_ORGNR, SYSTEM, TRAINING, Desk
 
 YEAR = 366 * 24 * 3600
 NEW = "ny@muffe.example"
@@ -144,6 +144,7 @@ def test_links_have_the_limits_of_all_mail(desk: Desk, nora: Actor) -> None:
 def test_once_a_year_the_firm_is_asked_and_one_click_answers(
     desk: Desk, firm_id: str, nora: Actor
 ) -> None:
+    desk.firm(OTHER_ORGNR, status="waiting")
     with begin(SYSTEM) as work:
         assert remind_firms(work) == 0
     desk.later(YEAR)
@@ -165,6 +166,8 @@ def test_once_a_year_the_firm_is_asked_and_one_click_answers(
     assert after is not None
     assert after > before, "looking through it inside is a confirmation too"
     assert desk.told("firm_changed") == [], "and changes nothing"
+    desk.ask(UpdateFirm(municipality="Bergen"), nora)
+    assert desk.told("firm_changed") == [], "nor does saying the same again"
 
 
 def test_a_dead_address_is_marked_where_it_is_used_until_another_is_proven(

@@ -104,3 +104,11 @@ def test_an_administrator_sees_what_is_parked_and_replays_it_once(desk: Desk) ->
 def test_others_see_nothing_parked(desk: Desk) -> None:
     for request in (ListParked(), ReplayParked(event_id="e1")):
         assert isinstance(desk.refused(request, staff("caseworker")), RoleMissing)
+
+
+def test_a_session_is_not_erased_before_its_end_is_told(desk: Desk, nora: Actor) -> None:
+    desk.later(31 * DAY)
+    erase()
+    with begin(SYSTEM) as work:
+        expire_sessions(work)
+    assert [told["session_id"] for told in desk.told("session_ended")] == [nora.session_id]

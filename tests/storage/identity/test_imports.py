@@ -70,6 +70,8 @@ def test_a_person_without_a_password_cannot_log_in(desk: Desk) -> None:
         person = people.find_by_email(work.session, NORA)
         assert person is not None
         assert person.password is None
+    desk.person(mobile="+4799900099")
+    assert desk.told("person_changed")[-1]["mobile"] is None, "a later import adds no way in"
 
 
 def test_what_an_import_refuses(desk: Desk) -> None:

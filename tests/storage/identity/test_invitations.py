@@ -63,6 +63,7 @@ def test_after_48_hours_the_link_is_worth_nothing_until_it_is_sent_again(
 
 
 def test_an_invitation_is_taken_back(desk: Desk, nora: Actor) -> None:
+    invited(desk, nora, "ny@muffe.example")
     row = invited(desk, nora)
     withdraw = WithdrawInvitation(invitation_id=row.invitation_id)
     assert desk.ask(withdraw, nora).state == "withdrawn"
@@ -76,12 +77,14 @@ def test_an_invitation_is_taken_back(desk: Desk, nora: Actor) -> None:
 def test_an_invitation_whose_mail_came_back_says_so_until_it_is_sent_again(
     desk: Desk, nora: Actor
 ) -> None:
+    invited(desk, nora, "ny@muffe.example")
     row = invited(desk, nora)
     bounced = AddressBounced(delivery_id="d", email=PER.upper(), at=clock.now())
     for utility, state in ((TRAINING, "open"), (BERGEN, "undelivered")):
         with begin(Actor.system("identity", utility)) as work:
             on_address_bounced(bounced, work)
-        assert [each.state for each in desk.ask(ListInvitations(), nora).items] == [state]
+        states = {each.email: each.state for each in desk.ask(ListInvitations(), nora).items}
+        assert states == {PER: state, "ny@muffe.example": "open"}
     desk.later(61)
     assert desk.ask(ResendInvitation(invitation_id=row.invitation_id), nora).state == "open"
 
@@ -98,6 +101,7 @@ def test_a_second_invitation_replaces_the_first(desk: Desk, nora: Actor) -> None
 def test_whoever_is_in_is_not_invited(desk: Desk, nora: Actor) -> None:
     again = InviteUser(email=NORA.upper(), roles=["reader"])
     assert isinstance(desk.refused(again, nora), AlreadyMember)
+    assert invited(desk, nora).state == "open"
 
 
 def test_only_administrators_invite_and_only_to_their_own(desk: Desk, nora: Actor) -> None:
@@ -189,6 +193,7 @@ def test_staff_are_invited_by_an_administrator(desk: Desk) -> None:
     assert isinstance(desk.refused(ListInvitations(), desk.registrar()), RoleMissing)
     elsewhere = siri.model_copy(update={"utility": TRAINING})
     assert desk.ask(ListInvitations(), elsewhere).items == []
+    assert desk.ask(InviteStaff(email=PER, roles=["editor"]), siri).state == "open"
 
 
 def test_the_utility_invites_an_administrator_to_a_firm(desk: Desk, nora: Actor) -> None:

@@ -45,6 +45,8 @@ def test_somebody_new_proves_a_mobile_and_is_in(desk: Desk, nora: Actor) -> None
     assert (step.hint, step.warnings) == ("*** ** 002", [])
     assert desk.count("person") == 1
 
+    with begin(SYSTEM) as work:
+        erase_due(work)
     joined = desk.ask(ConfirmJoining(token=token(desk), code=desk.code(PERS_MOBILE)))
     assert (joined.portal, joined.firm_id) == ("contractor", nora.firm_id)
     assert desk.actor(desk.log_in(PER, PERS_MOBILE)).roles == {"applicant"}
@@ -104,9 +106,12 @@ def test_an_account_without_any_place_logs_in_by_the_invitation_alone(
 ) -> None:
     per = desk.person(PER, mobile=PERS_MOBILE, name="Per Pump")
     desk.ask(RemoveUser(person_id=per), nora)
+    invited(desk, nora, "ny@muffe.example")
     with pytest.raises(Exception, match="WrongLogin"):
         desk.begin_login(PER)
     invited(desk, nora)
+    with pytest.raises(Exception, match="WrongLogin"):
+        desk.begin_login(PER, portal="operator")
     per_himself = desk.actor(desk.log_in(PER, PERS_MOBILE))
     assert (per_himself.firm_id, per_himself.roles) == ("", frozenset())
     assert isinstance(desk.refused(MakeCalendarAddress(), per_himself), RoleMissing)

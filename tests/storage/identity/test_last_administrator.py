@@ -10,12 +10,14 @@ import pytest
 from psycopg2.errors import LockNotAvailable
 from sqlalchemy.exc import OperationalError
 
+from services.chassis.db.transaction import begin
 from services.chassis.messages import Actor, Command, Refusal, RoleMissing
+from services.identity.account import Account
 from services.identity.contract.errors import LastAdministrator
 from services.identity.contract.operations.staff import RemoveStaff
 from services.identity.contract.operations.users import LeaveFirm, ListUsers, RemoveUser
 from services.identity.store import users
-from tests.storage.identity.desk import Desk
+from tests.storage.identity.desk import BERGEN, OTHER_ORGNR, SYSTEM, Desk
 
 TIMES = 5
 PER, PERS_MOBILE = "per@muffe.example", "+4799900002"
@@ -117,3 +119,14 @@ def test_without_turns_both_leave(
     assert at_once(desk, *((LeaveFirm(), who) for who in two)) == [None, None]
     monkeypatch.setattr(users, "administrators", counted)
     assert left(desk, two[0].firm_id) == 0
+
+
+def test_one_who_rests_or_administers_another_firm_does_not_count(
+    desk: Desk, two: tuple[Actor, Actor]
+) -> None:
+    nora, per = two
+    desk.firm(OTHER_ORGNR)
+    desk.person("kari@kum.example", mobile="+4799900003", orgnr=OTHER_ORGNR, name="Kari Kum")
+    with begin(SYSTEM) as work:
+        Account.lock(work, per.user_id).deactivate(BERGEN)
+    assert isinstance(desk.refused(LeaveFirm(), nora), LastAdministrator)

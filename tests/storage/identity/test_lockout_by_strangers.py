@@ -12,6 +12,7 @@ from services.identity.contract.types.login import OpenedSession
 from services.identity.domain import waits
 from services.identity.store import hashing
 from tests.storage.identity.desk import BERGEN, NORA, NORAS_MOBILE, PASSWORD, TRAINING, Desk
+from tests.storage.identity.invited import PER, PERS_MOBILE
 from tests.storage.identity.provider import SIRI, Provider
 
 WRONG = "feil-passord"
@@ -37,6 +38,9 @@ def test_a_known_browser_gets_in_while_strangers_guess(desk: Desk, opened: Opene
         desk.refused(login(WRONG))
     assert isinstance(desk.refused(login(PASSWORD)), WrongLogin)
     assert isinstance(desk.refused(login(PASSWORD, "another-browsers-name")), WrongLogin)
+    desk.person(PER, mobile=PERS_MOBILE, name="Per Pump")
+    pers_browser = desk.log_in(PER, PERS_MOBILE).known_as
+    assert isinstance(desk.refused(login(PASSWORD, pers_browser)), WrongLogin)
     assert desk.ask(login(PASSWORD, opened.known_as)).next == "factor"
 
 

@@ -18,12 +18,15 @@ from services.identity.contract.errors import (
     WrongLogin,
 )
 from services.identity.contract.operations.login import BeginLogin, CompleteFactor, ResendCode
+from services.identity.contract.operations.users import LockUser
 from services.identity.contract.types.enums import Portal
 from services.identity.model import Guard
 from services.identity.settings import identity_settings
 from services.identity.store import guards, people
 from services.identity.store.hashing import hash_password
+from services.identity.sweeps import erase_due
 from tests.storage.identity.desk import BERGEN, NORA, NORAS_MOBILE, PASSWORD, SYSTEM, Desk
+from tests.storage.identity.invited import PER, PERS_MOBILE
 
 WRONG = "feil-passord"
 
@@ -127,6 +130,11 @@ def test_a_hundred_in_a_row_disable_the_factor(desk: Desk, nora: str) -> None:
     refused = desk.refused(right)
     assert isinstance(refused, TooManyTries)
     assert refused.retry_after == 24 * 3600
+    desk.later(91 * 24 * 3600)
+    with begin(SYSTEM) as work:
+        erase_due(work)
+    late = CompleteFactor(attempt=desk.begin_login().attempt, method="sms", code=desk.code())
+    assert isinstance(desk.refused(late), TooManyTries), "no time of quiet opens it"
 
 
 def with_guard(desk: Desk, person_id: str, *, in_row: int) -> None:
@@ -253,3 +261,23 @@ def test_nothing_secret_is_kept_or_told_in_the_open(desk: Desk, nora: str) -> No
         assert secret not in kept
     assert "$argon2id$" in kept
     assert NORAS_MOBILE in kept
+
+
+def test_two_who_log_in_at_once_have_a_code_and_a_minute_each(desk: Desk, nora: str) -> None:
+    desk.person(PER, mobile=PERS_MOBILE, name="Per Pump")
+    hers = desk.begin_login().attempt
+    desk.later(61)
+    his = desk.begin_login(PER).attempt
+    assert isinstance(desk.refused(ResendCode(attempt=his)), TooManySends)
+    desk.ask(ResendCode(attempt=hers))
+    for attempt, mobile in ((hers, NORAS_MOBILE), (his, PERS_MOBILE)):
+        assert desk.ask(CompleteFactor(attempt=attempt, method="sms", code=desk.code(mobile)))
+
+
+def test_a_lock_stops_no_colleagues_login_and_is_told_to_nobody_else(desk: Desk, nora: str) -> None:
+    per = desk.person(PER, mobile=PERS_MOBILE, name="Per Pump")
+    desk.person("saks@vann.example", orgnr=None, mobile="+4799900003", staff_roles=("caseworker",))
+    hers = desk.begin_login().attempt
+    desk.ask(LockUser(person_id=per, firm_id=desk.firm()), desk.registrar())
+    assert desk.ask(CompleteFactor(attempt=hers, method="sms", code=desk.code()))
+    assert isinstance(desk.refused(guess("saks@vann.example", PASSWORD)), WrongLogin)

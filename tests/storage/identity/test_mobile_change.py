@@ -21,6 +21,7 @@ from services.identity.contract.operations.mobile import BeginMobileChange, Conf
 from services.identity.contract.operations.passwords import ChangePassword
 from services.identity.contract.operations.sessions import CheckSession
 from tests.storage.identity.desk import NORA, NORAS_MOBILE, PASSWORD, Desk
+from tests.storage.identity.invited import PER, PERS_MOBILE
 
 NEW = "+4799900044"
 
@@ -48,6 +49,9 @@ def test_nothing_changes_before_the_code(desk: Desk, nora: Actor) -> None:
     wrong = ConfirmMobileChange(code=desk.other_than(desk.code(NEW)))
     assert isinstance(desk.refused(wrong, nora), WrongCode)
     assert desk.begin_login().hint == "*** ** 001"
+    desk.person(PER, mobile=PERS_MOBILE, name="Per Pump")
+    per = desk.actor(desk.log_in(PER, PERS_MOBILE))
+    assert isinstance(desk.refused(ConfirmMobileChange(code=desk.code(NEW)), per), CodeExpired)
 
 
 def test_sensitive_actions_wait_a_day(desk: Desk, nora: Actor) -> None:

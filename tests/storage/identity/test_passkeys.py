@@ -282,3 +282,25 @@ def test_ten_are_enough(desk: Desk, nora: Actor, phone: Authenticator) -> None:
     fresh = Authenticator(origin=phone.origin, rp_id="localhost").make(options)
     refused = desk.refused(AddPasskey(name="En til", credential=fresh), nora)
     assert isinstance(refused, TooManyPasskeys)
+
+
+def test_of_two_passkeys_only_the_one_meant_is_used_or_removed(
+    desk: Desk, nora: Actor, phone: Authenticator
+) -> None:
+    registered(desk, nora, "Nøkkel")
+    attempt, options = asked(desk)
+    desk.ask(by_passkey(attempt, phone.sign(options)))
+    rows = {row.name: row for row in desk.ask(ListPasskeys(), nora).items}
+    assert [name for name, row in rows.items() if row.used_at] == ["Telefonen min"]
+    desk.ask(RemovePasskey(passkey_id=rows["Nøkkel"].passkey_id), nora)
+    assert [row.name for row in desk.ask(ListPasskeys(), nora).items] == ["Telefonen min"]
+
+
+def test_a_challenge_for_adding_one_steps_nobody_up(
+    desk: Desk, nora: Actor, phone: Authenticator
+) -> None:
+    options = desk.ask(AskStepUpPasskey(), nora).public_key
+    for_adding = desk.ask(BeginPasskey(), nora).public_key["challenge"]
+    desk.ask(StepUp(method="passkey", code=phone.sign(options)), nora)
+    answer = StepUp(method="passkey", code=phone.sign(options, challenge=for_adding))
+    assert isinstance(desk.refused(answer, nora), PasskeyRefused)

@@ -34,6 +34,7 @@ from services.identity.contract.operations.sessions import CheckSession
 from services.identity.contract.types.enums import Portal
 from services.identity.sweeps import send_reset_links
 from tests.storage.identity.desk import BERGEN, NORA, NORAS_MOBILE, PASSWORD, SYSTEM, Desk
+from tests.storage.identity.invited import PER, PERS_MOBILE
 
 NEW = "kumlokk-og-rist-88"
 
@@ -208,3 +209,13 @@ def test_a_network_address_asks_twenty_times_an_hour(desk: Desk) -> None:
 def test_an_unknown_utility_is_refused(desk: Desk) -> None:
     nowhere = ask().model_copy(update={"utility": "atlantis"})
     assert isinstance(desk.refused(nowhere), UnknownUtility)
+
+
+def test_ones_link_neither_holds_back_nor_voids_a_colleagues(desk: Desk, nora: Actor) -> None:
+    desk.person(PER, mobile=PERS_MOBILE, name="Per Pump")
+    hers = linked(desk)
+    desk.ask(ask(PER))
+    sweep()
+    for token in (hers, desk.link(PER)):
+        desk.ask(ResetPassword(token=token, password=NEW))
+    assert [told["email"] for told in desk.told("password_changed")] == [NORA, PER]

@@ -31,6 +31,7 @@ from services.identity.contract.operations.utilities import ConfigureUtility, Li
 from services.identity.contract.types.enums import Portal
 from services.identity.domain.practice import MOST_BEGUN
 from tests.storage.identity.desk import BERGEN, NORA, PASSWORD, SYSTEM, TRAINING, Desk
+from tests.storage.identity.invited import PER, PERS_MOBILE
 
 HOUR, DAY = 3600, 24 * 3600
 ADMINISTRATOR = Actor(
@@ -107,6 +108,9 @@ def test_many_are_not_begun_within_an_hour(desk: Desk, nora: Actor) -> None:
     refusal = desk.refused(OpenPractice(afresh=True), here)
     assert isinstance(refusal, TooManyPractices)
     assert enter(desk, here).utility == here.utility, "the last one goes on"
+    desk.person(PER, mobile=PERS_MOBILE, name="Per Pump")
+    per = enter(desk, desk.actor(desk.log_in(PER, PERS_MOBILE)))
+    assert per.utility != here.utility, "a colleague has one of his own"
     desk.later(refusal.retry_after or 0)
     assert enter(desk, nora, afresh=True).utility != here.utility
 

@@ -319,6 +319,9 @@ def test_nobody_comes_back_twice_or_late(provider: Provider, desk: Desk) -> None
 def test_a_utility_without_one_says_so(provider: Provider, desk: Desk) -> None:
     assert desk.ask(GetStaffLogin(utility=TRAINING)).provider == ""
     assert isinstance(desk.refused(BeginProviderLogin(utility=TRAINING)), NoLoginProvider)
+    desk.monkeypatch.setenv("OIDC_CLIENT_SECRETS", "{}")
+    identity_settings.cache_clear()
+    assert isinstance(desk.refused(BeginProviderLogin(utility=BERGEN)), NoLoginProvider)
 
 
 def test_what_is_kept_completes_no_login(provider: Provider, desk: Desk) -> None:

@@ -10,6 +10,7 @@ from services.chassis import clock
 from services.chassis.db.transaction import begin
 from services.chassis.messages import Actor, InvalidRequest, RoleMissing
 from services.identity.contract.errors import QualificationNotFound, QualificationNotOpen
+from services.identity.contract.operations.firms import SuspendFirm
 from services.identity.contract.operations.qualifications import (
     DropQualification,
     ListQualifications,
@@ -20,6 +21,7 @@ from services.identity.contract.operations.qualifications import (
 from services.identity.contract.types.login import OpenedSession
 from services.identity.sweeps import remind_of_qualifications
 from tests.storage.identity.desk import OTHER_ORGNR, SYSTEM, TRAINING, Desk
+from tests.storage.identity.invited import PER, PERS_MOBILE
 
 DAY = 24 * 3600
 
@@ -65,6 +67,9 @@ def test_it_counts_when_it_is_verified_until_the_end_of_its_last_day(
     verify = VerifyQualification(qualification_id=stated.qualification_id)
     assert desk.ask(verify, desk.registrar()).valid
     assert desk.actor(session).qualifications == {"adk1"}
+    desk.firm(OTHER_ORGNR)
+    desk.person(PER, mobile=PERS_MOBILE, orgnr=OTHER_ORGNR, name="Per Pump")
+    assert desk.actor(desk.log_in(PER, PERS_MOBILE)).qualifications == frozenset()
     [told] = desk.told("qualification_decided")
     assert (told["state"], told["email"], told["number"]) == (
         "verified",
@@ -131,8 +136,10 @@ def test_roles_and_borders(desk: Desk, nora: Actor) -> None:
     assert desk.ask(ListQualifications(), elsewhere).items == []
     verify = VerifyQualification(qualification_id=stated.qualification_id)
     assert isinstance(desk.refused(verify, elsewhere), QualificationNotFound)
+    kept = desk.ask(adk1(days=None), nora)
     desk.ask(drop, nora)
-    assert desk.ask(ListQualifications(), nora).items == []
+    [left] = desk.ask(ListQualifications(), nora).items
+    assert left.qualification_id == kept.qualification_id
 
 
 def test_two_months_and_two_weeks_before_the_end_the_firm_is_reminded_once(
@@ -161,3 +168,16 @@ def test_two_months_and_two_weeks_before_the_end_the_firm_is_reminded_once(
         0,
     ]
     assert [told["days"] for told in desk.told("qualification_ending")] == [60, 14]
+
+
+def test_nobody_is_reminded_of_what_is_not_verified_or_while_suspended(
+    desk: Desk, nora: Actor
+) -> None:
+    stated = desk.ask(adk1(days=30), nora)
+    with begin(SYSTEM) as work:
+        assert remind_of_qualifications(work) == 0
+    registrar = desk.stepped_up_registrar()
+    desk.ask(VerifyQualification(qualification_id=stated.qualification_id), registrar)
+    desk.ask(SuspendFirm(firm_id=nora.firm_id, reason="Konkurs"), registrar)
+    with begin(SYSTEM) as work:
+        assert remind_of_qualifications(work) == 0

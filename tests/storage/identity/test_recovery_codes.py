@@ -10,6 +10,7 @@ from services.chassis.messages import Actor, InvalidRequest
 from services.identity.contract.errors import StepUpNeeded, WrongCode
 from services.identity.contract.operations.factors import GetFactors, MakeRecoveryCodes
 from services.identity.contract.operations.login import CompleteFactor
+from services.identity.contract.operations.step_up import StepUp
 from services.identity.model import RecoveryCode
 from tests.storage.identity.desk import NORA, SYSTEM, Desk
 from tests.storage.identity.test_parallel_guesses import outcome_of, together
@@ -67,6 +68,8 @@ def test_without_any_it_is_no_method(desk: Desk, nora: Actor) -> None:
 def test_another_persons_code_is_worth_nothing(desk: Desk, codes: list[str]) -> None:
     desk.person("per@muffe.example", mobile="+4799900002", name="Per Pump")
     per = desk.actor(desk.log_in("per@muffe.example", "+4799900002"))
+    his = desk.ask(GetFactors(), per)
+    assert (his.methods, his.recovery_left) == (["sms"], 0)
     desk.ask(MakeRecoveryCodes(), per)
     attempt = desk.begin_login("per@muffe.example").attempt
     stolen = CompleteFactor(attempt=attempt, method="recovery", code=codes[0])
@@ -76,3 +79,11 @@ def test_another_persons_code_is_worth_nothing(desk: Desk, codes: list[str]) -> 
 def test_they_are_made_after_a_fresh_factor_only(desk: Desk, nora: Actor) -> None:
     desk.later(601)
     assert isinstance(desk.refused(MakeRecoveryCodes(), nora), StepUpNeeded)
+
+
+def test_when_the_last_is_used_it_is_no_method_any_more(
+    desk: Desk, nora: Actor, codes: list[str]
+) -> None:
+    for code in codes:
+        desk.ask(StepUp(method="recovery", code=code), nora)
+    assert desk.begin_login().methods == ["sms"]

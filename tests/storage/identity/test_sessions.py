@@ -125,6 +125,8 @@ def test_the_duty_centre_logs_in_once_a_watch(
 
 def test_the_sweep_ends_what_is_over_and_tells_it_once(desk: Desk, opened: OpenedSession) -> None:
 
+    with begin(SYSTEM) as work:
+        assert expire_sessions(work) == 0
     desk.later(1801)
     for ended in (1, 0):
         with begin(SYSTEM) as work:
@@ -154,6 +156,7 @@ def test_ones_other_sessions_are_listed_and_can_be_ended(desk: Desk, opened: Ope
     desk.ask(EndSession(session_id=opened.session_id), actor)
     assert isinstance(desk.refused(check(opened)), SessionEnded)
     assert desk.told("session_ended")[0]["why"] == "ended_elsewhere"
+    assert [row.session_id for row in desk.ask(ListSessions(), actor).items] == [second.session_id]
 
 
 def test_nobody_ends_anothers_session(desk: Desk, opened: OpenedSession) -> None:

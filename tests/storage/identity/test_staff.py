@@ -4,7 +4,9 @@ from __future__ import annotations
 
 import pytest
 
+from services.chassis.db.transaction import begin
 from services.chassis.messages import Actor, Overtaken, RoleMissing
+from services.identity.account import Account
 from services.identity.contract.errors import (
     LastAdministrator,
     OwnAccount,
@@ -12,6 +14,7 @@ from services.identity.contract.errors import (
     SessionEnded,
     StepUpNeeded,
     UserNotFound,
+    WrongLogin,
 )
 from services.identity.contract.operations.sessions import CheckSession
 from services.identity.contract.operations.staff import (
@@ -24,7 +27,7 @@ from services.identity.contract.operations.staff import (
     RemoveStaff,
     UnlockStaff,
 )
-from tests.storage.identity.desk import TRAINING, Desk
+from tests.storage.identity.desk import BERGEN, SYSTEM, TRAINING, Desk
 
 CHECKED = "Ringte tilbake på husets eget nummer"
 SIRI, ODD, VERA = "siri@vann.example", "odd@vann.example", "vera@vann.example"
@@ -96,6 +99,8 @@ def test_a_lock_ends_everything_at_once(desk: Desk, siri: Actor, vera: str) -> N
     check = CheckSession(secret=opened.secret, portal="operator")
     assert isinstance(desk.refused(check), SessionEnded)
     assert desk.ask(ListStaff(state="locked"), siri).items[0].person_id == vera
+    with pytest.raises(WrongLogin):
+        desk.begin_login(VERA, portal="operator")
     assert desk.ask(UnlockStaff(person_id=vera), siri).state == "active"
     entered(desk, VERA)
 
@@ -104,6 +109,7 @@ def test_a_post_ends(desk: Desk, siri: Actor, vera: str) -> None:
     desk.ask(RemoveStaff(person_id=vera), siri)
     assert desk.told("person_changed")[-1]["posts"] == []
     assert isinstance(desk.refused(RemoveStaff(person_id=vera), siri), UserNotFound)
+    assert [row.person_id for row in desk.ask(ListStaff(), siri).items] == [siri.user_id]
 
 
 def test_the_utility_keeps_an_administrator(desk: Desk, siri: Actor, vera: str) -> None:
@@ -153,6 +159,8 @@ def test_two_administrators_release_a_lost_phone(desk: Desk, siri: Actor, vera: 
         CHECKED,
         False,
     )
+    unknown = ConfirmStaffPhoneRelease(release_id="x")
+    assert isinstance(desk.refused(unknown, odd), ReleaseNotFound)
     desk.ask(confirm, odd)
     assert desk.told("phone_released")[0]["checked"] == CHECKED
     assert desk.begin_login(VERA, portal="operator").next == "enrol_mobile"
@@ -175,3 +183,13 @@ def test_a_request_lasts_a_day(desk: Desk, siri: Actor, vera: str) -> None:
     desk.later(24 * 3600)
     confirm = ConfirmStaffPhoneRelease(release_id=asked.release_id)
     assert isinstance(desk.refused(confirm, entered(desk, ODD)), ReleaseNotFound)
+    assert desk.ask(ListStaffPhoneReleases(), siri).items == []
+
+
+def test_an_administrator_who_is_locked_or_rests_does_not_count(desk: Desk, siri: Actor) -> None:
+    desk.ask(LockStaff(person_id=member(desk, ODD, "administrator")), siri)
+    resting = member(desk, VERA, "administrator")
+    with begin(SYSTEM) as work:
+        Account.lock(work, resting).deactivate(BERGEN)
+    mine = ChangeStaffRoles(person_id=siri.user_id, roles=["editor"])
+    assert isinstance(desk.refused(mine, siri), LastAdministrator)

@@ -32,6 +32,7 @@ from services.identity.model import Person, Totp
 from services.identity.settings import identity_settings
 from services.identity.store import at_rest, totps
 from tests.storage.identity.desk import NORA, NORAS_MOBILE, SYSTEM, Desk
+from tests.storage.identity.invited import PER, PERS_MOBILE
 from tests.storage.identity.test_parallel_guesses import compared, outcome_of, together
 
 
@@ -254,3 +255,19 @@ def test_a_limit_on_sms_stops_nobody_who_has_an_app(desk: Desk, app: pyotp.TOTP)
     assert len([1 for told in desk.told("code_issued") if told["mobile"] == NORAS_MOBILE]) == 3
     wanted = CompleteFactor(attempt=step.attempt, method="totp", code=code_of(app))
     assert desk.ask(wanted).secret
+
+
+def test_an_app_is_used_and_removed_without_touching_a_colleagues(
+    desk: Desk, nora: Actor, app: pyotp.TOTP
+) -> None:
+    desk.person(PER, mobile=PERS_MOBILE, name="Per Pump")
+    per = desk.actor(desk.log_in(PER, PERS_MOBILE))
+    assert desk.ask(GetFactors(), per).methods == ["sms"]
+    his = pyotp.TOTP(desk.ask(BeginTotp(), per).secret)
+    assert isinstance(desk.refused(RemoveTotp(), per), FactorNotFound), "it is not set up yet"
+    desk.ask(ConfirmTotp(code=code_of(his)), per)
+    desk.later(30)
+    desk.ask(by_app(desk, code_of(app)))
+    desk.ask(RemoveTotp(), nora)
+    attempt = desk.begin_login(PER).attempt
+    assert desk.ask(CompleteFactor(attempt=attempt, method="totp", code=code_of(his))).secret

@@ -24,7 +24,7 @@ from services.identity.contract.operations.qualifications import (
 )
 from services.identity.contract.operations.trail import ListTrail
 from services.identity.contract.operations.users import LeaveFirm, RemoveUser
-from tests.storage.identity.desk import BERGEN, NORA, TRAINING, Desk
+from tests.storage.identity.desk import BERGEN, NORA, OTHER_ORGNR, TRAINING, Desk
 from tests.storage.identity.invited import PER, PERS_MOBILE, invited
 
 
@@ -106,4 +106,9 @@ def test_registering_at_one_more_utility_puts_nobody_out_at_the_first(
     desk: Desk, nora: Actor
 ) -> None:
     desk.registered(utility=TRAINING, admin={"email": PER, "mobile": PERS_MOBILE})
+    assert people_of(desk, nora.firm_id, BERGEN) == [NORA]
+
+
+def test_a_firm_that_registers_puts_nobody_out_of_another(desk: Desk, nora: Actor) -> None:
+    desk.registered(orgnr=OTHER_ORGNR, admin={"email": PER, "mobile": PERS_MOBILE})
     assert people_of(desk, nora.firm_id, BERGEN) == [NORA]

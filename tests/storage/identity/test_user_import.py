@@ -87,6 +87,10 @@ def test_roles_change_but_no_firm_loses_its_last_administrator(desk: Desk, siri:
     assert [each.code for each in demoted.lines[0].problems] == ["last_administrator"]
     [row] = desk.ask(ListUsers(q="Kari"), siri).items
     assert row.roles == ["firm_admin"]
+    desk.ask(file(f"{NORA};Nora;312124718;administrator"), siri)
+    assert outcomes(desk.ask(file("kari@kum.example;Kari Kum;312124718;leser"), siri)) == [
+        "changed"
+    ]
 
 
 def test_only_an_administrator_with_a_fresh_factor_imports(desk: Desk, siri: Actor) -> None:

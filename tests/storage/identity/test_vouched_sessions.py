@@ -40,6 +40,7 @@ from services.identity.contract.operations.sessions import (
 )
 from services.identity.contract.operations.step_up import SendStepUpCode, StepUp
 from services.identity.contract.types.login import OpenedSession
+from services.identity.sweeps import recheck_provider_accounts
 from tests.storage.identity.desk import BERGEN, OTHER_ORGNR, TRAINING, Desk
 from tests.storage.identity.invited import invited, joining, token
 from tests.storage.identity.provider import ADA, SIRI, Provider
@@ -197,10 +198,14 @@ def test_sessions_and_events_elsewhere_are_neither_seen_nor_ended(
     assert {event.portal for event in events} == {"operator"}
     elsewhere = EndSession(session_id=firm.session_id)
     assert isinstance(ada.refused(elsewhere, actor), SessionNotFound)
+    earlier = next(row for row in ada.ask(ListSessions(), actor).items if not row.current)
+    ada.ask(EndSession(session_id=earlier.session_id), actor)
     ada.ask(EndEverySession(), actor)
     assert ada.actor(firm).name == "Ada Rørvik"
     ended = CheckSession(secret=opened.secret, portal="operator")
     assert isinstance(ada.refused(ended), SessionEnded)
+    ada.later(301)
+    assert recheck_provider_accounts() == 0, "who works for a firm alone is not asked about"
 
 
 def test_an_account_the_login_made_gets_no_way_in_that_would_outlive_it(
@@ -216,6 +221,7 @@ def test_an_account_the_login_made_gets_no_way_in_that_would_outlive_it(
 
 
 def test_our_own_factor_at_the_login_counts_as_the_persons(provider: Provider, ada: Desk) -> None:
+    ada.log_in(EMAIL, MOBILE)
     provider.change(ADA, amr=["pwd"])
     step = provider.log_in(ADA).step
     provider.change(ADA, amr=["pwd", "mfa"])
@@ -224,3 +230,7 @@ def test_our_own_factor_at_the_login_counts_as_the_persons(provider: Provider, a
     actor = ada.actor(ada.ask(code), "operator")
     assert ada.ask(ExportMe(), actor).profile.email == EMAIL
     assert isinstance(ada.refused(ActFor(firm_id="", utility=TRAINING), actor), UnknownUtility)
+    assert {row.portal for row in ada.ask(ListSessions(), actor).items} == {
+        "operator",
+        "contractor",
+    }

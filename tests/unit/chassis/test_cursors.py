@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from base64 import urlsafe_b64encode
 from datetime import UTC, datetime
 
 import pytest
@@ -30,3 +31,9 @@ def test_a_time_that_is_no_instant_is_a_wrong_field(at: str) -> None:
     assert [(each.field, each.code) for each in refused.value.errors] == [
         ("cursor", "cursor_invalid")
     ]
+
+
+@pytest.mark.parametrize("words", [b'["2026-03-01T12:00:00Z"]', b'["2026-03-01T12:00:00Z", 7]'])
+def test_too_few_parts_or_one_that_is_no_text_is_a_wrong_field(words: bytes) -> None:
+    with pytest.raises(InvalidRequest):
+        cursors.read_time(urlsafe_b64encode(words).decode())

@@ -131,3 +131,15 @@ def test_each_step_is_needed(step: str, monkeypatch: pytest.MonkeyPatch) -> None
     monkeypatch.delitem(STEPS, step)
 
     inspect(stopped_by[step]())
+
+
+@pytest.mark.parametrize(
+    ("filename", "content"),
+    [
+        ("a.gmi", b"<?ukjent her?>\nTekst\n"),
+        ("a.heic", GOOD["rør.mp4"]),
+        ("a.mp4", GOOD["rør.mp4"][:8] + b"heic" + GOOD["rør.mp4"][12:]),
+    ],
+)
+def test_markup_is_no_text_and_a_film_no_photo(filename: str, content: bytes) -> None:
+    assert reason_of(subject(filename, content)) == "type_mismatch"

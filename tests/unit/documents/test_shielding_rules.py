@@ -12,7 +12,12 @@ from pydantic import ValidationError
 from services.chassis.messages import Actor, InvalidRequest, RoleMissing
 from services.documents.catalogue import legal_bases
 from services.documents.catalogue.legal_bases import Bases
-from services.documents.domain.shielding import ends_at, ensure_may_shield, ensure_not_past
+from services.documents.domain.shielding import (
+    ends_at,
+    ensure_may_shield,
+    ensure_not_past,
+    names_file,
+)
 
 
 def test_every_ground_gives_a_restriction_and_says_where_it_stands() -> None:
@@ -93,3 +98,11 @@ def test_who_may_shield(role: str, may: bool) -> None:
     else:
         with pytest.raises(RoleMissing):
             ensure_may_shield(actor)
+
+
+@pytest.mark.parametrize(
+    ("text", "named"),
+    [("Se plan.pdf.", True), ("situasjonsplan.pdf", False), ("plan.pdf-kopi.png", False)],
+)
+def test_a_letter_names_a_file_by_its_whole_name(text: str, named: bool) -> None:
+    assert names_file({"items": [1, text]}, "plan.pdf") is named

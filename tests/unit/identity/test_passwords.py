@@ -77,3 +77,4 @@ def test_ones_own_name_and_address_are_personal(password: str) -> None:
 def test_the_list_is_lower_case_and_has_no_twins() -> None:
     assert len(words()) > 400
     assert all(word == word.lower() for word in words())
+    assert not any(word.startswith("#") for word in words())

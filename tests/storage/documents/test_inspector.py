@@ -309,3 +309,18 @@ def test_it_tells_how_much_waits(store: ObjectStore) -> None:
     count_waiting()
 
     assert REGISTRY.get_sample_value("documents_in_quarantine") == 1
+
+
+def test_an_inspector_that_was_taken_over_neither_holds_the_file_nor_gives_it_back(
+    store: ObjectStore,
+) -> None:
+    uploaded(store, SMALL)
+    slow = quarantine.claim_next()
+    assert slow is not None
+    due_again()
+    assert quarantine.claim_next() is not None
+    due_again()
+    quarantine.keep_lease(slow)
+    quarantine.give_back(slow, counted=False)
+    assert quarantine.claim_next() is not None
+    assert attempts() == 3

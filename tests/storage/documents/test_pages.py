@@ -179,6 +179,8 @@ def test_a_file_that_cannot_be_drawn_is_only_downloaded(store: ObjectStore) -> N
     assert pages_of(broken) is None
     assert ask(DrawPage(document_id=broken)).key == ""
     assert pages_of(broken) == 0
+    again = arrived(store, b"%PDF-1.4\n" + b"x" * 99 + b"\nstartxref\n9\n%%EOF\n")
+    assert not ask(OpenPage(document_id=again)).is_new, "the same bytes are not tried again"
     assert ask(OpenContent(document_id=broken)).size
 
 
@@ -189,6 +191,7 @@ def test_a_page_too_much_for_a_large_picture_is_seen_in_a_smaller(
     page = ask(DrawPage(document_id=document_id))
     monkeypatch.setattr(page_pictures, "read_isolated", lambda *_: b"too_complex")
     assert ask(DrawPage(document_id=document_id, size="large")) == page
+    assert pages_of(document_id) == 2
 
 
 @pytest.mark.parametrize("said", [b"", b"{}", b'{"pages":1,"width":1,"height":1,"lengths":[9]}\n'])

@@ -26,7 +26,14 @@ from services.identity.contract.types.registry import RegistryAnswer
 from services.identity.settings import identity_settings
 from services.identity.store.enhetsregisteret import _pause
 from services.identity.sweeps import erase_due, look_up_waiting
-from tests.storage.identity.desk import BERGEN, ORGNR, OTHER_ORGNR, SYSTEM, TRAINING, Desk
+from tests.storage.identity.desk import (
+    BERGEN,
+    ORGNR,
+    OTHER_ORGNR,
+    SYSTEM,
+    TRAINING,
+    Desk,
+)
 
 FIRMS = {
     "311153056": "Trestien Rør AS",
@@ -297,3 +304,12 @@ def test_nobody_asks_about_a_firm_that_was_turned_down_or_made_up_for_practice(
     desk.ask(RejectFirm(firm_id=turned_down, reason="Konkurs"), desk.registrar())
     desk.ask(OpenPractice(), nora)
     assert (look_up_waiting(), register.asked) == (0, 1)
+
+
+def test_a_firm_the_register_does_not_know_has_its_administrators_language(
+    desk: Desk, register: _Register
+) -> None:
+    register.answer = (404, {})
+    desk.ask(LookUpFirm(orgnr=ORGNR))
+    desk.registered(admin={"language": "nn"})
+    assert desk.told("firm_registered")[0]["language"] == "nn"

@@ -144,3 +144,9 @@ def run(sweep: Callable[[Work], int]) -> int:
     """One round."""
     with begin(SYSTEM) as work:
         return sweep(work)
+
+
+def test_one_whose_practice_was_just_ended_begins_another(desk: Desk, nora: Actor) -> None:
+    player = enter(desk, nora)
+    desk.ask(EndPractices(), ADMINISTRATOR)
+    assert enter(desk, player).utility != player.utility

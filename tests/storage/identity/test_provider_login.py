@@ -125,6 +125,7 @@ def test_a_post_the_provider_gave_is_not_entered_by_password(
 def test_one_who_lost_their_role_loses_post_and_sessions_at_the_next_login(
     provider: Provider, desk: Desk
 ) -> None:
+    desk.person("saks@vann.example", orgnr=None, staff_roles=("caseworker",))
     opened = provider.opened(SIRI)
     provider.change(SIRI, groups=["skole"])
     sent = provider.send()
@@ -136,6 +137,7 @@ def test_one_who_lost_their_role_loses_post_and_sessions_at_the_next_login(
     assert desk.told("person_changed")[-1]["staff_roles"] == []
     [ended] = desk.recorded("provider_access_ended.v1")
     assert (ended["person_id"], ended["why"]) == (opened.person.person_id, "no_role")
+    assert desk.log_in("saks@vann.example", portal="operator").person.staff_roles == ["caseworker"]
 
 
 @pytest.mark.parametrize("change", [{"removed": True}, {"groups": ["skole"]}])

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from services.chassis.db import cursors
 from services.chassis.db.transaction import begin
 from services.chassis.messages import Actor
 from services.identity.contract.errors import SessionEnded
@@ -56,6 +57,8 @@ def test_they_come_in_pages(desk: Desk, nora: Actor) -> None:
             break
         cursor = page.next
     assert len(seen) == len(set(seen)) == 5
+    made_up = ListSecurityEvents(cursor=cursors.write(page.items[0].at, "tull"))
+    assert [event.event_id for event in desk.ask(made_up, nora).items] == seen
 
 
 def test_nobody_sees_anothers(desk: Desk, nora: Actor) -> None:

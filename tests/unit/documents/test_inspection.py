@@ -14,7 +14,7 @@ from services.documents.catalogue.kinds import allowed_format, table
 from services.documents.inspection.content_type import FORMAT_CHECKS
 from services.documents.inspection.inspect import STEPS, inspect
 from services.documents.inspection.subject import HEAD, Rejected, Subject
-from tests.support.inputs import oversized
+from tests.support.inputs import heic_phone_photo, oversized
 from tests.unit.documents.samples import GOOD, TYPE_CONFUSION, picture
 
 
@@ -73,6 +73,8 @@ def test_a_kind_takes_its_own_formats_only() -> None:
 
 def test_another_checksum_than_promised_is_stopped() -> None:
     assert reason_of(subject("a.pdf", GOOD["PLAN.PDF"], promised_sha256="0" * 64)) == "checksum"
+    promised = hashlib.sha256(GOOD["PLAN.PDF"]).hexdigest()
+    inspect(subject("a.pdf", GOOD["PLAN.PDF"], promised_sha256=promised))
 
 
 def test_another_size_than_announced_is_stopped() -> None:
@@ -135,11 +137,12 @@ def test_each_step_is_needed(step: str, monkeypatch: pytest.MonkeyPatch) -> None
 
 @pytest.mark.parametrize(
     ("filename", "content"),
-    [
-        ("a.gmi", b"<?ukjent her?>\nTekst\n"),
-        ("a.heic", GOOD["rør.mp4"]),
-        ("a.mp4", GOOD["rør.mp4"][:8] + b"heic" + GOOD["rør.mp4"][12:]),
-    ],
+    [("a.gmi", b"<?ukjent her?>\nTekst\n"), ("a.geojson", b"Dette er ikke JSON.\n")],
 )
-def test_markup_is_no_text_and_a_film_no_photo(filename: str, content: bytes) -> None:
+def test_markup_is_no_text_and_text_no_json(filename: str, content: bytes) -> None:
     assert reason_of(subject(filename, content)) == "type_mismatch"
+
+
+def test_a_heic_that_ends_where_its_size_should_stand_is_unreadable() -> None:
+    whole = heic_phone_photo()
+    assert reason_of(subject("a.heic", whole[: whole.index(b"ispe") + 12])) == "unreadable"

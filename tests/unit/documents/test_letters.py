@@ -6,6 +6,7 @@ import hashlib
 import io
 import json
 import re
+from datetime import UTC, datetime
 from typing import Any
 
 import pytest
@@ -223,6 +224,8 @@ def test_the_interim_answer() -> None:
     assert "§ 11 a" in text_of(letter)
     assert "svar senest 3. april 2023" in text_of(letter)
     assert "så snart vi kan" in text_of(written("interim", expected_by=None))
+    passed = datetime(2023, 1, 2, tzinfo=UTC)
+    assert "så snart vi kan" in text_of(written("interim", expected_by=passed))
 
 
 def test_the_closing_letter_says_that_a_new_application_is_needed() -> None:

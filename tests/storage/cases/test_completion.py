@@ -103,6 +103,7 @@ def test_what_is_missing_where_soonest_due_first(desk: Desk) -> None:
         cases.append(case)
         desk.later(days=1)
     _deliver(desk, cases[0], *_missing(desk, cases[0])[:1])
+    desk.asked("Mangler kart")
     some = desk.ask(ListOwedDocumentation(limit=2), CASEWORKER)
     assert [owed.case.number for owed in some.items] == [case.number for case in cases[:2]]
     assert [len(owed.missing) for owed in some.items] == [1, 2]
@@ -176,6 +177,7 @@ def test_a_part_is_returned_with_a_reason_and_delivered_anew(desk: Desk) -> None
     _deliver(desk, case, "trench_photos")
     photos = _photos(desk, case)
     assert desk.told("item_delivered")[-1]["replaced"] == {returned_photo: photos.document_ids[0]}
+    assert desk.told("item_delivered")[-1]["anew"] is False, "the utility hears of the whole"
     assert (len(photos.document_ids), photos.reason) == (1, ""), "the returned photo is replaced"
     assert desk.ask(again, FIRM).waiting_on == "utility"
 
@@ -215,6 +217,8 @@ def test_the_wrong_photo_is_taken_back_until_somebody_has_looked(desk: Desk) -> 
     desk.ask(check, CASEWORKER)
     late = take_back.model_copy(update={"document_id": right})
     assert desk.refused(late, FIRM).facts["reason"] == "looked_at"
+    _deliver(desk, case, "trench_photos")
+    assert desk.refused(late, FIRM).facts["reason"] == "looked_at", "nor after one more photo"
 
 
 def test_who_may_deliver_and_who_may_check(desk: Desk) -> None:

@@ -217,3 +217,8 @@ def test_a_case_closed_by_mistake_is_again_what_it_was(desk: Desk) -> None:
     checked_again = desk.ask(reopen, APPROVER)
     assert (checked_again.status, checked_again.waiting_on) == ("completion_reported", "utility")
     assert checked_again.checklist.completed_on is not None
+
+
+def test_an_approval_without_work_is_closed_without_a_question(desk: Desk) -> None:
+    case = desk.decided("VANNPOST", "approved")
+    assert desk.ask(CloseCase(case_id=case.case_id), CASEWORKER).status == "closed"

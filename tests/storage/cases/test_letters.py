@@ -113,12 +113,8 @@ def test_an_item_is_aimed_at_something_the_case_has(desk: Desk, target: str) -> 
     assert named.endswith(".pdf"), "the letter says which file"
 
 
-def test_an_item_marks_a_place_on_a_file_the_firm_sees(desk: Desk) -> None:
-    case = desk.assigned()
-    (plan,) = desk.look(case).values["pipe_map"]
-    mark = PageMark(document_id=plan, page=2, x=0.25, y=0.5)
-    ask = RequestInformation(case_id=case.case_id, missing=[MAP.model_copy(update={"mark": mark})])
-    shielded = DocumentShielded(
+def _shielded(case: CaseView, plan: str) -> DocumentShielded:
+    return DocumentShielded(
         case_id=case.case_id,
         document_id=plan,
         filename="kart.pdf",
@@ -128,6 +124,24 @@ def test_an_item_marks_a_place_on_a_file_the_firm_sees(desk: Desk) -> None:
         basis="",
         reason="",
     )
+
+
+def test_a_letter_does_not_name_a_file_the_firm_does_not_see(desk: Desk) -> None:
+    case = desk.assigned()
+    plan, sketch = case.values["pipe_map"][0], case.values["sketch"][0]
+    desk.hear(_shielded(case, plan))
+    missing = [MissingItem(text="Uleselig", target=each) for each in (plan, sketch)]
+    sent = desk.ask(RequestInformation(case_id=case.case_id, missing=missing), CASEWORKER)
+    _, seen = sent.deficiencies[0].items
+    assert list(desk.told("information_requested")[0]["about"]) == [seen.item_id]
+
+
+def test_an_item_marks_a_place_on_a_file_the_firm_sees(desk: Desk) -> None:
+    case = desk.assigned()
+    (plan,) = desk.look(case).values["pipe_map"]
+    mark = PageMark(document_id=plan, page=2, x=0.25, y=0.5)
+    ask = RequestInformation(case_id=case.case_id, missing=[MAP.model_copy(update={"mark": mark})])
+    shielded = _shielded(case, plan)
     desk.hear(shielded)
     refusal = desk.refused(ask, CASEWORKER)
     assert [(each.field, each.code) for each in refusal.errors] == [
@@ -228,10 +242,12 @@ def test_a_firm_sends_more_of_its_own_accord_at_any_open_stage(desk: Desk) -> No
     after = desk.ask(more, FIRM)
     assert (after.status, after.expected_by) == ("received", case.expected_by)
     desk.ask(more.model_copy(update={"text": "Og enda mer"}), FIRM)
+    desk.ask(SupplementCase(case_id=case.case_id, document_ids=[desk.uploaded(case)]), FIRM)
     versions = desk.ask(GetSubmissions(case_id=case.case_id), FIRM).items
     assert [(each.version, each.letter, each.text) for each in versions[1:]] == [
         (2, None, "Vi fant mer"),
         (3, None, "Og enda mer"),
+        (4, None, ""),
     ]
     assert [(file.document_id, file.field) for file in versions[1].files] == [(extra, "")]
     assert desk.told("supplement_sent")[0]["letter"] == 0

@@ -151,3 +151,34 @@ def test_a_changed_order_answers_what_a_new_one_must(desk: Desk, approved: CaseV
     order_id = desk.ask(ordering(approved), FIRM).order_id
     silent = ChangeOrder(order_id=order_id, wanted=WantedTime(day=FRIDAY), details=OrderDetails())
     assert [error.field for error in desk.refused(silent, FIRM).errors] == ["details.affected"]
+
+
+def test_a_zone_sets_its_crews_but_closes_no_days(desk: Desk) -> None:
+    assert desk.refused(SetOrderRules(closed=[FRIDAY]), ZONE).code == "RoleMissing"
+    assert desk.ask(GetOrderRules(), ZONE).closed == []
+
+
+def test_a_crew_comes_for_its_own_kind_of_work_and_is_free_again_after_it(
+    desk: Desk, approved: CaseView
+) -> None:
+    meters = Crew(code="1", name="Målerlaget", zone="sentrum", kinds=["meter"])
+    desk.ask(SetOrderRules(crews=[meters, Crew(code="2", name="Lag 2", zone="sentrum")]), ZONE)
+    first, second = (desk.ask(ordering(approved, at=hour), FIRM) for hour in (8, 10))
+    assert (first.crew, second.crew) == ("Lag 2", "Lag 2")
+    from_noon = WantedTime(day=THURSDAY, from_=time(12))
+    moved = desk.ask(MoveOrder(order_id=first.order_id, wanted=from_noon), ZONE).window
+    assert moved is not None
+    assert (moved.from_, moved.to) == (time(12), time(14, 30)), "the window that begins then"
+
+
+def test_an_urgent_order_takes_no_window_and_needs_no_number_to_ring(
+    desk: Desk, approved: CaseView
+) -> None:
+    details = OrderDetails(description="Det fosser", on_site="Ola")
+    urgent = ordering(approved).model_copy(update={"urgent": True, "details": details})
+    order = desk.ask(urgent, FIRM)
+    assert order.window is None
+    assert desk.refused(AcceptOrder(order_id=order.order_id), ZONE).facts["reason"] == "no_time"
+    with_number = OrderDetails(on_site="Ola 900 00 001")
+    calm = ordering(approved, kind="inspection").model_copy(update={"details": with_number})
+    assert desk.ask(calm, FIRM).status == "sent"

@@ -111,6 +111,7 @@ def test_an_open_case_on_the_same_property_is_a_warning(desk: Desk) -> None:
         assert desk.ask(CheckCase(case_id=other.case_id), FIRM).duplicates == []
     section = desk.draft(properties=[{**PROPERTY, "snr": 4}])
     assert desk.ask(CheckCase(case_id=section.case_id), FIRM).duplicates, "one plot"
+    assert desk.ask(CheckCase(case_id=desk.draft("FORH").case_id), FIRM).duplicates == []
     desk.ask(WithdrawCase(case_id=first.case_id), FIRM)
     assert desk.ask(CheckCase(case_id=draft.case_id), FIRM).duplicates == []
 
@@ -123,3 +124,10 @@ def test_of_another_firms_case_only_that_there_is_one(desk: Desk) -> None:
     check = desk.ask(CheckCase(case_id=draft.case_id), FIRM)
     assert [each.model_dump() for each in check.duplicates] == [{"own": False, "case": None}]
     assert CASEWORKER.name not in check.model_dump_json()
+
+
+def test_a_copy_keeps_a_planned_day_that_is_still_to_come(desk: Desk) -> None:
+    ahead = (clock.today() + timedelta(days=30)).isoformat()
+    source = desk.draft(planned_start=ahead)
+    copy = desk.ask(CreateCase(type="RORM", copy_of=source.case_id), FIRM)
+    assert copy.values["planned_start"] == ahead

@@ -164,6 +164,9 @@ def test_to_a_colleague_and_to_nobody(town: Desk) -> None:
     assert town.ask(ListCases(assignee="none"), CASEWORKER).items[0].case_id == case.case_id
     nobody = AssignCase(case_id=case.case_id, person_id="adam")
     assert town.refused(nobody, CASEWORKER).code == "NoSuchCaseworker"
+    town.hear(person("ulf", "Ulf Utenbys", 1, staff_of=[OTHER_STAFF.utility]), SYSTEM)
+    outsider = AssignCase(case_id=case.case_id, person_id="ulf")
+    assert town.refused(outsider, CASEWORKER).code == "NoSuchCaseworker"
 
 
 def test_many_cases_change_hands_at_once_and_each_is_told_of_once(town: Desk) -> None:

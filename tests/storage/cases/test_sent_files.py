@@ -56,6 +56,8 @@ def test_a_refused_message_sends_no_file_and_the_next_sends_it_once(desk: Desk) 
     assert desk.told("message_sent") == []
 
     desk.ask(RemoveFile(case_id=case.case_id, document_id=bad), FIRM)
+    once_more = RemoveFile(case_id=case.case_id, document_id=bad)
+    assert desk.refused(once_more, FIRM).code == "NothingToRemove"
     desk.ask(both.model_copy(update={"document_ids": [good]}), FIRM)
     assert [told["document_ids"] for told in desk.told("message_sent")] == [[good]]
     assert removed(desk) == [bad]

@@ -52,7 +52,7 @@ def test_an_answer_has_a_file_or_a_reason_and_names_an_open_item(desk: Desk) -> 
     case = desk.asked("Mangler kart")
     empty = desk.refused(_answer(case, Answer(item_id=_first(case))), FIRM)
     assert (empty.code, empty.errors[0].field) == ("EmptyAnswer", "answers.0.text")
-    unknown = desk.refused(_answer(case, Answer(item_id="annet", text="x")), FIRM)
+    unknown = desk.refused(_answer(case, Answer(item_id="annet", text="x", again=False)), FIRM)
     assert (unknown.code, unknown.errors[0].field) == ("UnknownItem", "answers.0.item_id")
     assert desk.look(case).deficiencies[0].items[0].state == "open", "nothing was half kept"
 

@@ -231,3 +231,10 @@ def test_a_notice_of_closing_is_void_when_the_date_has_moved_past_it(desk: Desk)
     assert (row.told_at, row.closes_after, row.closable) == (None, None, False)
     close = CloseUnanswered(case_id=case.case_id, reason=REASON)
     assert desk.refused(close, CASEWORKER).code == "ClosingNotAnnounced"
+
+
+def test_no_reminder_follows_on_the_heels_of_a_short_letter(desk: Desk) -> None:
+    desk.at(_noon(2026, 9, 7))
+    desk.asked("Mangler kart", due_on=date(2026, 9, 9))
+    desk.at(_noon(2026, 9, 8))
+    assert desk.swept("remind_of_letters") == 0

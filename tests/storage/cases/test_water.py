@@ -52,6 +52,7 @@ def test_a_case_that_ends_leaves_nobody_without_water(desk: Desk, approved: Case
     open_matters = [error.code for error in desk.refused(close, CASEWORKER).errors]
     assert open_matters == ["water_off", "work_not_done"]
     on = desk.ask(ordering(approved, FRIDAY, kind="turn_on"), FIRM)
+    assert [error.code for error in desk.refused(close, CASEWORKER).errors] == ["work_not_done"]
     other = desk.ask(ordering(approved, FRIDAY, kind="inspection"), FIRM)
     open_matters = [error.code for error in desk.refused(close, CASEWORKER).errors]
     assert open_matters == ["somebody_comes", "work_not_done"]
@@ -75,6 +76,10 @@ def test_a_turn_on_goes_with_the_shutting_off_it_belongs_to(desk: Desk, approved
 
 def test_nobody_is_left_without_water_unasked(desk: Desk, approved: CaseView) -> None:
     shut_off(desk, approved)
+    desk.ask(ordering(approved, FRIDAY, at=None, kind="inspection"), FIRM)
+    neighbour = desk.decided(outcome="approved")
+    desk.ask(ordering(neighbour, date(2026, 9, 14)), FIRM)
+    desk.ask(ordering(neighbour, date(2026, 9, 15), kind="turn_on"), FIRM)
     dry = ListOrders(water_off=True)
     assert [each.kind for each in desk.ask(dry, ZONE).items] == ["shut_off"]
     on = desk.ask(ordering(approved, FRIDAY, kind="turn_on"), FIRM)
@@ -221,3 +226,17 @@ def test_it_is_shut_off_before_it_is_turned_on_whoever_moves_what(
     ):
         assert [error.code for error in desk.refused(change, who).errors] == ["after_turn_on"]
     assert desk.ask(GetOrder(order_id=off.order_id), FIRM).window == off.window
+
+
+def test_what_was_carried_out_is_not_called_off_with_what_is_given_up(
+    desk: Desk, approved: CaseView
+) -> None:
+    shut_off(desk, approved)
+    spare, on = (desk.ask(ordering(approved, FRIDAY, kind="turn_on"), FIRM) for _ in range(2))
+    desk.ask(CancelOrder(order_id=spare.order_id), FIRM)
+    assert desk.told("order_cancelled")[-1]["turn_on_missing"] is False, "the other still stands"
+    desk.ask(CompleteOrder(order_id=on.order_id), ZONE)
+    again = desk.ask(ordering(approved, FRIDAY), FIRM)
+    desk.ask(CancelOrder(order_id=again.order_id), FIRM)
+    done = desk.ask(DeliverCompletion(case_id=approved.case_id), FIRM)
+    assert sorted(each.status for each in done.orders) == ["cancelled"] * 2 + ["done"] * 2

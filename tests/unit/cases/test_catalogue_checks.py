@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import copy
 from collections.abc import Callable
+from datetime import UTC, datetime
 from typing import Any
 
 import pytest
@@ -11,6 +12,7 @@ import pytest
 from services.cases.catalogue.case_type import CaseType
 from services.cases.catalogue.faults import CatalogueInvalid
 from services.cases.catalogue.files import HERE, read_type, read_types
+from services.cases.catalogue.form_check import required
 from services.cases.contract.types.enums import FaultCode
 
 Source = dict[str, Any]
@@ -179,6 +181,8 @@ SPOILT: list[tuple[FaultCode, str, Callable[[Source], object]]] = [
     ("rule_kind", "rules.0", lambda s: _rule(s, fields=["n"])),
     ("rule_kind", "rules.0", lambda s: _rule(s, kind="sum")),
     ("rule_kind", "rules.0", lambda s: _rule(s, days=3)),
+    ("rule_kind", "rules.0", lambda s: _rule(s, kind="within", days=3, fields=["n"] * 3)),
+    ("unknown_key", "deadline.more", lambda s: s.update(deadline={"weeks": 1, "more": CHOICE})),
     ("rule_field", "work.duties.0.counted_from", lambda s: _duty(s, counted_from="kind")),
     ("no_earlier_field", "work.duties.0.shown_when", lambda s: _duty(s, shown_when={"x": ["a"]})),
     ("wrong_value", "lifecycle", lambda s: s.update(lifecycle="unknown")),
@@ -193,9 +197,18 @@ def test_a_sound_type_is_taken() -> None:
     assert CaseType(copy.deepcopy(GOOD)).definition.code == "TEST"
 
 
-def test_a_rule_over_a_column_is_sound() -> None:
+def test_a_type_may_be_open_for_a_while() -> None:
+    january = {"opens_at": "2026-01-01T00:00:00Z", "closes_at": "2026-02-01T00:00:00Z"}
+    definition = CaseType(copy.deepcopy(GOOD) | january).definition
+    days = ((2025, 12, 31), (2026, 1, 1), (2026, 1, 31), (2026, 2, 1))
+    is_open = [definition.is_open(datetime(*day, tzinfo=UTC)) for day in days]
+    assert is_open == [False, True, True, False]
+
+
+@pytest.mark.parametrize("when", [{}, {"kind": ["a"]}])
+def test_a_rule_over_a_column_is_sound(when: dict[str, list[str]]) -> None:
     source = copy.deepcopy(GOOD)
-    _rule(source)
+    _rule(source, when=when)
     assert CaseType(source).definition.rules
 
 
@@ -288,6 +301,13 @@ steps:
   fields:
   - {block: owner, required: false, with: {owner_name: {required: true}}}
 """
-    required = {f["name"]: f["required"] for f in read_type(text)["steps"][0]["fields"]}
-    assert required.pop("owner_name") is True
-    assert set(required.values()) == {False}
+    needed = {f["name"]: f["required"] for f in read_type(text)["steps"][0]["fields"]}
+    assert needed.pop("owner_name") is True
+    assert set(needed.values()) == {False}
+
+
+def test_an_answer_is_required_only_when_its_condition_holds() -> None:
+    source = copy.deepcopy(GOOD)
+    _fields(source)[2].update(shown_when={}, required_when={"kind": ["a"]})
+    more = CaseType(source).fields["more"]
+    assert [required(more, {"kind": kind}) for kind in "ab"] == [True, False]

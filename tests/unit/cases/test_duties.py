@@ -25,6 +25,7 @@ RETURNED = DutyTerms(code="meter", label=WORDS, help=WORDS, follows="completion"
         (RETURNED, "awaiting_approval", "approved", False),
         (RETURNED, "under_construction", "completion_reported", True),
         (RETURNED, "approved", "closed", True),
+        (RETURNED, "approved", "under_construction", False),
         (RETURNED, "in_progress", "closed", False),
         (RETURNED, "refused", "closed", False),
     ],

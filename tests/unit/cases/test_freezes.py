@@ -8,7 +8,7 @@ from datetime import date, datetime, timedelta
 import pytest
 
 from services.cases.contract.types.enums import FreezeState, Switch
-from services.cases.domain.freezes import frozen_until, moved_due, state_at
+from services.cases.domain.freezes import frozen_until, moved_due, overlap, state_at
 from services.chassis.clock import OSLO
 from services.chassis.norway import end_of_day
 
@@ -79,3 +79,11 @@ def test_a_date_moved_into_the_next_freeze_moves_on() -> None:
     )
     moved = moved_due(end_of_day(date(2023, 3, 1)), [following, Planned()])
     assert moved == end_of_day(date(2023, 3, 23))
+
+
+def test_two_overlap_when_they_stop_the_same_thing_at_the_same_time() -> None:
+    following = Planned(starts_at=ENDS, ends_at=ENDS + timedelta(days=1))
+    assert not overlap(Planned(), following)
+    assert not overlap(following, Planned())
+    assert overlap(Planned(), replace(following, starts_at=ENDS - MOMENT))
+    assert not overlap(Planned(), Planned(blocks=["orders"]))

@@ -26,6 +26,7 @@ ROW: dict[LegacyColumn, str] = {
 @pytest.fixture(scope="module")
 def words() -> Vocabulary:
     explained = {("type", "sanitærsøknad"): "SAN", ("status", "i bero"): "in_progress"}
+    explained |= {("type", "graving"): "NO-LONGER-OFFERED"}
     return vocabulary([CaseType(source) for source in read_types()], explained, "4601")
 
 
@@ -79,6 +80,7 @@ def test_a_property_in_one_column_or_in_several(
     [
         ({"type": "Graving"}, {"type": "word_unknown"}),
         ({"status": ""}, {"status": "missing"}),
+        ({"received": ""}, {"received": "missing"}),
         ({"status": "Uttalelse gitt"}, {"status": "status_of_another_type"}),
         ({"received": "i fjor"}, {"received": "date_invalid"}),
         ({"received": "12.03.0219"}, {"received": "date_invalid"}),
@@ -101,6 +103,12 @@ def test_what_keeps_a_row_out(
 
 
 def test_a_case_that_has_ended_may_lack_firm_and_property(words: Vocabulary) -> None:
-    said = {"status": "Avsluttet", "orgnr": "", "gnr": ""}
+    said = {"status": "Avsluttet", "ended": "12.03.2019", "orgnr": "", "gnr": ""}
     assert understood(words, **said).has_ended
     assert faults(words, **said) == {"orgnr": "orgnr_missing", "gnr": "property_missing"}
+
+
+def test_a_status_means_what_it_was_explained_as_and_nothing_else() -> None:
+    explained = {("status", "i bero"): "in_progress", ("status", "arkiv"): "closed"}
+    known = vocabulary([], explained, "4601").statuses
+    assert (known["i bero"], known["arkiv"]) == ("in_progress", "closed")

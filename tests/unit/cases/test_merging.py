@@ -47,6 +47,7 @@ def test_each_field_goes_to_whoever_changed_it(
         (["a", "b"], ["a"], ["b"], None),
         (None, ["b"], ["c"], ["c", "b"]),
         (["a"], ["a", "b"], None, ["b"]),
+        (None, ["b", "c"], ["b"], ["b", "c"]),
     ],
 )
 def test_files_two_added_both_stay_and_what_either_removed_is_gone(

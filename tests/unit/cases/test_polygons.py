@@ -21,6 +21,7 @@ HORSESHOE: list[Point] = [(0, 0), (10, 0), (10, 10), (7, 10), (7, 3), (3, 3), (3
         (SQUARE, (5, 10), True),
         (SQUARE, (10.01, 5), False),
         (SQUARE, (-5, 10), False),
+        (SQUARE, (10, 15), False),
         (HORSESHOE, (5, 2), True),
         (HORSESHOE, (5, 5), False),
         (HORSESHOE, (1, 9), True),

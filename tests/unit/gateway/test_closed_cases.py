@@ -84,3 +84,16 @@ async def test_what_a_closed_case_takes_no_more_of_is_not_asked_for(
     assert "Se dokumentasjonen" in page
     assert "Lever dokumentasjon" not in page
     assert "Har dere vedlegg, sender dere dem i en melding" in page
+
+
+@pytest.mark.parametrize(
+    "kind",
+    [{"case_class": "application", "order_kinds": ["shut_off"]}, {"case_class": "notice"}],
+    ids=["an application", "a notice without work"],
+)
+async def test_only_a_notice_of_work_waits_to_be_accepted(
+    client: AsyncClient, bus: Bus, kind: dict[str, Any]
+) -> None:
+    bus.open_session("kari", KARI)
+    show_case(bus, _step("close", "closed"), status="closed", waiting_on="nobody", **kind)
+    assert NOT_APPROVED not in (await client.get("/saker/case-1", headers=by_cookie("kari"))).text

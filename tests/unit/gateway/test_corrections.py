@@ -21,6 +21,7 @@ SERVICES = [Choice(value=each, label={**WORDS, "nb": each}) for each in ("water"
 FIELDS = [
     FieldView(name="where", type="properties", label=WORDS),
     FieldView(name="services", type="choices", label=WORDS, choices=SERVICES),
+    FieldView(name="plan", type="attachment", label=WORDS),
 ]
 OLD = {"kommunenr": "4601", "gnr": 164, "bnr": 110, "address": "Storgata 5"}
 RIGHT = {"kommunenr": "4601", "gnr": "35", "bnr": "71"}
@@ -33,9 +34,9 @@ def _item(number: int, target: str) -> dict[str, Any]:
 
 @pytest.fixture
 def asked(bus: Bus) -> Bus:
-    """A letter about each field."""
+    """A letter about each field, and about none."""
     bus.open_session("kari", KARI)
-    items = [_item(1, "where"), _item(2, "services")]
+    items = [_item(1, "where"), _item(2, "services"), _item(3, "plan"), _item(4, "")]
     letter = {"number": 1, "severity": "minor", "sent_at": clock.now(), "due_at": clock.now()}
     view = show_case(
         bus,
@@ -58,6 +59,7 @@ async def test_properties_and_several_choices_have_their_own_fields(
     page = (await client.get("/saker/case-1", headers=headers)).text
     assert 'name="answers.i1.value.0.gnr"' in page
     assert 'type="checkbox" name="answers.i2.value" value="foul"' in page
+    assert "answers.i3.value" not in page, "files have a box of their own"
     typed = {f"answers.i1.value.0.{part}": value for part, value in RIGHT.items()}
     typed["answers.i2.value"] = "foul"
     more = await client.post(
@@ -91,3 +93,12 @@ async def test_no_answer_is_sent_without_a_file_that_was_refused(
     assert (refused.status_code, asked.of(SupplementCase)) == (422, [])
     assert len(asked.of(StartUpload)) == 2, "one that is refused keeps no other back"
     assert "plan.exe ble ikke tatt med." in refused.text
+
+
+async def test_a_file_alone_is_an_answer(client: AsyncClient, asked: Bus) -> None:
+    typed = {"answers.i3.documents": "document-1"}
+    await client.post("/saker/case-1/svar", data=typed, headers=by_cookie("kari"))
+    (sent,) = asked.of(SupplementCase)
+    assert [(each.item_id, each.document_ids) for each in sent.request.answers] == [
+        ("i3", ["document-1"])
+    ]

@@ -77,3 +77,9 @@ async def test_our_own_page_can(client: AsyncClient) -> None:
     for attribute in ("HttpOnly", "Secure", "SameSite=lax", "Path=/"):
         assert attribute in cookie
     assert "attempt" not in answer.json()
+
+
+async def test_an_api_client_may_come_from_any_site(client: AsyncClient) -> None:
+    """No browser sends its token along unasked."""
+    headers = by_token("kari") | {"Origin": "https://example.org"}
+    assert (await client.delete(OTHER, headers=headers)).status_code == 204

@@ -102,3 +102,18 @@ async def test_the_same_file_twice_in_one_field_is_told(client: AsyncClient, bus
     address = "/saker/case-1/filer/kart"
     page = (await client.get(address, params=chosen, headers=by_cookie("kari"))).text
     assert re.findall("Dette er den samme filen som (.*?pdf)", page) == ["1.pdf"]
+
+
+async def test_a_file_that_was_removed_leaves_the_page_and_none_is_compared_unread(
+    client: AsyncClient, bus: Bus
+) -> None:
+    bus.open_session("kari", KARI)
+    unread = [
+        document(at, f"{at}.pdf", "ANNET", b"").model_copy(update={"sha256": None}) for at in (1, 2)
+    ]
+    bus.answer(ListDocuments, DocumentList(items=unread))
+    chosen = {"kart": ["document-1", "document-2", "removed"]}
+    address = "/saker/case-1/filer/kart"
+    page = (await client.get(address, params=chosen, headers=by_cookie("kari"))).text
+    assert re.findall('id="fil-([^"]*)" hx-swap-oob="delete"', page) == ["removed"]
+    assert "den samme filen" not in page

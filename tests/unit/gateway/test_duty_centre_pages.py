@@ -234,6 +234,20 @@ async def test_a_shift_over_a_public_holiday_says_so(
     assert ("Med helligdag" in page) == is_marked
 
 
+async def test_only_ones_own_shifts_can_be_swapped(staff_client: AsyncClient, bus: Bus) -> None:
+    person = PersonOnCall(person_id="vigdis", name="Vigdis Vakt", phone=None)
+    starts_at = datetime(2028, 5, 8, 6, tzinfo=UTC)
+    shift = Watch(
+        line="first", starts_at=starts_at, ends_at=starts_at + timedelta(days=2), person=person
+    )
+    roster = RosterView(roster_id="first", rotations=[], overrides=[], shifts=[shift])
+    bus.answer(ListRosters, Rosters(items=[roster], flaws=[], swaps=[], people=[], phones=[]))
+    for reader in (VIGDIS, BIRGIT):
+        bus.open_session(reader.user_id, reader, "operator")
+        page = (await staff_client.get("/vaktplan", headers=by_cookie(reader.user_id))).text
+        assert ('action="/vaktplan/bytte"' in page) is (reader is VIGDIS)
+
+
 async def test_a_rotation_is_saved_as_the_form_has_it(staff_client: AsyncClient, bus: Bus) -> None:
     bus.open_session("vigdis", VIGDIS, "operator")
     begins_on = clock.today()

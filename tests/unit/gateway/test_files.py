@@ -162,6 +162,8 @@ async def test_a_range_and_its_condition(client: AsyncClient) -> None:
     part = await client.get("/api/v1/documents/d/content", headers=wanted)
     assert (part.status_code, part.content) == (206, b"0123456789")
     assert part.headers["content-range"] == f"bytes 9-18/{len(CONTENT)}"
+    same = wanted | {"If-Range": part.headers["etag"]}
+    assert (await client.get("/api/v1/documents/d/content", headers=same)).status_code == 206
     changed = wanted | {"If-Range": '"other"'}
     whole = await client.get("/api/v1/documents/d/content", headers=changed)
     assert (whole.status_code, whole.content) == (200, CONTENT)

@@ -92,3 +92,12 @@ async def test_enrolment_explains_itself_in_the_utility_s_own_words(
     assert "To trinn gjør det vanske" in own.text, (
         "a utility that says nothing has the portal's words"
     )
+
+
+async def test_a_persons_number_is_not_searched_for_but_a_firms_is(
+    client: AsyncClient, bus: Bus
+) -> None:
+    page = await client.get("/finn-firma?q=018190 00049")
+    assert 'value="018190' not in page.text
+    await client.get("/finn-firma?q=311153056")
+    assert [asked.request.q for asked in bus.of(FindFirms)] == ["311153056"]

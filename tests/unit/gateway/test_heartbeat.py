@@ -49,6 +49,8 @@ async def test_it_stops_while_any_step_is_a_minute_late(
     told.assert_called_once()
     assert told.call_args.args == (WATCHER,)
 
+    lane.drain.add(EmergencyReport(reference="A-333333", reported_at=clock.now(), **FACTS))
+    assert await beating.late() == [], "one that has just come is not late"
     minute_ago = clock.now() - timedelta(seconds=61)
     lane.drain.add(EmergencyReport(reference="A-222222", reported_at=minute_ago, **FACTS))
     os.utime(vouched, (minute_ago.timestamp(), minute_ago.timestamp()))

@@ -61,6 +61,8 @@ async def test_a_status_is_recorded(client: AsyncClient, bus: Bus) -> None:
     assert call.request == RecordDeliveryStatus(
         provider_id="SM1", delivery_id="d1", status="undelivered", error="30003"
     )
+    silent = await provider(client, "/hooks/twilio/status?delivery=d1", {"MessageSid": "SM1"})
+    assert (silent.status_code, len(bus.of(RecordDeliveryStatus))) == (204, 1)
 
 
 async def test_the_provider_tries_again_while_notify_is_away(client: AsyncClient) -> None:
@@ -197,6 +199,7 @@ async def test_what_only_notify_has_is_read_out_with_danger_water_and_who_says_s
         "Kritisk hendelse. Fare: strøm, undergraving. Vannet er stengt. Eksempelveien 14. "
         "Meldt av rørlegger. Vannet spruter opp av gaten. Trykk 1"
     ) in heard.text
+    assert ">Kritisk hendelse." in heard.text, "nobody has asked for this call"
     bus.answer(HearIncident, Alarm(report=report, taken_by="Dagfinn Vakt"))
     late = await provider(client, "/hooks/twilio/voice/announce?ref=A-222222", {"CallSid": "CA1"})
     assert "Dagfinn Vakt har allerede tatt hendelsen." in late.text
@@ -246,3 +249,14 @@ async def test_other_texts_are_answered_by_notify_alone(client: AsyncClient, bus
     bus.answer(AcknowledgeByText, TextAnswer(outcome="not_understood", said="Svar bare 1."))
     assert "Svar bare 1." in (await provider(client, "/hooks/twilio/sms", told)).text
     assert {call.request.is_one for call in bus.of(AcknowledgeByText)} == {False}
+
+
+@pytest.mark.parametrize(
+    ("reference", "digit"),
+    [("notice", "1"), ("notice", "2"), ("notice", "3"), ("T-222222", "3")],
+)
+async def test_only_an_incident_is_taken_and_only_a_real_one_passed_on(
+    client: AsyncClient, bus: Bus, reference: str, digit: str
+) -> None:
+    assert "Den tasten virker ikke her." in await press(client, reference, digit)
+    assert bus.of(AcknowledgeIncident) == bus.of(PassOnIncident) == []

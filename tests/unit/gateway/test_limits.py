@@ -66,6 +66,8 @@ async def test_a_nul_in_the_address(client: AsyncClient, address: str) -> None:
     [
         ("POST", "/api/v1/cases", b"multipart/form-data", JSON_LIMIT),
         ("PUT", "/api/v1/uploads/u/parts/1", b"", PART_LIMIT),
+        ("PUT", "/api/v1/cases/1/form", b"application/json", JSON_LIMIT),
+        ("POST", "/api/v1/emergencies/A-222222/photos", b"application/json", JSON_LIMIT),
         ("POST", "/api/v1/survey-checks", b"multipart/form-data", PART_LIMIT + 4096),
         ("POST", "/saker/1", b"multipart/form-data; boundary=x", FORM_LIMIT),
         ("POST", "/saker/1", b"application/x-www-form-urlencoded", JSON_LIMIT),

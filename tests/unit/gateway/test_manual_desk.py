@@ -78,6 +78,9 @@ async def test_what_an_editor_writes_is_read_and_found_at_once_and_stays(
     assert re.findall(r'class="cover" href="([^"]+)"', found)[0] == "/hjelp/gebyrer"
     contents = (await client.get("/hjelp")).text
     assert contents.index("Velkommen til oss") < contents.index("Gebyrer")
+    assert (contents.count("Velkommen til oss"), contents.count("Gebyrer")) == (1, 1)
+    await client.get("/hjelp?q=parkeringsbot&takk=1")
+    assert len(bus.of(NoteManualQuestion)) == 1, "what was noted is not asked once more"
     bus.answer(ListManualChapters, ServiceUnavailable("notify"))
     bus.tell(ManualChanged(slug="gebyrer", number=2, dropped=False))
     assert "Oppdatert" in (await client.get("/hjelp/kom-i-gang")).text
@@ -102,6 +105,8 @@ async def test_an_editor_sees_what_is_asked_and_what_has_changed(
     assert "Portalens tekst er endret" in page
     assert 'Under <a href="/nedetid">' in page, "the portal's own, to compare with"
     shipped = (await staff_client.get("/hjelpesider/vakt", headers=RAVN)).text
+    current = (await staff_client.get("/hjelpesider/nyheter", headers=RAVN)).text
+    assert "Portalens tekst er endret" not in current
     assert "# Når telefonen ringer" in shipped
     assert 'value="akutt hendelse, alarm' in shipped
 
@@ -131,6 +136,8 @@ async def test_an_answer_is_a_page_that_the_question_finds(
     assert [each.request.words for each in bus.of(SettleManualQuestion)] == ["hva koster det"]
     seen = await staff_client.post("/hjelpesider/vakt/forhandsvis", data=said, headers=RAVN)
     assert seen.text.count("<h1>Hva koster det</h1>") == 1
+    await staff_client.post("/hjelpesider/ny", data=said | {"title.nb": "Nedetid"}, headers=RAVN)
+    assert bus.of(WriteManualChapter)[-1].request.slug == "nedetid-2", "the portal's own stays"
 
 
 async def test_it_is_printed_once_for_each_text_with_what_concerns_the_reader(

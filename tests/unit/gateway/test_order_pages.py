@@ -163,6 +163,8 @@ async def test_whoever_came_too_late_for_a_window_finds_the_next_one_chosen(
     page = (await client.post(address, data=said, headers=by_cookie("kari"))).text
     [chosen] = re.findall(r'name="window" value="([^"]*)" checked', page)
     assert chosen == f"{SATURDAY}T10:00"
+    other = await client.get("/saker/case-1/bestill", headers=by_cookie("kari"))
+    assert re.findall(r"type=(\w+)", other.text) == ["inspection"], "all that the case offers"
 
 
 async def test_water_is_ordered_off_and_on_again_in_one_form(client: AsyncClient, bus: Bus) -> None:

@@ -83,6 +83,8 @@ async def test_only_the_last_few_are_named(client: AsyncClient) -> None:
     headers["Cookie"] += "; __Host-taken=a.b.c.<d>.e.f"
     answer = await client.post("/visninger/v/slett", data={"key": "g"}, headers=headers)
     assert answer.headers["set-cookie"].startswith("__Host-taken=b.c.e.f.g;")
+    again = await client.post("/visninger/v/slett", data={"key": "f"}, headers=headers)
+    assert again.headers["set-cookie"].startswith("__Host-taken=b.c.e.f.g;"), "each is named once"
 
 
 @pytest.mark.parametrize(
@@ -99,3 +101,7 @@ async def test_an_address_that_only_takes_forms_leads_to_their_page(
 ) -> None:
     answer = await client.get(sent_to, headers=by_cookie("first"))
     assert (answer.status_code, answer.headers["location"]) == (303, page)
+
+
+async def test_a_form_sent_to_an_address_that_takes_none_is_refused(client: AsyncClient) -> None:
+    assert (await client.post("/kalender", headers=by_cookie("first"))).status_code == 405

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
+from datetime import timedelta
 from typing import Any
 
 import pytest
@@ -86,3 +87,27 @@ async def test_a_firm_that_was_asked_something_is_not_told_to_lean_back(
     page = (await client.get("/saker/case-1", headers=by_cookie("kari"))).text
     assert (NOTHING_TO_DO in page) is not waits
     assert ("Vi har spurt dere om noe" in page) is waits
+
+
+async def test_a_firm_that_only_reads_the_case_is_offered_no_message(
+    client: AsyncClient, bus: Bus
+) -> None:
+    bus.open_session("kari", KARI)
+    bus.answer(ListMessages, _said())
+    for standing, writes in (("contribute", True), ("read", False)):
+        show_case(bus, standing=standing)
+        page = (await client.get("/saker/case-1", headers=by_cookie("kari"))).text
+        assert ('action="/saker/case-1/melding"' in page) is writes
+
+
+async def test_what_was_sent_before_a_question_does_not_answer_it(
+    client: AsyncClient, bus: Bus
+) -> None:
+    bus.open_session("kari", KARI)
+    asked = _said(("utility", "question"))
+    bus.answer(ListMessages, asked)
+    for minutes, waits in ((-1, True), (1, False)):
+        at = asked.items[0].at + timedelta(minutes=minutes)
+        show_case(bus, MORE.model_copy(update={"at": at}))
+        page = (await client.get("/saker/case-1", headers=by_cookie("kari"))).text
+        assert ("Vi har spurt dere om noe" in page) is waits

@@ -121,3 +121,13 @@ async def test_a_firm_hears_that_a_document_was_shielded_to_fetch_its_page_anew(
     ground = {"media_type": None, "basis": "SIKRING", "reason": "Fordi"}
     bus.tell(DocumentShielded(case_id="case-1", **said, **ground), sequence=2)
     assert kari.taken() == [case_note("case-1", 2)], "thin: no name, no ground"
+
+
+async def test_a_firm_that_never_was_on_the_case_hears_of_nobody_leaving_it(
+    gateway: Gateway, bus: Bus
+) -> None:
+    third = OLA.model_copy(update={"firm_id": "firm-3"})
+    stream = await stream_of(gateway, bus, third)
+    for sequence in (1, 2):  # the first time nothing is known of the case yet
+        bus.tell(PartyEnded(**about(party=RIVAL, role="PRO")), sequence=sequence)
+    assert stream.taken() == []

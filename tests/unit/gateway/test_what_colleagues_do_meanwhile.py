@@ -80,6 +80,10 @@ async def test_a_report_is_corrected_with_the_severity_it_has_by_now(
     assert re.findall(r'name="severity" value="(\d)" checked', form) == ["1"]
     assert "<h1>Endre meldingen</h1>" in form
     assert "Du har hendelsen når du lagrer" not in form, "a colleague who has it keeps it"
+    bus.answer(GetIncident, known)
+    unwritten = (await staff_client.get(address, headers=by_cookie("vigdis"))).text
+    assert re.findall(r'name="severity" value="(\d)" checked', unwritten) == []
+    assert "Vakten svarte." not in unwritten, "nobody has written the report yet"
 
 
 async def test_a_number_a_colleague_saved_meanwhile_stands_beside_what_was_typed(
@@ -141,7 +145,9 @@ async def test_the_list_says_what_waits_to_be_released_and_what_is_told_though_i
         desk=desk,
         **texts,
     )
-    bus.answer(ListPublicNotices, PublicNotices(items=[draft]))
+    by_one = desk.model_copy(update={"two_persons": False, "written_by": "Eva Alene"})
+    ordinary = draft.model_copy(update={"notice_id": "n3", "desk": by_one})
+    bus.answer(ListPublicNotices, PublicNotices(items=[draft, ordinary]))
     closed = IncidentNotice(
         notice_id="n2",
         title={"nb": "Vannet er stengt: Torget"},
@@ -149,13 +155,16 @@ async def test_the_list_says_what_waits_to_be_released_and_what_is_told_though_i
         holds=True,
         may_end=True,
     )
-    known = incident("A-222222", "Torget").model_copy(update={"notices": [closed]})
+    lasting = closed.model_copy(update={"notice_id": "n4", "may_end": False})
+    known = incident("A-222222", "Torget").model_copy(update={"notices": [closed, lasting]})
     bus.answer(GetIncident, known)
     address, headers = "/hendelser?lukket=A-222222", by_cookie("vigdis")
     page = (await staff_client.get(address, headers=headers)).text
     assert "Dagfinn Døgnvakt har skrevet meldingen, og en annen må publisere den." in page
     assert "Vannet er stengt: Torget" in page
     assert "/driftsmeldinger/ny?etter=n2&amp;slag=water_back" in page
+    assert "Eva Alene" not in page, "hers waits for nobody else"
+    assert "etter=n4" not in page
 
 
 @pytest.mark.parametrize(

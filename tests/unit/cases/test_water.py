@@ -1,0 +1,40 @@
+"""How the water stands, by the orders of a case."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass, field
+from datetime import UTC, datetime
+
+import pytest
+
+from services.cases.contract.types.enums import OrderKind, OrderStatus
+from services.cases.contract.types.orders import OrderEntry
+from services.cases.domain.water import Water
+
+THURSDAY, FRIDAY = (datetime(2026, 9, day, 8, tzinfo=UTC) for day in (10, 11))
+
+
+@dataclass(frozen=True)
+class Order:
+    """One that nobody has carried out."""
+
+    kind: OrderKind
+    status: OrderStatus
+    starts_at: datetime | None
+    log: list[OrderEntry] = field(default_factory=list)
+
+
+@pytest.mark.parametrize(("other", "needless"), [("sent", False), ("rejected", True)])
+def test_a_turn_on_is_needed_while_any_shutting_off_stands(
+    other: OrderStatus, needless: bool
+) -> None:
+    orders = [Order("shut_off", status, THURSDAY) for status in ("cancelled", other)]
+    assert Water(orders).leaves_nothing_to_turn_on is needless
+
+
+def test_only_a_shutting_off_with_a_later_time_is_backwards() -> None:
+    on = Order("turn_on", "sent", THURSDAY)
+    assert Water([on, Order("shut_off", "sent", FRIDAY)]).is_planned_backwards
+    assert not Water([on]).is_planned_backwards
+    assert not Water([Order("shut_off", "sent", THURSDAY)]).is_planned_backwards
+    assert not Water([on, Order("shut_off", "sent", None)]).is_planned_backwards

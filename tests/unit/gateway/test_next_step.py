@@ -1,0 +1,48 @@
+"""What a caseworker is told to do now with a case."""
+
+from __future__ import annotations
+
+from typing import Any
+
+import pytest
+
+from gateway.portals.operator.pages.case import next_step
+from services.chassis import clock
+from tests.unit.gateway.bus import Bus
+from tests.unit.gateway.cases import show_case
+from tests.unit.gateway.people import SIGRID
+
+NOW = clock.now()
+TO_TAKE = {"status": "received", "actions": [{"name": "assign", "enabled": True}]}
+
+
+def _appealed(state: str, **more: Any) -> dict[str, Any]:
+    by = {"person_id": "kari", "name": "Kari"}
+    appeal = {"text": "Uenig", "by": by, "received_at": NOW, "status_before": "refused"}
+    return {"status": "appealed", "appeal": {**appeal, "state": state, **more}}
+
+
+@pytest.mark.parametrize(
+    ("case", "said"),
+    [
+        ({"status": "appealed"}, "next.operator.appealed"),
+        (_appealed("in_time"), "next.operator.appealed"),
+        (_appealed("in_time", prepared_at=NOW), "appeals.to_send"),
+        (_appealed("sent_on", prepared_at=NOW), "appeals.awaited"),
+        (
+            _appealed("sent_on", prepared_at=NOW, settled_at=NOW) | {"status": "refused"},
+            "next.operator.refused",
+        ),
+        ({"status": "approved", "waiting_on": "firm"}, "work.mend_staff"),
+        ({"status": "approved"}, "work.look_again_staff"),
+        ({"status": "approved", "question": True}, "next.operator.approved"),
+        (
+            {"status": "information_requested", "waiting_on": "firm"},
+            "next.operator.information_requested",
+        ),
+        (TO_TAKE | {"caseworker": {"person_id": "sigrid", "name": "S"}}, "next.yours.assign"),
+        (TO_TAKE | {"caseworker": {"person_id": "sara", "name": "S"}}, "next.operator.received"),
+    ],
+)
+def test_it_follows_from_how_the_case_stands(bus: Bus, case: dict[str, Any], said: str) -> None:
+    assert next_step(show_case(bus, **case), SIGRID) == said

@@ -33,7 +33,7 @@ from services.notify.contract.operations.sign_ups import (
     SignUpForSeminar,
 )
 from services.notify.contract.types.seminars import OwnFeedback
-from tests.storage.notify.case_events import approved
+from tests.storage.notify.case_events import approved, registered
 from tests.storage.notify.desk import OTHER_UTILITY, SYSTEM, UTILITY, Desk, staff
 from tests.storage.notify.seminars import (
     ANSWER_BY,
@@ -75,10 +75,12 @@ def test_firms_of_the_professions_are_invited_once_unless_they_said_no(desk: Des
         emails = {"post": f"post@{name}.example"}
         desk.hear(approved(**own, emails=emails))
     neighbours = approved(firm_id="nabo", emails={"post": "post@nabo.example"})
+    desk.hear(registered())
     desk.hear(neighbours, utility=OTHER_UTILITY)
     subjects(desk)
     no_thanks = firm("nei")
     assert not desk.ask(ChooseSeminarMail(wanted=False), no_thanks).wanted
+    desk.ask(ChooseSeminarMail(wanted=True), firm("grav"))
     for name, wanted in (("nei", True), ("ror", False)):  # said to the neighbour, it counts there
         desk.ask(ChooseSeminarMail(wanted=wanted), firm(name, utility=OTHER_UTILITY))
     slug = publish(desk, plan(slots=[MORNING]))
@@ -102,7 +104,11 @@ def test_firms_of_the_professions_are_invited_once_unless_they_said_no(desk: Des
     hold(desk)
     assert desk.refused(invite, EDITOR) == "SignUpClosed"
     assert [facts for _, facts in desk.trail("seminar_invitation")] == [{"firms": 2}, {"firms": 1}]
-    assert [facts["wanted"] for _, facts in desk.trail("seminar_mail_chosen")] == [False, True]
+    assert [facts["wanted"] for _, facts in desk.trail("seminar_mail_chosen")] == [
+        False,
+        True,
+        True,
+    ]
 
 
 def test_who_has_not_answered_is_reminded_once_and_says_no_from_the_mail(desk: Desk) -> None:
@@ -148,6 +154,7 @@ def test_a_firm_has_the_seminars_it_has_seats_at(desk: Desk) -> None:
     slug = publish(desk, plan(slots=[{**MORNING, "capacity": 2}]))
     for name in ("kom", "vent"):
         come(desk, slug, 2, name)
+    come(desk, publish(desk, plan(day=DAY + timedelta(days=1))), 2, "kom")
     asked = ListOwnSeminars(after=clock.today(), before=DAY)
     for name, found in (("kom", [slug]), ("vent", [])):
         assert [each.slug for each in desk.ask(asked, firm(name)).items] == found
@@ -160,6 +167,7 @@ def test_who_has_seats_is_reminded_the_day_before_and_forgotten_after_three_mont
     slug = publish(known, plan(slots=[{**MORNING, "capacity": 4}]))
     known.ask(SignUpForSeminar(slug=slug, slot=1, headcount=4, names=["Ada"], needs="Rampe"), NORA)
     come(known, slug, 1, "ny")
+    known.hear(approved(firm_id="ny", emails={"post": "post@ny.example"}))
     subjects(known)
 
     def swept() -> tuple[int, int]:
@@ -277,6 +285,7 @@ def test_questions_and_feedback_are_followed_up_until_each_is_settled(
     assert (shown.question, shown.answer) == ("Hva med vannmålere?", "De bestilles her.")
     own = {entry.what for entry in known.ask(ExportMine(), NORA).items}
     assert {"sign_up", "remark"} <= own
+    assert known.ask(ExportMine(), firm(user_id="odd")).items == []
     elsewhere = known.ask(ExportMine(), firm(user_id="nora", utility=OTHER_UTILITY)).items
     assert not {"sign_up", "remark"} & {entry.what for entry in elsewhere}
     assert [facts for _, facts in known.trail("seminar_feedback")] == [{"useful": 2}, {"useful": 4}]

@@ -100,16 +100,19 @@ def test_it_is_not_closed_with_the_water_off_unless_somebody_says_so(watch: Desk
     watch.ask(report())
     for step in ("shut_off", "start_repair"):
         watch.ask(RecordStep(reference=REFERENCE, step=step), DUTY)
+    watch.ask(report(reference="A-222222", source="other"))
+    watch.ask(RecordStep(reference="A-222222", step="shut_off"), DUTY)
+    watch.ask(ResolveIncident(reference="A-222222", note="Tettet", water="on"), DUTY)
     closing = ResolveIncident(reference=REFERENCE, note="Skiftet kran")
     assert watch.refused(closing, DUTY) == "InvalidRequest"
     watch.ask(closing.model_copy(update={"water": "stays_off"}), DUTY)
     watch.ask(ReopenIncident(reference=REFERENCE), DUTY)
-    assert row(watch).state == "under_repair", "it goes on where it was"
+    assert states(watch)[REFERENCE] == "under_repair", "it goes on where it was"
     watch.ask(closing.model_copy(update={"water": "on"}), DUTY)
     log = watch.ask(GetIncident(reference=REFERENCE), DUTY).log
     assert [entry.kind for entry in log[-2:]] == ["turn_on", "resolve"]
     watch.ask(ReopenIncident(reference=REFERENCE), DUTY)
-    assert row(watch).state == "water_on"
+    assert states(watch)[REFERENCE] == "water_on"
     watch.ask(closing, DUTY)
 
 
@@ -124,6 +127,8 @@ def test_of_a_network_only_what_was_chosen_is_closed(watch: Desk) -> None:
     assert len({each.source for each in listed}) == 1
     chosen = ResolveSource(reference=references[3], only=references[3:], note="Falsk")
     assert watch.ask(chosen, DUTY).count == 1
+    left = watch.ask(ListIncidents(open_only=True), DUTY).items
+    assert {each.same_source for each in left} == {2}
     assert states(watch) == {
         references[0]: "acknowledged",
         references[2]: "reported",

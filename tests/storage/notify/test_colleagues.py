@@ -106,12 +106,22 @@ def test_who_takes_over_has_it_and_whoever_had_it_is_told(two: Desk) -> None:
 def test_a_colleague_who_is_asked_takes_over_with_a_1_and_nobody_lets_go_before(two: Desk) -> None:
     two.ask(report())
     two.ask(AcknowledgeIncident(reference=REFERENCE), DUTY)
-    assert [each.name for each in page(two).colleagues] == [KOLBEIN.name]
+    for person, mobile in (("ada", None), ("birk", "+4799900022")):
+        two.know_nora(
+            person_id=person,
+            name=person.title(),
+            mobile=mobile,
+            staff_of=[UTILITY],
+            staff_roles=["duty_officer"],
+        )
+    assert [each.name for each in page(two).colleagues] == ["Birk", KOLBEIN.name]
     two.ask(AskColleague(reference=REFERENCE, person_id="kolbein"), DUTY)
     two.deliver()
     to, words = next(each for each in two.telephone.texts if "ber deg" in each[1])
     assert (to, words[:36]) == (SECOND, "Vera Vakt ber deg ta over. KRITISK. ")
     assert two.telephone.rings == [(SECOND, REFERENCE)]
+    for other in (PassOnIncident, AcknowledgeIncident):  # from a phone that was not asked
+        two.ask(other(reference=REFERENCE, phone="+4799900077"))
     heard = two.ask(HearIncident(reference=REFERENCE, phone=SECOND))
     assert (heard.asked_by, heard.taken_by) == (DUTY.name, ""), "no new alarm"
     waiting = page(two)
@@ -305,3 +315,27 @@ def test_a_shift_tells_the_next_and_no_other_utility(watch: Desk) -> None:
     assert watch.refused(ListShiftNotes(), staff("caseworker")) == "RoleMissing"
     written = ("shift_note_written.v1", {"utility_id": UTILITY, "by": DUTY.name})
     assert watch.trail("shift_note") == [written, written]
+
+
+def test_nobody_is_texted_that_they_have_taken_over_from_themselves(two: Desk) -> None:
+    for reference in (REFERENCE, OTHER):
+        two.ask(report(reference=reference, source=reference))
+        two.ask(AcknowledgeIncident(reference=reference), DUTY)
+
+    two.ask(JoinIncidents(reference=OTHER, into=REFERENCE), DUTY)
+    two.know_nora(revision=2, person_id="kolbein", mobile=FIRST)  # they share a phone
+    two.ask(TakeOverIncident(reference=REFERENCE), KOLBEIN)
+
+    assert "incident_taken_over" not in [each.message for each in two.deliveries()]
+
+
+def test_who_has_no_mobile_is_not_texted_that_a_colleague_has_taken_over(watch: Desk) -> None:
+    watch.know_nora(person_id="kolbein", mobile=SECOND)
+    for reference in (REFERENCE, OTHER):
+        watch.ask(report(reference=reference, source=reference))
+        watch.ask(AcknowledgeIncident(reference=reference), DUTY)
+
+    watch.ask(TakeOverIncident(reference=REFERENCE), KOLBEIN)
+    watch.ask(JoinIncidents(reference=OTHER, into=REFERENCE), KOLBEIN)
+
+    assert "incident_taken_over" not in [each.message for each in watch.deliveries()]

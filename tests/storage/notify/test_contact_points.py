@@ -100,6 +100,7 @@ def test_a_file_read_again_overrules_nothing_that_was_set_or_taken_away(desk: De
 
 def test_one_that_is_not_there_cannot_be_taken_away(desk: Desk) -> None:
     configured(desk, "invoice")
+    assert desk.refused(RemoveContact(purpose="project"), EDITOR) == "ContactNotFound"
     neighbour = staff("editor", utility=OTHER_UTILITY)
     assert desk.refused(RemoveContact(purpose="invoice"), neighbour) == "ContactNotFound"
     desk.ask(RemoveContact(purpose="invoice"), EDITOR)

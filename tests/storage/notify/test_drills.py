@@ -95,6 +95,7 @@ def test_it_waits_while_a_real_one_does(weekly: Desk) -> None:
     weekly.ask(AcknowledgeIncident(reference=REFERENCE, phone=ADA))
     weekly.ask(report(reference="A-222222", utility=OTHER_UTILITY))
     assert sweep(weekly) == 1, "the neighbour's does not hold it up"
+    assert weekly.trail("incident_resolved") == [], "a real one is closed by a person"
 
 
 def test_the_watcher_hears_of_what_is_a_minute_late(roster: Desk) -> None:
@@ -107,3 +108,12 @@ def test_the_watcher_hears_of_what_is_a_minute_late(roster: Desk) -> None:
     assert roster.ask(CheckWatch()).late == []
     roster.later(minutes=5)
     assert roster.ask(CheckWatch()).late == ["incidents"], "the next phone should have rung"
+
+
+def test_what_was_taken_before_anybody_was_rung_is_not_late(roster: Desk) -> None:
+    roster.ask(report())
+    roster.ask(AcknowledgeIncident(reference=REFERENCE), officer("ada"))
+    roster.deliver()
+    roster.later(seconds=61)
+
+    assert roster.ask(CheckWatch()).late == []

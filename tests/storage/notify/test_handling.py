@@ -18,7 +18,7 @@ from services.notify.contract.operations.reporting import WriteDownReport
 from services.notify.contract.operations.taking import AcknowledgeIncident
 from services.notify.contract.types.emergencies import FoundPlace, Place
 from services.notify.contract.types.incidents import IncidentStep, IncidentView
-from tests.storage.notify.case_events import CASE, NUMBER, approved, happened
+from tests.storage.notify.case_events import CASE, NUMBER, approved, happened, registered
 from tests.storage.notify.desk import OTHER_UTILITY, UTILITY, Desk, staff
 from tests.storage.notify.test_incidents import (
     DUTY,
@@ -54,6 +54,7 @@ def test_a_screen_on_a_wall_reads_what_is_open_and_nothing_else(watch: Desk) -> 
 
 def test_the_log_tells_the_whole_night(watch: Desk) -> None:
     watch.know_nora(person_id="vera", name="Vera Vakt", mobile=SECOND, staff_of=[UTILITY])
+    watch.know_nora(mobile=FIRST)  # not of the staff
     watch.ask(report(place=Place(address="Storgata 1", lat=60.39, lon=5.32)))
     watch.deliver()
     for sent in watch.deliveries():
@@ -111,6 +112,7 @@ def test_what_is_found_out_is_kept_and_the_worst_comes_first(watch: Desk) -> Non
     watch.hear(approved())
     watch.hear(happened(CaseCreated))
     watch.hear(approved(firm_id="nabo", orgnr="314007913"), utility=OTHER_UTILITY)
+    watch.hear(registered().model_copy(update={"firm_id": "venter", "orgnr": "312124718"}))
     found = {"streets": "Storgata 1-9", "crew": "Lag 2", "case_number": NUMBER.lower()}
     wanted = DescribeIncident(reference=REFERENCE, severity=1, orgnr="311153056", **found)
     watch.ask(wanted, DUTY)
@@ -121,7 +123,11 @@ def test_what_is_found_out_is_kept_and_the_worst_comes_first(watch: Desk) -> Non
     assert [entry.kind for entry in told.log] == ["report", "describe"]
     listed = [row.reference for row in watch.ask(ListIncidents(open_only=True), DUTY).items]
     assert listed == [REFERENCE, "A-222222"]
-    for wrong in ({"orgnr": "314007913"}, {"case_number": "VA-2026-999998"}):
+    for wrong in (
+        {"orgnr": "314007913"},
+        {"orgnr": "312124718"},
+        {"case_number": "VA-2026-999998"},
+    ):
         assert watch.refused(wanted.model_copy(update=wrong), DUTY) == "InvalidRequest"
 
 
@@ -161,3 +167,14 @@ def test_who_may_neither_see_nor_handle_it(
     ):
         assert watch.refused(request, stranger) == code
     assert [entry.kind for entry in page(watch).log] == ["report"]
+
+
+def test_of_what_is_taken_before_it_rang_no_ring_is_logged_and_none_follows(watch: Desk) -> None:
+    watch.ask(report(severity=3))
+    watch.ask(AcknowledgeIncident(reference=REFERENCE), DUTY)
+    watch.ask(report(reference="A-222222", source="other"))
+    watch.deliver()
+
+    assert [entry.kind for entry in page(watch).log] == ["report", "acknowledge"]
+    watch.ask(DescribeIncident(reference=REFERENCE, severity=1), DUTY)
+    assert escalate(watch) == 0, "somebody has it, however grave it is"

@@ -63,6 +63,9 @@ def test_whoever_reported_hears_of_their_own_photos_that_could_not_be_used(watch
             reference=REFERENCE, document_id=document_id, by=by, reason="unreadable"
         )
         watch.hear(refused)
+    watch.hear(photo(REFERENCE, "three"))
+    watch.ask(report(reference=OTHER, source="other"))
+    watch.hear(PhotoRefused(reference=OTHER, document_id="four", by="", reason="unreadable"))
     assert watch.ask(FollowReport(reference=REFERENCE)).photos_refused == 1
     said = [(each.by, each.text) for each in page(watch).log if each.kind == "photo_refused"]
     words = "Filen er skadet og kan ikke åpnes."

@@ -101,6 +101,7 @@ def test_after_the_lifelines_ring_nobody_is_rung_again(watch: Desk) -> None:
     rung_at = clock.now()
     watch.ask(report(paged_by_lifeline=rung_at))
     watch.deliver()
+    watch.ask(report(paged_by_lifeline=clock.now()))
     assert watch.telephone.rings == []
     assert row(watch).paged_at == rung_at
     (told,) = watch.emitted("page_accepted")

@@ -131,6 +131,7 @@ def test_what_was_settled_is_deleted_after_half_a_year_and_names_before_that(kno
         known.ask(report(text, email=OLA), NORA).reference for text in ("Første", "Andre")
     )
     assert [e.what for e in known.ask(ExportMine(), NORA).items].count("issue") == 2
+    assert known.ask(ExportMine(), firm(user_id="odd")).items == []
     elsewhere = firm(user_id="nora", utility=OTHER_UTILITY)
     assert "issue" not in [e.what for e in known.ask(ExportMine(), elsewhere).items]
     known.ask(SettleIssue(reference=settled, state="no_fault"), ADMINISTRATOR)
@@ -145,6 +146,28 @@ def test_what_was_settled_is_deleted_after_half_a_year_and_names_before_that(kno
     assert known.emitted("issue_forgotten") == [{"reference": settled}]
     [left] = known.ask(ListIssues(), ADMINISTRATOR).items
     assert left.reference == waiting
+
+
+def test_what_is_joined_is_listed_told_and_kept_only_with_the_whole(desk: Desk) -> None:
+    whole, told, mended, unpublished, no_fault = (
+        desk.ask(report(f"Feil {number}")).reference for number in range(5)
+    )
+    for issue in (told, no_fault):
+        words = {"reference": issue, "title": {"nb": "Kartet er tomt"}}
+        desk.ask(PublishIssue.model_validate(words), ADMINISTRATOR)
+    for issue, state in ((mended, "mended"), (unpublished, "known"), (no_fault, "no_fault")):
+        desk.ask(SettleIssue(reference=issue, state=state), ADMINISTRATOR)
+    for part in (told, mended):
+        desk.ask(JoinIssues(reference=part, into=whole), ADMINISTRATOR)
+
+    assert desk.ask(KNOWN).items == []
+    for which, listed in (("open", {whole, unpublished}), ("settled", {no_fault})):
+        found = desk.ask(ListIssues(which=which), ADMINISTRATOR).items
+        assert {each.reference for each in found} == listed
+    desk.later(days=181)
+    with begin(SYSTEM) as work:
+        sweeps.forget_issues(work)
+    assert desk.emitted("issue_forgotten") == [{"reference": no_fault}]
 
 
 def administrator_at(utility: str) -> PersonChanged:

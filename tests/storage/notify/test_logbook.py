@@ -13,9 +13,10 @@ from services.chassis import clock
 from services.notify.contract.operations.closing import ReopenIncident, ResolveIncident
 from services.notify.contract.operations.handling import DescribeIncident, RecordStep
 from services.notify.contract.operations.incidents import GetIncident
+from services.notify.contract.operations.joining import JoinIncidents
 from services.notify.contract.operations.logbook import CountIncidents, ReadLogbook
 from services.notify.contract.operations.taking import AcknowledgeIncident
-from tests.storage.notify.case_events import FIRM_EMAIL, approved, happened
+from tests.storage.notify.case_events import FIRM_EMAIL, approved, happened, local
 from tests.storage.notify.desk import OTHER_UTILITY, Desk, staff
 from tests.storage.notify.test_incidents import DUTY, REFERENCE, report, watch
 from tests.storage.notify.test_work_news import order
@@ -131,6 +132,18 @@ def test_the_logbook_is_read_page_by_page(watch: Desk) -> None:
     assert read[0].log[0].kind == "report"
     assert watch.refused(asked, staff("caseworker")) == "RoleMissing"
     assert watch.ask(asked, staff("duty_officer", utility=OTHER_UTILITY)).items == []
+
+
+def test_the_logbook_has_the_days_asked_for_and_what_was_joined_once(watch: Desk) -> None:
+    day = date(2026, 3, 10)
+    for reference, days in (("A-222222", -1), (REFERENCE, 0), ("A-333333", 0), ("A-444444", 1)):
+        at = local(2026, 3, 10 + days, 12)
+        watch.ask(report(reference=reference, source=reference, reported_at=at))
+    watch.ask(JoinIncidents(reference="A-333333", into=REFERENCE), DUTY)
+
+    read = watch.ask(ReadLogbook(since=day, until=day), DUTY).items
+
+    assert [each.reference for each in read] == [REFERENCE]
 
 
 @pytest.mark.parametrize(("within", "beyond"), [(0, -1), (3650, 3651)])

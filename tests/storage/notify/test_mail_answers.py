@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from base64 import b64decode
+from collections.abc import Sequence
 from email.message import EmailMessage
 
 import pytest
@@ -29,11 +30,17 @@ def address(known: Desk, monkeypatch: pytest.MonkeyPatch) -> str:
     return mails[NORAS_EMAIL].reply_to
 
 
-def answer(to: str, sender: str = NORAS_EMAIL, text: str = "Vi kommer på torsdag.") -> bytes:
+def answer(
+    to: str,
+    sender: str = NORAS_EMAIL,
+    text: str = "Vi kommer på torsdag.",
+    more: Sequence[bytes] = (),
+) -> bytes:
     mail = EmailMessage()
     mail["From"], mail["To"] = f"Nora Muffe <{sender}>", to
     mail.set_content(f"{text}\n\n> Hei!\n")
-    mail.add_attachment(b"%PDF", maintype="application", subtype="pdf", filename="kart.pdf")
+    for content in (b"%PDF", *more):
+        mail.add_attachment(content, maintype="application", subtype="pdf", filename="kart.pdf")
     return mail.as_bytes()
 
 
@@ -85,6 +92,8 @@ def test_what_proves_nothing_reaches_no_case(known: Desk, address: str) -> None:
     returned.handle(answer(f"{name[:-2]}{other}@{domain}"))
     returned.handle(answer(f"portal@{domain}"))
     returned.handle(answer(address, text="x" * 4001))
+    for contents in ([b""], [b"%PDF"] * 5):
+        returned.handle(answer(address, more=contents))
     known.later(days=31)
     returned.handle(answer(address))
     assert known.emitted("mail_answered") == []

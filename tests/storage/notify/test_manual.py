@@ -94,6 +94,7 @@ def test_what_nobody_found_is_counted_without_who_asked(
         found = desk.ask(ListManualQuestions(), EDITOR).items
         return [(each.words, each.times) for each in found]
 
+    desk.ask(NoteManualQuestion(utility=OTHER_UTILITY, portal="contractor", words="graving"))
     ask("Hva koster  gebyret?", "hva koster gebyret", "ola@hage.example", "ring 900 00 077", "??")
     assert listed() == [("hva koster gebyret", 2)]
     desk.later(hours=1)
@@ -108,3 +109,15 @@ def test_what_nobody_found_is_counted_without_who_asked(
     desk.later(days=181)
     ask("gebyr")
     assert listed() == [("gebyr", 1)], "what nobody has asked for half a year is forgotten"
+    theirs = desk.ask(ListManualQuestions(), staff("editor", utility=OTHER_UTILITY)).items
+    assert [each.words for each in theirs] == ["graving"]
+
+
+def test_the_neighbours_questions_take_no_room(desk: Desk, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(manual, "MOST_QUESTIONS", 2)
+    for utility, words in ((UTILITY, "gebyr"), (OTHER_UTILITY, "graving"), (UTILITY, "nøkkel")):
+        desk.later(minutes=1)
+        desk.ask(NoteManualQuestion(utility=utility, portal="contractor", words=words))
+
+    found = desk.ask(ListManualQuestions(), EDITOR).items
+    assert [each.words for each in found] == ["nøkkel", "gebyr"]

@@ -57,6 +57,7 @@ def test_a_post_dated_ahead_becomes_public_by_itself(desk: Desk) -> None:
     desk.ask(post(), EDITOR)
     later = clock.now() + timedelta(hours=1)
     desk.ask(PublishNews(slug="uke-9-og-10", published_at=later), EDITOR)
+    assert desk.refused(GetNews(utility=UTILITY, slug="uke-9-og-10")) == "NewsNotFound"
     assert slugs(desk) == []
     desk.later(hours=2)
     assert slugs(desk) == ["uke-9-og-10"]
@@ -111,6 +112,7 @@ def test_only_own_pictures_on_lines_of_their_own_are_taken(desk: Desk) -> None:
         ("body.nn", "picture_not_shown"),
         ("body.en", "picture_not_shown"),
     ]
+    assert desk.refused(post(body={"nb": "> ![kartet](bilde:0190)"}), EDITOR) == "InvalidRequest"
     linked = {"nb": "Se [kartet](https://vann.example/kart.png), og skriv `![slik](ikke)`"}
     assert desk.ask(post(body=linked), EDITOR).body == linked
 

@@ -63,6 +63,7 @@ def test_nothing_is_sent_before_the_address_is_proven_and_nothing_after_it_said_
         desk.ask(ASK)
     secret = secret_of(desk)
     publish(desk, "for-tidlig")
+    assert desk.ask(CountNewsReaders(), EDITOR).subscribers == 0
     assert mailed(desk) == []
     desk.ask(ConfirmNews(secret=secret))
     publish(desk, "fra-i-fjor", published_at=clock.now() - timedelta(days=300))
@@ -77,6 +78,7 @@ def test_nothing_is_sent_before_the_address_is_proven_and_nothing_after_it_said_
     assert mailed(desk) == []
     for _ in range(2):
         desk.ask(EndNews(secret=secret))
+    assert desk.ask(CountNewsReaders(), EDITOR).subscribers == 0
     publish(desk, "enda-en")
     assert mailed(desk) == []
     assert desk.refused(EndNews(secret="x" * 30)) == "NewsReaderNotFound"
@@ -176,3 +178,45 @@ def test_a_yes_or_no_to_the_neighbours_news_counts_only_there(known: Desk) -> No
     for utility, is_kept in ((UTILITY, False), (OTHER_UTILITY, True)):
         own = known.ask(ExportMine(), firm(user_id="nora", utility=utility)).items
         assert any("confirmed_at" in entry.details for entry in own) == is_kept
+    assert known.ask(ExportMine(), firm(user_id="odd", utility=OTHER_UTILITY)).items == []
+
+
+def test_a_firm_that_had_one_post_has_none_of_other_professions_nor_after_it_said_no(
+    known: Desk,
+) -> None:
+    publish(known, "for-rorleggere", professions=["rorlegger"])
+    write_to_readers()
+    known.deliver()
+    [(_, mail)] = known.post.mails
+    known.post.mails.clear()
+    plumbers = CountNewsReaders(professions=["rorlegger"])
+    assert known.ask(plumbers, EDITOR).firms == 1
+
+    publish(known, "for-konsulenter", professions=["konsulent"])
+    assert mailed(known) == []
+    known.ask(EndNews(secret=mail.stop.rpartition("/")[2]))
+    assert known.ask(plumbers, EDITOR).firms == 0
+
+
+def test_nothing_is_kept_of_a_firm_that_a_post_is_not_for(known: Desk) -> None:
+    known.know_nora(revision=2, email=FIRM_EMAIL)
+
+    for profession, is_kept in (("konsulent", False), ("rorlegger", True)):
+        publish(known, profession, professions=[profession])
+        own = known.ask(ExportMine(), firm(user_id="nora")).items
+        assert any("confirmed_at" in entry.details for entry in own) == is_kept
+
+
+def test_who_has_confirmed_stays_on_the_list_and_has_no_post_anew(desk: Desk) -> None:
+    desk.ask(ASK)
+    desk.ask(ConfirmNews(secret=secret_of(desk)))
+    publish(desk, "nedetid")
+    assert mailed(desk) == [(OLA.lower(), "nedetid")]
+    desk.ask(AskForNews(utility=UTILITY, email="kari@hage.example", language="nb"))
+    desk.ask(ConfirmNews(secret=secret_of(desk)))
+    desk.later(days=8)
+
+    with begin(SYSTEM) as work:
+        assert sweeps.forget_unconfirmed_readers(work) == 0
+    desk.ask(PublishNews(slug="nedetid"), EDITOR)
+    assert mailed(desk) == [], "to whoever came later it is no news"

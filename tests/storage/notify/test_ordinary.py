@@ -10,13 +10,14 @@ from sqlalchemy import update
 from services.chassis import clock
 from services.chassis.db.transaction import begin
 from services.identity.contract.events.secrets import MobileEnrolled
+from services.notify.contract.operations.deliveries import ListDeliveries
 from services.notify.domain.outcome import Accepted, NotTaken, Outcome, Refused, Unknown
 from services.notify.lanes import claim, finish
 from services.notify.messenger import tell
 from services.notify.model import Delivery
 from services.notify.store import deliveries
 from services.notify.store.contacts import Recipient
-from tests.storage.notify.desk import NORAS_EMAIL, NORAS_MOBILE, SYSTEM, UTILITY, Desk
+from tests.storage.notify.desk import NORAS_EMAIL, NORAS_MOBILE, SYSTEM, UTILITY, Desk, staff
 
 
 def tell_nora(desk: Desk, *, email: str = "") -> None:
@@ -93,6 +94,16 @@ def test_a_message_the_provider_has_lost_track_of_is_not_sent_again(desk: Desk) 
     assert desk.telephone.looked_up == 1
 
 
+def test_a_text_that_the_provider_still_holds_is_not_asked_for_again(desk: Desk) -> None:
+    desk.telephone.planned = [Accepted("SM1")]
+    desk.telephone.kept = [("SM1", NORAS_MOBILE, "", "a word we do not know")]
+    tell_nora(desk)
+    for _ in range(3):
+        desk.deliver()
+        desk.later(minutes=11)
+    assert (desk.telephone.looked_up, desk.delivery().state) == (1, "sent")
+
+
 def test_the_ladder_is_climbed_and_ends(desk: Desk) -> None:
     refusals: list[Outcome] = [NotTaken("twilio 20429") for _ in range(20)]
     desk.telephone.planned = refusals
@@ -131,6 +142,8 @@ def test_poison_fails_alone(desk: Desk) -> None:
     desk.deliver()
     states = {row.id: row.state for row in desk.deliveries()}
     assert [states[each] for each in ids] == ["failed", "failed", "sent"]
+    failed = desk.ask(ListDeliveries(failed=True), staff("administrator")).items
+    assert {row.delivery_id: row.may_be_resent for row in failed} == {ids[0]: False, ids[1]: True}
 
 
 def test_a_message_that_breaks_the_sender_is_tried_a_bounded_number_of_times(

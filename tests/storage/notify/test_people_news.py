@@ -22,6 +22,7 @@ from services.identity.contract.events.standing import (
     StandingChanged,
 )
 from services.notify.model import Contact
+from tests.storage.notify.case_events import approved
 from tests.storage.notify.desk import NORA, NORAS_EMAIL, NORAS_MOBILE, SYSTEM, Desk
 
 TOKEN = "xxTOKENxxTOKENxx"
@@ -164,6 +165,22 @@ def test_an_erased_persons_address_is_forgotten_where_nobody_knew_whose_it_was(
     assert NORAS_EMAIL not in everything
     assert "andre@muffe.example" in everything
     assert [each.state for each in desk.deliveries()] == ["sent", "waiting"]
+
+
+def test_what_others_were_sent_stays_and_so_does_what_waits_for_a_firm_at_that_address(
+    desk: Desk,
+) -> None:
+    desk.know_nora()
+    desk.hear(invitation())
+    desk.deliver()
+    desk.hear(approved(emails={"post": NORAS_EMAIL}))
+
+    desk.hear(PersonErased(person_id=NORA, revision=2))
+
+    assert [(each.recipient, each.state) for each in desk.deliveries()] == [
+        ("per@muffe.example", "sent"),
+        (NORAS_EMAIL, "waiting"),
+    ]
 
 
 def test_an_event_that_waits_is_not_emptied(desk: Desk) -> None:

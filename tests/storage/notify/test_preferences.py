@@ -54,7 +54,9 @@ def test_of_a_muted_case_only_what_must_be_told_comes(known: Desk) -> None:
     assert told(known)[0] == []
     known.hear(happened(CaseClosed, status="closed", reason="Ferdig."))
     assert len(told(known)[0]) == 1
-    assert "case_closed" in known.ask(GetPreferences(), AS_NORA).always
+    always = known.ask(GetPreferences(), AS_NORA).always
+    assert "case_closed" in always
+    assert not {"staff_invitation", "login_code", "supplement_accepted"} & {*always}
     assert known.ask(MuteCase(case_id=CASE, muted=False), AS_NORA).muted == []
     known.hear(accepted)
     assert len(told(known)[0]) == 1

@@ -84,6 +84,7 @@ def test_its_words_are_changed_where_it_stands(desk: Desk) -> None:
     assert desk.ask(GetPublicFile(document_id="photo"), EDITOR).credit == "Vera Vakt"
     elsewhere = PutPicture(**{**PICTURE, "shown_on": "news:fagdag"})
     assert desk.refused(elsewhere, EDITOR) == "PublicFileNotFound"
+    assert desk.ask(GetNews(utility=UTILITY, slug="fagdag"), EDITOR).files == []
 
 
 def test_each_utilitys_editors_have_their_own(desk: Desk) -> None:

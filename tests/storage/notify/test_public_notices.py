@@ -99,6 +99,7 @@ def test_firms_and_the_utilitys_own_lists_have_it_by_mail(
     monkeypatch.setattr(
         settings, "_notice_lists", lambda: {UTILITY: ["driftsvarsel@lister.example"]}
     )
+    desk.hear(registered().model_copy(update={"firm_id": "venter"}))
     for event in (registered(), approved()):
         desk.hear(event)
     neighbours = approved(firm_id="nabo", orgnr="312124718", emails={"post": "post@nabo.example"})
@@ -118,10 +119,13 @@ def test_the_water_is_back_takes_the_place_of_the_closure_for_a_day(desk: Desk) 
     desk.later(hours=1)
     moved = tell(desk, closure(kind="changed_time", follows=first.notice_id))
     back = tell(desk, closure(kind="water_back", follows=moved.notice_id))
+    desk.ask(closure(kind="water_back", follows=back.notice_id, correction=True), VERA)
     assert shown(desk) == ["water_back"]
     history = desk.ask(GetPublicNotice(utility=UTILITY, notice_id=first.notice_id)).items
     assert [each.kind for each in history] == ["water_back", "changed_time", "acute_closure"]
     assert {each.matter for each in history} == {first.notice_id}
+    at_the_desk = desk.ask(GetPublicNotice(utility=UTILITY, notice_id=first.notice_id), VERA).items
+    assert [each.desk and each.desk.may_be_followed for each in at_the_desk] == [True, False, False]
     assert back.ends_at is None
     desk.later(hours=26)
     assert shown(desk) == []
@@ -131,6 +135,7 @@ def test_a_correction_is_marked_and_the_words_before_it_stay(desk: Desk) -> None
     wrong = tell(desk, closure())
     right = closure(area="Kirkegata", follows=wrong.notice_id, correction=True)
     assert tell(desk, right).correction
+    tell(desk, closure(area="Torget"))
     found = desk.ask(GetPublicNotice(utility=UTILITY, notice_id=wrong.notice_id)).items
     assert [(each.area, each.correction, each.holds) for each in found] == [
         ("Kirkegata", True, True),
@@ -139,6 +144,7 @@ def test_a_correction_is_marked_and_the_words_before_it_stay(desk: Desk) -> None
     assert [facts for _, facts in desk.trail("public_notice_written")] == [
         {"kind": "planned_closure", "area": "Storgata"},
         {"kind": "planned_closure", "area": "Kirkegata"},
+        {"kind": "planned_closure", "area": "Torget"},
     ]
 
 
@@ -192,10 +198,15 @@ def test_while_a_boil_water_notice_waits_those_who_may_release_it_are_rung(desk:
         known = {"staff_of": [UTILITY], "staff_roles": [role], "firm_ids": []}
         desk.know_nora(person_id=person, name=person.title(), mobile=mobile, **known)
     draft = desk.ask(closure(kind="boil_water"), VERA)
+    desk.ask(closure(), VERA)  # nobody is rung about one that its writer may publish
+    desk.know_nora(person_id="uten-mobil", mobile=None, **known)
     reading = GetPublicNotice(utility=UTILITY, notice_id=draft.notice_id)
     shown_to_writer = desk.ask(reading, VERA).items[0].desk
     assert shown_to_writer
     assert [each.name for each in shown_to_writer.may_release] == ["Sonja"]
+    shown_to_other = desk.ask(reading, SONJA).items[0].desk
+    assert shown_to_other
+    assert not shown_to_other.needs_another
 
     def ring(after: int) -> list[tuple[str, str]]:
         desk.later(minutes=after)
@@ -217,6 +228,7 @@ def test_an_incident_knows_what_the_public_reads_of_it(desk: Desk) -> None:
     burst = {"kind": "acute_closure", "starts_at": None, "ends_at": None}
     told = tell(desk, closure(**burst, incident=REFERENCE))
     desk.ask(ResolveIncident(reference=REFERENCE, note="Tettet"), VERA)
+    tell(desk, closure(area="Torget"))
     page = GetIncident(reference=REFERENCE)
     (notice,) = desk.ask(page, VERA).notices
     assert (notice.notice_id, notice.holds, notice.may_end) == (told.notice_id, True, True)

@@ -88,3 +88,12 @@ def test_a_text_from_the_neighbour_holds_none_of_ours_back(watch: Desk) -> None:
     watch.ask(AcknowledgeIncident(reference=REFERENCE, phone=FIRST))
     take(watch, 0, "+4799900009")
     assert [to for to, _ in told(watch)] == ["+4799900009"] * 2
+
+
+def test_only_the_reporter_of_what_is_taken_is_texted(watch: Desk) -> None:
+    watch.know_nora()
+    watch.ask(report(source="other"))
+
+    take(watch, 0, "+4790000010")
+
+    assert [to for to, _ in told(watch)] == ["+4790000010"]

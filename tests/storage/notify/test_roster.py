@@ -244,6 +244,8 @@ def test_a_calendar_program_reads_ones_own_shifts_whole(roster: Desk) -> None:
     assert [each.line for each in own] == ["first", "first"]
     assert own[0].starts_at < clock.now() - 20 * HOUR
     assert roster.ask(asked, officer("nora")).items == []
+    after_hers = asked.model_copy(update={"after": in_hours(3)})
+    assert roster.ask(after_hers, officer("ada")).items == own[1:]
 
 
 def test_a_test_call_rings_whoever_asks_and_nobody_else(roster: Desk) -> None:
@@ -265,3 +267,18 @@ def test_a_reserve_a_colleague_has_named_is_not_written_over_unseen(roster: Desk
     roster.ask(first, officer("ada"))
     late = first.model_copy(update={"on_call": OnCall(phones=[BIRK])})
     assert roster.refused(late, officer("birk")) == "Overtaken"
+
+
+def test_a_substitute_is_on_the_roster_only_until_it_is_over(roster: Desk) -> None:
+    know(roster, "ada", person_id="dag", mobile="+4799900024")
+    span = {"starts_at": in_hours(0), "ends_at": in_hours(0.5)}
+    roster.ask(MakeOverride(line="first", person_id="dag", **span), officer("cato"))
+    before = len(roster.emitted("on_call_changed"))
+
+    roster.know_nora(revision=2, mobile="+4799900031")
+    assert len(first_shifts(roster).items[0].overrides) == 1
+    roster.later(hours=1)
+    know(roster, "ada", 2, person_id="dag", mobile="+4799900032")
+
+    assert first_shifts(roster).items[0].overrides == []
+    assert len(roster.emitted("on_call_changed")) == before, "nobody else is rung for it"

@@ -27,6 +27,7 @@ def test_a_failed_message_is_seen_on_its_case_and_sent_again_once(known: Desk) -
     assert (failed.message, failed.problem) == ("case_closed", "smtp 550")
     again = ResendDelivery(delivery_id=failed.delivery_id)
     assert known.ask(FAILED, staff("editor")).items == []
+    assert known.ask(ListFailedDeliveries(case_id="0" * 32), SIRI).items == []
     assert known.ask(FAILED, staff("caseworker", utility=OTHER_UTILITY)).items == []
     assert known.refused(again, staff("editor")) == "RoleMissing"
     assert known.refused(again, staff("caseworker", utility=OTHER_UTILITY)) == "DeliveryNotFound"

@@ -93,6 +93,7 @@ def test_both_hear_of_a_case_that_a_third_moved(office: Desk) -> None:
 def test_those_who_get_and_lose_many_cases_hear_of_them_once(office: Desk) -> None:
     many = {"former": BY_SARA, "caseworker": BY_GEIR, "assigned_by": RITA, "with_others": True}
     office.hear(happened(CaseAssigned, **many))
+    assert mailed(office) == {}
     handed_over = CasesHandedOver(
         handover_id="1", given_by=RITA, given_to=BY_GEIR, count=12, taken_from={"sara": 9}
     )
@@ -117,3 +118,13 @@ def test_nobody_is_told_what_they_did_themselves(
 ) -> None:
     office.hear(happened(CaseAssigned, **who))
     assert mailed(office) == {}
+
+
+def test_who_takes_many_cases_is_not_told_of_it(office: Desk) -> None:
+    office.hear(
+        CasesHandedOver(
+            handover_id="1", given_by=BY_GEIR, given_to=BY_GEIR, count=9, taken_from={"sara": 9}
+        )
+    )
+
+    assert set(mailed(office)) == {SARA}

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from itertools import pairwise
+
 from services.notify.contract.operations.roster import ListRosters, MakeOverride
 from services.notify.contract.operations.swaps import AnswerSwap, AskSwap
 from tests.storage.notify.desk import OTHER_UTILITY, Desk, staff
@@ -121,3 +123,19 @@ def test_what_is_swapped_ends_after_it_begins_and_within_a_year(roster: Desk) ->
         assert roster.refused(until(hours), officer("cato")) == "BadInterval"
     swap = roster.ask(until(365 * 24), officer("cato"))
     assert first_shifts(roster).swaps == [swap]
+
+
+def test_a_yes_leaves_what_was_asked_about_other_times_until_they_are_over(roster: Desk) -> None:
+    hours = [in_hours(count) for count in (2, 3, 4, 5)]
+    earlier, taken, later = (
+        roster.ask(
+            AskSwap(line="second", starts_at=starts, ends_at=ends, person_id="ada"), officer("cato")
+        )
+        for starts, ends in pairwise(hours)
+    )
+
+    roster.ask(AnswerSwap(swap_id=taken.swap_id, answer="accept"), officer("ada"))
+
+    assert [each.swap_id for each in first_shifts(roster).swaps] == [earlier.swap_id, later.swap_id]
+    roster.later(hours=4)
+    assert [each.swap_id for each in first_shifts(roster).swaps] == [later.swap_id]

@@ -103,6 +103,8 @@ def test_another_answer_takes_nothing_and_says_so_while_something_waits(watch: D
     assert row(watch).state == "reported"
     watch.ask(texted())
     assert watch.ask(yes).said == ""
+    watch.ask(yes.model_copy(update={"answer": True}))
+    assert "text_answer" not in [each.message for each in watch.deliveries()]
 
 
 def test_who_comes_too_late_hears_who_has_it(watch: Desk) -> None:
@@ -170,6 +172,8 @@ def test_a_1_from_a_phone_that_was_told_of_nothing_learns_nothing(watch: Desk) -
 
 def test_the_duty_centre_sees_who_took_it_and_where_to_ring_them(watch: Desk) -> None:
     watch.know_nora(person_id="vera", name="Vera Vakt", mobile=FIRST, staff_of=[UTILITY])
+    watch.know_nora(person_id="ada", name="Ada", mobile=SECOND, staff_of=[UTILITY])
+    watch.know_nora(mobile=FIRST)  # not of the staff
     watch.ask(report())
     watch.deliver()
     watch.ask(texted())

@@ -111,6 +111,7 @@ def test_a_firm_that_orders_without_end_does_not_fill_the_line(known: Desk) -> N
 
 
 def test_an_order_is_counted_with_the_firms_of_ten_minutes_at_this_utility(known: Desk) -> None:
+    known.ask(report(reference="A-222222", source="firm:sluk"))
     known.ask(report(utility=OTHER_UTILITY, source="firm:muffe"))
     for number, minutes in enumerate((9, 11, 0)):
         own = {"order_id": f"order-{number}", "number": f"B-2026-{number}"}
@@ -119,7 +120,7 @@ def test_an_order_is_counted_with_the_firms_of_ten_minutes_at_this_utility(known
         known.later(minutes=minutes)
     pages = [
         known.ask(GetIncident(reference=told["reference"]), staff("duty_officer"))
-        for told in known.emitted("incident_reported")[1:]
+        for told in known.emitted("incident_reported")[2:]
     ]
     assert [page.report.source_count for page in pages] == [1, 2, 1]
 
@@ -195,6 +196,7 @@ def test_a_firm_that_rang_is_asked_for_its_notice(known: Desk) -> None:
     told = {to: mail.text for to, mail in known.post.mails}
     assert set(told) == {FIRM_EMAIL, ZONE_EMAIL}
     assert "Fyll ut og send inn meldinga om arbeidet" in told[FIRM_EMAIL]
+    assert "/saker/" in told[FIRM_EMAIL]
     assert "/bestillinger/order-1" in told[ZONE_EMAIL], "its draft is the firm's alone"
     assert NORAS_EMAIL not in told
 
@@ -244,7 +246,7 @@ def test_a_reminder_after_the_last_day_asks_for_nothing_by_that_day(known: Desk)
 
 def test_whoever_ordered_an_inspection_reads_at_once_how_it_went(known: Desk) -> None:
     inspection = {"kind": "inspection", "kind_title": dict.fromkeys(("nb", "nn", "en"), "Befaring")}
-    for status, reason in (("done", ""), ("not_in_order", "Røret ligger for høyt")):
+    for status, reason in (("done", "Pent lagt"), ("not_in_order", "Røret ligger for høyt")):
         seen = order(**inspection, status=status)
         known.hear(happened(OrderProgressed, order=seen, reason=reason))
     known.hear(happened(OrderProgressed, order=order(status="done"), reason="Ventil 12 går tungt"))

@@ -8,16 +8,17 @@ from datetime import UTC, datetime, timedelta
 from pathlib import Path
 
 import pytest
+from pydantic import ValidationError
 
 from services.chassis import clock
 from services.notify.contract.events.on_call import OnCallChanged, PhonesFrom
-from services.notify.contract.types.emergencies import EmergencyReport, Place, Reporter
+from services.notify.contract.types.emergencies import EmergencyReport, FoundPlace, Place, Reporter
 from services.notify.lifeline.fallback import Fallback
 from services.notify.lifeline.on_call import OnCallList
 from services.notify.lifeline.report import read_report
 from services.notify.lifeline.settings import LifelineSettings
 from services.notify.lifeline.spool import Spool
-from services.notify.messages.incidents import page_values
+from services.notify.messages.incidents import describe_place, page_values
 
 AT = datetime(2026, 2, 1, 3, 30, tzinfo=UTC)
 LINK = "http://operator.localhost/hendelser/A-7K3M9Q"
@@ -141,6 +142,9 @@ def test_readiness_tells_when_there_is_nobody_to_ring(tmp_path: Path) -> None:
     with pytest.raises(LookupError):
         OnCallList(tmp_path, []).ensure_known()
     OnCallList(tmp_path, ["+4799900001"]).ensure_known()
+    named = OnCallList(tmp_path, [])
+    named.update(changed(1, "+4799900002"))
+    named.ensure_known()
 
 
 def test_phones_are_configured_as_people_write_them(
@@ -178,3 +182,22 @@ def test_callers_are_dialled_on_with_the_gateway_closed(
     monkeypatch.setenv("CLOCK_OFFSET", "3601")
     fallback.write()
     assert file.read_text().index("+4799900003") < file.read_text().index("+4799900001")
+
+
+@pytest.mark.parametrize(
+    ("place", "said"),
+    [
+        (Place(address="Storgata 1", gnr=12), "Storgata 1"),
+        (Place(lat=60.39, lon=5.32), "Posisjon 60.39000, 5.32000"),
+        (Place(lat=60.39, lon=5.32, near="Kaien 2"), "Ved Kaien 2"),
+        (Place(gnr=12, bnr=3, lat=60.39), "gnr. 12 bnr. 3"),
+        (Place(gnr=12, bnr=3, lon=5.32), "gnr. 12 bnr. 3"),
+    ],
+)
+def test_of_a_place_only_what_is_whole_is_told(place: Place, said: str) -> None:
+    assert describe_place(place, "nb") == said
+
+
+def test_half_a_position_is_no_place() -> None:
+    with pytest.raises(ValidationError, match="place_missing"):
+        FoundPlace(lat=60.39)

@@ -29,7 +29,15 @@ def test_what_is_quoted_is_left_out(quoted: str) -> None:
     assert own_words(mail) == OWN
 
 
-@pytest.mark.parametrize("said", ["Fra: porten til kummen.\nDet er 3 m.", "Han skrev: nei.\nOk?"])
+@pytest.mark.parametrize(
+    "said",
+    [
+        "Fra: porten til kummen.\nDet er 3 m.",
+        "Han skrev: nei.\nOk?",
+        "Kunden skrev:\nNei takk.",
+        "Send til per@muffe.example:\nKartet.",
+    ],
+)
 def test_ones_own_words_may_look_like_a_heading(said: str) -> None:
     mail = EmailMessage()
     mail.set_content(said)
@@ -39,8 +47,10 @@ def test_ones_own_words_may_look_like_a_heading(said: str) -> None:
 def test_a_mail_without_a_plain_version_is_read_and_its_files_found() -> None:
     mail = EmailMessage()
     quoted = "<blockquote>Hei!<br>Svar oss</blockquote>"
-    mail.set_content(f"<p>Se <b>vedlegg</b>.</p>{quoted}<style>p</style>", subtype="html")
+    mail.set_content(f"</title><p>Se <b>vedlegg</b>.</p>{quoted}<style>p</style>", subtype="html")
     mail.add_attachment(b"%PDF", maintype="application", subtype="pdf", filename="søknad.pdf")
     mail.add_attachment(b"x", maintype="image", subtype="png", disposition="inline", cid="<logo>")
+    mail.add_attachment(b"x", maintype="image", subtype="png")  # without a name
+    mail.add_attachment(EmailMessage(), filename="videresendt.eml")
     assert own_words(mail) == "Se vedlegg."
     assert [(each.filename, each.content) for each in files(mail)] == [("søknad.pdf", b"%PDF")]

@@ -91,6 +91,7 @@ def test_calls_about_gathered_reports_leave_one_for_another_source() -> None:
 def test_the_more_a_source_sends_the_less_room_it_has() -> None:
     assert list(MOST_TEXTS) == sorted(MOST_TEXTS, reverse=True)
     assert not has_own_text(len(MOST_TEXTS) + 1, 0)
+    assert [has_own_text(2, lately) for lately in (19, 20)] == [True, False]
     assert [is_gathered(count) for count in range(1, 6)] == [False, False, False, True, True]
 
 

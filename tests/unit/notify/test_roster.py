@@ -164,6 +164,12 @@ def test_what_goes_on_from_turn_to_turn_is_one_flaw() -> None:
     ] == [("twice", "second", at(5), at(28))]
 
 
+def test_turns_out_of_reach_with_a_colleagues_between_them_are_two_flaws() -> None:
+    plan = Roster({"first": [Rotation(date(2026, 1, 5), time(8), 1, ("ada", "birk"))]})
+    found = flaws({"first": plan.shifts("first", at(5), at(9))}, {"ada"})
+    assert [(flaw.starts_at, flaw.ends_at) for flaw in found] == [(at(6), at(7)), (at(8), at(9))]
+
+
 def test_who_is_next_is_somebody_else() -> None:
     alone = Roster({"leader": [Rotation(date(2026, 1, 5), time(8), 7, ("ada",))]})
     assert next_holder(alone.shifts("leader", at(6), at(28))) is None

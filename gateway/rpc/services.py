@@ -4,15 +4,15 @@ from __future__ import annotations
 
 import asyncio
 import contextlib
-import json
 from collections.abc import Callable
-from typing import Any, TypeVar
+from functools import cache
+from typing import Any, Generic, TypeVar, cast
 from uuid import uuid4
 
 import pika
 from pika.adapters.asyncio_connection import AsyncioConnection
 from pika.channel import Channel
-from pydantic import BaseModel
+from pydantic import BaseModel, ConfigDict
 
 from gateway.rpc.concurrency import ConcurrencyLimiter
 from gateway.rpc.connection import AMQPError, AsyncChannel, connect, open_channel
@@ -27,6 +27,20 @@ log = logger(__name__)
 Reply = TypeVar("Reply", bound=BaseModel)
 EXCHANGE = "nameko-rpc"
 MOST_WAITING = 2000
+
+
+class Answer(BaseModel, Generic[Reply]):
+    """What a service sends back: its reply or its refusal."""
+
+    model_config = ConfigDict(hide_input_in_errors=True, defer_build=True)
+
+    result: Reply | None
+    error: dict[str, Any] | None
+
+
+@cache
+def _answer_type(reply_type: Any) -> type[Answer[Any]]:
+    return Answer[reply_type]
 
 
 class Services:
@@ -102,10 +116,10 @@ class Services:
         body = await self._exchange(
             service, request.operation(), request.model_dump_json(), headers, request.seconds
         )
-        answer = json.loads(body)
-        if answer["error"] is not None:
-            raise _refusal(answer["error"])
-        return request.reply_type().model_validate(answer["result"])
+        answer = _answer_type(request.reply_type()).model_validate_json(body)
+        if answer.error is not None:
+            raise _refusal(answer.error)
+        return cast("Reply", answer.result)
 
     async def _exchange(
         self, service: str, operation: str, body: str, headers: dict[str, str], seconds: float

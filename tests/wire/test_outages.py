@@ -55,6 +55,7 @@ def test_with_the_broker_stopped_a_call_is_refused_at_once_and_committed_events_
             await services.stop()
         return False
 
+    assert answers(rough)
     rough.bed.control.stop("rabbitmq")
     try:
         assert asyncio.run(refused())
@@ -67,6 +68,7 @@ def test_with_the_broker_stopped_a_call_is_refused_at_once_and_committed_events_
         rough.bed.control.wait_ready("rabbitmq", within=60)
     until(lambda: answers(rough), within=30, what="calls")
     until(lambda: effects(rough, "waits") == 1, within=30, what="the waiting event")
+    assert "reply_not_sent" not in rough.log(), "the first reply finds its connection dead"
 
 
 def test_with_the_database_stopped_events_wait_and_none_is_spent(rough: Probe) -> None:

@@ -1,4 +1,4 @@
-"""Calls: read off the queue, checked for form and time, answered through one pooled producer."""
+"""Calls: read off the queue, checked for form and time, answered and acknowledged."""
 
 from __future__ import annotations
 
@@ -7,10 +7,7 @@ import re
 from dataclasses import dataclass
 from typing import Any
 
-from kombu.connection import Connection
 from kombu.entity import Exchange, Queue
-from kombu.pools import producers
-from nameko.constants import DEFAULT_TRANSPORT_OPTIONS
 from nameko.rpc import RpcConsumer
 
 from services.chassis import clock
@@ -19,6 +16,7 @@ from services.chassis.metrics import RPC_DROPPED
 from services.chassis.settings import settings
 from services.chassis.transport import topology, traffic
 from services.chassis.transport.raw_consumer import RawQueueConsumer
+from services.chassis.transport.replies import Replies
 
 log = logger(__name__)
 REPLY_TO = re.compile(r"^reply\.gateway\.[0-9a-f]{32}$")
@@ -89,8 +87,7 @@ class CallConsumer(RpcConsumer):
             )
             self.queue_consumer.register_provider(self)
             self._registered = True
-            options = {**DEFAULT_TRANSPORT_OPTIONS, "confirm_publish": False}
-            self._producers = producers[Connection(settings().amqp_uri, transport_options=options)]
+            self._replies = Replies(settings().amqp_uri)
 
     def handle_message(self, body: None, message: Any) -> None:
         """Drop what nobody waits for; answer what nobody serves; hand on the rest."""
@@ -123,18 +120,7 @@ class CallConsumer(RpcConsumer):
     def answer(self, call: Call, message: Any, reply: str) -> None:
         """Send that JSON, then acknowledge. A reply that cannot be sent is the caller's timeout."""
         try:
-            with self._producers.acquire(block=True) as producer:
-                producer.publish(
-                    reply.encode(),
-                    exchange=topology.RPC_EXCHANGE,
-                    routing_key=call.reply_to,
-                    correlation_id=call.correlation_id,
-                    content_type="application/json",
-                    content_encoding="utf-8",
-                    delivery_mode=1,
-                    retry=True,
-                    retry_policy={"max_retries": 2, "interval_start": 0.1, "interval_step": 0.2},
-                )
+            self._replies.send(reply, to=call.reply_to, correlation_id=call.correlation_id)
         except Exception as problem:
             log.warning("reply_not_sent", operation=call.method, problem=type(problem).__name__)
         self.queue_consumer.ack_message(message)

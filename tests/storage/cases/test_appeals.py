@@ -18,7 +18,7 @@ from services.cases.contract.operations.appeals import (
 )
 from services.cases.contract.operations.completion import CheckItem, DeliverItem
 from services.cases.contract.operations.decisions import DecideCase, ProposeDecision
-from services.cases.contract.operations.drafts import WithdrawCase
+from services.cases.contract.operations.drafts import SubmitCase, WithdrawCase
 from services.cases.contract.operations.endings import CloseCase, ReportStart
 from services.cases.contract.operations.freezes import PlanFreeze
 from services.cases.contract.operations.handling import AssignCase
@@ -28,6 +28,7 @@ from services.chassis import clock
 from tests.storage.cases.desk import Desk, reasons
 from tests.storage.cases.ordering import MONDAY, ordering
 from tests.storage.cases.people import ADMINISTRATOR, APPROVER, BOTH, CASEWORKER, FIRM, READER
+from tests.storage.cases.test_parties import PRO, joined
 
 REASON = "Vi har sett på saken på nytt"
 
@@ -208,6 +209,9 @@ def test_an_appeal_sent_in_as_a_case_takes_the_decided_case_along(desk: Desk) ->
     assert (seen.appeal.case_id, seen.appeal.case_number) == (klage.case_id, klage.number)
     assert seen.appeal.text
     assert desk.told("case_appealed")[0]["case_id"] == decided.case_id
+    without = desk.refused(SendOnAppeal(case_id=klage.case_id), CASEWORKER)
+    assert without.facts["reason"] == "not_prepared"
+    assert reasons(desk.look(klage, CASEWORKER))["send_on_appeal"] is not None
     sent = _sent_on(desk, klage)
     assert (sent.status, sent.expected_by) == ("appealed", None)
     after = desk.look(decided)
@@ -281,3 +285,12 @@ def test_what_was_refused_is_not_built_while_it_is_appealed(desk: Desk) -> None:
     case = _appealed(desk, desk.decided())
     assert case.checklist.items == []
     assert desk.refused(ReportStart(case_id=case.case_id), FIRM).code == "ActionNotOpen"
+
+
+def test_a_firm_that_only_takes_part_does_not_appeal_for_the_applicant(desk: Desk) -> None:
+    decided = desk.decided(outcome="approved")
+    joined(desk, decided, "contribute")
+    theirs = desk.draft("KLAGE", PRO, followed_case=decided.number)
+    assert desk.refused(SubmitCase(case_id=theirs.case_id), PRO).code == "NotYourPart"
+    seen = desk.look(decided)
+    assert (seen.status, seen.appeal) == ("approved", None)

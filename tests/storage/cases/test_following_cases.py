@@ -165,6 +165,7 @@ def test_a_decision_can_be_appealed_against_but_a_statement_cannot(
     decided = _decided(desk, outcome)
     appeal = desk.submitted("KLAGE", followed_case=decided.number)
     assert (appeal.case_class, appeal.status) == ("appeal", "received")
+    assert _problem(desk, "KLAGE", decided.number) == "case_not_decided", "one appeal at a time"
     asked = desk.assigned("FORH")
     given = desk.ask(AnswerStatement(case_id=asked.case_id, text="Kan bygges."), CASEWORKER)
     assert _problem(desk, "KLAGE", given.number) == "case_not_decided"

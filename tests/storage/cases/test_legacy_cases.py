@@ -78,8 +78,8 @@ def _firms(desk: Desk) -> None:
 
 
 def test_nothing_is_made_before_somebody_says_so(desk: Desk) -> None:
-    staged = stage(desk, ENDED, OPEN, ";RORM;Ny;Uten nummer")
-    assert (staged.new, staged.without_number) == (2, [4])
+    staged = stage(desk, ENDED, OPEN, ";RORM;Ny;Uten nummer", "; ;;")
+    assert (staged.new, staged.changed, staged.without_number) == (2, 0, [4])
     assert desk.ask(GetLegacyImport(), ADMINISTRATOR).ready == 2
     assert desk.ask(ListCases(), CASEWORKER).items == []
     assert desk.told("legacy_cases_brought") == []
@@ -95,6 +95,7 @@ def test_each_firm_sees_its_own_with_number_status_and_parties(desk: Desk) -> No
         True,
     )
     assert ended.properties[0].plot == "4601-164/123"
+    assert list(ended.values) == ["properties"], "what the file does not say is not answered"
     running = the_case(desk, "2026/88", FIRM)
     assert (running.waiting_on, running.zone_name) == ("utility", "")
     shared = desk.look(running, PRO)
@@ -173,13 +174,14 @@ def test_a_word_is_explained_once_for_all_rows(desk: Desk) -> None:
 
 def test_a_number_that_stands_twice_waits_for_somebody_to_look(desk: Desk) -> None:
     other = ENDED.replace("Ny stikkledning", "Noe annet")
-    assert brought(desk, ENDED, other).stopped == 1
+    third = ENDED.replace("Ny stikkledning", "Noe tredje")
+    assert brought(desk, ENDED, other, third).stopped == 1
     [row] = desk.ask(ListLegacyRows(problem="repeated"), ADMINISTRATOR).items
     assert row.cells["title"] == "Ny stikkledning"
     assert row.other
     assert (row.other.line, row.other.cells["title"]) == (3, "Noe annet")
     desk.ask(MendLegacyRow(number=row.number, cells={}), ADMINISTRATOR)
-    assert brought(desk, ENDED, other, upload="samme fil").done == 1
+    assert brought(desk, ENDED, other, third, upload="samme fil").done == 1
     looked_at = {"number": "2019/1234", "changed": {}}
     assert desk.recorded("legacy_row_mended") == [("legacy_import:bergen", "adam", looked_at)]
 
@@ -246,3 +248,15 @@ def test_rows_can_be_discarded_and_only_administrators_do_any_of_it(desk: Desk) 
     desk.ask(DiscardLegacyRows(), ADMINISTRATOR)
     assert desk.ask(GetLegacyImport(), ADMINISTRATOR).ready == 0
     assert desk.recorded("legacy_rows_discarded") == [("legacy_import:bergen", "adam", {})]
+    brought(desk, ENDED, upload="andre")
+    desk.ask(DiscardLegacyRows(), ADMINISTRATOR)
+    assert desk.ask(GetLegacyImport(), ADMINISTRATOR).done == 1, "what was brought over stays"
+
+
+def test_an_applicant_that_is_its_own_designer_is_on_the_case_once(desk: Desk) -> None:
+    later = OPEN.replace("311153056", "313264688").replace(ORGNR, "313264688")
+    brought(desk, OPEN.replace(ORGNR, "311153056"), later.replace("2026/88", "2026/89"))
+    know(desk, "vannplan", "313264688", name="Vannplan AS")
+    assert desk.swept("find_firms_of_legacy_cases") == 1
+    for number in ("2026/88", "2026/89"):
+        assert [party.role for party in the_case(desk, number).parties] == ["SOK"]

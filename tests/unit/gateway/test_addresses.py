@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 import time
 from collections.abc import Iterator
 from typing import Any
@@ -92,7 +93,7 @@ async def test_whoever_goes_on_without_choosing_a_hit_finds_it_beside_the_proble
     bus.open_session("kari", KARI)
     where = FieldView(name="properties", type="properties", label=WORDS, required=True)
     half = {"properties": [{"address": "Eksempelveien 14"}]}
-    draft = {"status": "draft", "waiting_on": "firm", "unfinished": half}
+    draft: dict[str, Any] = {"status": "draft", "waiting_on": "firm", "unfinished": half}
     bus.answer(SaveForm, show_case(bus, fields=[where], type="UNCHOSEN", **draft))
     lacks = FieldProblem(field="properties.0.gnr", code="required", step="form")
     bus.answer(CheckCase, CheckView(complete=False, problems=[lacks], steps_complete=[]))
@@ -100,6 +101,13 @@ async def test_whoever_goes_on_without_choosing_a_hit_finds_it_beside_the_proble
     address, headers = "/saker/case-1/skjema/form", by_cookie("kari")
     page = (await client.post(address, data=typed, headers=headers)).text
     assert 'value="pick:properties:0:4601/164/123/0/' in page
+    whole = {"kommunenr": "4601", "gnr": 1, "bnr": 2, "address": "Storgata 1"}
+    draft["unfinished"] = {"properties": [whole, *half["properties"]]}
+    bus.answer(SaveForm, show_case(bus, fields=[where], type="UNCHOSEN", **draft))
+    both = {f"properties.0.{part}": str(value) for part, value in whole.items()}
+    both |= {"properties.1.address": "Eksempelveien 14", "version": "1"}
+    page = (await client.post(address, data=both, headers=headers)).text
+    assert re.findall(r'value="pick:properties:(\d):4601/164/123/', page) == ["1"]
 
 
 async def test_a_stranger_gets_no_free_look_ups(client: AsyncClient) -> None:

@@ -54,3 +54,20 @@ async def test_a_property_in_another_municipality_is_asked_about_once(
     assert "har ikke områder i kommune 0301" in asked.text.partition("data-focus")[2]
     meant = await client.post(STEP, data={**typed, "elsewhere": "0301"}, headers=headers)
     assert (meant.status_code, meant.headers["location"]) == (303, "/saker/case-1/oppsummering")
+
+
+async def test_an_address_that_is_picked_is_saved_and_an_empty_row_is_only_shown(
+    client: AsyncClient, bus: Bus
+) -> None:
+    bus.open_session("kari", KARI)
+    draft = {"status": "draft", "waiting_on": "firm"}
+    bus.answer(SaveForm, show_case(bus, fields=[WHERE], type="PICKED", **draft))
+    bus.answer(CheckCase, CheckView(complete=False, problems=[], steps_complete=[]))
+    typed, headers = {"properties.0.address": "Storg", "version": "1"}, by_cookie("kari")
+    pick = "pick:properties:0:4601/164/123/0/60.39/5.32:Storgata 5"
+    picked = await client.post(STEP, data={**typed, "go": pick}, headers=headers)
+    assert (picked.status_code, picked.headers["location"]) == (303, STEP)
+    [saved] = bus.of(SaveForm)[-1].request.values["properties"]
+    assert (saved["address"], saved["gnr"]) == ("Storgata 5", "164")
+    longer = await client.post(STEP, data={**typed, "go": "add:properties"}, headers=headers)
+    assert 'name="properties.1.gnr"' in longer.text

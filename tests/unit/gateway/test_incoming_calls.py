@@ -103,6 +103,8 @@ async def test_a_call_nobody_answers_is_critical_and_recorded(
     assert f"ref={report.reference}" in said
     recording = {"RecordingSid": "RE1", "RecordingUrl": "https://opptak.example/RE1"}
     address = f"{VOICE}/recorded?ref={report.reference}"
+    assert (await provider(client, address, {"RecordingSid": "RE1"})).status_code == 204
+    assert gateway.emergencies.spool.marked(report.reference, "recorded") is None
     assert (await provider(client, address, recording)).status_code == 204
     await gateway.emergencies.drain.round()
     assert bus.of(KeepRecording) == [], "notify is away, and is told when it is back"

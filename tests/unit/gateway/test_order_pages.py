@@ -165,6 +165,10 @@ async def test_whoever_came_too_late_for_a_window_finds_the_next_one_chosen(
     assert chosen == f"{SATURDAY}T10:00"
     other = await client.get("/saker/case-1/bestill", headers=by_cookie("kari"))
     assert re.findall(r"type=(\w+)", other.text) == ["inspection"], "all that the case offers"
+    for kinds in (["shut_off"], ["inspection", "turn_on"]):
+        show_case(bus, order_kinds=kinds)
+        form = await client.get(f"/saker/case-1/bestill?type={kinds[0]}", headers=by_cookie("kari"))
+        assert 'name="window_on"' not in form.text
 
 
 async def test_water_is_ordered_off_and_on_again_in_one_form(client: AsyncClient, bus: Bus) -> None:

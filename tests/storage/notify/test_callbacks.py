@@ -82,9 +82,15 @@ def test_a_callback_may_come_instead_of_the_answer(desk: Desk) -> None:
 
 def test_another_name_is_not_given_to_a_message_that_has_one(desk: Desk) -> None:
     sent(desk)
-    says(desk, "SMforeign", "undelivered", delivery_id=desk.delivery().id)
-    assert desk.delivery().state == "sent"
-    assert desk.delivery().provider_id == "SM1"
+    named = desk.delivery().id
+    desk.telephone.planned = [Unknown("answer lost")]
+    desk.hear(code_issued())
+    desk.deliver()
+    says(desk, "SMforeign", "undelivered", delivery_id=named)
+    assert [(each.state, each.provider_id) for each in desk.deliveries()] == [
+        ("sent", "SM1"),
+        ("sending", None),
+    ]
 
 
 @pytest.mark.parametrize("status", ["exploded", "", "DELIVERED"])

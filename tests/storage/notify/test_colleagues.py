@@ -177,6 +177,7 @@ def test_who_is_asked_takes_over_all_that_was_joined_meanwhile(two: Desk) -> Non
 
 def test_only_the_duty_centre_can_be_asked_and_only_while_it_is_open(two: Desk) -> None:
     two.ask(report())
+    two.know_nora(staff_of=[UTILITY], staff_roles=["caseworker"])
     asked = AskColleague(reference=REFERENCE, person_id="nora")
     assert two.refused(asked, DUTY) == "ColleagueNotFound"
     two.ask(ResolveIncident(reference=REFERENCE, note="Reparert"), DUTY)

@@ -143,3 +143,17 @@ def test_a_firm_that_answered_in_the_meantime_is_not_reminded(known: Desk) -> No
     known.hear(answered)
     assert mailed(known) == {}
     assert known.telephone.texts == []
+
+
+def test_each_firm_reads_it_in_the_language_it_chose_last(known: Desk) -> None:
+    new = {"firm_id": "ny", "orgnr": "312124718", "emails": FirmEmails(post="post@ny.example")}
+    known.hear(approved(5, **new, language="en"))
+    known.hear(approved(4, **new, language="nb"))
+
+    known.hear(freeze(1, "announced"))
+
+    written = [each for each in known.deliveries() if each.message == "freeze_announced"]
+    assert {each.recipient: each.language for each in written} == {
+        FIRM_EMAIL: "nn",
+        "post@ny.example": "en",
+    }

@@ -2,23 +2,28 @@
 
 from __future__ import annotations
 
+from collections import Counter
+
 import pytest
 
 from services.chassis import clock
 from services.chassis.db.transaction import begin
 from services.notify.contract.operations.closing import ResolveIncident, ResolveSource
 from services.notify.contract.operations.deliveries import RecordDeliveryStatus
-from services.notify.contract.operations.incidents import ListIncidents
+from services.notify.contract.operations.incidents import GetIncident, ListIncidents
+from services.notify.contract.operations.on_call import SetOnCall
 from services.notify.contract.operations.reporting import ReportEmergency
 from services.notify.contract.operations.taking import AcknowledgeIncident
 from services.notify.contract.types.emergencies import EmergencyReport, Place, Reporter
 from services.notify.contract.types.incidents import IncidentRow
+from services.notify.contract.types.on_call import OnCall
 from services.notify.domain.outcome import NotTaken, Refused
 from services.notify.domain.paging import MOST_CALLS, MOST_GATHERED_CALLS
 from services.notify.store import incident_list, incidents
 from services.notify.sweeps import escalate_incidents
-from tests.storage.notify.desk import OTHER_UTILITY, SYSTEM, UTILITY, Desk, staff
-from tests.storage.notify.test_incidents import DUTY, FIRST, SECOND, watch
+from tests.storage.notify.desk import OTHER_UTILITY, SYSTEM, UTILITY, Desk, code_issued, staff
+from tests.storage.notify.test_incidents import DUTY, FIRST, SECOND, SEED, watch
+from tests.storage.notify.test_incidents import report as burst_main
 from tests.storage.notify.test_taking import hang_up
 
 __all__ = ["watch"]
@@ -125,6 +130,28 @@ def test_a_third_report_has_no_text_of_its_own_after_ten_within_a_minute(watch: 
     assert len(watch.telephone.texts) == 10
 
 
+def test_each_phone_has_its_own_calls_and_texts_and_a_new_minute_has_room_again(
+    watch: Desk,
+) -> None:
+    watch.ask(SetOnCall(utility=OTHER_UTILITY, on_call=OnCall(phones=[SECOND])), SEED)
+    watch.hear(code_issued().model_copy(update={"mobile": FIRST}))
+    for utility in (UTILITY, OTHER_UTILITY):
+        for number in range(10):
+            name = f"{utility}-{number}"
+            watch.ask(burst_main(reference=name, utility=utility, source=name, source_count=3))
+    deliver(watch)
+
+    assert Counter(to for to, _ in watch.telephone.rings) == {FIRST: 3, SECOND: 3}
+    assert Counter(to for to, _ in watch.telephone.texts) == {FIRST: 1 + 10, SECOND: 10}
+
+    watch.later(seconds=75)
+    watch.telephone.texts.clear()
+    for number in range(5):
+        report(watch, f"S-{number}", f"S{number}", 3)
+    deliver(watch)
+    assert len(watch.telephone.texts) == 5
+
+
 def test_calls_about_gathered_reports_leave_one_for_another_source(watch: Desk) -> None:
     for number in range(MOST_GATHERED_CALLS + 2):
         send(watch, f"S-{number}", "S", 10)
@@ -155,6 +182,21 @@ def test_what_the_provider_did_not_take_does_not_count(watch: Desk) -> None:
         watch.later(seconds=2)
         watch.deliver()
     assert len(watch.emitted("page_accepted")) == 1
+
+
+@pytest.mark.parametrize("are_taken", [True, False])
+def test_calls_that_never_went_out_leave_room_for_the_next(watch: Desk, are_taken: bool) -> None:
+    """Somebody took the incidents first, or the provider did not take the calls."""
+    for name in "ABC":
+        report(watch, name, name)
+        if are_taken:
+            watch.ask(AcknowledgeIncident(reference=name), DUTY)
+    watch.telephone.planned = [NotTaken("twilio 20429")] * 6
+    watch.deliver()
+
+    report(watch, "REAL", "T")
+
+    assert "REAL" in [each.subject for each in watch.deliveries() if each.channel == "call"]
 
 
 def test_a_call_about_many_that_fails_rings_the_next_phone_about_all(watch: Desk) -> None:
@@ -264,3 +306,15 @@ def test_who_may_not_close_a_flood(watch: Desk) -> None:
     assert watch.refused(closing, other) == "IncidentNotFound"
     unknown = ResolveSource(reference="OLD", note="Falske meldinger")
     assert watch.refused(unknown, DUTY) == "IncidentNotFound"
+
+
+def test_its_log_has_the_call_it_shared_with_an_older_one_and_none_before(watch: Desk) -> None:
+    send(watch, "OLD", "S")
+    watch.later(minutes=1)
+    send(watch, "NEW", "S", 2)
+    watch.later(minutes=6)
+    sweep(watch)
+
+    assert watch.telephone.rings[-1] == (SECOND, "OLD")
+    log = watch.ask(GetIncident(reference="NEW"), DUTY).log
+    assert [entry.phone for entry in log if entry.kind == "ring"] == [FIRST, SECOND]

@@ -99,5 +99,13 @@ def test_what_proves_nothing_reaches_no_case(known: Desk, address: str) -> None:
     assert known.emitted("mail_answered") == []
 
 
+def test_who_wrote_more_than_a_case_takes_is_told_that_it_was_not_read(
+    known: Desk, address: str
+) -> None:
+    returned.handle(answer(address, text="x" * 4001))
+    known.deliver()
+    assert [mail.subject for _, mail in known.post.mails] == ["Svaret ditt ble ikke lest"]
+
+
 def delivery(address: str) -> str:
     return reply_addresses.delivery_of(address)

@@ -56,7 +56,7 @@ def test_of_a_muted_case_only_what_must_be_told_comes(known: Desk) -> None:
     assert len(told(known)[0]) == 1
     always = known.ask(GetPreferences(), AS_NORA).always
     assert "case_closed" in always
-    assert not {"staff_invitation", "login_code", "supplement_accepted"} & {*always}
+    assert not {"firm_approved", "login_code", "supplement_accepted"} & {*always}
     assert known.ask(MuteCase(case_id=CASE, muted=False), AS_NORA).muted == []
     known.hear(accepted)
     assert len(told(known)[0]) == 1

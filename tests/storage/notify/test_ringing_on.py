@@ -93,6 +93,8 @@ def test_a_text_that_fails_late_leaves_whoever_was_told_since_their_time(roster:
     first, second = (sent for sent in roster.deliveries() if sent.message == "incident_page")
     roster.ask(RecordDeliveryStatus(provider_id=first.provider_id or "", status="undelivered"))
     assert escalate(roster) == 0
+    roster.later(seconds=1)
+    roster.ask(report(reference="A-222222", severity=4, source="other"))
     roster.ask(RecordDeliveryStatus(provider_id=second.provider_id or "", status="undelivered"))
     assert escalate(roster) == 1
 

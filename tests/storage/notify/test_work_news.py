@@ -250,6 +250,7 @@ def test_whoever_ordered_an_inspection_reads_at_once_how_it_went(known: Desk) ->
         seen = order(**inspection, status=status)
         known.hear(happened(OrderProgressed, order=seen, reason=reason))
     known.hear(happened(OrderProgressed, order=order(status="done"), reason="Ventil 12 går tungt"))
+    known.hear(happened(OrderProgressed, order=order(status="done")))  # nothing to tell
     known.deliver()
     passed, failed, done = known.telephone.texts
     assert {to for to, _ in (passed, failed, done)} == {NORAS_MOBILE}

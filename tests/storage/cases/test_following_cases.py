@@ -169,6 +169,8 @@ def test_a_decision_can_be_appealed_against_but_a_statement_cannot(
     asked = desk.assigned("FORH")
     given = desk.ask(AnswerStatement(case_id=asked.case_id, text="Kan bygges."), CASEWORKER)
     assert _problem(desk, "KLAGE", given.number) == "case_not_decided"
+    desk.ask(CloseCase(case_id=asked.case_id, sure=True), CASEWORKER)
+    assert _problem(desk, "KLAGE", given.number) == "case_not_decided", "nor once it is closed"
 
 
 def test_a_case_without_zone_is_followed_to_distribution(desk: Desk) -> None:

@@ -12,6 +12,7 @@ import pytest
 from fastapi import FastAPI
 from httpx import AsyncClient
 
+from services.cases.contract.types.case import TimelineEntry
 from services.chassis import clock
 from services.chassis.objects import ObjectStore, content_key
 from services.documents.contract.operations import BindCaseFiles, ListDocuments, OpenCaseFiles
@@ -117,3 +118,18 @@ async def test_a_file_that_was_removed_leaves_the_page_and_none_is_compared_unre
     page = (await client.get(address, params=chosen, headers=by_cookie("kari"))).text
     assert re.findall('id="fil-([^"]*)" hx-swap-oob="delete"', page) == ["removed"]
     assert "den samme filen" not in page
+
+
+async def test_a_file_that_cases_says_was_sent_is_listed_before_documents_has_heard(
+    client: AsyncClient, bus: Bus
+) -> None:
+    bus.open_session("kari", KARI)
+    files = [document(at, f"{at}.pdf", "ANNET", b"") for at in (1, 2)]
+    bus.answer(ListDocuments, DocumentList(items=files))
+    facts = {"letter": 1, "document_ids": ["document-1"]}
+    sent = TimelineEntry(
+        at=clock.now(), action="supplement", status="supplemented", by="Kari", facts=facts
+    )
+    show_case(bus, sent)
+    page = (await client.get("/saker/case-1", headers=by_cookie("kari"))).text
+    assert ("1.pdf" in page, "2.pdf" in page) == (True, False)

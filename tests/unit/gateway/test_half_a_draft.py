@@ -5,8 +5,10 @@ from __future__ import annotations
 import pytest
 from httpx import AsyncClient
 
+from gateway.portals.shared.form_fields import show_field
 from services.cases.contract.operations.drafts import CheckCase, SaveForm
 from services.cases.contract.types.catalogue import FieldView
+from services.cases.contract.types.drafts import CaseRef, Duplicate
 from services.cases.contract.types.forms import CheckView, FieldProblem
 from tests.unit.gateway.bus import Bus
 from tests.unit.gateway.cases import WORDS, show_case
@@ -71,3 +73,23 @@ async def test_an_address_that_is_picked_is_saved_and_an_empty_row_is_only_shown
     assert (saved["address"], saved["gnr"]) == ("Storgata 5", "164")
     longer = await client.post(STEP, data={**typed, "go": "add:properties"}, headers=headers)
     assert 'name="properties.1.gnr"' in longer.text
+
+
+def test_an_answer_is_marked_as_needed_only_when_another_makes_it_so() -> None:
+    why = FieldView(name="why", type="text", label=WORDS, required_when={"kind": ["other"]})
+    needed = [show_field(why, {"kind": kind}, {}, None).needed for kind in ("other", "new")]
+    assert needed == [True, False]
+
+
+async def test_a_case_like_this_one_is_told_of_where_the_place_is_written(
+    client: AsyncClient, bus: Bus
+) -> None:
+    bus.open_session("kari", KARI)
+    known = CaseRef.model_construct(case_id="case-2", number="2026/2", place="Storgata 5")
+    like_it = [Duplicate.model_construct(own=True, case=known)]
+    check = CheckView(complete=False, problems=[], steps_complete=[])
+    bus.answer(CheckCase, check.model_copy(update={"duplicates": like_it}))
+    for view in (WHERE, FieldView(name="why", type="text", label=WORDS)):
+        show_case(bus, fields=[view], type=view.name.upper(), status="draft", waiting_on="firm")
+        page = (await client.get(STEP, headers=by_cookie("kari"))).text
+        assert ("2026/2, Storgata 5" in page) is (view is WHERE)

@@ -1,4 +1,4 @@
-"""The introduction meets newcomers on their first page, and nobody else anywhere."""
+"""A firm's first page: the introduction for newcomers, and what waits."""
 
 from __future__ import annotations
 
@@ -7,6 +7,7 @@ from datetime import timedelta
 import pytest
 from httpx import AsyncClient
 
+from services.cases.contract.operations.overview import GetOverview
 from services.cases.contract.operations.reading import ListCases
 from services.cases.contract.types.case import CasePage
 from services.chassis import clock
@@ -22,7 +23,7 @@ pytestmark = pytest.mark.anyio
     ("is_new", "address", "shown"),
     [(True, "/saker", True), (True, "/hjelp", False), (False, "/saker", False)],
 )
-async def test_who_meets_it_where(
+async def test_newcomers_are_introduced_there_and_nowhere_else(
     client: AsyncClient, bus: Bus, address: str, *, is_new: bool, shown: bool
 ) -> None:
     later = clock.now() + timedelta(hours=1)
@@ -39,3 +40,13 @@ async def test_who_meets_it_where(
     bus.answer(ListCases, CasePage(items=[]))
     page = await client.get(address, headers=by_cookie("kari"))
     assert (page.status_code, "wrap introduction" in page.text) == (200, shown)
+
+
+@pytest.mark.parametrize(("query", "asked"), [("", 1), ("?q=storgata", 0), ("?cursor=next", 0)])
+async def test_only_the_first_page_of_all_cases_says_what_waits(
+    client: AsyncClient, bus: Bus, query: str, asked: int
+) -> None:
+    bus.open_session("kari", KARI)
+    bus.answer(ListCases, CasePage(items=[]))
+    page = await client.get(f"/saker{query}", headers=by_cookie("kari"))
+    assert (page.status_code, len(bus.of(GetOverview))) == (200, asked)

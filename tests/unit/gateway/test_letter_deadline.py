@@ -46,3 +46,14 @@ async def test_the_day_that_was_written_is_sent(
     assert answer.status_code == 303
     [sent] = bus.of(RequestInformation)
     assert (sent.request.due_on.isoformat() if sent.request.due_on else "") == chosen
+
+
+async def test_a_letter_that_was_begun_without_a_day_has_that_one_too(
+    staff_client: AsyncClient, bus: Bus, case: str
+) -> None:
+    by = {"person_id": "sigrid", "name": "Sigrid Sak"}
+    begun = {"missing": [{"text": "Hvor dypt?"}], "prepared_at": clock.now(), "prepared_by": by}
+    show_case(bus, actions=[ActionView(name="request_information", enabled=True)], prepared=begun)
+    page = (await staff_client.get(f"/saker/{case}", headers=by_cookie("sigrid"))).text
+    last_day = push_to_working_day(add_weeks(clock.today(), WEEKS))
+    assert _DUE_ON.findall(page) == [last_day.isoformat()]

@@ -183,3 +183,10 @@ async def test_it_is_read_searched_and_reached_from_a_page(client: AsyncClient) 
     told = (await client.get(f"/api/v1/manual/{first['slug']}")).json()
     assert told["title"] == "Bestill arbeid av oss"
     assert (await client.get("/api/v1/manual/saksbehandling")).status_code == 404, "staff's"
+
+
+def test_what_concerns_the_readers_own_work_stands_first() -> None:
+    manual = shipped_manual("operator", "nb")
+    roles = frozenset({"editor"})
+    with_roles = [part for part in manual.parts_for(roles) if part.roles]
+    assert "editor" in with_roles[0].roles

@@ -226,6 +226,10 @@ async def test_water_that_stays_off_is_asked_about_and_heads_the_list(
     bus.answer(ListOrders, lambda asked: Orders(items=[dry] if asked.water_off else []))
     week = (await staff_client.get("/bestillinger", headers=headers)).text
     assert week.index("Vannet er stengt her") < week.index("Sted dry") < week.index("Venter på")
+    timeless = order("soon", status="sent", window=None)
+    bus.answer(ListOrders, lambda asked: Orders(items=[] if asked.water_off else [timeless]))
+    week = (await staff_client.get("/bestillinger", headers=headers)).text
+    assert week.count("Sted soon") == 1
 
 
 async def test_a_firm_is_asked_who_turns_the_water_on_and_may_mean_it(

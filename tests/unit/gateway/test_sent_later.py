@@ -111,3 +111,20 @@ async def test_what_was_sent_before_a_question_does_not_answer_it(
         show_case(bus, MORE.model_copy(update={"at": at}))
         page = (await client.get("/saker/case-1", headers=by_cookie("kari"))).text
         assert ("Vi har spurt dere om noe" in page) is waits
+
+
+async def test_an_answer_to_a_letter_and_the_appeal_are_not_listed_as_sent_unasked(
+    client: AsyncClient, bus: Bus
+) -> None:
+    bus.open_session("kari", KARI)
+    appeal = {
+        "text": "Uenig",
+        "by": {"person_id": "kari", "name": "Kari"},
+        "received_at": clock.now(),
+        "state": "in_time",
+        "status_before": "refused",
+        "case_number": "2026/2",
+    }
+    show_case(bus, ANSWER, ABOUT_IT, status="appealed", appeal=appeal)
+    page = await client.get("/saker/case-1", headers=by_cookie("kari"))
+    assert (page.status_code, "sendt-senere-tittel" in page.text) == (200, False)

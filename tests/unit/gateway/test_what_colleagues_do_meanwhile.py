@@ -7,6 +7,8 @@ import re
 import pytest
 from httpx import AsyncClient
 
+from gateway.rpc import RemoteRefusal
+from services.cases.contract.operations.decisions import DecideCase
 from services.chassis import clock
 from services.chassis.messages import Overtaken
 from services.identity.contract.operations.staff import ListStaff
@@ -30,6 +32,7 @@ from services.notify.contract.types.public_notices import (
 from services.notify.contract.types.seminars import SeminarDesk
 from services.notify.contract.types.shift_notes import ShiftNotes
 from tests.unit.gateway.bus import Bus
+from tests.unit.gateway.cases import show_case
 from tests.unit.gateway.people import SIGRID, by_cookie
 from tests.unit.gateway.test_duty_centre_pages import VIGDIS, incident
 from tests.unit.gateway.test_seminars import CLOSES, SEMINAR
@@ -195,3 +198,16 @@ async def test_an_administrator_sees_that_somebody_is_on_call(
     bus.answer(GetOnCall, OnCallNow(now=[watch], next=[]))
     page = await staff_client.get("/ansatte/vigdis", headers=by_cookie("sigrid"))
     assert said in page.text
+
+
+@pytest.mark.parametrize(("code", "chosen"), [("CaseChanged", []), ("OwnProposal", ["refused"])])
+async def test_an_outcome_stays_chosen_unless_the_case_has_changed_meanwhile(
+    staff_client: AsyncClient, bus: Bus, code: str, chosen: list[str]
+) -> None:
+    bus.open_session("sigrid", SIGRID, "operator")
+    show_case(bus, status="awaiting_approval", actions=[{"name": "decide", "enabled": True}])
+    bus.answer(DecideCase, RemoteRefusal(code, "conflict"))
+    said = {"outcome": "refused", "text": "For nær ledningen"}
+    page = await staff_client.post("/saker/case-1/vedtak", data=said, headers=by_cookie("sigrid"))
+    assert page.status_code == 409
+    assert re.findall(r'name="outcome" value="(\w+)" checked', page.text) == chosen

@@ -86,3 +86,14 @@ def test_an_overdue_step_is_taken_once_by_whoever_comes_back_first(roster: Desk)
         assert sum(pool.map(lambda _: sweep(), range(8))) == 1
     deliver(roster)
     assert [to for to, _ in roster.telephone.rings] == [ADA, CATO]
+
+
+def test_what_has_no_text_of_its_own_is_rung_although_the_plan_only_texts(roster: Desk) -> None:
+    quiet = [EscalationStep(line="first", calls=False, minutes=30)]
+    roster.ask(SetEscalationPlan(severity=4, steps=quiet), officer("ada"))
+    roster.ask(report(severity=4, source="one", source_count=9))
+    roster.later(seconds=11)
+
+    escalate(roster)
+
+    assert [to for to, _ in roster.telephone.rings] == [ADA]

@@ -123,6 +123,16 @@ def test_another_source_is_texted_at_once_and_begins_the_next_call(watch: Desk) 
     assert len(watch.telephone.texts) == 5
 
 
+def test_one_that_was_gathered_is_told_of_with_the_next_from_another_source(watch: Desk) -> None:
+    report(watch, "S-9", "S", 9)
+    watch.later(seconds=11)
+
+    send(watch, "REAL", "T")
+
+    assert (watch.telephone.rings, watch.telephone.more) == ([(FIRST, "REAL")], [1])
+    assert all(row.paged_at for row in rows(watch).values())
+
+
 def test_a_third_report_has_no_text_of_its_own_after_ten_within_a_minute(watch: Desk) -> None:
     for number in range(11):
         report(watch, f"S-{number:02}", f"S{number}", 3)

@@ -50,6 +50,8 @@ def test_each_list_holds_what_it_says(store: ObjectStore, monkeypatch: pytest.Mo
     assert entry.case_number == NUMBER
     assert ask(ListJournal(), OTHER_UTILITY) == JournalPage(items=[])
 
+    editor = SIRI.model_copy(update={"roles": frozenset({"editor"})})
+    assert ask(ListJournal(), editor) == JournalPage(items=[]), "who reads no cases"
     ask(SettleFollowUp(document_id=waits.document_id), SIRI)
     assert listed("follow_up") == []
     monkeypatch.setenv("ENVIRONMENT", "sandbox")

@@ -10,9 +10,9 @@ from services.cases.contract.events.legacy_cases import BroughtCase, LegacyCases
 from services.chassis.messages import Actor
 from services.chassis.objects import ObjectStore
 from services.documents.bring_files import main
-from services.documents.contract.operations import ListDocuments
+from services.documents.contract.operations import ListDocuments, StartFirmUpload
 from services.documents.inspector.inspect_files import inspect_next_file
-from tests.storage.documents.stories import KARI, SIRI, UTILITY, ask, hear
+from tests.storage.documents.stories import KARI, NUMBER, SIRI, UTILITY, ask, hear, submitted
 from tests.support.inputs import oversized
 
 CASE = "gammel"
@@ -73,3 +73,17 @@ def test_a_case_follows_its_newest_word(store: ObjectStore) -> None:
     del store
     hear(brought(2), brought(1, firm_id="another"))
     assert titles(KARI) == []
+
+
+def test_no_file_is_brought_to_a_firms_papers_or_to_a_case_not_yet_received(
+    store: ObjectStore, tmp_path: Path, capsys: pytest.CaptureFixture[str]
+) -> None:
+    del store
+    hear(submitted())
+    administrator = KARI.model_copy(update={"roles": frozenset({"firm_admin"})})
+    ask(StartFirmUpload(filename="adk1.pdf", size=9), administrator)
+    for name in (NUMBER, "foretak"):
+        (tmp_path / "gamle" / name).mkdir(parents=True)
+        (tmp_path / "gamle" / name / "kart.pdf").write_bytes(oversized(2048))
+    assert main([str(tmp_path / "gamle"), "--utility", UTILITY]) == 0
+    assert capsys.readouterr().out.count("no such case") == 2

@@ -21,6 +21,7 @@ from services.documents.contract.operations import (
 )
 from services.documents.contract.types import DocumentView, PublicFileKind
 from services.documents.inspector.inspect_files import inspect_next_file
+from services.documents.store import public_files
 from services.notify.contract.events.public_files import PublicFilesChanged
 from tests.storage.documents.stories import (
     KARI,
@@ -92,6 +93,13 @@ def test_anybody_reads_a_file_while_its_page_is_public(store: ObjectStore) -> No
         ask(OpenContent(document_id=picture.document_id), NOBODY)
     on_page(picture, attachment, public=False)
     with pytest.raises(DocumentNotFound):
+        ask(read, NOBODY)
+    with begin(SYSTEM) as work:
+        for since, revision in ((None, 9), (work.now, 8)):
+            public_files.set_public(
+                work.session, UTILITY, [attachment.document_id], since, revision
+            )
+    with pytest.raises(DocumentNotFound):  # an older word, heard late
         ask(read, NOBODY)
 
 

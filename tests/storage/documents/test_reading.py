@@ -144,3 +144,9 @@ def test_an_unknown_case_and_document_are_not_found(store: ObjectStore) -> None:
         ask(ListDocuments(case_id="none"))
     with pytest.raises(DocumentNotFound):
         ask(GetDocument(document_id="none"))
+
+
+def test_somebody_of_the_firm_without_a_role_does_not_see_its_case(store: ObjectStore) -> None:
+    hear(created())
+    with pytest.raises(CaseUnknown):
+        ask(ListDocuments(case_id=CASE), KARI.model_copy(update={"roles": frozenset()}))

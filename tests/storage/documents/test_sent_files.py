@@ -132,6 +132,8 @@ def test_a_removed_file_is_gone_at_once_and_its_bytes_with_the_next_sweep(
     hear(created(), submitted(), received())
     document_id = chosen(store)
     hear(removed(document_id), removed(document_id))
+    hear(answered(document_id))
+    assert sent_events("documents_entered.v1") == [], "it cannot be sent any more"
     assert [each.document_id for each in journal() if not each.letter] == []
     with pytest.raises(DocumentNotFound):
         ask(OpenContent(document_id=document_id))
@@ -143,10 +145,13 @@ def test_a_removed_file_is_gone_at_once_and_its_bytes_with_the_next_sweep(
 def test_bytes_another_document_has_too_stay_until_the_last_goes(store: ObjectStore) -> None:
     hear(created())
     first, second = chosen(store), chosen(store)
+    uploaded(store, oversized(4096))
+    inspect_next_file()
     hear(removed(first))
     erased()
     assert ask(OpenContent(document_id=second)).sha256 == sha256(PHOTO)
     assert store.head(content_key(sha256(PHOTO))) is not None
+    uploaded(store, PHOTO, sha256=sha256(PHOTO))  # nobody has seen that it is what it says
     hear(removed(second))
     erased()
     assert store.head(content_key(sha256(PHOTO))) is None

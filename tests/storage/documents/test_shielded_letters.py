@@ -111,3 +111,10 @@ def test_files_and_letters_of_another_case_have_no_part_in_it(
     inspect_next_file()
     named_in = ask(GetDocument(document_id=file_id), SIRI).named_in
     assert [each.document_id for each in named_in] == [letter_id]
+
+
+def test_a_letter_shielded_for_its_own_sake_does_not_come_back_with_a_file(file_id: str) -> None:
+    shield(receipt_naming("tørr grøft æøå.pdf"))
+    shield(file_id)
+    lift(file_id)
+    assert seen() == [file_id]

@@ -145,6 +145,7 @@ def test_files_of_no_document_are_told_and_erased_after_a_month(
     assert path_of(folder, again).exists()
     assert path_of(folder, rejected).exists()
     assert [entry.facts["sha256"] for entry in trail("file_erased")] == [nobodys]
+    assert trail("file_whole_again") == [], "what was claimed again was never broken"
 
 
 def test_a_round_goes_on_where_a_killed_one_was(

@@ -25,7 +25,7 @@ from services.identity.contract.operations.invitations import (
     ResendInvitation,
     WithdrawInvitation,
 )
-from services.identity.contract.operations.users import RemoveUser
+from services.identity.contract.operations.users import ChangeUserRoles, RemoveUser
 from services.identity.reactions.notify import on_address_bounced
 from services.notify.contract.events.contacts import AddressBounced
 from tests.storage.identity.desk import BERGEN, NORA, OTHER_ORGNR, TRAINING, Desk
@@ -149,6 +149,8 @@ def test_who_was_removed_leaves_no_open_invitations(desk: Desk, nora: Actor) -> 
     desk.person(PER, mobile=PERS_MOBILE, name="Per Pump")
     per = desk.actor(desk.log_in(PER, PERS_MOBILE))
     row = invited(desk, per, "ny@muffe.example")
+    desk.ask(ChangeUserRoles(person_id=per.user_id, roles=["firm_admin", "applicant"]), nora)
+    assert withdrawn(desk) == [], "he still administers"
     desk.ask(RemoveUser(person_id=per.user_id), nora)
     link = OpenInvitationLink(token=token(desk, "ny@muffe.example"))
     assert isinstance(desk.refused(link), LinkExpired)
@@ -194,6 +196,11 @@ def test_staff_are_invited_by_an_administrator(desk: Desk) -> None:
     elsewhere = siri.model_copy(update={"utility": TRAINING})
     assert desk.ask(ListInvitations(), elsewhere).items == []
     assert desk.ask(InviteStaff(email=PER, roles=["editor"]), siri).state == "open"
+    invited(desk, desk.stepped_up_registrar(), "til@muffe.example", firm_id=desk.firm())
+    assert {each.email for each in desk.ask(ListInvitations(), siri).items} == {
+        "ny@vann.example",
+        PER,
+    }
 
 
 def test_the_utility_invites_an_administrator_to_a_firm(desk: Desk, nora: Actor) -> None:

@@ -14,6 +14,7 @@ from services.chassis.db.transaction import begin
 from services.chassis.messages import Actor
 from services.identity.contract.errors import LastAdministrator, SessionEnded, StepUpNeeded
 from services.identity.contract.operations.invitations import InviteUser
+from services.identity.contract.operations.people import UpdateMe
 from services.identity.contract.operations.privacy import EraseMe, ExportMe
 from services.identity.contract.operations.sessions import CheckSession
 from services.identity.contract.operations.staff import ListStaff
@@ -104,7 +105,9 @@ def test_what_was_told_of_an_erased_person_is_emptied_once_published(
     opened = desk.log_in(PER, PERS_MOBILE)
     with begin(SYSTEM) as work:
         work.session.execute(update(Outbox).values(published_at=work.now))
+    desk.ask(UpdateMe(language="nn"), desk.actor(opened))
     desk.ask(EraseMe(), desk.actor(opened))
+    assert desk.told("person_changed")[-1]["language"] == "nn", "not before it has gone out"
     assert "person_erased.v1" in told_about(per)
     with begin(SYSTEM) as work:
         kept_of_others = work.session.scalars(

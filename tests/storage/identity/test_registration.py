@@ -275,6 +275,8 @@ def test_a_shared_mailbox_and_a_mobile_in_use_are_warned_of(desk: Desk) -> None:
     """Not refused, and whose the mobile is, is not told (R33)."""
     assert desk.register().warnings == []
     desk.firm("312124718")
+    desk.person("per@kum.example", mobile="+4799900002", orgnr="312124718")
+    assert desk.register().warnings == []
     desk.person(orgnr="312124718")
     desk.later(700)
     again = desk.register(admin={"email": "firmapost@muffe.example"})

@@ -59,6 +59,7 @@ def test_they_come_in_pages(desk: Desk, nora: Actor) -> None:
     assert len(seen) == len(set(seen)) == 5
     made_up = ListSecurityEvents(cursor=cursors.write(page.items[0].at, "tull"))
     assert [event.event_id for event in desk.ask(made_up, nora).items] == seen
+    assert desk.ask(ListSecurityEvents(limit=5), nora).next is None
 
 
 def test_nobody_sees_anothers(desk: Desk, nora: Actor) -> None:

@@ -144,3 +144,8 @@ def test_what_a_colleague_changed_is_not_written_over_unseen(desk: Desk) -> None
     chosen = {"warn_days": 100, "rest_days": 20, "erase_days": 40, "seen": times.version}
     desk.ask(SetInactivityTimes(**chosen), BOSS)
     assert isinstance(desk.refused(SetInactivityTimes(**chosen), BOSS), Overtaken)
+
+
+def test_a_utility_for_training_is_set_up_without_anybody(desk: Desk) -> None:
+    assert set_up.main([*NEW, "--training"]) == 0
+    assert (found(desk, "nordvik").training, desk.told("invitation_sent")) == (True, [])

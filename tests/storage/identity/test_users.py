@@ -71,6 +71,7 @@ def test_an_administrator_sees_the_people_of_the_firm_and_no_others(
         ("Per Pump", ["applicant"], "active"),
     ]
     assert [row.mobile_hint for row in rows] == ["*** ** 001", "*** ** 002"]
+    assert [row.warnings for row in rows] == [[], []]
     assert rows[0].seen_at is not None
     assert rows[1].seen_at is None
     assert len(desk.ask(ListUsers(firm_id=other), nora).items) == 2

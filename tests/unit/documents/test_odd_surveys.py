@@ -32,6 +32,11 @@ def test_a_row_of_kof_without_both_coordinates_is_told(row: str) -> None:
     assert (1, "bad_number") in faults(f"{row}\n{kof()}", "kof")
 
 
+def test_kof_that_keeps_to_its_columns_needs_no_names_of_points() -> None:
+    nameless = kof().replace(" 05 1 ", " 05   ")
+    assert report(nameless, "kof") == report(kof(), "kof")
+
+
 def test_kof_whose_height_fills_more_than_its_column_is_read_word_by_word() -> None:
     remarked = kof().replace("  297750.000   12.345", "  297750.000 12.5 ok ")
     assert [[EAST, NORTH, 12.5]] in [shape.at for shape in report(remarked, "kof").shapes]

@@ -2,14 +2,16 @@
 
 from __future__ import annotations
 
-from datetime import timedelta
+from datetime import date, datetime, timedelta
 
 from services.cases.contract.operations.absences import AddAbsence, EndAbsence, ListAbsences
 from services.cases.contract.operations.decisions import DecideCase, ProposeDecision
 from services.chassis import clock
+from services.chassis.clock import OSLO
 from services.identity.contract.events.people import PersonChanged
 from tests.storage.cases.desk import Desk
 from tests.storage.cases.people import APPROVER, BERGEN, CASEWORKER, FIRM, OTHER_STAFF
+from tests.storage.cases.test_transfers import person as employed
 
 ARNE = APPROVER.model_copy(update={"user_id": "arne", "name": "Arne Avløser"})
 
@@ -101,3 +103,31 @@ def test_a_stand_in_hears_what_waits_and_decides_in_anothers_place(desk: Desk) -
     [(chain, by, facts)] = desk.recorded("absence_added")
     assert (chain, by, facts["stand_in_id"]) == ("absence:grete", "grete", "arne")
     assert desk.recorded("absence_ended")[-1] == ("absence:grete", "arne", {})
+
+
+def test_who_is_back_by_then_can_stand_in(desk: Desk) -> None:
+    _employ(desk)
+    first, second = (clock.today() + timedelta(days=days) for days in (2, 3))
+    away = AddAbsence(person_id="grete", stand_in_id="arne", starts_on=first, ends_on=first)
+    desk.ask(away, ARNE)
+    turn = AddAbsence(person_id="arne", stand_in_id="grete", starts_on=second, ends_on=second)
+    too_early = turn.model_copy(update={"starts_on": first})
+    assert [each.code for each in desk.refused(too_early, ARNE).errors] == ["away_too"]
+    assert len(desk.ask(turn, ARNE).items) == 2
+
+
+def test_each_absence_ends_by_itself_and_nobody_is_told_of_one_that_is_over(desk: Desk) -> None:
+    desk.at(datetime(2026, 9, 7, 12, tzinfo=OSLO))
+    _employ(desk)
+    approves = {"staff_roles": ["approver"]}
+    desk.hear(employed("berit", "Berit Borte", 1, **approves))
+    desk.hear(employed("siv", "Siv Sluttet", 1, active=False, **approves))
+    desk.hear(employed("anne", "Anne Annetsted", 1, staff_of=[OTHER_STAFF.utility], **approves))
+    day = date(2026, 9, 8)
+    for who in ("grete", "berit"):
+        desk.ask(AddAbsence(person_id=who, stand_in_id="arne", starts_on=day, ends_on=day), ARNE)
+    left = desk.ask(EndAbsence(person_id="grete"), ARNE)
+    assert [each.person.person_id for each in left.items] == ["berit"]
+    assert [each.person_id for each in left.approvers] == ["arne", "berit", "grete"]
+    desk.later(days=2)
+    assert (desk.swept("tell_stand_ins"), desk.ask(ListAbsences(), ARNE).items) == (0, [])

@@ -2,10 +2,11 @@
 
 from __future__ import annotations
 
-from datetime import date, datetime, time
+from datetime import date, datetime, time, timedelta
 
 from services.cases.contract.operations.calendar import GetCalendar
 from services.cases.contract.operations.completion import DeliverCompletion
+from services.cases.contract.operations.dialogue import SendMessage
 from services.cases.contract.operations.duties import AnswerDuty
 from services.cases.contract.operations.endings import ReportStart
 from services.cases.contract.operations.orders import CancelOrder, PlaceOrder
@@ -20,6 +21,7 @@ from tests.storage.cases.ordering import MONDAY, THURSDAY, TOLD, ZONE
 from tests.storage.cases.people import CASEWORKER, EDITOR, ELSEWHERE, FIRM, OTHER_STAFF, STRANGER
 
 STARTS = date.fromisoformat(COMPLETE["RORM"]["planned_start"])
+A_DAY = timedelta(days=1)
 
 
 def calendar(
@@ -61,6 +63,8 @@ def test_a_planned_start_stands_there_until_the_work_is_done(
         (entry,) = calendar(desk, reader, STARTS, STARTS)
         assert (entry.kind, entry.case.case_id, entry.begun) == ("start", approved.case_id, False)
     assert calendar(desk, STRANGER, STARTS, STARTS) == []
+    for beside in (STARTS - A_DAY, STARTS + A_DAY):
+        assert calendar(desk, FIRM, beside, beside) == []
     desk.ask(ReportStart(case_id=approved.case_id), FIRM)
     assert calendar(desk, ZONE, STARTS, STARTS)[0].begun
     desk.ask(DeliverCompletion(case_id=approved.case_id), FIRM)
@@ -76,6 +80,8 @@ def test_a_deadline_stands_on_its_last_day_for_the_firm_alone(desk: Desk) -> Non
     assert entry.day == last
     assert calendar(desk, FIRM, date(2026, 9, 29), date(2026, 9, 30)) == []
     assert calendar(desk, CASEWORKER, last, last) == []
+    assert calendar(desk, STRANGER, last, last) == []
+    assert calendar(desk, FIRM, last - A_DAY, last - A_DAY) == []
 
 
 def test_a_duty_stands_on_its_last_day_until_it_is_done(desk: Desk) -> None:
@@ -90,12 +96,16 @@ def test_a_duty_stands_on_its_last_day_until_it_is_done(desk: Desk) -> None:
     assert (entry.kind, entry.entry_id, entry.title) == ("duty", duty.duty_id, duty.label)
     assert entry.day == day
     assert calendar(desk, ZONE, day, day) == calendar(desk, STRANGER, day, day) == []
+    for beside in (day - A_DAY, day + A_DAY):
+        assert duty.duty_id not in {each.entry_id for each in calendar(desk, FIRM, beside, beside)}
     answer = AnswerDuty(case_id=duty.case.case_id, duty_id=duty.duty_id, text="Tømt")
     desk.ask(answer, FIRM)
     assert calendar(desk, FIRM, day, day) == []
 
 
 def test_final_documentation_is_due_on_a_day(desk: Desk, approved: CaseView) -> None:
+    desk.ask(SendMessage(case_id=approved.case_id, kind="question", text="Hvor er kummen?"), FIRM)
+    assert calendar(desk, FIRM, MONDAY.date(), THURSDAY) == [], "a question is the utility's turn"
     done = desk.ask(DeliverCompletion(case_id=approved.case_id), FIRM)
     assert done.due_at is not None
     found = calendar(desk, FIRM, MONDAY.date(), date(2026, 12, 31))

@@ -45,6 +45,7 @@ def test_staff_see_all_open_cases_nearby_and_a_firm_its_own(desk: Desk) -> None:
     own = desk.submitted(properties=[place(100)])
     others = desk.submitted(actor=STRANGER, properties=[place(-250)])
     desk.submitted(properties=[place(310)])
+    desk.submitted(properties=[place(lon=HERE[1] + 0.01)])
     desk.draft(properties=[place(10)])
     building = desk.assigned(properties=[place(30)])
     desk.ask(AcceptNotice(case_id=building.case_id), CASEWORKER)

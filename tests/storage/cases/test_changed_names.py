@@ -11,6 +11,7 @@ from sqlalchemy import text
 from services.cases import case_updates
 from services.cases.contract.operations.drafts import CreateCase, SubmitCase, WithdrawCase
 from services.cases.contract.operations.endings import ReopenCase
+from services.cases.contract.operations.handling import AssignCase
 from services.cases.contract.operations.reading import GetCase, GetTimeline, ListCases
 from services.cases.contract.types.case import CaseView
 from services.cases.locked_case import LockedCase
@@ -21,7 +22,9 @@ from services.identity.contract.events.firms import FirmChanged, FirmMerged
 from services.identity.contract.events.people import PersonChanged
 from services.identity.contract.types.firms import FirmEmails
 from tests.storage.cases.desk import Desk
-from tests.storage.cases.people import APPROVER, BERGEN, CASEWORKER, FIRM, STRANGER, SYSTEM
+from tests.storage.cases.people import APPROVER, BERGEN, BOTH, CASEWORKER, FIRM, STRANGER, SYSTEM
+from tests.storage.cases.test_parties import know
+from tests.storage.cases.test_transfers import transfer
 
 WHO: dict[str, Any] = {
     "firm_id": FIRM.firm_id,
@@ -246,3 +249,47 @@ def test_all_cases_of_a_caseworker_who_left_come_back_to_the_queue(desk: Desk) -
 def test_the_last_look_comes_after_every_token_has_run_out() -> None:
 
     assert timedelta(seconds=LIFETIME_SECONDS) < case_updates.LATE
+
+
+def test_who_is_no_caseworker_any_more_loses_their_running_cases_and_no_others(desk: Desk) -> None:
+    running, ended, anothers = desk.assigned(), desk.assigned(), desk.submitted()
+    desk.ask(WithdrawCase(case_id=ended.case_id), FIRM)
+    desk.ask(AssignCase(case_id=anothers.case_id), BOTH)
+    desk.hear(person("signe", "Signe Saker", 2, staff_roles=["approver"]))
+    finish(desk)
+    handled_by = [desk.look(case).caseworker for case in (running, ended, anothers)]
+    assert [each and each.person_id for each in handled_by] == [None, "signe", "begge"]
+
+
+def test_mergers_of_a_chain_that_are_heard_in_turn_take_no_other_firm_along(desk: Desk) -> None:
+    third = STRANGER.model_copy(update={"firm_id": "tredje"})
+    fourth = STRANGER.model_copy(update={"firm_id": "fjerde"})
+    desk.hear(
+        renamed("Fjerde AS", 1).model_copy(update={"firm_id": "fjerde", "orgnr": "313264688"})
+    )
+    cases, apart = [desk.submitted() for _ in range(3)], desk.submitted(actor=fourth)
+    desk.hear(merged())
+    further = {"firm_id": "sluk", "orgnr": "312124718", "into": "tredje", "into_orgnr": "314159209"}
+    desk.hear(merged().model_copy(update=further))
+    for case in cases:
+        assert desk.look(case, third).standing == "applicant"
+        assert desk.refused(GetCase(case_id=case.case_id), fourth).code == "CaseNotFound"
+    assert desk.refused(GetCase(case_id=apart.case_id), third).code == "CaseNotFound"
+
+
+def test_a_merger_brings_along_every_case_the_firm_had_lost(desk: Desk) -> None:
+    lost = [desk.assigned() for _ in range(3)]
+    know(desk, "tredje", "314159209", name="Tredje AS")
+    for case in lost:
+        desk.ask(transfer(case, orgnr="314159209"), CASEWORKER)
+    desk.hear(merged())
+    finish(desk)
+    assert [desk.look(case, STRANGER).standing for case in lost] == ["former"] * 3
+
+
+def test_a_new_name_touches_no_case_of_another_firm(desk: Desk) -> None:
+    for _ in range(2):
+        desk.submitted(actor=STRANGER)
+    own = desk.submitted()
+    desk.hear(renamed("Kran Nord AS", 2))
+    assert found(desk, "Kran Nord", CASEWORKER) == {own.case_id}

@@ -15,14 +15,22 @@ from tests.storage.cases.people import ADMINISTRATOR, BERGEN, CASEWORKER, EDITOR
 from tests.storage.cases.test_parties import PRO, SYSTEM_OF_BERGEN, joined, know
 
 
-def member(desk: Desk, person_id: str, name: str, firm_id: str, role: str = "applicant") -> None:
+def member(
+    desk: Desk,
+    person_id: str,
+    name: str,
+    firm_id: str,
+    role: str = "applicant",
+    *,
+    active: bool = True,
+) -> None:
     """Identity tells of somebody in a firm."""
     place = {"firm_id": firm_id, "utility": BERGEN, "roles": [role]}
     facts = {"email": "x@muffe.example", "mobile": None, "language": "nb", "firm_ids": [firm_id]}
     event = PersonChanged.model_validate(
         {"person_id": person_id, "revision": 1, "name": name, "staff_of": [], "staff_roles": []}
         | facts
-        | {"firms": [place]}
+        | {"firms": [place], "active": active}
     )
     desk.hear(event, SYSTEM_OF_BERGEN)
 
@@ -36,6 +44,7 @@ def test_a_contact_is_chosen_among_those_who_write_for_the_firm(desk: Desk) -> N
     member(desk, "odd", "Odd Kobling", "muffe")
     member(desk, "liv", "Liv Leser", "muffe", "reader")
     member(desk, "stig", "Stig Sluk", "sluk")
+    member(desk, "siv", "Siv Sluttet", "muffe", active=False)
     people = desk.ask(ListFirmPeople(case_id=case.case_id), CASEWORKER).items
     assert [person.name for person in people] == ["Odd Kobling"]
 

@@ -198,3 +198,38 @@ def test_a_stranger_reads_and_writes_nothing(desk: Desk) -> None:
         ReadMessages(case_id=case.case_id, up_to=1),
     ):
         assert desk.refused(request, STRANGER).code == "CaseNotFound"
+
+
+def test_a_message_that_is_left_unread_is_told_of_though_an_earlier_was_read(desk: Desk) -> None:
+    case = desk.assigned()
+    for text in ("Hei", "Vi mangler kart"):
+        _write(desk, case, text, CASEWORKER)
+    desk.ask(ReadMessages(case_id=case.case_id, up_to=1), FIRM)
+    desk.later(minutes=5)
+    assert desk.swept("tell_of_messages") == 1
+    assert [told["to"] for told in desk.told("messages_waiting")] == ["firm"]
+
+
+def test_reading_marks_what_others_wrote_on_that_case_so_far_and_the_rest_is_told(
+    desk: Desk,
+) -> None:
+    case, other = desk.assigned(), desk.assigned()
+    _write(desk, case, "Kan vi grave?", FIRM)
+    _write(desk, case, "Ja", CASEWORKER)
+    _write(desk, case, "Men ikke mandag", CASEWORKER)
+    _write(desk, other, "Om den andre saken", CASEWORKER)
+    desk.ask(ReadMessages(case_id=case.case_id, up_to=2), FIRM)
+    desk.ask(ReadMessages(case_id=case.case_id, up_to=3), APPROVER)
+
+    def readers(of: CaseView) -> list[set[str]]:
+        return [
+            {mark.person.person_id for mark in each.read_by} for each in _read(desk, of, APPROVER)
+        ]
+
+    assert ["nora" in each for each in readers(case)] == [False, True, False]
+    assert readers(other) == [set()]
+    assert (desk.look(case).unread, desk.look(other).unread) == (1, 1)
+    desk.later(minutes=5)
+    desk.swept("tell_of_messages")
+    told = [(each["case_id"], each["to"], each["count"]) for each in desk.told("messages_waiting")]
+    assert sorted(told) == sorted([(case.case_id, "firm", 1), (other.case_id, "firm", 1)])

@@ -99,3 +99,11 @@ def test_a_late_warning_names_a_day_two_weeks_ahead(desk: Desk) -> None:
     (told,) = desk.told("draft_expiring")
     left = datetime.fromisoformat(told["expires_at"]) - clock.now()
     assert timedelta(days=13, hours=23) < left <= timedelta(days=14)
+
+
+def test_a_case_that_was_sent_in_is_no_old_draft(desk: Desk) -> None:
+    case = desk.submitted()
+    for days in (80, 15):
+        desk.later(days=days)
+        desk.swept("expire_drafts")
+    assert (desk.look(case).status, _told(desk)) == ("received", [])

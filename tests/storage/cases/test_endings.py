@@ -6,6 +6,7 @@ from datetime import date, datetime, timedelta
 
 import pytest
 
+from services.cases.contract.operations.appeals import AppealDecision
 from services.cases.contract.operations.completion import (
     ApproveDocumentation,
     DeliverCompletion,
@@ -204,6 +205,8 @@ def test_a_case_closed_by_mistake_is_again_what_it_was(desk: Desk) -> None:
     case = desk.decided(outcome="approved_with_conditions")
     closed = desk.ask(CloseCase(case_id=case.case_id, sure=True), CASEWORKER)
     assert closed.lapses_at is None
+    further_on = desk.decided(outcome="approved")
+    desk.ask(DeliverCompletion(case_id=further_on.case_id), FIRM)
     reopen = ReopenCase(case_id=case.case_id, reason="Lukket ved en feil")
     again = desk.ask(reopen, APPROVER)
     assert (again.status, again.waiting_on, again.expected_by) == (case.status, "nobody", None)
@@ -222,3 +225,11 @@ def test_a_case_closed_by_mistake_is_again_what_it_was(desk: Desk) -> None:
 def test_an_approval_without_work_is_closed_without_a_question(desk: Desk) -> None:
     case = desk.decided("VANNPOST", "approved")
     assert desk.ask(CloseCase(case_id=case.case_id), CASEWORKER).status == "closed"
+
+
+def test_an_approval_does_not_lapse_while_it_is_appealed(desk: Desk) -> None:
+    case = desk.decided(outcome="approved_with_conditions")
+    assert case.lapses_at is not None
+    desk.ask(AppealDecision(case_id=case.case_id, text="Vilkåret er for strengt"), FIRM)
+    desk.at(case.lapses_at)
+    assert (desk.swept("lapse_approvals"), desk.look(case).status) == (0, "appealed")

@@ -5,6 +5,7 @@ from __future__ import annotations
 from sqlalchemy import select, text, update
 
 from services.cases.contract.operations.dialogue import ListMessages, ReadMessages, SendMessage
+from services.cases.contract.operations.drafts import SaveForm
 from services.cases.contract.operations.handling import AssignCase
 from services.cases.contract.operations.overview import ListViews, MarkCaseSeen, SaveView
 from services.cases.model import KnownPerson
@@ -16,7 +17,7 @@ from services.chassis.messages import Actor, Envelope
 from services.identity.contract.events.people import PersonChanged
 from services.identity.contract.events.privacy import PersonErased
 from tests.storage.cases.desk import Desk
-from tests.storage.cases.people import BERGEN, CASEWORKER, FIRM
+from tests.storage.cases.people import BERGEN, CASEWORKER, COLLEAGUE, FIRM
 
 
 def test_an_erased_caseworker_takes_no_case_and_stays_in_the_old_one(desk: Desk) -> None:
@@ -50,6 +51,11 @@ def test_no_trace_of_a_person_stays_where_nothing_was_sent(desk: Desk) -> None:
     """A marker for a name: gone from drafts, views, read marks and what was heard of them."""
     marked = FIRM.model_copy(update={"user_id": "mona", "name": "Merkenavn Mona"})
     draft = desk.draft(actor=marked)
+    anothers = desk.draft()
+    for writer in (marked, COLLEAGUE):
+        values = {"description": f"Skrevet av {writer.user_id}"}
+        save = SaveForm(case_id=anothers.case_id, version=anothers.version, values=values)
+        anothers = desk.ask(save, writer)
     sent = desk.submitted()
     desk.ask(SendMessage(case_id=sent.case_id, text="Spørsmål fra verket"), CASEWORKER)
     desk.ask(ReadMessages(case_id=sent.case_id, up_to=1), marked)
@@ -75,6 +81,8 @@ def test_no_trace_of_a_person_stays_where_nothing_was_sent(desk: Desk) -> None:
     assert places_of(marked.name) <= KEEPS_NAMES
     assert places_of("mona@muffe.example") == set()
     assert desk.look(draft, FIRM).contact.name == "–"
+    kept = desk.look(anothers)
+    assert (kept.contact, kept.edited) == (anothers.contact, anothers.edited)
     assert desk.ask(ListViews(), marked).items == []
     [message] = desk.ask(ListMessages(case_id=sent.case_id), CASEWORKER).items
     assert [(mark.person.person_id, mark.person.name) for mark in message.read_by] == [

@@ -105,10 +105,12 @@ def test_an_exemption_taken_back_holds_no_more(desk: Desk, frozen: FreezeView) -
     assert desk.refused(revoke, CASEWORKER).code == "RoleMissing"
     elsewhere = ZONE.model_copy(update={"utility": TRAINING})
     assert desk.refused(revoke, elsewhere).code == "ExemptionNotFound"
+    assert desk.refused(RevokeExemption(exemption_id="unknown"), ZONE).code == "ExemptionNotFound"
     desk.ask(revoke, ZONE)
     assert desk.refused(answer(case), FIRM).code == "IntakeFrozen"
     assert desk.refused(revoke, ZONE).code == "ExemptionNotFound"
     assert desk.look(case).exemptions == []
+    assert desk.ask(ListFreezes(), CASEWORKER).items[0].exemptions == []
     [told] = desk.told("exemption_revoked")
     assert (told["exemption_id"], told["firm_id"]) == (given.exemption_id, "muffe")
 
@@ -120,9 +122,11 @@ def test_an_exemption_goes_with_a_freeze_that_is_cancelled(desk: Desk, frozen: F
     desk.ask(ChangeFreeze(freeze_id=frozen.freeze_id, cancel=True), ADMINISTRATOR)
     assert desk.look(case).exemptions == [], "nobody is told of an exemption from nothing"
     again = PlanFreeze(**frozen.model_dump(include={"starts_at", "ends_at", "blocks", "reason"}))
-    desk.ask(again, ADMINISTRATOR)
+    second = desk.ask(again, ADMINISTRATOR)
     desk.at(STARTS)
     assert desk.refused(answer(case), FIRM).code == "IntakeFrozen", "it was given for the other one"
+    desk.ask(exempt(second, case_id=case.case_id), ZONE)
+    assert desk.ask(answer(case), FIRM).status == "supplemented"
 
 
 def test_not_everybody_and_not_for_everything(desk: Desk, frozen: FreezeView) -> None:
@@ -173,3 +177,17 @@ def test_a_cancelled_freeze_reminds_nobody(desk: Desk, frozen: FreezeView) -> No
     desk.at(STARTS - timedelta(days=1))
     desk.ask(ChangeFreeze(freeze_id=frozen.freeze_id, cancel=True), ADMINISTRATOR)
     assert desk.swept("remind_before_freezes") == 0
+
+
+def test_nobody_is_reminded_of_a_freeze_that_is_unannounced_or_leaves_answers_open(
+    desk: Desk,
+) -> None:
+    desk.at(STARTS - timedelta(days=3))
+    desk.asked("Kart")
+    freeze = {"starts_at": STARTS, "ends_at": ENDS, "reason": {"nb": "Ny portal"}}
+    announced = STARTS - timedelta(days=1)
+    for said in ({"blocks": ["new_cases"]}, {"blocks": ["supplements"], "announce_at": announced}):
+        desk.ask(PlanFreeze.model_validate(freeze | said), ADMINISTRATOR)
+    assert desk.swept("remind_before_freezes") == 0
+    desk.at(announced)
+    assert desk.swept("remind_before_freezes") == 1

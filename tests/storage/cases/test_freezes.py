@@ -8,7 +8,10 @@ from typing import Any
 
 import pytest
 
-from services.cases.contract.operations.deficiencies import RequestInformation, SupplementCase
+from services.cases.contract.operations.deficiencies import (
+    RequestInformation,
+    SupplementCase,
+)
 from services.cases.contract.operations.drafts import SubmitCase, WithdrawCase
 from services.cases.contract.operations.freezes import (
     ChangeFreeze,
@@ -16,6 +19,7 @@ from services.cases.contract.operations.freezes import (
     ListFreezes,
     PlanFreeze,
 )
+from services.cases.contract.operations.sent_letters import AcceptSupplement
 from services.cases.contract.types.deficiencies import Answer, MissingItem
 from services.cases.contract.types.freezes import FreezeView
 from services.chassis.clock import OSLO
@@ -162,6 +166,8 @@ def test_administrators_freeze_their_own_utility(desk: Desk) -> None:
     cancel = ChangeFreeze(freeze_id=planned.freeze_id, cancel=True)
     assert desk.refused(cancel, CASEWORKER).code == "RoleMissing"
     assert desk.refused(cancel, stranger).code == "FreezeNotFound"
+    unknown = ChangeFreeze(freeze_id="unknown", cancel=True)
+    assert desk.refused(unknown, ADMINISTRATOR).code == "FreezeNotFound"
 
 
 def test_why_and_what_is_closed_can_be_changed_as_the_times_can(desk: Desk) -> None:
@@ -215,3 +221,23 @@ def test_two_do_not_stop_the_same_thing_at_once(desk: Desk) -> None:
     later = desk.ask(_plan(starts_at=ENDS, ends_at=ENDS + timedelta(days=1)), ADMINISTRATOR)
     earlier = ChangeFreeze(freeze_id=later.freeze_id, starts_at=ENDS - MOMENT)
     assert desk.refused(earlier, ADMINISTRATOR).code == "FreezesOverlap"
+
+
+def test_one_that_has_begun_is_made_longer_and_another_may_follow_it(desk: Desk) -> None:
+    planned = _planned(desk)
+    desk.at(STARTS + timedelta(days=1))
+    later = ENDS + timedelta(days=2)
+    longer = desk.ask(ChangeFreeze(freeze_id=planned.freeze_id, ends_at=later), ADMINISTRATOR)
+    assert (longer.starts_at, longer.ends_at) == (STARTS, later)
+    desk.ask(_plan(starts_at=later, ends_at=later + timedelta(days=1)), ADMINISTRATOR)
+    assert len(desk.ask(ListFreezes(), CASEWORKER).items) == 2
+
+
+def test_a_letter_that_was_answered_and_accepted_keeps_its_date(desk: Desk) -> None:
+    desk.at(datetime(2023, 2, 1, 12, tzinfo=OSLO))
+    case = desk.asked("Mangler kart", due_on=date(2023, 3, 1))
+    answer = Answer(item_id=case.deficiencies[0].items[0].item_id, text="Svar")
+    desk.ask(SupplementCase(case_id=case.case_id, answers=[answer]), FIRM)
+    desk.ask(AcceptSupplement(case_id=case.case_id), CASEWORKER)
+    desk.ask(_plan(), ADMINISTRATOR)
+    assert desk.look(case).deficiencies[0].due_at == end_of_day(date(2023, 3, 1))

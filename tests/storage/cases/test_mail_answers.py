@@ -7,7 +7,7 @@ from typing import Any
 import pytest
 
 from services.cases import correspondence
-from services.cases.contract.operations.dialogue import ListMessages
+from services.cases.contract.operations.dialogue import ListMessages, SendMessage
 from services.cases.contract.types.case import CaseView
 from services.cases.reactions.notify import NotHeardOfYet
 from services.identity.contract.events.people import PersonChanged
@@ -81,3 +81,21 @@ def test_who_may_not_write_there_now_writes_nothing(
     assert taken(desk) == [False, False, False, True, False, False]
     assert len(desk.ask(ListMessages(case_id=case.case_id), CASEWORKER).items) == 1
     assert desk.told("files_removed")[0]["document_ids"] == [file]
+
+
+def test_the_limit_counts_ones_own_mails_on_the_case_in_a_day(
+    desk: Desk, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(correspondence, "MOST_MAILED", 1)
+    case, other = desk.assigned(), desk.assigned()
+    desk.hear(person())
+    desk.hear(person().model_copy(update={"person_id": "odd"}))
+    desk.ask(SendMessage(case_id=case.case_id, text="Skrevet i portalen"), FIRM)
+    desk.hear(answered(other, "a1"))
+    desk.hear(answered(case, "a2").model_copy(update={"person_id": "odd"}))
+    desk.hear(answered(case, "a3"))
+    desk.later(hours=23)
+    desk.hear(answered(case, "a4"))
+    desk.later(hours=1, minutes=1)
+    desk.hear(answered(case, "a5"))
+    assert taken(desk) == [True, True, True, False, True]

@@ -10,6 +10,7 @@ from pydantic import ValidationError
 from services.cases.contract.operations.order_rules import GetOrderRules, SetOrderRules
 from services.cases.contract.operations.orders import (
     AcceptOrder,
+    CancelOrder,
     ChangeOrder,
     ListOrderDays,
     ListOrders,
@@ -182,3 +183,13 @@ def test_an_urgent_order_takes_no_window_and_needs_no_number_to_ring(
     with_number = OrderDetails(on_site="Ola 900 00 001")
     calm = ordering(approved, kind="inspection").model_copy(update={"details": with_number})
     assert desk.ask(calm, FIRM).status == "sent"
+
+
+def test_neither_a_cancelled_order_nor_the_order_itself_is_in_its_way(
+    desk: Desk, approved: CaseView
+) -> None:
+    desk.ask(SetOrderRules(crews=[Crew(code="1", name="Lag 1", zone="sentrum")]), ZONE)
+    desk.ask(CancelOrder(order_id=desk.ask(ordering(approved), FIRM).order_id), FIRM)
+    order = desk.ask(ordering(approved), FIRM)
+    same = ChangeOrder(order_id=order.order_id, wanted=WantedTime(day=THURSDAY, from_=time(8)))
+    assert desk.ask(same, FIRM).window == order.window

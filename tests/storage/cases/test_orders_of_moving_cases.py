@@ -13,14 +13,14 @@ from services.cases.contract.operations.orders import (
     ListOrders,
     MoveOrder,
 )
-from services.cases.contract.operations.parties import EndParty
+from services.cases.contract.operations.parties import AnswerInvitation, EndParty, InviteParty
 from services.cases.contract.operations.zones import RouteCase, SetZone
 from services.cases.contract.types.case import CaseView
 from services.cases.contract.types.orders import Crew, OrderView, WantedTime
 from services.identity.contract.events.firms import FirmMerged
 from tests.storage.cases.desk import Desk
-from tests.storage.cases.ordering import MONDAY, THURSDAY, ZONE, ordering
-from tests.storage.cases.people import ADMINISTRATOR, APPROVER, CASEWORKER, FIRM
+from tests.storage.cases.ordering import FRIDAY, MONDAY, THURSDAY, ZONE, ordering
+from tests.storage.cases.people import ADMINISTRATOR, APPROVER, CASEWORKER, COLLEAGUE, FIRM
 from tests.storage.cases.test_parties import (
     EMAILS,
     ORGNR,
@@ -55,8 +55,19 @@ def test_what_a_firm_that_left_had_ordered_is_the_applicants(
 ) -> None:
     party_id = joined(desk, approved, "contribute")
     order = desk.ask(ordering(approved), PRO)
+    applicants = CancelOrder(order_id=desk.ask(ordering(approved, at=10), FIRM).order_id)
+    assert desk.refused(applicants, PRO).code == "RoleMissing", "it changes only its own"
+    given_up = desk.ask(ordering(approved, kind="meter"), PRO)
+    desk.ask(CancelOrder(order_id=given_up.order_id), PRO)
+    colleagues = desk.ask(ordering(approved, FRIDAY, kind="inspection"), COLLEAGUE)
+    other = desk.decided(outcome="approved")
+    joined(desk, other, "contribute")
+    on_another_case = desk.ask(ordering(other, FRIDAY, at=10), PRO)
     desk.ask(EndParty(party_id=party_id), PRO)
     assert _told_of(desk, order) == (FIRM.firm_id, FIRM.user_id)
+    assert _told_of(desk, colleagues) == (FIRM.firm_id, COLLEAGUE.user_id)
+    assert _told_of(desk, on_another_case) == (PRO.firm_id, PRO.user_id)
+    assert desk.ask(GetOrder(order_id=given_up.order_id), ZONE).firm.firm_id == PRO.firm_id
 
 
 def test_a_firm_changes_what_one_that_was_merged_into_it_had_ordered(
@@ -75,7 +86,15 @@ def test_a_firm_changes_what_one_that_was_merged_into_it_had_ordered(
         into_orgnr="314007913",
         into_name="Tredje AS",
     )
+    applicants = desk.ask(ordering(approved, FRIDAY, kind="inspection"), FIRM)
     desk.hear(merged, SYSTEM_OF_BERGEN)
+    assert desk.refused(CancelOrder(order_id=applicants.order_id), THIRD).code == "RoleMissing"
+    fourth = PRO.model_copy(update={"user_id": "frida", "firm_id": "fjerde"})
+    know(desk, "fjerde", "313264688", name="Fjerde AS")
+    asked = InviteParty(case_id=approved.case_id, orgnr="313264688", role="UTF", right="contribute")
+    party_id = desk.ask(asked, FIRM).parties[-1].party_id or ""
+    desk.ask(AnswerInvitation(party_id=party_id, accept=True), fourth)
+    assert desk.refused(CancelOrder(order_id=order.order_id), fourth).code == "RoleMissing"
     assert desk.ask(CancelOrder(order_id=order.order_id), THIRD).status == "cancelled"
 
 

@@ -14,7 +14,11 @@ from services.cases.contract.operations.overview import (
     MarkCaseSeen,
     SaveView,
 )
-from services.cases.contract.operations.parties import AnswerInvitation, ListInvitations
+from services.cases.contract.operations.parties import (
+    AnswerInvitation,
+    ListInvitations,
+    TakeContact,
+)
 from services.cases.contract.operations.reading import ListCases
 from services.cases.contract.types.overview import CaseFilters
 from services.cases.store import overview as store
@@ -80,6 +84,10 @@ def test_what_the_other_side_does_is_unread_until_one_looks(desk: Desk) -> None:
     desk.ask(MarkCaseSeen(case_id=case.case_id), FIRM)
     assert desk.ask(GetOverview(), FIRM).unread == 0
     assert desk.ask(GetOverview(), COLLEAGUE).unread == 1, "each has their own"
+    assert desk.ask(GetOverview(), STRANGER).unread == 0
+    desk.later(days=31)
+    desk.ask(TakeContact(case_id=case.case_id), COLLEAGUE)
+    assert desk.ask(GetOverview(), COLLEAGUE).unread == 0, "after 30 days it is no news"
     assert desk.refused(MarkCaseSeen(case_id=case.case_id), STRANGER).code == "CaseNotFound"
 
 
@@ -115,8 +123,9 @@ def test_a_saved_view_is_ones_own_and_replaced_by_its_name(desk: Desk) -> None:
     for other in (COLLEAGUE, ELSEWHERE, CASEWORKER):
         assert desk.ask(ListViews(), other).items == []
         assert desk.refused(DropView(view_id=kept.view_id), other).code == "ViewNotFound"
+    second = desk.ask(SaveView(name="Neste uke", filters=filters), FIRM)
     desk.ask(DropView(view_id=kept.view_id), FIRM)
-    assert desk.ask(ListViews(), FIRM).items == []
+    assert desk.ask(ListViews(), FIRM).items == [second]
 
 
 def test_there_is_an_end_to_saved_views(desk: Desk) -> None:

@@ -51,6 +51,7 @@ def test_those_who_were_reminded_do_not_stand_before_the_others(
     monkeypatch.setattr(due, "AT_ONCE", 1)
     desk.at(MONDAY)
     owing = {_done(desk).number for _ in range(3)}
+    desk.asked("Mangler kart", due_on=date(2026, 9, 14))
     desk.later(days=9)
     while desk.swept("remind_of_documentation"):
         pass
@@ -101,3 +102,29 @@ def test_what_was_delivered_waits_to_be_looked_at_before_the_work_is_done(desk: 
     left = desk.ask(ListUncheckedDocumentation(), CASEWORKER).items
     assert [each.case.number for each in left] == [second.number]
     assert desk.ask(ListUncheckedDocumentation(), OTHER_STAFF).items == []
+
+
+def test_words_stay_delivered_when_the_file_beside_them_cannot_be_used(desk: Desk) -> None:
+    case = desk.decided(outcome="approved")
+    file = desk.uploaded(case, "en.jpg")
+    both = DeliverItem(
+        case_id=case.case_id, item="trench_photos", text="Fra nord", document_ids=[file]
+    )
+    desk.ask(both, FIRM)
+    desk.rejected(case, file)
+    photos = desk.look(case).checklist.items[0]
+    assert (photos.status, photos.text, photos.document_ids) == ("delivered", "Fra nord", [])
+
+
+def test_a_freeze_gives_no_more_time_to_who_is_late_already(desk: Desk) -> None:
+    desk.at(MONDAY)
+    case = _done(desk)
+    desk.at(datetime(2026, 9, 23, 12, tzinfo=OSLO))
+    freeze = PlanFreeze(
+        starts_at=datetime(2026, 9, 18, tzinfo=OSLO),
+        ends_at=datetime(2026, 9, 28, tzinfo=OSLO),
+        blocks=["supplements"],
+        reason={"nb": "Flytting"},
+    )
+    desk.ask(freeze, ADMINISTRATOR)
+    assert _last_day(desk, case) == date(2026, 9, 21)

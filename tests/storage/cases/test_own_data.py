@@ -141,6 +141,8 @@ def test_one_portal_does_not_tell_what_the_same_person_did_on_the_other(
 ) -> None:
     both = FIRM.model_copy(update={"user_id": CASEWORKER.user_id, "name": CASEWORKER.name})
     assert taken_out(desk, both) == []
+    on_staff = CASEWORKER.model_copy(update={"user_id": FIRM.user_id})
+    assert not {"submission", "draft_save", "saved_view"} & {*kinds(taken_out(desk, on_staff))}
 
 
 def test_who_left_the_firm_keeps_their_words_but_not_the_firms_forms(

@@ -94,6 +94,9 @@ def test_an_invited_firm_sees_the_invitation_and_then_the_case(desk: Desk) -> No
     assert listed(desk, PRO, shared=True) == [case.case_id]
     assert listed(desk, PRO, shared=False) == []
     assert listed(desk, FIRM, shared=False) == [case.case_id]
+    assert listed(desk, CASEWORKER, shared=True) == [], "only firms share cases"
+    found = desk.ask(ListCases(shared=True, q="Storgata", sort="due"), PRO).items
+    assert [row.case_id for row in found] == [case.case_id]
     actions = [entry.action for entry in desk.ask(GetTimeline(case_id=case.case_id), PRO).items]
     assert actions[-2:] == ["invite_party", "accept_invitation"]
     assert desk.told("party_answered")[0]["parties"] == {"sluk": "read"}
@@ -209,6 +212,9 @@ def test_a_colleague_becomes_the_contact(desk: Desk) -> None:
 
 def test_an_invitation_is_answered_once(desk: Desk) -> None:
     case = desk.assigned()
+    stopped = {"name": "Annet AS", "revision": 1, "status": "suspended", "professions": []}
+    another = FirmChanged(firm_id="annet", orgnr="313264688", emails=EMAILS, **stopped)
+    desk.hear(another, SYSTEM_OF_BERGEN)
     party_id = joined(desk, case)
     for accept in (True, False):
         again = AnswerInvitation(party_id=party_id, accept=accept)

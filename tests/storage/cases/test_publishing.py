@@ -106,6 +106,9 @@ def test_a_scheduled_version_waits_for_its_instant(desk: Desk) -> None:
     assert states == {1001: "scheduled", SHIPPED: "current"}
     desk.later(days=2, seconds=1)
     assert _version(desk) == 1001
+    desk.ask(PublishTypeVersion(source=_source(desk)), ADMINISTRATOR)
+    listed = desk.ask(ListTypeVersions(), ADMINISTRATOR).items
+    assert [row.state for row in listed if row.version == 1001] == ["earlier"]
 
 
 def test_a_new_type_is_added_without_a_deploy(desk: Desk) -> None:
@@ -122,6 +125,8 @@ def test_a_new_type_is_added_without_a_deploy(desk: Desk) -> None:
 
 def test_what_it_means_is_shown_before_it_is_published(desk: Desk) -> None:
     desk.draft()
+    desk.draft("FORH")
+    desk.submitted()
     changed = _without(_source(desk, deadline={"weeks": 6}), "photos")
     report = desk.ask(CheckTypeVersion(source=changed), ADMINISTRATOR)
     assert (report.faults, report.version, report.compared_with) == ([], 1001, SHIPPED)

@@ -91,7 +91,7 @@ def test_a_property_where_no_zone_has_anything_is_asked_about(town: Desk) -> Non
     town.ask(zone("grense", polygons=[border]), ADMINISTRATOR)
     there = {**PROPERTY, "kommunenr": "0301"}
     on_the_map = {**PROPERTY, "kommunenr": "4640", "lat": 60.39, "lon": 5.32}
-    draft = town.draft(properties=[PROPERTY, on_the_map, there])
+    draft = town.draft(properties=[PROPERTY, on_the_map, there, {**PROPERTY, "gnr": 999}])
     check = town.ask(CheckCase(case_id=draft.case_id), FIRM)
     assert (check.elsewhere, check.complete) == (["0301"], True), "a question, no obstacle"
 

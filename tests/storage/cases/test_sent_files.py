@@ -13,7 +13,7 @@ from services.cases.contract.operations.drafts import (
 from services.cases.contract.operations.files import RemoveFile
 from services.cases.contract.operations.reading import ListCases
 from services.cases.contract.types.case import CaseView
-from services.documents.contract.events import DocumentAccepted
+from services.documents.contract.events import DocumentAccepted, DocumentUploaded
 from tests.storage.cases.desk import Desk
 from tests.storage.cases.people import COLLEAGUE, FIRM
 
@@ -100,3 +100,11 @@ def test_a_deleted_draft_takes_its_words_and_files_along(desk: Desk) -> None:
     assert desk.refused(DeleteDraft(case_id=other.case_id), FIRM).code == "ActionNotOpen"
     desk.ask(WithdrawCase(case_id=other.case_id), FIRM)
     assert [case.status for case in desk.ask(ListCases(), FIRM).items] == ["withdrawn"]
+
+
+def test_a_file_that_was_put_straight_into_the_case_is_never_forgotten(desk: Desk) -> None:
+    case = desk.submitted()
+    facts = {"filename": "notat.pdf", "kind": "ANNET", "size": 1, "uploader_id": "signe"}
+    desk.hear(DocumentUploaded(case_id=case.case_id, document_id="put-in", unsent=False, **facts))
+    desk.later(days=22)
+    assert (desk.swept("remove_forgotten_files"), removed(desk)) == (0, [])

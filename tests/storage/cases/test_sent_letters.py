@@ -11,6 +11,7 @@ from services.cases.contract.operations.deficiencies import (
     RequestInformation,
     SupplementCase,
 )
+from services.cases.contract.operations.drafts import WithdrawCase
 from services.cases.contract.operations.reading import GetTimeline
 from services.cases.contract.operations.sent_letters import (
     AcceptSupplement,
@@ -122,3 +123,17 @@ def test_only_who_asks_may_do_without(desk: Desk) -> None:
     ):
         assert desk.refused(move, APPROVER).code == "RoleMissing"
         assert desk.refused(move, OTHER_STAFF).code == "CaseNotFound"
+
+
+def test_only_the_letter_that_waits_on_that_case_is_withdrawn(desk: Desk) -> None:
+    case, other = desk.asked("Mangler kart"), desk.asked("Mangler mål")
+    withdraw = WithdrawLetter(case_id=case.case_id, reason="Sendt ved en feil")
+    desk.ask(withdraw, CASEWORKER)
+    again = RequestInformation(case_id=case.case_id, missing=[MissingItem(text="Mangler snitt")])
+    desk.ask(again, CASEWORKER)
+    letters = desk.ask(withdraw, CASEWORKER).deficiencies
+    assert [letter.closed_at is not None for letter in letters] == [True, True]
+    assert desk.look(other).deficiencies == other.deficiencies
+    desk.later(days=1)
+    ended = desk.ask(WithdrawCase(case_id=case.case_id), FIRM)
+    assert ended.deficiencies == letters, "what was closed is not closed anew"

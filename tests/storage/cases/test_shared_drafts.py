@@ -89,6 +89,7 @@ def test_every_version_can_be_taken_back_and_that_too(desk: Desk) -> None:
     second = _save(desk, first, COLLEAGUE, description="Så", own_reference=None)
     desk.later(seconds=20)
     third = _save(desk, second, COLLEAGUE, description="Til slutt")
+    _save(desk, desk.ask(CreateCase(type="RORM"), FIRM), description="En annen sak")
     versions = desk.ask(ListDraftVersions(case_id=case.case_id), FIRM).items
     assert [(each.version, each.edited.by.name, each.fields) for each in versions] == [
         (third.version, COLLEAGUE.name, ["description", "own_reference"]),

@@ -64,6 +64,9 @@ def test_a_period_holds_both_its_days_and_makes_sense(desk: Desk) -> None:
     assert len(_counted(desk, since=today, until=today)) == 1
     yesterday = today - timedelta(days=1)
     assert _counted(desk, since=yesterday, until=yesterday) == []
+    for day in (yesterday, today + timedelta(days=1)):
+        beside = desk.ask(GetDeficiencyStatistics(since=day, until=day), CASEWORKER)
+        assert (beside.items, beside.cases_received) == ([], 0)
     for since, until in ((today, yesterday), (today - timedelta(days=9000), today)):
         wrong = GetDeficiencyStatistics(since=since, until=until)
         assert desk.refused(wrong, CASEWORKER).code == "InvalidRequest"

@@ -129,6 +129,8 @@ def test_a_file_rejected_after_submit_asks_for_another_by_itself(desk: Desk) -> 
         emails=emails,
         language="nn",
     )
+    another = {"firm_id": "annet", "orgnr": "313264688", "language": "en"}
+    desk.hear(approved.model_copy(update=another))
     desk.hear(approved)
     case = desk.submitted()
     bad = case.values["pipe_map"][0]
@@ -210,3 +212,13 @@ def test_an_answer_is_not_accepted_on_a_page_from_before_it_came(desk: Desk) -> 
     desk.ask(_answer(read, Answer(item_id=_first(read), text="Svar")), FIRM)
     unread = AcceptSupplement(case_id=read.case_id, seen=read.updated_at)
     assert desk.refused(unread, CASEWORKER).code == "CaseChanged"
+
+
+def test_an_item_of_another_case_is_not_answered_here(desk: Desk) -> None:
+    case, other = desk.asked("Mangler kart"), desk.asked("Mangler mål")
+    foreign = Answer(item_id=other.deficiencies[0].items[0].item_id, text="Her")
+    assert (
+        desk.refused(SupplementCase(case_id=case.case_id, answers=[foreign]), FIRM).code
+        == "UnknownItem"
+    )
+    assert desk.look(other).deficiencies[0].items[0].state == "open"

@@ -10,6 +10,9 @@ from sqlalchemy import select
 from services.cases.contract.operations.dialogue import ListMessages, SendMessage
 from services.cases.contract.operations.drafts import SubmitCase, WithdrawCase
 from services.cases.contract.operations.parties import (
+    AnswerInvitation,
+    EndParty,
+    InviteParty,
     ListFormerCases,
     TakeContact,
     TransferCase,
@@ -83,6 +86,8 @@ def test_the_new_firm_has_the_case_and_the_former_what_it_had_seen(desk: Desk) -
     assert listed(desk, FIRM, shared=False) == listed(desk, FIRM, shared=True) == []
     assert [row.case_id for row in desk.ask(ListFormerCases(), FIRM).items] == [case.case_id]
     assert listed(desk, PRO, shared=False) == [case.case_id]
+    never_had = desk.submitted(actor=PRO)
+    assert desk.refused(GetCase(case_id=never_had.case_id), FIRM).code == "CaseNotFound"
     for other in (THIRD, FIRM.model_copy(update={"utility": TRAINING})):
         assert desk.refused(GetCase(case_id=case.case_id), other).code == "CaseNotFound"
         assert desk.ask(ListFormerCases(), other).items == []
@@ -231,3 +236,28 @@ def test_a_merged_firm_brings_its_parts_in_other_cases_with_it(desk: Desk) -> No
     assert desk.told("firm_replaced")[-1]["parties"] == {"tredje": "contribute"}
     [merger] = desk.noted(case, "firm_merged")
     assert (merger["from"], merger["to"]["name"]) == ("Sluk AS", "Tredje AS")
+
+
+def test_a_merger_moves_neither_other_firms_parts_nor_one_that_had_ended(desk: Desk) -> None:
+    case, lost = desk.assigned(), desk.assigned()
+    fourth = FIRM.model_copy(update={"user_id": "frida", "firm_id": "fjerde"})
+    know(desk, "fjerde", "313264688", name="Fjerde AS")
+    know(desk, "muffe", FIRM.firm_orgnr, name="Muffe Rør AS")
+    invitation = InviteParty(case_id=lost.case_id, orgnr="313264688", role="UTF")
+    party_id = desk.ask(invitation, FIRM).parties[-1].party_id or ""
+    desk.ask(AnswerInvitation(party_id=party_id, accept=True), fourth)
+    for each in (case, lost):
+        desk.ask(EndParty(party_id=joined(desk, each)), FIRM)
+    desk.ask(transfer(lost), CASEWORKER)
+    untouched = desk.look(case)
+    merged = FirmMerged(
+        firm_id="sluk", orgnr=ORGNR, name="Sluk AS", revision=9, into="tredje",
+        into_name="Tredje AS", into_orgnr="314159209", language="nb", emails=EMAILS,
+    )  # fmt: skip
+    desk.hear(merged, SYSTEM_OF_BERGEN)
+    standings = [desk.look(lost, firm).standing for firm in (THIRD, fourth, FIRM)]
+    assert standings == ["applicant", "read", "former"]
+    assert len(desk.noted(lost, "firm_merged", THIRD)) == 1
+    assert desk.look(case) == untouched
+    assert desk.refused(GetCase(case_id=case.case_id), THIRD).code == "CaseNotFound"
+    assert desk.swept("update_cases") == 0

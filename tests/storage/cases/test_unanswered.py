@@ -8,13 +8,15 @@ from services.cases.contract.operations.deficiencies import (
     CloseUnanswered,
     CloseUnansweredCases,
     ListUnanswered,
+    RequestInformation,
     SupplementCase,
 )
 from services.cases.contract.operations.drafts import CreateCase, WithdrawCase
 from services.cases.contract.operations.endings import ReopenCase
 from services.cases.contract.operations.freezes import PlanFreeze
+from services.cases.contract.operations.sent_letters import AcceptSupplement
 from services.cases.contract.types.case import CaseView
-from services.cases.contract.types.deficiencies import Answer
+from services.cases.contract.types.deficiencies import Answer, MissingItem
 from services.chassis.clock import OSLO
 from services.chassis.norway import end_of_day
 from tests.storage.cases.desk import Desk, reasons
@@ -238,3 +240,21 @@ def test_no_reminder_follows_on_the_heels_of_a_short_letter(desk: Desk) -> None:
     desk.asked("Mangler kart", due_on=date(2026, 9, 9))
     desk.at(_noon(2026, 9, 8))
     assert desk.swept("remind_of_letters") == 0
+
+
+def test_the_overdue_list_counts_what_is_open_of_the_letter_that_waits(desk: Desk) -> None:
+    desk.at(_noon(2026, 9, 7))
+    case = desk.asked("Mangler kart", due_on=date(2026, 9, 14))
+    _answer(desk, case)
+    desk.ask(AcceptSupplement(case_id=case.case_id), CASEWORKER)
+    missing = [MissingItem(text="Mangler mål"), MissingItem(text="Mangler snitt")]
+    again = RequestInformation(
+        case_id=case.case_id, missing=missing, due_on=date(2026, 9, 28), sure=True
+    )
+    item = desk.ask(again, CASEWORKER).deficiencies[-1].items[0]
+    one = Answer(item_id=item.item_id, text="To meter")
+    desk.ask(SupplementCase(case_id=case.case_id, answers=[one]), FIRM)
+    desk.at(_noon(2026, 9, 29))
+    assert desk.swept("remind_of_letters") == 1
+    rows = desk.ask(ListUnanswered(), CASEWORKER).items
+    assert [(row.letter, row.open_items) for row in rows] == [(2, 1)]

@@ -87,9 +87,15 @@ def test_the_zone_is_known_when_the_notice_says_where(desk: Desk) -> None:
     desk.ask(SetZone(code="sentrum", name="Sentrum", ranges=everywhere), ADMINISTRATOR)
     order = desk.ask(CALL, DUTY)
     assert order.zone == FALLBACK
-    draft = desk.ask(GetCase(case_id=order.case.case_id), FIRM)
-    desk.ask(SubmitCase(case_id=desk.filled(draft).case_id), FIRM)
+    another, done = desk.ask(CALL, DUTY), desk.ask(CALL, DUTY)
+    desk.ask(CompleteOrder(order_id=done.order_id), DUTY)
+    for called in (order, done):
+        draft = desk.ask(GetCase(case_id=called.case.case_id), FIRM)
+        desk.ask(SubmitCase(case_id=desk.filled(draft).case_id), FIRM)
+    for stays in (another, done):
+        assert desk.ask(GetOrder(order_id=stays.order_id), DUTY).zone == FALLBACK
     assert desk.ask(GetOrder(order_id=order.order_id), DUTY).zone == "sentrum"
+    assert desk.ask(CALL.model_copy(update={"zone": "sentrum"}), DUTY).zone == "sentrum"
 
 
 @pytest.mark.usefixtures("known")
@@ -160,3 +166,13 @@ def test_no_crew_goes_for_work_that_nothing_is_sent_in_for_afterwards(desk: Desk
     desk.ask(PublishTypeVersion(source=yaml.safe_dump(content, sort_keys=False)), ADMINISTRATOR)
     refusal = desk.refused(CALL.model_copy(update={"kind": "flushing"}), DUTY)
     assert (refusal.code, desk.told("case_created")) == ("KindNotOffered", [])
+
+
+@pytest.mark.usefixtures("known")
+def test_a_draft_for_work_that_was_done_never_expires(desk: Desk) -> None:
+    desk.ask(CALL, DUTY)
+    desk.hear(HANDLED)
+    for days in (80, 15):
+        desk.later(days=days)
+        assert desk.swept("expire_drafts") == 0
+    assert desk.told("draft_expir") == []

@@ -196,6 +196,8 @@ def test_a_wrong_tap_turns_no_water_on(desk: Desk, approved: CaseView) -> None:
     assert desk.ask(undo, ZONE).status == "accepted"
     assert desk.told("order_reopened")[-1]["order"]["number"] == on.number
     desk.ask(done, ZONE)
+    [off] = [each for each in desk.look(approved).orders if each.kind == "shut_off"]
+    assert desk.refused(ReopenOrder(order_id=off.order_id), ZONE).facts["reason"] == "followed"
     shut_off(desk, approved)
     assert desk.refused(undo, ZONE).facts["reason"] == "followed"
     desk.later(days=1, minutes=1)

@@ -88,6 +88,9 @@ def test_a_temporary_connection_is_ended_and_its_meter_returned(desk: Desk) -> N
     assert days == {"connection_ended": ends, "meter_returned": ends + timedelta(weeks=2)}
     desk.ask(_answer(case, _open(desk, case)["connection_ended"], "Plugget"), FIRM)
     assert list(_open(desk, case)) == ["meter_returned"], "it is ended once"
+    desk.ask(_answer(case, _open(desk, case)["meter_returned"], "Levert"), FIRM)
+    still_open = [told["duties_open"] for told in desk.told("duty_answered")]
+    assert still_open == [True, False], "documents hears whether files are still taken for one"
 
 
 def test_an_old_meter_is_returned_when_the_work_is_done(desk: Desk) -> None:

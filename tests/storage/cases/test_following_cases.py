@@ -13,7 +13,7 @@ from services.cases.contract.operations.decisions import (
     ProposeDecision,
 )
 from services.cases.contract.operations.drafts import CheckCase, SubmitCase, WithdrawCase
-from services.cases.contract.operations.endings import CloseCase
+from services.cases.contract.operations.endings import AcceptNotice, CloseCase
 from services.cases.contract.operations.handling import AssignCase, ConfigureZone
 from services.cases.contract.operations.reading import GetTimeline
 from services.cases.contract.types.case import CaseView
@@ -178,3 +178,10 @@ def test_a_case_without_zone_is_followed_to_distribution(desk: Desk) -> None:
     sent = desk.submitted("DISP", followed_case=first.number)
     assert sent.zone == "fordeling"
     assert desk.ask(AssignCase(case_id=sent.case_id), CASEWORKER).status == "in_progress"
+
+
+def test_an_appeal_about_a_notice_that_needed_no_decision_is_only_told_of(desk: Desk) -> None:
+    notice = desk.ask(AcceptNotice(case_id=desk.assigned().case_id), CASEWORKER)
+    appeal = desk.submitted("KLAGE", followed_case=notice.number)
+    assert desk.look(notice).status == "approved"
+    assert [told["following"]["number"] for told in desk.told("case_followed")] == [appeal.number]

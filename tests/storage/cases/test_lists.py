@@ -304,6 +304,9 @@ def test_a_street_that_is_nearly_spelled_right_is_found(desk: Desk) -> None:
         assert found.searched_for == "eksempelveien 14"
     nothing = desk.ask(ListCases(q="zzzzzz"), CASEWORKER)
     assert (nothing.items, nothing.searched_for) == ([], "")
+    misspelt = desk.submitted(properties=[{**PROPERTY, "address": "Eksempelvein 14"}])
+    found = desk.ask(ListCases(q="eksempelvein 14"), CASEWORKER)
+    assert ([row.case_id for row in found.items], found.searched_for) == ([misspelt.case_id], "")
 
 
 def test_search_finds_the_contact_and_words_of_the_types_name(desk: Desk) -> None:

@@ -171,3 +171,10 @@ def test_sending_in_is_told_and_the_receipt_stands_on_the_timeline(desk: Desk) -
     assert set(case.values["pipe_map"]) <= set(sent["document_ids"])
     assert (received["number"], received["document_ids"]) == (case.number, sent["document_ids"])
     assert desk.noted(case, "issue_letter") == [{"letter": "receipt"}]
+
+
+def test_the_page_it_was_sent_in_from_hears_that_it_is_no_draft_any_more(desk: Desk) -> None:
+    draft = desk.draft()
+    submit = SubmitCase(case_id=draft.case_id, version=draft.version)
+    desk.ask(submit, FIRM)
+    assert desk.refused(submit, FIRM).code == "ActionNotOpen"

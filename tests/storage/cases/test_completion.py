@@ -269,8 +269,8 @@ def test_a_delivered_file_that_cannot_be_used_is_missing_again(desk: Desk) -> No
     for item, files in (("trench_photos", [good, bad]), ("as_built_plan", [plan])):
         deliver = DeliverItem(case_id=case.case_id, item=item, document_ids=files)
         desk.ask(deliver, FIRM)
-    desk.rejected(case, bad)
-    desk.rejected(case, plan)
+    for file in (desk.uploaded(case, "aldri-levert.pdf"), plan, bad):
+        desk.rejected(case, file)
     photos, drawing, *_ = desk.look(case).checklist.items
     assert (photos.status, photos.document_ids) == ("delivered", [good])
     assert (drawing.status, drawing.document_ids) == ("missing", [])

@@ -128,3 +128,11 @@ def test_a_freeze_gives_no_more_time_to_who_is_late_already(desk: Desk) -> None:
     )
     desk.ask(freeze, ADMINISTRATOR)
     assert _last_day(desk, case) == date(2026, 9, 21)
+
+
+def test_a_case_that_was_reminded_long_ago_does_not_expire_as_a_draft_does(desk: Desk) -> None:
+    desk.at(MONDAY)
+    case = _done(desk, date(2026, 8, 10))
+    desk.later(days=91)
+    desk.swept("expire_drafts")
+    assert (desk.look(case).status, desk.told("draft_expir")) == ("completion_reported", [])

@@ -4,6 +4,8 @@ from __future__ import annotations
 
 from datetime import date, datetime, timedelta
 
+import pytest
+
 from services.cases.contract.operations.deficiencies import (
     CloseUnanswered,
     CloseUnansweredCases,
@@ -17,6 +19,7 @@ from services.cases.contract.operations.freezes import PlanFreeze
 from services.cases.contract.operations.sent_letters import AcceptSupplement
 from services.cases.contract.types.case import CaseView
 from services.cases.contract.types.deficiencies import Answer, MissingItem
+from services.cases.store import due
 from services.chassis.clock import OSLO
 from services.chassis.norway import end_of_day
 from tests.storage.cases.desk import Desk, reasons
@@ -258,3 +261,15 @@ def test_the_overdue_list_counts_what_is_open_of_the_letter_that_waits(desk: Des
     assert desk.swept("remind_of_letters") == 1
     rows = desk.ask(ListUnanswered(), CASEWORKER).items
     assert [(row.letter, row.open_items) for row in rows] == [(2, 1)]
+
+
+def test_those_who_were_told_do_not_stand_before_the_others(
+    desk: Desk, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(due, "AT_ONCE", 1)
+    desk.at(_noon(2026, 9, 7))
+    for day in (24, 25):
+        desk.asked("Mangler kart", due_on=date(2026, 9, day))
+    for today in (23, 29):
+        desk.at(_noon(2026, 9, today))
+        assert [desk.swept("remind_of_letters") for _ in range(3)] == [1, 1, 0]

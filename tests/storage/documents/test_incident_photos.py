@@ -84,9 +84,12 @@ def test_a_strangers_photo_is_inspected_and_told_to_the_duty_centre_which_alone_
     for reader in (VERA, ADMINISTRATOR):
         assert ask(look, reader).media_type == "image/jpeg"
         assert ask(DrawPage(document_id=document.document_id), reader).key
-    for stranger in (SIRI, KARI, ELSEWHERE, NOBODY):
+    of_no_firm = KARI.model_copy(update={"firm_id": ""})
+    for stranger in (SIRI, KARI, of_no_firm, ELSEWHERE, NOBODY):
         with pytest.raises(DocumentNotFound):
             ask(look, stranger)
+    with pytest.raises(CaseUnknown):
+        ask(ListDocuments(case_id=REFERENCE), of_no_firm)
 
 
 def test_a_photo_that_is_none_is_told_of_and_one_nobody_wants_is_erased(store: ObjectStore) -> None:

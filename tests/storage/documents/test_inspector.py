@@ -19,7 +19,7 @@ from services.documents.inspector.inspect_files import inspect_next_file
 from services.documents.inspector.waiting import count_waiting, ensure_database
 from services.documents.model import Document, Upload
 from services.documents.settings import documents_settings
-from services.documents.store import uploads
+from services.documents.store import documents, uploads
 from services.documents.store.inspector_calls import hear_calls
 from services.documents.sweeps import clear_staging
 from tests.storage.documents.stories import (
@@ -164,6 +164,8 @@ def test_a_file_is_one_inspectors_for_65_seconds_and_one_more_for_every_4_megaby
     store: ObjectStore, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     uploaded(store, PAPER)
+    with begin(SYSTEM) as work:
+        assert documents.lock_next_to_typeset(work.session) is None, "it is no receipt"
     began, claims = later(), []
     for seconds in (0, 67, 68):
         moment = began + timedelta(seconds=seconds)
@@ -257,6 +259,8 @@ def test_two_inspectors_of_one_file_give_one_verdict(store: ObjectStore) -> None
     quarantine.give_back(slow, counted=False)
     assert journal()[0].state == "accepted"
     assert told() == ["document_uploaded.v1", "document_accepted.v1"]
+    due_again()
+    assert quarantine.claim_next() is None
 
 
 def test_a_file_whose_bytes_were_erased_meanwhile_is_inspected_again(store: ObjectStore) -> None:

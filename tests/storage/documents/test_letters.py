@@ -14,6 +14,7 @@ from sqlalchemy import select, update
 
 from services.cases.contract.events.life import CaseAssigned
 from services.cases.contract.events.routing import CaseRouted
+from services.chassis import clock
 from services.chassis.db.transaction import begin
 from services.chassis.messages import Envelope, Event, InvalidRequest
 from services.chassis.objects import ObjectStore, content_key
@@ -26,6 +27,7 @@ from services.documents.inspector.write_letters import write_next_letter
 from services.documents.letters.letter import Letter
 from services.documents.model import LetterJob
 from services.documents.settings import documents_settings
+from services.documents.store import letters
 from services.identity.contract.events.firms import FirmApproved, FirmRegistered
 from services.identity.contract.events.utilities import UtilityConfigured
 from tests.storage.documents.stories import (
@@ -234,6 +236,7 @@ def test_a_letter_that_cannot_be_written_is_tried_again_and_lets_others_pass(
         raise ValueError
 
     hear(statement_given().model_copy(update={"revision": 8}))
+    first_tried = clock.now()
     with monkeypatch.context() as patched:
         patched.setattr(write_letters, "compose", broken)
         assert write_next_letter() == 1
@@ -241,6 +244,8 @@ def test_a_letter_that_cannot_be_written_is_tried_again_and_lets_others_pass(
     assert write_next_letter() == 1
     assert [d.letter for d in journal()] == ["decision"]
 
+    with begin(SYSTEM) as work:
+        assert letters.lock_next(work.session, first_tried) is None, "not before its pause is over"
     due_again()
     assert write_next_letter() == 1
     assert [d.letter for d in journal()] == ["decision", "statement"]

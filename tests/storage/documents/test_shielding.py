@@ -86,6 +86,7 @@ def test_it_is_gone_for_the_firm_and_there_again_when_lifted(
     for document_id in (own, theirs):
         lift(document_id, actor)
     assert seen() == [own, theirs]
+    assert [each.shielding for each in journal(SIRI)] == [None, None]
 
 
 def test_staff_read_on_what_ground_by_whom_and_until_when(store: ObjectStore) -> None:

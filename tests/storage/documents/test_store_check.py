@@ -118,6 +118,9 @@ def test_what_a_firm_has_not_sent_is_counted_and_not_named(
     assert (found.faulty, found.unsent) == ([], 1)
     elsewhere = ADMINISTRATOR.model_copy(update={"utility": OTHER_UTILITY.utility})
     assert ask(GetStoredFiles(), elsewhere).unsent == 0
+    with begin(SYSTEM) as work:
+        work.session.execute(unsent.values(state="rejected"))
+    assert ask(GetStoredFiles(), ADMINISTRATOR).unsent == 0, "nobody misses a rejected file"
 
 
 def test_files_of_no_document_are_told_and_erased_after_a_month(

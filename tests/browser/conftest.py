@@ -30,6 +30,9 @@ ARGUMENTS = [
     "--disable-sync",
 ]
 WATCH = "document.addEventListener('securitypolicyviolation', e => console.error('CSP ' + e.violatedDirective + ' ' + e.sourceFile + ':' + e.lineNumber))"  # noqa: E501 - a script, on one line
+NO_WORKER = "if (navigator.serviceWorker) navigator.serviceWorker.register = () => Promise.reject()"
+"""As a browser refuses one. Playwright's own "block" looks like a success, after which each new
+window would fetch the pages for use without coverage, and all they are made of."""
 
 
 @dataclass
@@ -128,9 +131,11 @@ def enter(bed: Description, browser: Browser, phones: Phones) -> Iterator[Enter]
     stopped: list[str] = []
 
     def come(portal: Portal = "contractor", **options: Any) -> Window:
-        context = browser.new_context(**{"locale": "nb-NO", "service_workers": "block", **options})
+        context = browser.new_context(**{"locale": "nb-NO", **options})
         contexts.append(context)
         context.add_init_script(WATCH)
+        if "service_workers" not in options:
+            context.add_init_script(NO_WORKER)
         page = context.new_page()
         page.on("console", lambda said: stopped.append(said.text) if "CSP" in said.text else None)
         page.on("pageerror", lambda error: stopped.append(str(error)))

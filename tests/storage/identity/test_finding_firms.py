@@ -272,7 +272,9 @@ def test_a_firm_taken_at_its_word_is_checked_when_the_register_is_back(
     assert "bankrupt" in row.registry.warnings
     told = desk.told("firm_changed")[-1]
     assert told["language"] == "nn", "the register's målform, until the firm chooses"
-    assert look_up_waiting() == 0, "a day's rest"
+    for hours, asked in ((23, 0), (2, 1)):
+        desk.later(hours * 3600)
+        assert look_up_waiting() == asked, "once a day"
 
 
 def test_the_language_a_firm_has_chosen_stays_whatever_the_register_says(

@@ -51,6 +51,7 @@ def test_more_than_128_characters_are_too_many() -> None:
         "Sommer2026!!",
         "sommervinter",
         "passordpassord",
+        "hemmelighemmelighemmelig",
         "1234567890",
         "0987654321",
         "qwertyuiop",

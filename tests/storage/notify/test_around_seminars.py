@@ -136,7 +136,9 @@ def test_who_has_not_answered_is_reminded_once_and_says_no_from_the_mail(desk: D
         return subjects(desk)
 
     assert reminded() == []
-    desk.later(days=(ANSWER_BY - clock.today()).days - 2)
+    desk.later(days=(ANSWER_BY - clock.today()).days - 5)
+    assert reminded() == []
+    desk.later(days=3)
     assert reminded() == [("post@glemmer.example", "Husk å melde på: Fagdag på Kaien")]
     assert reminded() == []
 

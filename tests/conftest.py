@@ -3,8 +3,10 @@
 from __future__ import annotations
 
 import os
-from collections.abc import Iterator
+from collections.abc import Generator, Iterator
 from contextlib import ExitStack
+from datetime import UTC, datetime
+from pathlib import Path
 
 import pytest
 from hypothesis import settings
@@ -12,8 +14,10 @@ from xdist.scheduler.loadscope import LoadScopeScheduling
 
 from deploy.local.description import VARIABLE, Description
 from deploy.local.failure import CannotStart
+from deploy.local.paths import DataFolder
 from deploy.local.testbed import Testbed
 from services.chassis import garbage
+from tests.support.logs import trouble_since
 from tests.support.s3_server import S3Server
 
 settings.register_profile("any machine", deadline=None)
@@ -66,6 +70,20 @@ class FileByFile(LoadScopeScheduling):
 def pytest_xdist_make_scheduler(config: pytest.Config, log: object) -> FileByFile:
     """Ours, whenever there is more than one process."""
     return FileByFile(config, log)
+
+
+@pytest.hookimpl(wrapper=True)
+def pytest_runtest_makereport(
+    item: pytest.Item, call: pytest.CallInfo[None]
+) -> Generator[None, pytest.TestReport, pytest.TestReport]:
+    """A failure comes with what the system complained of meanwhile: its logs go when it ends."""
+    report = yield
+    system = getattr(item, "funcargs", {}).get("bed")
+    if report.failed and isinstance(system, Description):
+        logs = DataFolder(Path(system.data_dir)).logs
+        if trouble := trouble_since(logs, datetime.fromtimestamp(call.start, UTC)):
+            report.sections.append((f"Trouble in the system's logs, {call.when}", trouble))
+    return report
 
 
 def pytest_collection_finish() -> None:

@@ -60,7 +60,8 @@ def one_each(asking: list[Expected]) -> Iterator[Expected]:
 def wrong(town: Town, objects: Objects, questions: Iterable[Expected]) -> list[str]:
     """Those answered otherwise, as a person would say it."""
     asked = list(questions)
-    answers = ask_all(town, objects, [(door, who) for door, who, _ in asked])
+    let_in = any(outcome == IN for _, _, outcome in asked)
+    answers = ask_all(town, objects, [(door, who) for door, who, _ in asked], let_in=let_in)
     found = []
     for door, who, outcome in asked:
         status = answers[door, who]

@@ -31,7 +31,7 @@ class Delivery(Base):
         ),
         Index("ix_delivery_list", "utility", "id"),
         Index("ix_delivery_recipient", "recipient", "created_at"),
-        Index("ix_delivery_cause", "cause"),
+        Index("ix_delivery_cause_prefix", "cause", postgresql_ops={"cause": "text_pattern_ops"}),
         Index("ix_delivery_subject", "subject", postgresql_where=text("subject IS NOT NULL")),
         Index(
             "ix_delivery_failed",

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import asyncio
 from collections.abc import Iterable
+from contextlib import nullcontext
 from dataclasses import dataclass
 from typing import Any
 
@@ -64,18 +65,24 @@ Question = tuple[Door, str]
 """A door, and the name of who asks."""
 
 
-def ask_all(town: Town, objects: Objects, questions: Iterable[Question]) -> dict[Question, int]:
-    """Side by side, in no order; the status each is answered with."""
+def ask_all(
+    town: Town, objects: Objects, questions: Iterable[Question], *, let_in: bool
+) -> dict[Question, int]:
+    """Side by side; the status each is answered with.
+
+    Those who are `let_in` make their changes one at a time. Neighbouring doors change the same
+    object: at once, they would spend their deadlines waiting for each other's lock on it.
+    """
 
     async def all_of_them() -> dict[Question, int]:
-        turns = asyncio.Semaphore(AT_ONCE)
+        turns, changing = asyncio.Semaphore(AT_ONCE), asyncio.Lock()
         asked = list(questions)
         base_url = f"http://127.0.0.1:{town.bed.port}"
         async with httpx.AsyncClient(base_url=base_url, timeout=LONGEST_SECONDS) as http:
 
             async def one(question: Question) -> int:
                 door, who = question
-                async with turns:
+                async with turns, changing if let_in and door.method != "GET" else nullcontext():
                     return await _ask(http, door.filled(objects), town.callers[who])
 
             answers = await asyncio.gather(*(one(question) for question in asked))

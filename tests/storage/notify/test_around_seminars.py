@@ -5,6 +5,7 @@ from __future__ import annotations
 from datetime import timedelta
 
 import pytest
+from sqlalchemy import text
 
 from services.chassis import clock
 from services.chassis.db.transaction import begin
@@ -33,6 +34,9 @@ from services.notify.contract.operations.sign_ups import (
     SignUpForSeminar,
 )
 from services.notify.contract.types.seminars import OwnFeedback
+from services.notify.operations.seminars import get_seminar
+from services.notify.store import deliveries
+from services.notify.store.deliveries import NewDelivery
 from tests.storage.notify.case_events import approved, registered
 from tests.storage.notify.desk import OTHER_UTILITY, SYSTEM, UTILITY, Desk, staff
 from tests.storage.notify.seminars import (
@@ -292,3 +296,22 @@ def test_questions_and_feedback_are_followed_up_until_each_is_settled(
     assert not {"sign_up", "remark"} & {entry.what for entry in elsewhere}
     assert [facts for _, facts in known.trail("seminar_feedback")] == [{"useful": 2}, {"useful": 4}]
     assert [facts["answered"] for _, facts in known.trail("seminar_remark")] == [True, False]
+
+
+def test_counting_the_invited_reads_none_of_the_other_deliveries(desk: Desk) -> None:
+    """They are counted after each change, while sign-ups wait for the seminar's lock."""
+    slug = publish(desk, plan(slots=[MORNING]))
+    others = [
+        NewDelivery(f"news:{each}", "firm:ror", UTILITY, "email", "news", "bulk", "", "nb", {}, "")
+        for each in range(3000)
+    ]
+    rows_read = text(
+        "SELECT seq_tup_read + idx_tup_fetch FROM pg_stat_xact_user_tables"
+        " WHERE relname = 'delivery'"
+    )
+    with begin(EDITOR) as work:
+        deliveries.add(work.session, others, work.now)
+        work.session.execute(text("SET LOCAL enable_seqscan = off"))  # whatever the statistics say
+        before = work.session.scalar(rows_read)
+        assert get_seminar(GetSeminar(utility=UTILITY, slug=slug), work).desk
+        assert work.session.scalar(rows_read) == before

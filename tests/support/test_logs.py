@@ -1,0 +1,33 @@
+"""The report of a failed test has the system's complaints, and nothing else of its logs."""
+
+from __future__ import annotations
+
+from datetime import UTC, datetime
+from pathlib import Path
+
+from tests.support.logs import trouble_since
+
+GATEWAY = """\
+2026-12-26T06:14:59.100000Z [error    ] before_the_test
+Traceback of an earlier one
+2026-12-26T06:15:01.100000Z [info     ] request ms=3.1 status=200
+2026-12-26T06:15:02.100000Z [info     ] request ms=5001.0 status=504
+2026-12-26T06:15:03.100000Z [error    ] operation_failed
+ValueError: its traceback
+2026-12-26T06:15:04.100000Z [info     ] broker_connected
+"""
+POSTGRES = """\
+2026-12-26 06:15:01.500 UTC @ LOG:  checkpoint starting: time
+2026-12-26 06:15:02.500 UTC notify@notify LOG:  duration: 4100.0 ms  statement: SELECT 1
+2026-12-26 06:15:03.500 UTC notify@notify ERROR:  deadlock detected
+"""
+
+
+def test_only_trouble_since_the_test_began_is_told(tmp_path: Path) -> None:
+    (tmp_path / "gateway.log").write_text(GATEWAY)
+    (tmp_path / "postgres.log").write_text(POSTGRES)
+    told = trouble_since(tmp_path, datetime(2026, 12, 26, 6, 15, tzinfo=UTC))
+    assert told.splitlines() == [
+        *(f"gateway: {line}" for line in GATEWAY.splitlines()[3:6]),
+        *(f"postgres: {line}" for line in POSTGRES.splitlines()[1:]),
+    ]

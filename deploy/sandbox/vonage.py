@@ -21,8 +21,8 @@ from .world import TheWorld
 
 
 async def _authenticated(request: Request, world: TheWorld) -> None:
-    """Raise 401 unless a token of our application's key proves it. Its time is not looked at: the
-    portal's clock may be moved in a test.
+    """Raise 401 unless a token of our application's key proves it. Its times are compared with each
+    other alone: the portal's clock may be moved in a test.
     """
     account = world.settings.vonage
     token = request.headers.get("authorization", "").removeprefix("Bearer ")
@@ -36,7 +36,8 @@ async def _authenticated(request: Request, world: TheWorld) -> None:
             algorithms=["RS256"],
             options={"verify_exp": False, "verify_iat": False, "require": ["iat", "jti"]},
         )
-        if claims.get("application_id") != account.application_id:
+        is_expired = "exp" in claims and claims["exp"] <= claims["iat"]
+        if is_expired or claims.get("application_id") != account.application_id:
             raise jwt.InvalidTokenError
     except jwt.InvalidTokenError:
         raise Refused(401, 401, "Unauthorized") from None

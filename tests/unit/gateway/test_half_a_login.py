@@ -3,12 +3,15 @@
 from __future__ import annotations
 
 import pytest
+from fastapi import FastAPI
 from httpx import AsyncClient
 
 from gateway.rpc import CallTimedOut, RemoteRefusal
 from gateway.session import cookies
 from services.identity.contract.operations.login import BeginLogin, CompleteFactor
+from services.identity.contract.types.utilities import Utilities
 from tests.unit.gateway.bus import Bus
+from tests.unit.gateway.conftest import VESTVIK
 from tests.unit.gateway.people import SIGRID
 
 pytestmark = pytest.mark.anyio
@@ -53,6 +56,25 @@ async def test_a_form_sent_after_the_session_ended_leads_back_to_its_page(
     headers = {"Referer": came_from.format(host=client.base_url.netloc.decode())}
     answer = await client.post("/saker/1/skjema/work", data={"go": "next"}, headers=headers)
     assert answer.headers["location"] == f"/logg-inn?til={leads_to}"
+
+
+@pytest.mark.parametrize(
+    ("method", "mode", "leads_to"),
+    [
+        ("GET", "navigate", "http://localhost:8000/oving"),
+        ("GET", "cors", None),
+        ("POST", "navigate", None),
+    ],
+)
+async def test_a_practice_that_is_over_leads_only_a_followed_link_to_the_real_portal(
+    app: FastAPI, client: AsyncClient, method: str, mode: str, leads_to: str | None
+) -> None:
+    training = VESTVIK.model_copy(update={"training": True})
+    app.state.gateway.portals.learn(Utilities(items=[training]))
+    page = f"{training.contractor_url}/saker/1/skjema/work"
+    answer = await client.request(method, page, headers={"Sec-Fetch-Mode": mode})
+    assert answer.headers.get("location") == leads_to
+    assert answer.status_code == (303 if leads_to else 401)
 
 
 async def test_a_proof_opened_in_another_browser_asks_for_no_number(client: AsyncClient) -> None:

@@ -71,7 +71,7 @@ def test_what_a_killed_process_left_is_dropped_after_two_days(
 ) -> None:
     incoming = tmp_path / ".incoming"
     incoming.mkdir()
-    for name, days in (("old", 3), ("new", 1)):
+    for name, days in (("old", 2.01), ("new", 1.99)):
         (incoming / name).touch()
         then = (clock.now() - timedelta(days=days)).timestamp()
         os.utime(incoming / name, (then, then))

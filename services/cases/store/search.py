@@ -11,8 +11,6 @@ from sqlalchemy import (
     ColumnElement,
     Select,
     and_,
-    case,
-    func,
     select,
     true,
     tuple_,
@@ -26,11 +24,10 @@ from services.cases.store import filters
 from services.cases.store.access import in_list, side_of
 from services.cases.store.words import (
     firm_mark,
-    half_year_mark,
+    half_year_marks,
     has_parts,
     in_index,
     matching,
-    neither,
     share_of_cases,
     without_groups,
 )
@@ -144,7 +141,7 @@ def _searched(work: Work, wanted: ListCases) -> list[ListedCase]:
             if len(few) <= FEW:
                 return _rows(work, wanted, select(Case).where(*conditions, Case.id.in_(few)))
         if SORTS[wanted.sort][0] is Case.updated_at:
-            return _rows(work, wanted, _newest_half_years_first(work, wanted))
+            return _rows(work, wanted, _newest_half_years_first(work, wanted, conditions))
     return _rows(work, wanted, _among_all(work, wanted, conditions))
 
 
@@ -174,31 +171,24 @@ def _find_few(work: Work, q: str) -> Sequence[str]:
     return work.session.scalars(found.limit(FEW + 1)).all()
 
 
-def _newest_half_years_first(work: Work, wanted: ListCases) -> Select[Case]:
+def _newest_half_years_first(work: Work, wanted: ListCases, conditions: Conditions) -> Select[Case]:
     """Hits of the half-year in which the list begins, then of the next, then of all others, until
     the page is full; each of the three is sorted by itself."""
     at, descending = SORTS[wanted.sort]
-    conditions = _conditions(work, wanted)
-    begins = select(func.half_year(at)).where(*conditions).order_by(*_order(wanted, at, Case.id))
-    first = begins.limit(1).scalar_subquery()
-    own, following = (
-        half_year_mark(work.actor.utility, first + away) for away in (0, -1 if descending else 1)
-    )
-    part = func.generate_series(1, 3).table_valued("number").render_derived()
-    mark = case(
-        (part.c.number == 1, own), (part.c.number == 2, following), else_=neither(own, following)
-    )
+    order = _order(wanted, at, Case.id)
+    begins = select(at).where(*conditions).order_by(*order).limit(1).scalar_subquery()
+    marks = half_year_marks(work.actor.utility, begins, descending=descending)
     within = (
         select(Case.id)
         .where(
-            in_index(work.session, wanted.q, mark),
+            in_index(work.session, wanted.q, marks.c.mark),
             and_(*conditions, matching(wanted.q, *SEARCHED)).is_(True),  # no other index is read
         )
-        .order_by(*_order(wanted, at, Case.id))
+        .order_by(*order)
         .limit(wanted.limit + 1)
         .lateral()
     )
-    hits = select(within.c.id).select_from(part.join(within, true()))
+    hits = select(within.c.id).select_from(marks.join(within, true()))
     top = hits.limit(wanted.limit + 1).subquery()
     return select(Case).join(top, top.c.id == Case.id)
 

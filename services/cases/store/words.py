@@ -7,8 +7,8 @@ import re
 from math import prod
 from typing import Any
 
-from sqlalchemy import ColumnElement, and_, case, cast, func, or_
-from sqlalchemy.dialects.postgresql import TSQUERY, TSVECTOR
+from sqlalchemy import ColumnElement, ScalarSelect, Subquery, and_, case, cast, func, or_, select
+from sqlalchemy.dialects.postgresql import TSQUERY, TSVECTOR, array
 from sqlalchemy.orm import Session
 
 from services.cases.model import Case
@@ -71,14 +71,17 @@ def firm_mark(utility: str, firm_id: str) -> ColumnElement[Any]:
     return cast(func.quote_literal(f"@{utility}/{firm_id}"), TSQUERY)
 
 
-def half_year_mark(utility: str, half_year: Any) -> ColumnElement[Any]:
-    """How it knows a utility's cases that changed last in a half-year."""
-    return cast(func.quote_literal(func.concat(f"~{utility}/", half_year)), TSQUERY)
-
-
-def neither(one: ColumnElement[Any], other: ColumnElement[Any]) -> ColumnElement[Any]:
-    """What has none of the two marks."""
-    return func.tsquery_not(one.op("||", return_type=TSQUERY())(other), type_=TSQUERY)
+def half_year_marks(utility: str, at: ScalarSelect[Any], *, descending: bool) -> Subquery:
+    """Three rows of `mark`: how it knows a utility's cases that changed last in the half-year of
+    `at`, in the one that follows in the list, and in any other."""
+    # OFFSET keeps PostgreSQL from planning `at` anew for each of its four uses.
+    first = select(func.half_year(at).label("number")).offset(0).subquery()
+    own, following = (
+        cast(func.quote_literal(func.concat(f"~{utility}/", first.c.number + away)), TSQUERY)
+        for away in (0, -1 if descending else 1)
+    )
+    others = func.tsquery_not(own.op("||", return_type=TSQUERY())(following), type_=TSQUERY)
+    return select(func.unnest(array([own, following, others])).label("mark")).subquery()
 
 
 def _forms(q: str) -> ColumnElement[Any]:

@@ -8,9 +8,11 @@ from pathlib import Path
 
 MOST_LINES = 20
 """Of each process: the last ones."""
-_BEGINS = re.compile(r"(\d{4}-\d\d-\d\d)[T ](\d\d:\d\d:\d\d)")
+_TIME = re.compile(r'(?:^|"timestamp": ")(\d{4}-\d\d-\d\d)[T ](\d\d:\d\d:\d\d)')
 _TROUBLE = re.compile(
-    r"\[(warning|error|critical)| status=5\d\d| (WARNING|ERROR|FATAL|PANIC)\b| LOG: +duration:"
+    r'"level": "(warning|error|critical)"|"status": 5\d\d'  # as a test bed writes it
+    r"|\[(warning|error|critical)| status=5\d\d"  # as `make up` does
+    r"| (WARNING|ERROR|FATAL|PANIC)\b| LOG: +duration:"  # PostgreSQL
 )
 
 
@@ -25,8 +27,8 @@ def _trouble(log: Path, since: datetime) -> list[str]:
     lines, is_wanted = [], False
     earliest = f"{since.astimezone(UTC):%Y-%m-%d %H:%M:%S}"
     for line in log.read_text(errors="replace").splitlines():
-        if begins := _BEGINS.match(line):
-            is_wanted = " ".join(begins.groups()) >= earliest and bool(_TROUBLE.search(line))
+        if written := _TIME.search(line):
+            is_wanted = " ".join(written.groups()) >= earliest and bool(_TROUBLE.search(line))
         if is_wanted:
             lines.append(line)
     return lines[-MOST_LINES:]

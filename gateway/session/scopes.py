@@ -63,6 +63,7 @@ ROUTES: dict[ApiScope, tuple[str, ...]] = {
         "POST /api/v1/cases/{case_id}/actions/withdraw",
         "POST /api/v1/cases/{case_id}/actions/withdraw_appeal",
         "POST /api/v1/cases/{case_id}/checklist/{item}",
+        "POST /api/v1/cases/{case_id}/checklist/{item}/take-back",
         "POST /api/v1/cases/{case_id}/orders",
         "POST /api/v1/orders/{order_id}/actions/cancel",
         "POST /api/v1/orders/{order_id}/actions/change",

@@ -10,6 +10,7 @@ from fastapi.routing import APIRoute, iter_route_contexts
 
 from gateway.routes import add_routes
 from gateway.session.access import Public, SignedIn, access_of
+from gateway.session.scopes import SCOPE_OF
 from tests.architecture.verdict import none_of
 from tests.proofs.borders import rules as borders
 
@@ -51,6 +52,13 @@ def test_every_route_is_classified_once(gateway: FastAPI) -> None:
 def test_nothing_is_classified_that_is_gone(gateway: FastAPI) -> None:
     gone = set(classified()) - set(guarded(gateway))
     none_of(sorted(f"{route}: no such route; take it out of borders.yaml" for route in gone))
+
+
+def test_what_a_firms_software_shall_reach_has_a_scope() -> None:
+    """In the suite P7 asks only some routes with a key."""
+    open_to_keys = (rule for rule in borders.rules() if rule.said.get("key", 403) != 403)
+    closed = {door.route for rule in open_to_keys for door in rule.doors} - SCOPE_OF.keys()
+    none_of(sorted(f"{route}: has no scope in gateway/session/scopes.py" for route in closed))
 
 
 def test_a_new_route_is_found() -> None:

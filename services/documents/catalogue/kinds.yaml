@@ -10,6 +10,7 @@ formats:
   xlsx: {extensions: [xlsx], media_type: application/vnd.openxmlformats-officedocument.spreadsheetml.sheet, limit: 30, has_pages: true, converted: true}
   odt:  {extensions: [odt], media_type: application/vnd.oasis.opendocument.text, limit: 30, has_pages: true, converted: true}
   ods:  {extensions: [ods], media_type: application/vnd.oasis.opendocument.spreadsheet, limit: 30, has_pages: true, converted: true}
+  eml:  {extensions: [eml], media_type: message/rfc822, limit: 50}
   dwg:  {extensions: [dwg], media_type: image/vnd.dwg, limit: 100}
   dxf:  {extensions: [dxf], media_type: image/vnd.dxf, limit: 100, has_pages: true, converted: true}
   tiff: {extensions: [tif, tiff], media_type: image/tiff, limit: 100, has_pages: true}
@@ -25,6 +26,7 @@ formats:
 groups:
   paper: [pdf]
   office: [docx, xlsx, odt, ods]
+  mail: [eml]
   drawing: [pdf, dwg, dxf, tiff, jpeg, png]
   photo: [jpeg, png, heic, pdf]
   picture: [jpeg, png, heic]
@@ -32,7 +34,7 @@ groups:
   video: [mp4, pdf]
 
 kinds:
-  ANNET: [paper, drawing, photo, survey, video, office]
+  ANNET: [paper, drawing, photo, survey, video, office, mail]
   SITUASJONSPLAN: [drawing]
   LEDNINGSKART: [drawing, survey]
   MALSATT_SKISSE: [drawing, photo]

@@ -22,6 +22,8 @@ _DXF = re.compile(rb"(?:\xef\xbb\xbf)?(?:\s*999\r?\n[^\n]*\n)*\s*0\r?\nSECTION\r
 _SOSI = re.compile(rb"(?:\xef\xbb\xbf)?\s*(?:![^\n]*\n\s*)*\.HODE\b", re.IGNORECASE)
 _KOF = re.compile(rb"(?:\xef\xbb\xbf)?(?:[ -]?[!#][^\n]*\n|[^\S\n]*\n)*[ -]?[0-9]{2}[ \r\n]")
 _CONTROL = re.compile(rb"[\x00-\x08\x0e-\x19\x1b-\x1f]")
+_MAIL = re.compile(rb"(?:\xef\xbb\xbf)?(?:From |[A-Za-z][!-9;-~]{0,200}[ \t]?:)")
+"""A header field (RFC 5322), or the separator line of an mbox file."""
 _MARKUP = re.compile(rb"(?:\xef\xbb\xbf)?\s*<[!?a-z]", re.IGNORECASE)
 _PLAIN = frozenset({"text/plain", "text/csv"})
 _UNSURE = "application/octet-stream"
@@ -83,7 +85,8 @@ class FormatCheck:
     """Both must agree: `matches` reads the first bytes, and libmagic names one of `media`."""
 
     matches: Callable[[bytes], bool]
-    media: frozenset[str]
+    media: frozenset[str] | None
+    """None where libmagic's label is unreliable: it labels a mail by what the mail contains."""
 
 
 FORMAT_CHECKS: dict[str, FormatCheck] = {
@@ -94,6 +97,7 @@ FORMAT_CHECKS: dict[str, FormatCheck] = {
         _starts(b"II*\x00", b"MM\x00*", b"II+\x00", b"MM\x00+"), frozenset({"image/tiff"})
     ),
     "heic": FormatCheck(_is_heic, frozenset({"image/heic", "image/heif"})),
+    "eml": FormatCheck(lambda head: bool(_MAIL.match(head)), None),
     "dwg": FormatCheck(
         lambda head: bool(re.match(rb"AC10[0-9]{2}", head)),
         frozenset({"image/vnd.dwg", "application/x-dwg", _UNSURE}),
@@ -116,5 +120,5 @@ def content_type(subject: Subject) -> None:
     check = FORMAT_CHECKS[subject.format]
     if not check.matches(subject.head):
         raise Rejected("type_mismatch")
-    if magic.from_buffer(subject.head, mime=True) not in check.media:
+    if check.media and magic.from_buffer(subject.head, mime=True) not in check.media:
         raise Rejected("type_mismatch")

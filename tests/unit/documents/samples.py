@@ -106,6 +106,7 @@ GOOD: dict[str, bytes] = {
     "skisse.png": png_sketch(),
     "kart.tif": picture("TIFF"),
     "foto.heic": heic(),
+    "svar.eml": b"X-Spam: no\r\nContent-Type: text/html\r\n\r\n<html><body>Hei\0</body></html>",
     "tegning.dwg": DWG,
     "tegning.dxf": DXF,
     "innmåling.sos": SOSI,
@@ -117,6 +118,7 @@ GOOD: dict[str, bytes] = {
 
 TYPE_CONFUSION: dict[str, tuple[str, bytes, str]] = {
     "a program named pdf": ("a.pdf", exe_named_pdf(), "type_mismatch"),
+    "a web page named eml": ("a.eml", HTML, "type_mismatch"),
     "a web page named jpg": ("a.jpg", HTML, "type_mismatch"),
     "an archive named pdf": ("a.pdf", archive(), "type_mismatch"),
     "a picture named pdf": ("a.pdf", picture("PNG"), "type_mismatch"),

@@ -1,39 +1,27 @@
-"""Texts people write, without what nobody sees.
+"""Annotations that normalise free text in a contract; see `services.chassis.text`.
 
-Control and direction marks, zero-width signs and the like can make a name look like another, turn
-a line around or break one text into several; whoever pastes them does not know that they are there.
-They are left out, not refused. Used as the last annotation of a field, so that its limits count
-what is left.
+Put one last among a field's annotations, so that length limits apply to the normalised text.
 """
 
 from __future__ import annotations
 
-import unicodedata
 from typing import Any
 
 from pydantic import BeforeValidator
 
+from services.chassis.text import clean_line, clean_text
 
-def in_one_line(text: str) -> str:
-    """A name or a title: every run of spaces and line breaks is one space."""
-    return " ".join(_seen(" ".join(text.split())).split())
-
-
-def in_lines(text: str) -> str:
-    """A text of several lines: the line breaks stay, a tab is a space."""
-    return "\n".join(_seen(line.replace("\t", " ")).rstrip() for line in text.splitlines())
-
-
-def _seen(text: str) -> str:
-    return "".join(sign for sign in text if unicodedata.category(sign)[0] != "C")
+# Earlier names, which are part of the public Python interface.
+in_one_line = clean_line
+in_lines = clean_text
 
 
 def _one_line(value: Any) -> Any:
-    return in_one_line(value) if isinstance(value, str) else value
+    return clean_line(value) if isinstance(value, str) else value
 
 
 def _lines(value: Any) -> Any:
-    return in_lines(value) if isinstance(value, str) else value
+    return clean_text(value) if isinstance(value, str) else value
 
 
 OneLine = BeforeValidator(_one_line)

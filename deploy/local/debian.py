@@ -57,6 +57,12 @@ OFFICE = (
     Package("fonts-crosextra-carlito", (FONTS / "crosextra").exists),
 )
 """Shows text documents and spreadsheets, in letters as wide as those of Word."""
+LETTER_FONTS = (
+    Package("fonts-noto-core", (FONTS / "noto" / "NotoSansArabic-Regular.ttf").exists),
+    Package("fonts-wqy-microhei", (FONTS / "wqy" / "wqy-microhei.ttc").exists),
+    Package("fonts-symbola", (FONTS / "ancient-scripts" / "Symbola_hint.ttf").exists),
+)
+"""Fallback fonts for letters: most scripts; Chinese, Japanese and Korean; symbols and emoji."""
 TO_TEST = (_program("chromium-headless-shell"),)
 """The browser without its windows: pages cost it half the processor time."""
 S3_SERVER = (
@@ -94,6 +100,7 @@ def ensure(*, for_tests: bool) -> None:
     """Install what is missing when we may; otherwise say in one sentence what it is."""
     install(TO_RUN + (TO_TEST if for_tests else ()))
     _try_to_install(OFFICE, "text documents and spreadsheets are downloaded, and not seen")
+    _try_to_install(LETTER_FONTS, "letters show a square for Arabic, Chinese and other scripts")
     if for_tests:
         _try_to_install(S3_SERVER, "tests against a real S3 server are skipped")
         _try_to_install(PROMTOOL, "tests of alarms are skipped")

@@ -1,4 +1,4 @@
-"""Normalise typed and pasted text. Forms, the API and imports all use these two functions.
+"""Normalise typed and pasted text. Forms, the API and imports all use this module.
 
 Invisible characters are removed, not refused: the user cannot see them, and they can make one name
 look like another or reverse a line. Never apply this to a password or a token.
@@ -18,6 +18,7 @@ _MEANINGFUL = re.compile(
     rf"|(?<=[{_EMOJI}])\u200d(?=[{_EMOJI}])"
     r"|(?<=\U0001f3f4)[\U000e0061-\U000e007a]{5}\U000e007f)"  # the flags of Scotland and Wales
 )
+_LINE_BREAK = re.compile(r"\r\n|[\n\v\f\r\x1c-\x1e\x85\u2028\u2029]")
 _BLANK = re.compile(r"[\u034f\u115f\u1160\u2065\u3164\uffa0\ufdd0-\ufdef\ufff0-\ufffc]")
 """Invisible characters and noncharacters that are not in one of the `_INVISIBLE` categories."""
 _INVISIBLE = frozenset({"Cc", "Cf", "Co", "Cs"})
@@ -36,7 +37,12 @@ def clean_text(text: str) -> str:
 
     Whitespace at the end of a line and around the whole text is removed.
     """
-    return "\n".join(_visible(line).rstrip() for line in text.splitlines()).strip()
+    return "\n".join(line.rstrip() for line in without_invisible(text).split("\n")).strip()
+
+
+def without_invisible(text: str) -> str:
+    """Like `clean_text`, but keep all spaces: for fragments of a text, and for Markdown."""
+    return "\n".join(map(_visible, _LINE_BREAK.split(text)))
 
 
 def _visible(line: str) -> str:

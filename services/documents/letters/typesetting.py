@@ -1,97 +1,99 @@
-"""Typst turns a sheet into a tagged PDF: PDF/UA-1 to be listened to, PDF/A-2a to be kept."""
+"""Render a sheet with Typst as a tagged PDF that conforms to PDF/UA-1 and PDF/A-2a."""
 
 from __future__ import annotations
 
 import json
-import unicodedata
 from collections import deque
 from collections.abc import Callable
+from functools import partial
 from pathlib import Path
 from typing import Any, cast
 
 import typst
 
+from services.documents.letters.glyphs import missing_glyphs, printable, with_squares
+
 LAYOUTS = Path(__file__).with_name("layouts")
-LAYOUT = 1
-"""The layout new letters get. One that letters may still wait for is not changed: add the next."""
+LAYOUT = 2
+"""The layout of new letters. Stored sheets name their layout, so add one instead of editing one."""
 CONTENTS, MANUAL = "contents", "manual"
-"""Layouts of what is set at once: they may change."""
-REPLACEMENT = "□"
-_EUROPEAN = (
-    range(0x20, 0x530),
-    range(0x1E00, 0x2070),
-    range(0x20A0, 0x20C0),
-    range(0x2100, 0x2300),
+"""Layouts whose sheets are never stored; these may change."""
+FALLBACK_FONTS = tuple(
+    Path("/usr/share/fonts/truetype", folder) for folder in ("noto", "wqy", "ancient-scripts")
 )
-_idle: deque[typst.Compiler] = deque()
-"""Compilers keep fonts and layout between letters, and each does one letter at a time."""
+"""Installed by Debian's fonts-noto-core, fonts-wqy-microhei and fonts-symbola. All are optional."""
 
 
-def typeset(sheet: dict[str, Any], folder: Path = LAYOUTS) -> bytes:
-    """The PDF of a composed letter; the same sheet gives the same bytes.
+class Typesetter:
+    """A pool of compilers with Typst's embedded fonts and the fonts in the given folders."""
 
-    `folder` holds its layout, and the pictures it names.
+    def __init__(self, font_folders: tuple[Path, ...] = ()) -> None:
+        self._font_folders = [str(folder) for folder in font_folders]
+        # A compiler caches fonts and layouts, and renders one sheet at a time.
+        self._idle: deque[typst.Compiler] = deque()
 
-    The standard forbids a letter its font cannot show (an emoji, Chinese). Such a text must not
-    stop the letter: it is tried again with fewer signs, a square standing for each other one.
-    """
-    for limit in (_printable, _european):
+    def render(self, sheet: dict[str, Any], folder: Path) -> bytes:
+        """Return the PDF. Raises TypstError, also for a glyph that no font has."""
         try:
-            return _compile(_apply(sheet, limit), folder)
-        except typst.TypstError as problem:
-            if "could not be displayed" not in problem.message:
-                raise
-    return _compile(_apply(sheet, _latin_1), folder)
-
-
-def _compile(sheet: dict[str, Any], folder: Path) -> bytes:
-    try:
-        compiler = _idle.pop()
-    except IndexError:
-        compiler = typst.Compiler(ignore_system_fonts=True, root=str(LAYOUTS))
-    try:
-        return cast(
-            bytes,
-            compiler.compile(
+            compiler = self._idle.pop()
+        except IndexError:
+            compiler = typst.Compiler(
+                ignore_system_fonts=True, font_paths=self._font_folders, root=str(LAYOUTS)
+            )
+        try:
+            pdf = compiler.compile(
                 input=str(folder / f"{sheet['layout']}.typ"),
                 root=str(folder),
                 format="pdf",
                 sys_inputs={"sheet": json.dumps(sheet, ensure_ascii=False)},
                 pdf_standards=["ua-1", "a-2a"],
                 timestamp=sheet["timestamp"],
-            ),
-        )
-    finally:
-        _idle.append(compiler)
+            )
+        finally:
+            self._idle.append(compiler)
+        return cast(bytes, pdf)
+
+    def render_with_squares(self, sheet: dict[str, Any], folder: Path) -> bytes:
+        """Return the PDF with a square for each missing glyph, which the standards forbid."""
+        while True:
+            try:
+                return self.render(sheet, folder)
+            except typst.TypstError as error:
+                replaced = _apply(sheet, partial(with_squares, missing=missing_glyphs(error)))
+                if replaced == sheet:
+                    raise
+                sheet = replaced
 
 
-def _apply(value: Any, limit: Callable[[str], str]) -> Any:
-    """The function on every text of the sheet."""
+_with_embedded_fonts = Typesetter()
+_with_fallback_fonts = Typesetter(FALLBACK_FONTS)
+
+
+def typeset(sheet: dict[str, Any], folder: Path = LAYOUTS) -> bytes:
+    """Return the PDF of a sheet whose layout and pictures are in `folder`.
+
+    The fallback fonts are loaded only for a sheet that needs them. Every other sheet gives the same
+    bytes on every machine.
+    """
+    sheet = _apply(sheet, printable)
+    try:
+        return _with_embedded_fonts.render(sheet, folder)
+    except typst.TypstError as error:
+        if not missing_glyphs(error):
+            raise
+    try:
+        return _with_fallback_fonts.render_with_squares(sheet, folder)
+    except typst.TypstError:
+        # An installed font that the standards reject must not block the letter.
+        return _with_embedded_fonts.render_with_squares(sheet, folder)
+
+
+def _apply(value: Any, change: Callable[[str], str]) -> Any:
+    """Apply the function to every string in the sheet."""
     if isinstance(value, str):
-        return limit(value)
+        return change(value)
     if isinstance(value, list | tuple):
-        return [_apply(each, limit) for each in value]
+        return [_apply(each, change) for each in value]
     if isinstance(value, dict):
-        return {name: _apply(each, limit) for name, each in value.items()}
+        return {name: _apply(each, change) for name, each in value.items()}
     return value
-
-
-def _printable(text: str) -> str:
-    """Without control and direction marks: no paper shows them, and they can turn text around."""
-    spaced = text.replace("\t", " ")
-    return "".join(c for c in spaced if c == "\n" or unicodedata.category(c)[0] != "C")
-
-
-def _european(text: str) -> str:
-    """Latin, Greek and Cyrillic letters, punctuation, currencies and mathematics."""
-    return _replace(text, lambda code: any(code in each for each in _EUROPEAN))
-
-
-def _latin_1(text: str) -> str:
-    """What every font has."""
-    return _replace(text, lambda code: code < 0x100)
-
-
-def _replace(text: str, fits: Callable[[int], bool]) -> str:
-    allowed = f"\n{REPLACEMENT}"
-    return "".join(c if c in allowed or fits(ord(c)) else REPLACEMENT for c in _printable(text))

@@ -17,7 +17,7 @@ TEXT = """Velg **Bestill arbeid** under [Saker](/saker), #panic[nå].
 
 ## Et nivå er hoppet over
 
-1. Først 🚰
+1. Først 🪏
    - så dette
 
 ![Slik ser det ut](bilde:skjerm-saker)

@@ -100,10 +100,14 @@ def test_writing_it_again_gives_the_same_bytes(kind: LetterKind) -> None:
 def test_a_layout_that_letters_may_wait_for_is_not_changed() -> None:
     """Copy it to the next number instead, and let `LAYOUT` name that."""
     digests = {
-        int(file.stem): hashlib.sha256(file.read_bytes()).hexdigest()[:16]
-        for file in LAYOUTS.glob("[0-9]*.typ")
+        file.stem: hashlib.sha256(file.read_bytes()).hexdigest()[:16]
+        for file in [*LAYOUTS.glob("[0-9]*.typ"), LAYOUTS / "wrapping.typ"]
     }
-    assert digests == {1: "75ead1714a2432f3"}
+    assert digests == {
+        "1": "75ead1714a2432f3",
+        "2": "788b44b2a37cbdc9",
+        "wrapping": "3ce87782cc3359be",
+    }
 
 
 def test_the_receipt() -> None:
@@ -291,12 +295,12 @@ def test_what_people_write_is_shown_and_never_run(kind: LetterKind) -> None:
 @pytest.mark.parametrize(
     ("wrote", "shown"),
     [
-        ("Grøft 📢 nå", "Grøft □ nå"),
-        ("水 og ŋ og Ж og ≥", "□ og ŋ og Ж og ≥"),
+        ("Grøft \U0001fa8f nå", "Grøft □ nå"),
+        ("\U00030000 og ŋ og Ж og ≥", "□ og ŋ og Ж og ≥"),
         ("\u202esnudd\x00 \ttekst", "snudd tekst"),
         ("čáhci, 1/2 ½ m³ Ø110", "čáhci, 1/2 ½ m³ Ø110"),
-        ("\U0001f469\u200d\U0001f527", "□□"),
-        ("ꙮ ჟ ⾔", "□ □ □"),
+        ("\U0001fa8f\u200d\U0001fa8f", "□□"),
+        ("to\vtre", "to tre"),
     ],
 )
 def test_no_sign_stops_a_letter(wrote: str, shown: str) -> None:

@@ -33,7 +33,7 @@ def test_a_missing_package_is_named_to_whom_may_not_install_it(
 
 
 def test_nothing_is_said_when_all_packages_are_there(monkeypatch: pytest.MonkeyPatch) -> None:
-    for packages in ("TO_RUN", "OFFICE"):
+    for packages in ("TO_RUN", "OFFICE", "LETTER_FONTS"):
         monkeypatch.setattr(debian, packages, (debian.Package("there", lambda: True),))
     debian.ensure(for_tests=False)
 

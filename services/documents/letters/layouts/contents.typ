@@ -1,4 +1,5 @@
 // The list of contents in front of a case's documents. All text comes as JSON and is shown as text.
+#import "wrapping.typ": wrap-long-words
 #let sheet = json(bytes(sys.inputs.sheet))
 #let soft = rgb("#51626d")
 #let water = rgb("#0b5c80")
@@ -7,6 +8,7 @@
 #set document(title: sheet.title)
 #set text(font: "Libertinus Serif", size: 10.5pt, lang: sheet.language, region: if sheet.language == "en" { "GB" } else { "NO" }, hyphenate: false)
 #set page(paper: "a4", margin: (top: 24mm, bottom: 22mm, x: 23mm))
+#show: wrap-long-words
 #show heading: set text(fill: water, size: 17pt, weight: "semibold")
 
 = #sheet.title

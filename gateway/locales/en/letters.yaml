@@ -27,6 +27,7 @@ items:
   prepared: Draft of a deficiency letter, last changed {when} by {name}. The firm does not see it before it is sent.
   about: 'Concerns: {what}'
   unanswered: Not answered
+  value_answered: 'Answer: {value}'
   value_help: 'Now: {value}'
 refusal:
   UnknownTarget: An item concerns a field or a file that the case does not have.

@@ -27,6 +27,7 @@ items:
   prepared: Utkast til mangelbrev, sist endret {when} av {name}. Foretaket ser det ikke før det sendes.
   about: 'Gjelder: {what}'
   unanswered: Ikke besvart
+  value_answered: 'Svar: {value}'
   value_help: 'Nå: {value}'
 refusal:
   UnknownTarget: Et punkt gjelder et felt eller en fil som ikke finnes i saken.

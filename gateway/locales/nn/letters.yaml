@@ -27,6 +27,7 @@ items:
   prepared: Utkast til mangelbrev, sist endra {when} av {name}. Føretaket ser det ikkje før det blir sendt.
   about: 'Gjeld: {what}'
   unanswered: Ikkje svart på
+  value_answered: 'Svar: {value}'
   value_help: 'No: {value}'
 refusal:
   UnknownTarget: Eit punkt gjeld eit felt eller ei fil som ikkje finst i saka.

@@ -79,6 +79,7 @@ class LetterItem(Base):
     mark: Mapped[deficiencies.PageMark | None] = mapped_column(Json(deficiencies.PageMark))
     state: Mapped[Literal["open", "answered", "accepted", "cancelled"]] = mapped_column(Text)
     answer: Mapped[str] = mapped_column(default="")
+    value: Mapped[Any] = mapped_column(Json(Any), nullable=True)
     document_ids: Mapped[list[Any]]
     answered_at: Mapped[datetime | None]
 
@@ -94,6 +95,7 @@ class LetterItem(Base):
             mark=self.mark,
             state=self.state,
             answer=self.answer,
+            value=self.value,
             document_ids=self.document_ids,
             answered_at=self.answered_at,
         )

@@ -49,7 +49,8 @@ def supplement_case(request: SupplementCase, work: Work) -> CaseView:
         work,
         case.row,
         letter=letter or None,
-        items=answered,
+        items=[item.number for item in answered],
+        answered={item.target: item.value for item in answered if item.value is not None},
         text=request.text,
         beside=[each for each in files if each not in in_form],
     )
@@ -65,10 +66,10 @@ def supplement_case(request: SupplementCase, work: Work) -> CaseView:
 
 def _answer_letter(
     case: LockedCase, answers: Sequence[Answer]
-) -> tuple[int, list[int], dict[str, str], str]:
-    """The letter's number, the numbers of the items answered, new versions, and the outcome.
+) -> tuple[int, list[LetterItem], dict[str, str], str]:
+    """Return the letter's number, the answered items, the replaced files and the outcome.
 
-    0 and `free` when none of it answers a letter.
+    The number is 0 and the outcome `free` when there are no answers to a letter.
     """
     if not answers:
         return 0, [], {}, "free"
@@ -87,13 +88,15 @@ def _answer_letter(
         item.state, item.answered_at = "answered", case.work.now
         before = {*case.type.attachments(form), item.target} - {"", *case.type.fields}
         form = _corrected(case.type, form, item, answer, position)
+        if answer.value is not None:
+            item.value = form[item.target]
         if answer.document_ids:
             gone = before - case.type.attachments(form).keys()
             replaced |= dict.fromkeys(gone, answer.document_ids[0])
     case.set_form(case.type.visible(form))
-    numbers = sorted({by_id[answer.item_id].number for answer in answers})
+    answered = [item for item in items if item.id in {answer.item_id for answer in answers}]
     outcome = "partial" if any(item.state == "open" for item in items) else "complete"
-    return letter.number if letter else 0, numbers, replaced, outcome
+    return letter.number if letter else 0, answered, replaced, outcome
 
 
 def _ensure_not_answered_meanwhile(

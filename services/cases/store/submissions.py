@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
+from typing import Any
 
 from sqlalchemy import func, select
 from sqlalchemy.orm import Session
@@ -19,10 +20,12 @@ def add(
     items: Sequence[int] = (),
     text: str = "",
     beside: Sequence[str] = (),
+    answered: Mapping[str, Any] | None = None,
 ) -> None:
-    """One more version, with the form as it is now.
+    """Append a version with the case's current form.
 
-    `beside` are files that stand in no field of the form.
+    `beside` are files that belong to no field. `answered` are the values sent with this version;
+    they are stored even if the form hides their fields.
     """
     latest = select(func.max(Submission.version)).where(Submission.case_id == case.id)
     last = work.session.scalar(latest) if case.received_at else None
@@ -36,7 +39,7 @@ def add(
             letter=letter,
             items=list(items),
             text=text,
-            form=dict(case.form),
+            form={**(answered or {}), **case.form},
             beside=list(beside),
         )
     )

@@ -14,6 +14,7 @@ from gateway.portals.operator.case_forms import REASONED, begun_rows, row_of
 from gateway.portals.shared import delivery_words
 from gateway.portals.shared.case_page_data import CasePageData, case_page_data, mark_case_seen
 from gateway.portals.shared.dialogue import mark_messages_read
+from gateway.portals.shared.form_fields import holds
 from gateway.portals.shared.forms import FAILURES, problem_for, read_form, refused_form, submit
 from gateway.portals.shared.page import fragment, page, redirect
 from gateway.portals.shared.routes import operator_pages
@@ -114,7 +115,7 @@ def _values(caller: Caller, data: CasePageData) -> dict[str, Any]:
     prepared = case.prepared
     return {
         **data.values,
-        "targets": targets_of(data.type, data.documents or []),
+        "targets": targets_of(case, data.type, data.documents or []),
         "may_write": caller.actor.has("caseworker", "approver", "zone_operator"),
         "signature": f"{case.status}-{case.sequence if case.status == 'supplemented' else 0}",
         "next_step": next_step(case, caller.actor),
@@ -173,13 +174,27 @@ class Targets:
     files: list[tuple[str, str, int | None]]
 
 
-def targets_of(case_type: CaseTypeView, documents: Sequence[DocumentView]) -> Targets:
-    """Every field, answered or not; the firm's own files."""
+def targets_of(
+    case: CaseView, case_type: CaseTypeView, documents: Sequence[DocumentView]
+) -> Targets:
+    """Return the fields that the firm was shown, answered or not, and the incoming files.
+
+    A hidden field is included only if the prepared letter already targets it.
+    """
+    prepared = {item.target for item in case.prepared.missing} if case.prepared else set()
+    steps = [
+        (
+            step.title,
+            [
+                (field.name, field.label)
+                for field in step.fields
+                if holds(field.shown_when, case.values) or field.name in prepared
+            ],
+        )
+        for step in case_type.steps
+    ]
     return Targets(
-        fields=[
-            (step.title, [(field.name, field.label) for field in step.fields])
-            for step in case_type.steps
-        ],
+        fields=[(title, fields) for title, fields in steps if fields],
         files=[
             (each.document_id, each.filename, each.journal_number)
             for each in documents

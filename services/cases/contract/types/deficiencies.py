@@ -46,6 +46,8 @@ class ItemView(MissingItem):
     number: int
     state: Literal["open", "answered", "accepted", "cancelled"]
     answer: str = ""
+    value: Any = None
+    """The value answered for the target field, even if other answers hide that field."""
     document_ids: list[str] = []
     answered_at: datetime | None = None
 

@@ -34,6 +34,13 @@ router = resource("documents", *SESSION, 409)
 ForAppeal = Annotated[
     bool, Query(description="What the appeal body gets: the letter to it first, nothing internal")
 ]
+WithoutShielded = Annotated[
+    bool,
+    Query(
+        description="Leave shielded documents out and list them with their legal basis. "
+        "By default staff get them, marked"
+    ),
+]
 
 
 @router.get("/cases/{case_id}/documents", summary="The documents of a case")
@@ -49,14 +56,21 @@ async def list_documents(caller: SignedIn, case_id: PathId) -> DocumentList:
     responses={200: {"content": {"application/zip": {}}, "description": "Named by what they are"}},
 )
 async def read_all_documents(
-    http: Request, caller: SignedIn, case_id: PathId, *, for_appeal: ForAppeal = False
+    http: Request,
+    caller: SignedIn,
+    case_id: PathId,
+    *,
+    for_appeal: ForAppeal = False,
+    without_shielded: WithoutShielded = False,
 ) -> Response:
     case, files = await asyncio.gather(
         caller.call(GetCase(case_id=case_id)),
-        caller.call(OpenCaseFiles(case_id=case_id, for_appeal=for_appeal)),
+        caller.call(
+            OpenCaseFiles(case_id=case_id, for_appeal=for_appeal, without_shielded=without_shielded)
+        ),
     )
     return StreamingResponse(
-        archive(gateway_of(http).objects, files.items, caller.language),
+        archive(gateway_of(http).objects, files, caller.language),
         media_type="application/zip",
         headers={
             "Content-Disposition": disposition(f"{case.number or case.title or 'sak'}.zip"),
@@ -73,13 +87,22 @@ async def read_all_documents(
     responses={200: {"content": {"application/pdf": {}}, "description": "As they are seen"}},
 )
 async def read_as_one_pdf(
-    http: Request, caller: SignedIn, case_id: PathId, *, for_appeal: ForAppeal = False
+    http: Request,
+    caller: SignedIn,
+    case_id: PathId,
+    *,
+    for_appeal: ForAppeal = False,
+    without_shielded: WithoutShielded = False,
 ) -> Response:
     case, listed = await asyncio.gather(
         caller.call(GetCase(case_id=case_id)), caller.call(ListDocuments(case_id=case_id))
     )
     names = {each.document_id: name_of(each, caller.language) for each in listed.items}
-    bound = await caller.call(BindCaseFiles(case_id=case_id, names=names, for_appeal=for_appeal))
+    bound = await caller.call(
+        BindCaseFiles(
+            case_id=case_id, names=names, for_appeal=for_appeal, without_shielded=without_shielded
+        )
+    )
     objects = gateway_of(http).objects
     return StreamingResponse(
         await to_thread.run_sync(objects.get, bound.key),

@@ -3,13 +3,18 @@
 from __future__ import annotations
 
 import io
-from collections.abc import Iterator, Sequence
+from collections.abc import Container, Iterator, Sequence
+from datetime import datetime
+from itertools import chain, count
+from pathlib import PurePath
 from zipfile import ZipFile, ZipInfo
 
 from gateway.composition.document_names import file_name_of
+from gateway.texts import texts
+from services.chassis import clock
 from services.chassis.i18n import Language
 from services.chassis.objects import ObjectStore
-from services.documents.contract.types import CaseFile
+from services.documents.contract.types import CaseFiles, OmittedDocument
 
 
 class _Outlet(io.RawIOBase):
@@ -34,20 +39,47 @@ class _Outlet(io.RawIOBase):
         return taken
 
 
-def archive(objects: ObjectStore, files: Sequence[CaseFile], language: Language) -> Iterator[bytes]:
-    """The bytes of the ZIP. Files are stored as they are: most are compressed already.
+def archive(objects: ObjectStore, files: CaseFiles, language: Language) -> Iterator[bytes]:
+    """Stream the ZIP. Files are not compressed, because most already are.
 
-    Raises NoSuchObject when a file is gone: the archive then ends in the middle, which every
-    program that opens it notices.
+    Raises NoSuchObject when a file is missing. The archive is then truncated, which unzip programs
+    report.
     """
     outlet = _Outlet()
+    taken: set[str] = set()
     with ZipFile(outlet, "w") as packed:
-        for position, file in enumerate(files, 1):
+        if files.omitted:
+            name = f"000 {texts().text('bundle.omitted', language)}.txt"
+            packed.writestr(_entry(name, clock.now()), _omitted_list(files.omitted, language))
+        for position, file in enumerate(files.items, 1):
             document = file.document
             name = file_name_of(document, document.journal_number or position, language)
-            at = document.created_at.timetuple()[:6]
-            with packed.open(ZipInfo(name, at), "w", force_zip64=True) as entry:
+            name = _unique(name, taken)
+            taken.add(name.casefold())
+            with packed.open(_entry(name, document.created_at), "w", force_zip64=True) as entry:
                 for chunk in objects.get(file.key, 0, document.size):
                     entry.write(chunk)
                     yield outlet.take()
     yield outlet.take()
+
+
+def _entry(name: str, at: datetime) -> ZipInfo:
+    """ZIP timestamps have no time zone; unzip programs read them as local time."""
+    return ZipInfo(name, at.astimezone(clock.OSLO).timetuple()[:6])
+
+
+def _unique(name: str, taken: Container[str]) -> str:
+    """Redacted editions share a journal number, and Windows ignores case in file names."""
+    path = PurePath(name)
+    numbered = (f"{path.stem} ({number}){path.suffix}" for number in count(2))
+    return next(each for each in chain([name], numbered) if each.casefold() not in taken)
+
+
+def _omitted_list(omitted: Sequence[OmittedDocument], language: Language) -> bytes:
+    text = texts().bound(language)
+    lines = [
+        f"{each.journal_number or 0:03d} {each.dated_on} "
+        f"{each.public_title or text('bundle.untitled')}: {each.legal_basis}"
+        for each in omitted
+    ]
+    return "\r\n".join([text("bundle.omitted_lead"), "", *lines, ""]).encode("utf-8-sig")

@@ -23,7 +23,7 @@ appeals:
   send_to: 'Send it to: {body}'
   goes_to: 'We send the appeal to: {body}'
   lies_with: 'Sent on {day} to: {body}'
-  package: The package holds the letter with the appeal and the assessment, and the documents of the case. Shielded documents are included, internal ones are not.
+  package: The package holds the letter with the appeal and the assessment, and the documents of the case. Shielded documents are included and marked. Internal ones are left out.
   two_cases: The appeal is a case of its own. Include the documents of both cases.
   being_written: The letter is being written. The package will be ready in a moment.
   as_pdf: Download as one PDF

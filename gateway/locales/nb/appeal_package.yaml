@@ -23,7 +23,7 @@ appeals:
   send_to: 'Send den til: {body}'
   goes_to: 'Vi sender klagen til: {body}'
   lies_with: 'Sendt {day} til: {body}'
-  package: Pakken har brevet med klagen og vurderingen, og dokumentene i saken. Skjermede dokumenter er med, interne ikke.
+  package: Pakken har brevet med klagen og vurderingen, og dokumentene i saken. Skjermede dokumenter er med og er merket. Interne er ikke med.
   two_cases: Klagen er en egen sak. Ta med dokumentene fra begge sakene.
   being_written: Brevet lages. Pakken er klar om et øyeblikk.
   as_pdf: Last ned som én PDF

@@ -23,7 +23,7 @@ appeals:
   send_to: 'Send ho til: {body}'
   goes_to: 'Vi sender klaga til: {body}'
   lies_with: 'Send {day} til: {body}'
-  package: Pakken har brevet med klaga og vurderinga, og dokumenta i saka. Skjerma dokument er med, interne ikkje.
+  package: Pakken har brevet med klaga og vurderinga, og dokumenta i saka. Skjerma dokument er med og er merkte. Interne er ikkje med.
   two_cases: Klaga er ei eiga sak. Ta med dokumenta frå begge sakene.
   being_written: Brevet blir laga. Pakken er klar om litt.
   as_pdf: Last ned som éin PDF

@@ -62,6 +62,11 @@ def restriction(code: str) -> str:
     return next(basis.restriction for basis in table().bases if basis.code == code)
 
 
+def reference(code: str) -> str:
+    """Return the citation of a legal basis, including a retired one."""
+    return next(basis.reference for basis in table().bases if basis.code == code)
+
+
 def ensure_offered(code: str, field: str) -> None:
     """Raises InvalidRequest, naming the field, for a ground one may not choose."""
     if code not in {basis.code for basis in offered()}:

@@ -137,6 +137,8 @@ class OpenCaseFiles(Query[CaseFiles]):
     case_id: str
     for_appeal: bool = False
     """What the appeal body gets: the letter to it first, and nothing internal."""
+    without_shielded: bool = False
+    """Leave shielded documents out, and list them with their legal basis."""
 
 
 class BindCaseFiles(Query[BoundFiles]):
@@ -150,7 +152,8 @@ class BindCaseFiles(Query[BoundFiles]):
 
     case_id: str
     for_appeal: bool = False
-    """As in `OpenCaseFiles`."""
+    without_shielded: bool = False
+    """Both as in `OpenCaseFiles`."""
     names: dict[str, str] = Field(default={}, max_length=1000)
     """What each document is called in the reader's language, by its id."""
 

@@ -185,10 +185,21 @@ class CaseFile(Message):
     key: str
 
 
+class OmittedDocument(Message):
+    """A shielded document that a bundle leaves out; it has neither the title nor the reason."""
+
+    journal_number: int | None
+    dated_on: date
+    public_title: str = ""
+    legal_basis: str
+    """The citation, such as `fvl. § 18 a`."""
+
+
 class CaseFiles(Message):
-    """All that somebody may read of a case, oldest first."""
+    """The documents of a case that the caller may read, oldest first."""
 
     items: list[CaseFile]
+    omitted: list[OmittedDocument] = []
 
 
 class BoundFiles(Message):

@@ -11,6 +11,7 @@ from typing import BinaryIO, Literal, cast
 import pikepdf
 from PIL import Image
 
+from services.documents.inspection.banner import add_banner
 from services.documents.inspection.structure import Structure
 
 LONGEST_SIDE = 842
@@ -27,6 +28,8 @@ class Part:
     length: int
     title: str = ""
     """What the document is called."""
+    mark: str = ""
+    """A notice to print above each page."""
 
 
 def count(file: BinaryIO, parts: Iterable[Part]) -> list[int]:
@@ -48,17 +51,21 @@ def _open(file: BinaryIO, part: Part) -> pikepdf.Pdf:
 
 
 def bind(file: BinaryIO, parts: Iterable[Part], out: BinaryIO) -> None:
-    """All pages of all parts, in order, for eyes and for ears. Raises what the readers raise."""
+    """Write the pages of all parts, in order, as one tagged PDF. Parser errors propagate."""
     whole = pikepdf.new()
     structure = Structure(whole)
     for part in parts:
+        begun = len(whole.pages)
         if part.format == "pdf":
-            source, begun = _open(file, part), len(whole.pages)
+            source = _open(file, part)
             for page in source.pages:
                 whole.pages.append(page)
             structure.add(source, list(whole.pages)[begun:], part.title)
         else:
             structure.describe(_add_picture(whole, _Window(file, part).read()), part.title)
+        if part.mark:
+            for page in whole.pages[begun:]:
+                add_banner(whole, page, part.mark)
     structure.finish()
     whole.save(out)
 

@@ -5,7 +5,7 @@ from __future__ import annotations
 import json
 import os
 from collections.abc import Iterator, Mapping, Sequence
-from dataclasses import asdict, dataclass
+from dataclasses import asdict, dataclass, replace
 from typing import Any, BinaryIO
 
 from services.chassis.db.work import Work
@@ -13,9 +13,10 @@ from services.chassis.i18n import show_date
 from services.chassis.ids import new_id
 from services.chassis.messages import Busy
 from services.chassis.offload import outside
+from services.documents.catalogue import legal_bases
 from services.documents.contract.errors import TooMuchForOnePdf
 from services.documents.contract.operations import BindCaseFiles
-from services.documents.contract.types import BoundFiles
+from services.documents.contract.types import BoundFiles, OmittedDocument
 from services.documents.inspection.binding import Part
 from services.documents.inspection.few_at_once import few_at_once
 from services.documents.inspection.isolation import InspectionFailed, copy_isolated, read_isolated
@@ -26,7 +27,8 @@ from services.documents.letters.typesetting import CONTENTS, typeset
 from services.documents.locked_document import record_read
 from services.documents.model import CaseAccess, Document
 from services.documents.page_pictures import can_be_shown, draw_page, source_of
-from services.documents.store import cases, documents, pages
+from services.documents.store import cases, pages
+from services.documents.store.bundles import Bundle, select_bundle
 from services.documents.store.files import BOUND, objects, staging_file
 
 MOST_BYTES = 100 * 1024 * 1024
@@ -38,31 +40,31 @@ CHUNK = 256 * 1024
 
 @dataclass(frozen=True)
 class Entry:
-    """A document with those of its parts that were gathered; none when it is only downloaded."""
+    """A document in the table of contents; it has no parts if it cannot be rendered."""
 
     row: Document
     parts: Sequence[Part]
+    mark: str
+    """The shielding notice; empty if the document is not shielded."""
 
 
 def bind_case_files(request: BindCaseFiles, work: Work) -> BoundFiles:
-    """A list of contents, then every page of every document the actor may read.
+    """Build one PDF: a table of contents, then every page of the documents the caller may read.
 
-    What has no pages, or is too large, stands in the list as a file of its own.
+    A document that has no pages or is too large is listed as a separate file. A shielded one is
+    marked in the table and on each page, or left out and listed with its legal basis.
 
     Refuses CaseUnknown, Busy, TooMuchForOnePdf.
     """
     case = cases.find(work.session, work.actor, request.case_id, or_previous=True)
-    accepted = documents.list_accepted(
-        work.session, work.actor, request.case_id, for_appeal=request.for_appeal
-    )
+    bundle = select_bundle(work, request)
     try:
         with few_at_once(), staging_file() as file, staging_file() as bound:
-            entries = [
-                _gather(work, row, file, request.names.get(row.id, row.title)[:LONGEST_NAME])
-                for row in accepted
-            ]
+            entries = list(_entries(work, bundle, file, request.names))
             counts = _count(file, [part for entry in entries for part in entry.parts])
-            contents = outside(typeset, _contents(work, case, entries, counts, request.names))
+            sheet = _contents(work, case, entries, counts, request.names)
+            sheet["rows"] += [_omitted_row(work, each) for each in bundle.omitted]
+            contents = outside(typeset, sheet)
             first = Part("pdf", file.seek(0, os.SEEK_END), file.write(contents))
             size = _bind(file, [first, *(part for part, count in counts.items() if count)], bound)
             key = f"{BOUND}/{new_id()}"
@@ -72,21 +74,33 @@ def bind_case_files(request: BindCaseFiles, work: Work) -> BoundFiles:
     return BoundFiles(key=key, size=size)
 
 
-def _gather(work: Work, row: Document, file: BinaryIO, name: str) -> Entry:
-    """It goes to the end of the file: a PDF or an Office file as PDF, others as they are seen."""
+def _entries(
+    work: Work, bundle: Bundle, file: BinaryIO, names: Mapping[str, str]
+) -> Iterator[Entry]:
+    texts = catalogue().bound(work.actor.language)
+    for row in bundle.documents:
+        mark = ""
+        if shielding := bundle.shieldings.get(row.id):
+            mark = texts("contents.shielded", basis=legal_bases.reference(shielding.basis))
+        parts = _gather(work, row, file, names.get(row.id, row.title)[:LONGEST_NAME])
+        yield Entry(row, [replace(part, mark=mark) for part in parts], mark)
+
+
+def _gather(work: Work, row: Document, file: BinaryIO, name: str) -> list[Part]:
+    """Append the document to the file: PDF and Office files as PDF, others as page images."""
     if row.sha256 is None:
         typeset_receipt(work, row)
     start = file.seek(0, os.SEEK_END)
     if not can_be_shown(row) or start + row.size > MOST_BYTES:
-        return Entry(row, [])
+        return []
     source = source_of(work, row)
     if not source.key:
-        return Entry(row, [])
+        return []
     record_read(work, row)
     if source.format != "pdf":
-        return Entry(row, list(_pictures(work, row, file, name)))
+        return list(_pictures(work, row, file, name))
     size = sum(file.write(chunk) for chunk in objects().get(source.key))
-    return Entry(row, [Part("pdf", start, size, name)])
+    return [Part("pdf", start, size, name)]
 
 
 def _pictures(work: Work, row: Document, file: BinaryIO, name: str) -> Iterator[Part]:
@@ -145,14 +159,27 @@ def _contents(
             texts("contents.date"),
             texts("contents.page"),
         ],
-        "apart": texts("contents.apart"),
         "rows": [
             {
                 "number": str(entry.row.journal_number or ""),
                 "name": names.get(entry.row.id, entry.row.title),
                 "date": show_date(entry.row.dated_on, texts.language, "short"),
                 "pages": sum(counts[part] for part in entry.parts),
+                "mark": entry.mark,
+                "without_pages": texts("contents.apart"),
             }
             for entry in entries
         ],
+    }
+
+
+def _omitted_row(work: Work, document: OmittedDocument) -> dict[str, Any]:
+    texts = catalogue().bound(work.actor.language)
+    return {
+        "number": str(document.journal_number or ""),
+        "name": document.public_title or texts("contents.untitled"),
+        "date": show_date(document.dated_on, texts.language, "short"),
+        "pages": 0,
+        "mark": texts("contents.shielded", basis=document.legal_basis),
+        "without_pages": texts("contents.omitted"),
     }

@@ -32,6 +32,7 @@ from services.documents.issuing import typeset_receipt
 from services.documents.locked_document import LockedDocument, record_read
 from services.documents.model import Document
 from services.documents.store import cases, documents, journals, telling_letters
+from services.documents.store.bundles import select_bundle
 
 
 def list_documents(request: ListDocuments, work: Work) -> DocumentList:
@@ -99,19 +100,18 @@ def open_content(request: OpenContent, work: Work) -> OpenDocument:
 
 
 def open_case_files(request: OpenCaseFiles, work: Work) -> CaseFiles:
-    """Everything of the case that the actor may read and that was accepted.
+    """Return the accepted documents that the caller may read, each with its shielding.
 
     Refuses CaseUnknown.
     """
     cases.find(work.session, work.actor, request.case_id, or_previous=True)
-    accepted = documents.list_accepted(
-        work.session, work.actor, request.case_id, for_appeal=request.for_appeal
-    )
-    for row in accepted:
+    bundle = select_bundle(work, request)
+    files = []
+    for row in bundle.documents:
         _open(work, row)
-    return CaseFiles(
-        items=[CaseFile(document=row.view(), key=content_key(row.sha256 or "")) for row in accepted]
-    )
+        view = row.view(bundle.shieldings.get(row.id))
+        files.append(CaseFile(document=view, key=content_key(row.sha256 or "")))
+    return CaseFiles(items=files, omitted=bundle.omitted)
 
 
 def _open(work: Work, row: Document) -> None:

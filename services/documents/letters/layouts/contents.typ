@@ -19,8 +19,9 @@
   let next = counter(page).final().first() + 1
   let rows = ()
   for row in sheet.rows {
-    let at = if row.pages > 0 { str(next) } else { sheet.apart }
-    rows += (text(row.number), text(row.name), text(row.date), text(at))
+    let at = if row.pages > 0 { str(next) } else { row.without_pages }
+    let mark = if row.mark != "" { linebreak() + text(row.mark, fill: rgb("#a01414"), weight: "semibold", size: 9pt) }
+    rows += (text(row.number), text(row.name) + mark, text(row.date), text(at))
     next += row.pages
   }
   show table.cell.where(y: 0): set text(weight: "semibold", fill: soft, size: 9.5pt)

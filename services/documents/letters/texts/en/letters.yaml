@@ -140,4 +140,7 @@ contents:
   name: "Document"
   date: "Date"
   page: "Page"
+  shielded: "SHIELDED: {basis}"
+  untitled: "Shielded document"
+  omitted: "left out"
   apart: "separate file"

@@ -140,4 +140,7 @@ contents:
   name: "Dokument"
   date: "Dato"
   page: "Side"
+  shielded: "SKJERMET: {basis}"
+  untitled: "Skjermet dokument"
+  omitted: "utelatt"
   apart: "egen fil"

@@ -140,4 +140,7 @@ contents:
   name: "Dokument"
   date: "Dato"
   page: "Side"
+  shielded: "SKJERMA: {basis}"
+  untitled: "Skjerma dokument"
+  omitted: "utelate"
   apart: "eiga fil"

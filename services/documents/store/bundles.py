@@ -1,0 +1,47 @@
+"""Select the documents for the ZIP or PDF of a case."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass
+
+from services.chassis.db.work import Work
+from services.documents.catalogue import legal_bases
+from services.documents.contract.operations import BindCaseFiles, OpenCaseFiles
+from services.documents.contract.types import OmittedDocument
+from services.documents.model import Document, Shielding
+from services.documents.store import documents
+
+
+@dataclass(frozen=True)
+class Bundle:
+    """The included documents, their shieldings by document id, and what was left out."""
+
+    documents: Sequence[Document]
+    shieldings: Mapping[str, Shielding]
+    omitted: list[OmittedDocument]
+
+
+def select_bundle(work: Work, request: OpenCaseFiles | BindCaseFiles) -> Bundle:
+    """Return the accepted documents that the caller may read and has asked for."""
+    rows = documents.list_accepted(
+        work.session, work.actor, request.case_id, for_appeal=request.for_appeal
+    )
+    shieldings = documents.find_shieldings(work.session, [row.id for row in rows])
+    for row in rows:
+        # A redacted edition is usually replaced because it revealed too much.
+        if row.replaced_by and row.redacts in shieldings:
+            shieldings.setdefault(row.id, shieldings[row.redacts])
+    if not request.without_shielded:
+        return Bundle(rows, shieldings, [])
+    omitted = [_omitted(row, shieldings[row.id]) for row in rows if row.id in shieldings]
+    return Bundle([row for row in rows if row.id not in shieldings], {}, omitted)
+
+
+def _omitted(row: Document, shielding: Shielding) -> OmittedDocument:
+    return OmittedDocument(
+        journal_number=row.journal_number,
+        dated_on=row.dated_on,
+        public_title=shielding.public_title,
+        legal_basis=legal_bases.reference(shielding.basis),
+    )

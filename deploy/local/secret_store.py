@@ -42,6 +42,7 @@ def recipes() -> dict[str, Callable[[], str]]:
     made["upload"] = lambda: secrets.token_hex(32)
     made["s3"] = _password
     made["grafana"] = _password
+    made["imap"] = _password
     made["oidc"] = _password
     made["twilio-sid"] = lambda: "AC" + secrets.token_hex(16)
     made["twilio-token"] = lambda: secrets.token_hex(16)

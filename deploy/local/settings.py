@@ -19,6 +19,7 @@ INTERNAL_PORTS = (
     "epmd",
     "clamav",
     "smtp",
+    "imap",
     *(f"metrics/{process.name}" for process in PROCESSES if not process.task),
 )
 
@@ -84,7 +85,8 @@ VALUES = {
     "SMTP_USER": "",
     "SMTP_PASSWORD": "",
     "MAIL_FROM": "entreprenorportalen@vann.example",
-    "INBOX": "{{}}",
+    "INBOX": '{{"host": "127.0.0.1", "port": {imap_port}, "user": "entreprenorportalen", '
+    '"password": "{imap_password}", "encrypted": false, "subaddresses": true, "poll_seconds": 2}}',
     "REGISTRY_URL": "http://127.0.0.1:{sandbox_port}/enhetsregisteret/api",
     "ADDRESSES_URL": "http://127.0.0.1:{sandbox_port}/adresser/v1",
     "MAP_TILES": '{{"url": "http://127.0.0.1:{sandbox_port}/kart/{{z}}/{{x}}/{{y}}.svg", '
@@ -195,6 +197,8 @@ def _facts(process: Process, instance: Instance) -> dict[str, str]:
         "port": str(instance.port),
         "sandbox_port": str(instance.sandbox_port),
         "smtp_port": str(instance.ports["smtp"]),
+        "imap_port": str(instance.ports["imap"]),
+        "imap_password": instance.secrets["imap"],
         "scanner_port": str(instance.ports["clamav"]),
         "metrics_port": str(instance.metrics_port(process)),
         "log_format": instance.log_format,

@@ -93,6 +93,7 @@ async def message(id: str, world: TheWorld) -> dict[str, Any]:
 @router.delete("/messages")
 async def forget(world: TheWorld) -> dict[str, int]:
     """Empty every phone and mailbox, for tests."""
+    world.portal_mailbox.mails.clear()
     return {"deleted": world.ledger.clear()}
 
 
@@ -198,6 +199,7 @@ def view(message: Message) -> dict[str, Any]:
                 "html": message.html,
                 "attachments": files,
                 "stop": message.stop,
+                "reply_to": message.reply_to,
             }
     return common
 

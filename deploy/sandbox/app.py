@@ -10,6 +10,7 @@ from . import (
     addresses,
     api,
     heartbeat,
+    mail_replies,
     map_tiles,
     oidc,
     pages,
@@ -34,6 +35,7 @@ def build(world: World) -> FastAPI:
     app.add_exception_handler(Refused, _refused)
     for part in (twilio_messages, twilio_calls, twilio_lookup, vonage, api, heartbeat, oidc, pages):
         app.include_router(part.router)
+    app.include_router(mail_replies.router)
     app.include_router(registry.routes())
     app.include_router(addresses.routes())
     app.include_router(map_tiles.routes())

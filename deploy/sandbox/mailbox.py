@@ -67,6 +67,8 @@ class Mailbox:
                 attachments=[_attachment(part) for part in parsed.iter_attachments()],
                 status="delivered",
                 stop=_stop(parsed),
+                message_id=str(parsed["Message-ID"] or "").strip(),
+                reply_to=str(parsed["Reply-To"] or ""),
             )
             self._world.ledger.add(mail)
             self._world.metrics.messages.labels("email").inc()

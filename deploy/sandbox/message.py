@@ -153,6 +153,8 @@ class Mail(Message):
     attachments: list[Attachment] = field(default_factory=list)
     stop: str = ""
     """Where the mail program's own button to unsubscribe posts (RFC 8058)."""
+    message_id: str = ""
+    reply_to: str = ""
 
     @property
     def text(self) -> str:

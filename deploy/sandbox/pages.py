@@ -24,6 +24,7 @@ PROBLEMS = {
     "lytter-ikke": "Samtalen venter ikke på tastetrykk akkurat nå.",
     "ikke-mottatt": "Portalen tok ikke imot meldingen.",
     "tom": "Skriv noe før du sender.",
+    "ingen-fil": "Velg en .eml-fil før du sender.",
 }
 
 router = APIRouter(default_response_class=HTMLResponse, include_in_schema=False)
@@ -64,6 +65,7 @@ async def front(world: TheWorld) -> str:
         phones=[(person, world.ledger.of_person(person)) for person in phones],
         mailboxes=[(person, world.ledger.of_person(person)) for person in mailboxes],
         faults=world.faults.active(),
+        portal_mails=world.portal_mailbox.mails,
         heartbeat=world.last_heartbeat,
     )
 
@@ -137,12 +139,15 @@ async def mailbox(address: str, world: TheWorld) -> str:
 
 
 @router.get("/post/{address}/{id}")
-async def mail(address: str, id: str, world: TheWorld) -> str:
-    """One e-mail: its words and links, the names of its files."""
+async def mail(address: str, id: str, world: TheWorld, feil: str = "", sendt: str = "") -> str:
+    """One e-mail with its links and the names of its files, and the forms to reply to it."""
     found = world.ledger.get(id)
     if not isinstance(found, Mail) or found.to != canonical(address):
         raise HTTPException(404)
-    return render("mail.html", address=canonical(address), mail=found)
+    can_reply = world.settings.inbox is not None
+    return render(
+        "mail.html", address=found.to, mail=found, can_reply=can_reply, problem=feil, sent=sendt
+    )
 
 
 @router.post("/feil/slutt")

@@ -1,4 +1,4 @@
-"""One process, one loop: the web server, the mail server and the metrics port."""
+"""One process, one loop: the web server, the mail servers and the metrics port."""
 
 import asyncio
 import logging
@@ -7,12 +7,14 @@ import socket
 from collections.abc import AsyncIterator, Generator
 from contextlib import asynccontextmanager, contextmanager
 from dataclasses import dataclass
+from functools import partial
 
 import uvicorn
 from fastapi import FastAPI, Response
 from prometheus_client import CONTENT_TYPE_LATEST, generate_latest
 
 from .app import build, health
+from .imap import serve_imap
 from .mailbox import Mailbox
 from .settings import Settings
 from .world import World
@@ -29,6 +31,7 @@ class Running:
 
     port: int
     smtp_port: int
+    imap_port: int | None
     metrics_port: int | None
     world: World
 
@@ -63,6 +66,11 @@ async def running(settings: Settings) -> AsyncIterator[Running]:
     world.open()
     loop = asyncio.get_running_loop()
     smtp = await loop.create_server(Mailbox(world).server, sock=mail)
+    imap, imap_port = None, None
+    if settings.inbox:
+        listener = _listen(settings.smtp_host, settings.inbox.port)
+        session = partial(serve_imap, world.portal_mailbox, settings.inbox)
+        imap, imap_port = await asyncio.start_server(session, sock=listener), _port(listener)
     servers = [(_server(build(world)), web)]
     if metrics is not None:
         servers.append((_server(_metrics_app(world)), metrics))
@@ -70,11 +78,15 @@ async def running(settings: Settings) -> AsyncIterator[Running]:
     try:
         while not all(server.started for server, _ in servers):
             await asyncio.sleep(0.01)
-        yield Running(_port(web), _port(mail), _port(metrics) if metrics else None, world)
+        yield Running(
+            _port(web), _port(mail), imap_port, _port(metrics) if metrics else None, world
+        )
     finally:
         for server, _ in servers:
             server.should_exit = True
         smtp.close()
+        if imap:
+            imap.close()
         await asyncio.gather(*tasks)
         await world.close()
 

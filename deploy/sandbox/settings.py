@@ -22,6 +22,15 @@ class Vonage:
 
 
 @dataclass(frozen=True, kw_only=True)
+class Inbox:
+    """The portal's IMAP account."""
+
+    port: int
+    user: str
+    password: str
+
+
+@dataclass(frozen=True, kw_only=True)
 class Settings:
     """Addresses and the one secret shared with the portal. Port 0 means any free port."""
 
@@ -33,6 +42,8 @@ class Settings:
     """Host names a caller may use besides the loopback ones (``SANDBOX_URL`` in a container)."""
     smtp_host: str = "127.0.0.1"
     smtp_port: int = 1025
+    inbox: Inbox | None = None
+    """None: the portal has no mailbox."""
     portal_url: str = "http://localhost:8000"
     portal_number: str = "+4759440000"
     """The number a reply goes to when the phone has never been written to."""
@@ -61,6 +72,7 @@ def from_environment(env: Mapping[str, str]) -> Settings:
         names=frozenset({url.hostname} if url.hostname else ()),
         smtp_host=env.get("SMTP_HOST", "127.0.0.1"),
         smtp_port=_port(env, "SMTP_PORT", 1025),
+        inbox=_inbox(env.get("INBOX") or "{}"),
         portal_url=env.get("PUBLIC_URL", "http://localhost:8000").rstrip("/"),
         portal_number=env.get("TWILIO_FROM", Settings.portal_number),
         vonage=_vonage(env.get("VONAGE") or "{}"),
@@ -70,6 +82,13 @@ def from_environment(env: Mapping[str, str]) -> Settings:
         metrics_host=env.get("METRICS_HOST", "127.0.0.1"),
         metrics_port=_port(env, "METRICS_PORT", 0) if metrics_port else None,
     )
+
+
+def _inbox(text: str) -> Inbox | None:
+    account = json.loads(text)
+    if not account:
+        return None
+    return Inbox(port=account["port"], user=account["user"], password=account["password"])
 
 
 def _vonage(text: str) -> Vonage | None:

@@ -16,6 +16,7 @@ from .message import Call, Carrier
 from .metrics import Metrics
 from .oidc_people import People
 from .oidc_tokens import Tokens
+from .portal_mailbox import PortalMailbox
 from .settings import Settings
 from .texting import Texting
 from .vonage_callbacks import VonageCallbacks
@@ -34,6 +35,7 @@ class World:
         self.tokens = Tokens()
         self.agenda = Agenda()
         self.ledger = Ledger(Journal(settings.folder) if settings.folder else None)
+        self.portal_mailbox = PortalMailbox()
         second = settings.vonage.signature_secret if settings.vonage else ""
         self.callbacks: dict[Carrier, Callbacks] = {
             "twilio": Callbacks(settings.auth_token, self.metrics),

@@ -1,0 +1,34 @@
+"""The portal's own mailbox, held in memory: replies wait here until the portal fetches them."""
+
+from dataclasses import dataclass, field
+
+from . import clock
+
+
+@dataclass(eq=False)
+class StoredMail:
+    """A mail with its IMAP flags."""
+
+    uid: int
+    content: bytes
+    flags: set[str] = field(default_factory=set)
+
+    @property
+    def is_flagged(self) -> bool:
+        """The portal flags a mail that it has set aside."""
+        return "\\Flagged" in self.flags
+
+
+class PortalMailbox:
+    """Oldest first. UIDs start again after a restart, which `validity` signals to clients."""
+
+    def __init__(self) -> None:
+        self.mails: list[StoredMail] = []
+        self.validity = int(clock.now().timestamp())
+        self.next_uid = 1
+
+    def deliver(self, content: bytes) -> StoredMail:
+        """Store the bytes unchanged."""
+        self.mails.append(StoredMail(self.next_uid, content))
+        self.next_uid += 1
+        return self.mails[-1]

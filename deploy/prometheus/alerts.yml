@@ -61,6 +61,11 @@ groups:
         expr: sum by (queue) (increase(events_rejected_total[1h])) > 0
         labels: { severity: soon }
         annotations: { summary: A message came that is no event of its publisher }
+      - alert: MailSetAside
+        expr: inbound_mails_set_aside > 0
+        for: 5m
+        labels: { severity: soon }
+        annotations: { summary: A mail in the portal's mailbox could not be processed }
 
   - name: people
     rules:

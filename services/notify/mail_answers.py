@@ -1,32 +1,41 @@
-"""Whoever answers a mail hears what became of it: at the address we know, whoever it was."""
+"""Notify the sender of a reply of its outcome, always at the address that the portal has."""
 
 from __future__ import annotations
 
+from services.cases.contract.events.mail_answers import MailAnswerSettled
 from services.chassis.db.work import Work
 from services.notify import links
-from services.notify.messages.catalogue import message
+from services.notify.messages.catalogue import message, word
 from services.notify.messenger import tell
 from services.notify.model import Delivery
 from services.notify.store.contacts import Recipient
 
-OURS = ("reply_unread", "reply_taken")
-"""Nobody is answered about these: a machine that answers everything would never end."""
+OURS = ("reply_unread", "reply_taken", "reply_partly_taken")
+"""A reply to one of these is never answered, which prevents a loop with an auto-responder."""
 
 
 def tell_unread(work: Work, mail: Delivery) -> None:
-    """Where to write instead; once for a mail."""
+    """Say where to write instead; once per mail."""
     is_open = message(mail.message).secret is None
     link = mail.values.get("link", "") if is_open else ""
-    _tell(work, "reply_unread", mail, link or links.contractor(), about=mail.id)
+    _tell(work, "reply_unread", mail, mail.id, link=link or links.contractor())
 
 
-def tell_taken(work: Work, mail: Delivery, answer_id: str) -> None:
-    """It is on the case. Who did not write it learns that somebody did in their name."""
-    _tell(work, "reply_taken", mail, links.contractor(f"/saker/{mail.case_id}"), about=answer_id)
+def tell_taken(work: Work, mail: Delivery, reply: MailAnswerSettled) -> None:
+    """Confirm that the reply is on the case, and name what is only in the original mail.
+
+    This also alerts a person in whose name somebody else wrote.
+    """
+    link = links.contractor(f"/saker/{mail.case_id}")
+    ending = [word("reply.end_of_text", mail.language)] if reply.text_shortened else []
+    if left_out := "\n".join(f"– {each}" for each in (*ending, *reply.files_left_out)):
+        _tell(work, "reply_partly_taken", mail, reply.answer_id, link=link, left_out=left_out)
+    else:
+        _tell(work, "reply_taken", mail, reply.answer_id, link=link)
 
 
-def _tell(work: Work, key: str, mail: Delivery, link: str, *, about: str) -> None:
+def _tell(work: Work, key: str, mail: Delivery, about: str, **values: str) -> None:
     if mail.message in OURS or not mail.recipient:
         return
     reader = Recipient(f"mail:{mail.recipient}", mail.language, mail.recipient)
-    tell(work, key, [reader], lambda _: {"link": link}, about=about, utility=mail.utility)
+    tell(work, key, [reader], lambda _: values, about=about, utility=mail.utility)

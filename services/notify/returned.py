@@ -1,100 +1,104 @@
-"""Read the portal's own mailbox: what did not arrive is marked, and an answer comes onto its case,
-or whoever wrote it is told where to write.
-"""
+"""Process the portal's mailbox: record bounces, pass replies on, and set aside what fails."""
 
 from __future__ import annotations
 
-import hashlib
-from base64 import b64encode
-from collections.abc import Iterator
-from datetime import timedelta
-from functools import lru_cache
+from prometheus_client import Counter, Gauge
+from sqlalchemy.exc import DataError, IntegrityError, SQLAlchemyError
 
 from services.chassis.db.transaction import begin
-from services.chassis.db.work import Work
+from services.chassis.logging import logger
 from services.chassis.messages import Actor
-from services.documents.contract.parts import PART_SIZE
-from services.notify import mail_answers
-from services.notify.contract.events.answers import FileMailed, MailAnswered
-from services.notify.domain.mail_text import MailedFile
+from services.notify import mail_answers, mailed_replies
 from services.notify.domain.returned_mail import Answered, Bounced, understand
 from services.notify.locked_delivery import LockedDelivery
-from services.notify.model import Contact, Delivery
-from services.notify.providers.inbox import Inbox
+from services.notify.providers.inbox import Inbox, open_inbox
 from services.notify.reply_addresses import delivery_of
-from services.notify.settings import mailbox
+from services.notify.settings import Mailbox, mailbox
 
 ACTOR = Actor.system("notify")
 MOST_AT_ONCE = 20
-ANSWERED_WITHIN = timedelta(days=30)
-"""How long the address in a mail is good for an answer."""
-LONGEST_TEXT, MOST_FILES = 4000, 5
-"""Of a message of a case, and with it; who sends more is told to write in the portal."""
+MAX_BYTES = 36 * 1024 * 1024
+"""Of a whole mail: 25 MiB of attachments in base64, the limit of the common mail providers."""
+
+MAILS = Counter("inbound_mails", "Mails taken from the mailbox, by outcome", ["outcome"])
+SET_ASIDE = Gauge("inbound_mails_set_aside", "Flagged mails that an operator must look at")
+log = logger(__name__)
 
 
-@lru_cache(maxsize=1)
-def inbox() -> Inbox | None:
-    """The mailbox of this process; None when there is none."""
-    account = mailbox()
-    return Inbox(account) if account else None
+def poll_seconds() -> float:
+    """Return the pause between two rounds that find the mailbox empty."""
+    return Mailbox().inbox.poll_seconds
 
 
 def read_inbox() -> int:
-    """Look through the oldest mails; returns how many there were."""
-    mails = inbox()
-    return mails.take(handle, MOST_AT_ONCE) if mails else 0
+    """Process the oldest mails; returns how many.
+
+    A mail that fails because the database is unavailable stays for the next round, and the error
+    is raised after the other mails have been tried. Any other failure sets that mail aside.
+    """
+    account = mailbox()
+    if account is None:
+        return 0
+    outage = None
+    with open_inbox(account) as inbox:
+        waiting = inbox.waiting()[:MOST_AT_ONCE]
+        for uid in waiting:
+            outage = _process(inbox, uid) or outage
+        SET_ASIDE.set(inbox.count_set_aside())
+    if outage:
+        raise outage
+    return len(waiting)
 
 
-def handle(content: bytes) -> None:
-    """One mail in a transaction of its own; the same once more changes nothing."""
+def _process(inbox: Inbox, uid: str) -> Exception | None:
+    """Return the error if the mail is to be retried."""
+    is_too_large = inbox.size(uid) > MAX_BYTES
+    content = inbox.read(uid, only_headers=is_too_large)
+    if content is None:
+        return None
+    try:
+        problem = handle(content, is_too_large=is_too_large)
+    except Exception as error:
+        if _is_temporary(error):
+            return error
+        log.exception("mail_failed", uid=uid)
+        problem = type(error).__name__
+    if problem:
+        inbox.set_aside(uid)
+        log.warning("mail_set_aside", uid=uid, problem=problem)
+    else:
+        inbox.delete(uid)
+    MAILS.labels("set_aside" if problem else "processed").inc()
+    return None
+
+
+def _is_temporary(error: Exception) -> bool:
+    is_about_content = isinstance(error, DataError | IntegrityError)
+    return isinstance(error, SQLAlchemyError | OSError) and not is_about_content
+
+
+def handle(content: bytes, *, is_too_large: bool = False) -> str | None:
+    """Process one mail in its own transaction; a repetition changes nothing.
+
+    Returns the reason if the mail must be set aside. `is_too_large`: only the headers were read.
+    """
     about = understand(content)
     if about is None:
-        return
+        return None
     proven = about.proven_by(delivery_of) if isinstance(about, Answered) else ""
     with begin(ACTOR) as work:
         delivery = LockedDelivery.load(work, proven or about.delivery_id)
         if delivery is None:
-            return
+            return None
         if isinstance(about, Bounced):
             delivery.come_back(about.status)
-        elif about.sender.lower() == delivery.row.recipient.lower():
-            name = hashlib.sha256(content).hexdigest()[:32]
-            if not (proven and _put_on_case(work, delivery.row, about, name)):
-                mail_answers.tell_unread(work, delivery.row)
-
-
-def _put_on_case(work: Work, mail: Delivery, answer: Answered, answer_id: str) -> bool:
-    """Hand it to cases, its files first; False for what can be no message of a case."""
-    is_message = answer.text and len(answer.text) <= LONGEST_TEXT
-    fits = len(answer.files) <= MOST_FILES
-    fits = fits and all(0 < len(each.content) <= PART_SIZE for each in answer.files)
-    is_late = mail.created_at < work.now - ANSWERED_WITHIN
-    if not (mail.case_id and mail.person_id and is_message and fits) or is_late:
-        return False
-    sender = work.session.get(Contact, mail.person_id)
-    files = [*_files(mail, sender.name if sender else "", answer.files, answer_id)]
-    answered = MailAnswered(
-        case_id=mail.case_id,
-        answer_id=answer_id,
-        delivery_id=mail.id,
-        person_id=mail.person_id,
-        text=answer.text,
-        document_ids=[each.document_id for each in files],
-    )
-    for event in (*files, answered):
-        work.emit(event, utility=mail.utility)
-    return True
-
-
-def _files(
-    mail: Delivery, sender: str, sent: tuple[MailedFile, ...], answer_id: str
-) -> Iterator[FileMailed]:
-    for number, file in enumerate(sent):
-        yield FileMailed(
-            case_id=mail.case_id or "",
-            document_id=hashlib.sha256(f"{answer_id}.{number}".encode()).hexdigest()[:32],
-            sender_id=mail.person_id or "",
-            sender_name=sender,
-            filename=file.filename,
-            content=b64encode(file.content).decode(),
-        )
+            return None
+        is_recipient = about.sender.lower() == delivery.row.recipient.lower()
+        is_open = bool(proven) and mailed_replies.accepts_replies(work, delivery.row)
+        if is_open and is_recipient and not is_too_large:
+            mailed_replies.publish(work, delivery.row, about, content)
+            return None
+        if is_open or is_recipient:
+            mail_answers.tell_unread(work, delivery.row)
+    # Our mail promised that a reply reaches the case, so one that does not is never deleted.
+    return ("too large" if is_too_large else "other sender") if is_open else None

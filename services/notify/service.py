@@ -240,7 +240,7 @@ class NotifyService:
     deliver_ordinary = pump(lanes.deliver_ordinary, every=5.0, at_once=6)
     deliver_bulk = pump(lanes.deliver_bulk, every=5.0, at_once=2)
 
-    read_inbox = pump(returned.read_inbox, every=60.0, at_once=1)
+    read_inbox = pump(returned.read_inbox, every=returned.poll_seconds(), at_once=1)
 
     escalate_incidents = sweep(sweeps.escalate_incidents, every=2)
     try_the_alarm = sweep(sweeps.try_the_alarm, every=30)

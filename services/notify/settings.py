@@ -77,6 +77,7 @@ class MailboxAccount(BaseModel, frozen=True, extra="forbid", hide_input_in_error
     encrypted: bool = True
     subaddresses: bool = False
     """Mail to `name+anything@` arrives there too (RFC 5233): answers come onto their case."""
+    poll_seconds: float = Field(60, ge=1, le=3600)
 
 
 class Mailbox(BaseSettings):

@@ -46,6 +46,15 @@ class Phones:
         assert found is not None
         return found
 
+    def reply_to(self, mail: dict[str, Any], eml: bytes) -> None:
+        """Deliver a raw .eml to the portal as the recipient's reply to one of its mails.
+
+        The sandbox replaces From, To and the thread headers, and leaves the rest unchanged.
+        """
+        assert mail["reply_to"], f"replies to {mail['subject']!r} do not reach a case"
+        address = f"{self.sandbox_url}/api/messages/{mail['id']}/reply"
+        httpx.post(address, content=eml, verify=NO_CERTIFICATES).raise_for_status()
+
     def ids(self, to: str) -> set[str]:
         """Those that are there now."""
         return {str(message["id"]) for message in self.messages(to)}

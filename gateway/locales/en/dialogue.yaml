@@ -30,6 +30,7 @@ dialogue:
 field:
   not_in_notes: An internal note cannot have attachments.
 sent_message:
+  reply_partly_taken: Answer to an e-mail partly put on the case
   reply_taken: Answer to an e-mail put on the case
 trail:
   did:

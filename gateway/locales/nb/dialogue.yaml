@@ -30,6 +30,7 @@ dialogue:
 field:
   not_in_notes: Et internt notat kan ikke ha vedlegg.
 sent_message:
+  reply_partly_taken: Svar på en e-post delvis lagt på saken
   reply_taken: Svar på en e-post lagt på saken
 trail:
   did:

@@ -30,6 +30,7 @@ dialogue:
 field:
   not_in_notes: Eit internt notat kan ikkje ha vedlegg.
 sent_message:
+  reply_partly_taken: Svar på ein e-post delvis lagt på saka
   reply_taken: Svar på ein e-post lagt på saka
 trail:
   did:

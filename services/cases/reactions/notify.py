@@ -95,5 +95,7 @@ def on_mail_answered(event: MailAnswered, work: Work) -> None:
         answer_id=event.answer_id,
         delivery_id=event.delivery_id,
         taken=taken,
+        files_left_out=event.files_left_out,
+        text_shortened=event.text_shortened,
     )
     work.emit(settled)

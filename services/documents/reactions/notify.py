@@ -7,10 +7,9 @@ from __future__ import annotations
 from base64 import b64decode
 
 from services.chassis.db.work import Work
-from services.chassis.ids import new_id
 from services.documents.arriving import quarantine
 from services.documents.catalogue import kinds
-from services.documents.contract.parts import PART_SIZE, part_key
+from services.documents.contract.parts import PART_SIZE, part_count, part_key
 from services.documents.domain import filenames
 from services.documents.model import CaseAccess, Document, Upload
 from services.documents.store import documents, public_files, uploads
@@ -45,17 +44,26 @@ def on_incident_photo_removed(event: IncidentPhotoRemoved, work: Work) -> None:
 
 
 def on_file_mailed(event: FileMailed, work: Work) -> None:
-    """As if its sender had chosen it for a message: it goes the way of all files, and is theirs
-    alone until cases tells that it was sent. Raises NotHeardOfYet until the case is known.
+    """Store the part, and send the file to inspection once all parts are there, in any order.
+
+    The file is treated as an upload for a message. Raises NotHeardOfYet until the case is known.
     """
     if work.session.get(Document, event.document_id):  # the mail was read twice
         return
     content = b64decode(event.content)
+    upload = work.session.get(Upload, event.document_id)
+    upload = upload or _start_upload(work, event, event.size or len(content))
+    objects().put(part_key(upload.id, event.part), [content], len(content))
+    if len(uploads.arrived_parts(upload)) == part_count(upload.size):
+        quarantine(work, upload, None, None, document_id=event.document_id)
+
+
+def _start_upload(work: Work, event: FileMailed, size: int) -> Upload:
     case = work.session.get(CaseAccess, event.case_id)
     if case is None or case.utility != work.actor.utility:
         raise NotHeardOfYet
     upload = Upload(
-        id=new_id(),
+        id=event.document_id,
         utility=case.utility,
         case_id=case.case_id,
         journal_type="I",
@@ -64,12 +72,11 @@ def on_file_mailed(event: FileMailed, work: Work) -> None:
         uploader_name=event.sender_name,
         filename=filenames.clean(event.filename),
         kind=kinds.ANY_KIND,
-        size=len(content),
+        size=size,
         answers="message",
         part_size=PART_SIZE,
         created_at=work.now,
         expires_at=work.now + uploads.LIFETIME,
     )
     work.session.add(upload)
-    objects().put(part_key(upload.id, 1), [content], len(content))
-    quarantine(work, upload, None, None, document_id=event.document_id)
+    return upload

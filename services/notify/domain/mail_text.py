@@ -1,122 +1,124 @@
-"""What somebody wrote in a mail: their own words, without what they answer to, and the files."""
+"""Split a mail into its body text and its files. Every leaf part becomes one or the other."""
 
 from __future__ import annotations
 
+import mimetypes
 import re
-from collections.abc import Iterator, Sequence
+from base64 import b64decode
+from collections.abc import Iterator
+from contextlib import suppress
 from dataclasses import dataclass
-from email.header import decode_header, make_header
-from email.message import Message
-from html.parser import HTMLParser
+from itertools import islice
 
-_QUOTE_BEGINS = (
-    *("-----original", "-----opprinnelig", "-----opphavleg", "________________________________"),
-    "--\n",
-)
-_WROTE = (" skrev", " skreiv", " wrote")
-_FROM, _SENT = ("fra:", "frå:", "from:"), ("sendt:", "sent:", "dato:", "date:")
-_SPACES = re.compile(r"\s+")
-_LINES_AHEAD = 3
-"""Of a heading that some programs write on several lines."""
-_BREAKS = frozenset({"p", "div", "br", "li", "tr", "h1", "h2", "h3"})
-_UNREAD = frozenset({"blockquote", "head", "style", "script", "title"})
+from services.chassis.text import clean_text
+from services.notify.domain.mail_html import html_to_text
+from services.notify.domain.mail_parts import MAX_PARTS, Part, UnreadableMail
+
+MAX_TEXT = 500_000
+"""Characters of a body, markup included. The limit bounds the time that one mail can take."""
+_EMBEDDED_IMAGE = re.compile(r"""(?<=src=["'])data:(image/\w{1,9});base64,([\w+/=\r\n]*)""")
+_TEXT_AFTER_ATTACHMENT = re.compile(r"ATT\d{5}\.(?:txt|html?)")
+"""Exchange turns body text that follows an attachment into a file with such a name."""
+_BODY_TYPES = ("text/plain", "text/html")
+_EXTENSIONS = {"message/rfc822": ".eml", "message/global": ".eml", "image/jpg": ".jpg"}
 
 
 @dataclass(frozen=True)
 class MailedFile:
-    """An attachment."""
+    """An attached or inline file, or a mail forwarded as an attachment."""
 
     filename: str
     content: bytes
 
 
-def own_words(mail: Message) -> str:
-    """The text above the quoted mail and the signature; quoted lines between are left out."""
-    lines = _text(mail).splitlines()
-    own = []
-    for at, line in enumerate(lines):
-        if _begins_quote(lines[at : at + 1 + _LINES_AHEAD]):
-            break
-        if not line.lstrip().startswith(">"):
-            own.append(line.rstrip())
-    return "\n".join(own).strip()
+def body_text(mail: Part) -> str:
+    """Return the text of all body parts in order, quotes included. Raises UnreadableMail."""
+    sources = [(part, _EMBEDDED_IMAGE.sub("", part.text)) for part in _body_parts(mail)]
+    if sum(len(source) for _, source in sources) > MAX_TEXT:
+        raise UnreadableMail("too much text")
+    text = "\n".join(filter(None, (_plain(part, source) for part, source in sources)))
+    # The full stop protects the space that escapes a leading `>` from being trimmed.
+    return clean_text(f".{text}")[1:]
 
 
-def files(mail: Message) -> list[MailedFile]:
-    """What was attached; pictures that belong to a signature are none."""
+def files(mail: Part) -> list[MailedFile]:
+    """Return every file, inline ones included: a pasted photo looks the same as a logo."""
+    found = [(part.filename, part.media_type, part.content) for part in _file_parts(mail)]
+    for part in mail.walk():
+        if part.media_type == "text/html" and _is_body(part):
+            found += _embedded_images(part.text)
     return [
-        MailedFile(_decoded(name), content)
-        for part in mail.walk()
-        if part.get_content_disposition() == "attachment"
-        and (name := part.get_filename())
-        and isinstance(content := part.get_payload(decode=True), bytes)
+        MailedFile(_with_extension(name or f"vedlegg-{number}", media_type), content)
+        for number, (name, media_type, content) in enumerate(found, start=1)
     ]
 
 
-def _begins_quote(lines: Sequence[str]) -> bool:
-    """The first of them does, as mail programs write it; some break the line."""
-    first, *next_ones = (line.strip(" *").lower() for line in lines)
-    if f"{first}\n".startswith(_QUOTE_BEGINS):
-        return True
-    if first.startswith(_FROM):
-        return any(line.startswith(_SENT) for line in next_ones)
-    for heading in (first, " ".join([first, *next_ones[:1]])):
-        if heading.endswith(":") and "@" in heading and any(each in heading for each in _WROTE):
-            return True
-    return False
+def _embedded_images(html: str) -> Iterator[tuple[str, str, bytes]]:
+    for image in islice(_EMBEDDED_IMAGE.finditer(html), MAX_PARTS):
+        with suppress(ValueError):
+            yield "", image[1], b64decode(f"{image[2]}==")
 
 
-def _text(mail: Message) -> str:
-    """The plain version, else what can be read of the other."""
-    texts = {part.get_content_type(): part for part in _inline(mail)}
-    if plain := texts.get("text/plain"):
-        return _content(plain)
-    if html := texts.get("text/html"):
-        reader = _Reader()
-        reader.feed(_content(html))
-        return "".join(reader.seen)
-    return ""
+def _body_parts(part: Part) -> list[Part]:
+    """Of alternative versions, choose the plain one unless it is blank."""
+    if part.media_type == "multipart/alternative":
+        versions = sorted(part.children, key=lambda each: each.media_type != "text/plain")
+        return next(filter(None, map(_body_parts, versions)), [])
+    if children := part.children:
+        return [each for child in children for each in _body_parts(child)]
+    return [part] if _is_body(part) and part.text.strip() else []
 
 
-def _inline(mail: Message) -> Iterator[Message]:
-    """Texts that are no attachments, the first of each kind last."""
-    parts = [each for each in mail.walk() if each.get_content_maintype() == "text"]
-    return (each for each in reversed(parts) if each.get_content_disposition() != "attachment")
+def _plain(part: Part, text: str) -> str:
+    if part.media_type == "text/html":
+        return html_to_text(text)
+    if part.parameter("Content-Type", "format").lower() == "flowed":
+        return _unflow(text, delete_space=part.parameter("Content-Type", "delsp").lower() == "yes")
+    return text
 
 
-def _content(part: Message) -> str:
-    content = part.get_payload(decode=True)
-    if not isinstance(content, bytes):
-        return ""
-    try:
-        return content.decode(part.get_content_charset() or "utf-8", "replace")
-    except LookupError:  # a charset nobody knows
-        return content.decode("latin-1")
+def _unflow(text: str, *, delete_space: bool) -> str:
+    """Join the soft line breaks of `format=flowed` (RFC 3676)."""
+    paragraphs: list[list[str]] = []
+    open_depth = None
+    for line in text.splitlines():
+        words = line.lstrip(">")
+        depth, words = len(line) - len(words), words.removeprefix(" ")
+        if depth != open_depth:
+            escape = " " if depth or words.startswith(">") else ""
+            paragraphs.append([">" * depth, escape])
+        is_soft = words.endswith(" ") and words != "-- "
+        paragraphs[-1].append(words[:-1] if is_soft and delete_space else words)
+        open_depth = depth if is_soft else None
+    return "\n".join(map("".join, paragraphs))
 
 
-def _decoded(name: str) -> str:
-    return str(make_header(decode_header(name)))
+def _is_body(part: Part) -> bool:
+    if part.media_type not in _BODY_TYPES:
+        return False
+    if name := part.filename:
+        return bool(_TEXT_AFTER_ATTACHMENT.fullmatch(name))
+    return not part.header("Content-Disposition").lower().startswith("attachment")
 
 
-class _Reader(HTMLParser):
-    """The words of a page, less what is quoted."""
+def _file_parts(part: Part) -> Iterator[Part]:
+    children = part.children
+    if not children and not _is_body(part):
+        yield part
+    for child in children:
+        is_signature = part.media_type == "multipart/signed" and "signature" in child.media_type
+        is_version = part.media_type == "multipart/alternative" and _is_unnamed_text(child)
+        if not (is_signature or is_version or child.media_type == "application/applefile"):
+            yield from _file_parts(child)
 
-    def __init__(self) -> None:
-        super().__init__()
-        self.seen: list[str] = []
-        self._unread = 0
 
-    def handle_starttag(self, tag: str, _attrs: object) -> None:
-        """A new line, or the beginning of what is not read."""
-        self._unread += tag in _UNREAD
-        if tag in _BREAKS:
-            self.seen.append("\n")
+def _is_unnamed_text(part: Part) -> bool:
+    return part.media_type.startswith("text/") and not part.filename
 
-    def handle_endtag(self, tag: str) -> None:
-        """The end of what is not read."""
-        self._unread -= tag in _UNREAD and self._unread > 0
 
-    def handle_data(self, data: str) -> None:
-        """Words."""
-        if not self._unread:
-            self.seen.append(_SPACES.sub(" ", data))
+def _with_extension(name: str, media_type: str) -> str:
+    """The extension decides which format a file is inspected as, so add one where it is missing."""
+    extension = _EXTENSIONS.get(media_type) or mimetypes.guess_extension(media_type) or ""
+    if extension == ".eml":  # named after its subject, which may contain a full stop
+        return name if name.lower().endswith(extension) else name + extension
+    return name if "." in name or media_type == "application/octet-stream" else name + extension

@@ -1,6 +1,6 @@
-"""What comes to the portal's own mailbox: mail that did not arrive, and answers.
+"""Classify a mail in the portal's mailbox as a bounce, a reply, or neither.
 
-Delivery status notifications are RFC 3464; which mail it is about, its Message-ID says.
+The Message-ID of a mail from the portal is its delivery id, which links both kinds to a delivery.
 """
 
 from __future__ import annotations
@@ -8,75 +8,111 @@ from __future__ import annotations
 import re
 from collections.abc import Callable
 from dataclasses import dataclass
-from email import message_from_bytes, message_from_string
-from email.message import Message
-from email.utils import getaddresses, parseaddr
 
-from services.notify.domain.mail_text import MailedFile, files, own_words
+from services.notify.domain.bounces import failure_status, has_null_sender
+from services.notify.domain.mail_parts import Part, parse
+from services.notify.domain.mail_quotes import own_words
+from services.notify.domain.mail_text import MailedFile, body_text, files
 
-_RECEIVERS = ("To", "Cc", "Delivered-To", "X-Original-To")
-_OF_MACHINES = ("Precedence", "X-Autoreply", "X-Autorespond", "List-Id")
-_OURS = re.compile(r"<([0-9a-f]{32})@")
+_RECIPIENTS = ("To", "Cc", "Delivered-To", "X-Original-To", "Envelope-To")
+_AUTO_REPLY_HEADERS = ("X-Autoreply", "X-Autorespond")
+_AUTO_REPLY_SUBJECT = re.compile(
+    r"(?:auto(?:matic|matisk|matiskt)?[ -]?(?:reply|respons|svar)|out of office)[\w ]{0,12}:"
+)
+_BULK = ("bulk", "junk", "list", "auto_reply")
+_OUR_ID = re.compile(r"<([0-9a-f]{32})@")
+_RETURNED_ID = re.compile(rb"message-id:\s{0,20}(?:<|&lt;)?([0-9a-f]{32})@", re.IGNORECASE)
+_MENTIONED_ID = re.compile(rb"(?:<|&lt;)([0-9a-f]{32})@")
 
 
 @dataclass(frozen=True)
 class Bounced:
-    """Given up for good by a mail server on the way."""
+    """A mail server has given up delivering one of the portal's mails."""
 
     delivery_id: str
     status: str
-    """`5.1.1` and the like (RFC 3463)."""
+    """An RFC 3463 status code, such as `5.1.1`."""
 
 
 @dataclass(frozen=True)
 class Answered:
-    """Somebody wrote back."""
+    """A reply written by a person."""
 
     delivery_id: str
-    """The mail it says it answers; empty when it names none."""
+    """The mail that it claims to answer; empty when it names none."""
     sender: str
     sent_to: tuple[str, ...]
-    text: str
+    body: str
+    """All its text, quotes included."""
     files: tuple[MailedFile, ...]
 
+    @property
+    def text(self) -> str:
+        """The body without the portal's quoted mail, judged by the layout alone."""
+        return own_words(self.body, self.sent_to)
+
+    def text_without(self, sent: str) -> str:
+        """Return `text`, and any quoted lines that are not in `sent`, the mail being answered."""
+        return own_words(self.body, self.sent_to, sent)
+
     def proven_by(self, delivery_of: Callable[[str], str]) -> str:
-        """The mail whose own address it was sent to; empty for none."""
+        """Return the delivery whose reply address this was sent to; empty for none."""
         return next(filter(None, map(delivery_of, self.sent_to)), "")
 
 
 def understand(content: bytes) -> Bounced | Answered | None:
-    """None for what is about none of our mails, and for what a machine wrote by itself."""
-    mail = message_from_bytes(content)
-    if mail.get_content_type() == "multipart/report":
-        return _bounced(mail)
-    if _is_automatic(mail):
+    """Return None for automatic mail other than a bounce of ours. Raises UnreadableMail."""
+    mail = parse(content)
+    is_auto_reply = _is_auto_reply(mail)
+    if status := failure_status(mail, is_auto_reply=is_auto_reply):
+        delivery_id = _returned_id(mail)
+        return Bounced(delivery_id, status) if delivery_id else None
+    if is_auto_reply or _is_automatic(mail):
         return None
-    about = _OURS.search(f"{mail['In-Reply-To']} {mail['References']}")
-    headers = [str(line) for name in _RECEIVERS for line in mail.get_all(name, [])]
     return Answered(
-        delivery_id=about[1] if about else "",
-        sender=parseaddr(str(mail["From"]))[1],
-        sent_to=tuple(address for _, address in getaddresses(headers)),
-        text=own_words(mail),
+        delivery_id=_answered_id(mail),
+        sender=next(reversed(mail.addresses("From")), ""),
+        sent_to=tuple(mail.addresses(*_RECIPIENTS)),
+        body=body_text(mail),
         files=tuple(files(mail)),
     )
 
 
-def _bounced(report: Message) -> Bounced | None:
-    status, original = "", ""
-    for part in report.walk():
-        kind = part.get_content_type()
-        if part["Action"] == "failed":
-            status = str(part["Status"]).split()[0]
-        elif kind == "text/rfc822-headers":
-            original = str(message_from_string(str(part.get_payload()))["Message-ID"])
-        elif _OURS.match(str(part["Message-ID"])):
-            original = str(part["Message-ID"])
-    about = _OURS.search(original)
-    return Bounced(about[1], status) if about and status.startswith("5") else None
+def _answered_id(mail: Part) -> str:
+    found = _OUR_ID.search(f"{mail.header('In-Reply-To')} {mail.header('References')}")
+    return found[1] if found else ""
 
 
-def _is_automatic(mail: Message) -> bool:
-    """An answer to it would be answered by a machine (RFC 3834)."""
-    marked = str(mail["Auto-Submitted"] or "no").lower() != "no"
-    return marked or mail["Return-Path"] == "<>" or any(mail[name] for name in _OF_MACHINES)
+def _returned_id(bounce: Part) -> str:
+    """Servers return the mail, or its headers, or only name it in a header of their own."""
+    parts = list(bounce.walk())
+    inner = (f"Message-ID: {part.header('Message-ID')}".encode() for part in parts[1:])
+    returned = b"\n".join([*(part.content for part in parts), *inner])
+    if found := _RETURNED_ID.search(returned):
+        return found[1].decode().lower()
+    if answered := _answered_id(bounce):
+        return answered
+    others = (value for name, value in bounce.message.items() if name.lower() != "message-id")
+    found = _MENTIONED_ID.search(" ".join(others).encode() + returned)
+    return found[1].decode() if found else ""
+
+
+def _is_auto_reply(mail: Part) -> bool:
+    """Exim marks its bounces `Auto-Submitted: auto-replied`, so that header is not used here."""
+    return bool(
+        mail.header("X-Apple-Action").lower() == "vacation"
+        or any(mail.header(name) for name in _AUTO_REPLY_HEADERS)
+        or _AUTO_REPLY_SUBJECT.match(mail.header("Subject").lower())
+    )
+
+
+def _is_automatic(mail: Part) -> bool:
+    """Whether software sent it, so that answering could start a mail loop (RFC 3834)."""
+    return bool(
+        not (mail.header("Auto-Submitted") or "no").lower().startswith("no")
+        or mail.header("Precedence").lower() in _BULK
+        or mail.header("List-Id")
+        or mail.media_type == "multipart/report"
+        or has_null_sender(mail)
+        or "mailer-daemon" in mail.header("From").lower()
+    )

@@ -34,6 +34,7 @@ kind: {nb: Stenge vann, nn: Stengje vatn, en: Shut off the water}
 late: ""
 lead: {nb: Vi vasker ledningene i Storgata torsdag., nn: Vi vaskar leidningane i Storgata torsdag., en: We flush the mains in Storgata on Thursday.}
 left: {nb: Dere trenger ikke gjøre noe nå., nn: De treng ikkje gjere noko no., en: You need not do anything now.}
+left_out: "– kumkort.pdf"
 line: {nb: vakt, nn: vakt, en: on call}
 link: https://vann.example/saker/0192ab
 missing: {nb: To deler mangler., nn: To delar manglar., en: Two parts are missing.}

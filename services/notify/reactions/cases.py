@@ -83,7 +83,7 @@ def on_mail_answer_settled(event: MailAnswerSettled, work: Work) -> None:
     if mail is None:
         return
     if event.taken:
-        mail_answers.tell_taken(work, mail, event.answer_id)
+        mail_answers.tell_taken(work, mail, event)
     else:
         mail_answers.tell_unread(work, mail)
 

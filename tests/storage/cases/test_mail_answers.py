@@ -99,3 +99,11 @@ def test_the_limit_counts_ones_own_mails_on_the_case_in_a_day(
     desk.later(hours=1, minutes=1)
     desk.hear(answered(case, "a5"))
     assert taken(desk) == [True, True, True, False, True]
+
+
+def test_what_was_left_out_is_passed_back_for_the_confirmation(desk: Desk) -> None:
+    left_out = {"files_left_out": ["tom.pdf"], "text_shortened": True}
+    desk.hear(person())
+    desk.hear(answered(desk.assigned(), "a1").model_copy(update=left_out))
+    [settled] = desk.told("mail_answer_settled")
+    assert {name: settled[name] for name in left_out} == left_out

@@ -8,6 +8,7 @@ import pytest
 
 from services.chassis.objects import ObjectStore
 from services.documents.contract.operations import GetDocument
+from services.documents.contract.parts import PART_SIZE
 from services.documents.inspector.inspect_files import inspect_next_file
 from services.documents.reactions.notify import NotHeardOfYet
 from services.notify.contract.events.answers import FileMailed
@@ -47,3 +48,20 @@ def test_it_goes_the_way_of_all_files(store: ObjectStore) -> None:
     assert "d1" not in [each.document_id for each in journal(SIRI)]
     with pytest.raises(NotHeardOfYet):
         hear(mailed("d3", "a.pdf", b"%PDF", case_id="unheard"))
+
+
+@pytest.mark.parametrize("order", [(1, 1, 2), (2, 1, 2)])
+def test_a_file_in_parts_is_inspected_once_it_is_whole(
+    store: ObjectStore, order: tuple[int, ...]
+) -> None:
+    del store
+    hear(received())
+    content = b"Subject: Svar\n\n".ljust(PART_SIZE + 10, b"x")
+    for number in order:
+        piece = content[(number - 1) * PART_SIZE : number * PART_SIZE]
+        place = {"part": number, "size": len(content)}
+        hear(mailed("d1", "svar.eml", piece).model_copy(update=place))
+    while inspect_next_file():
+        continue
+    document = ask(GetDocument(document_id="d1"), KARI)
+    assert (document.state, document.size) == ("accepted", len(content))

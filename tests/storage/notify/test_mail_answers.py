@@ -10,7 +10,10 @@ import pytest
 
 from services.cases.contract.events.deficiencies import SupplementAccepted
 from services.cases.contract.events.mail_answers import MailAnswerSettled
+from services.cases.contract.operations.dialogue import SendMessage
+from services.documents.contract.parts import PART_SIZE
 from services.notify import reply_addresses, returned
+from services.notify.messages.rendering import Mail
 from services.notify.settings import MailboxAccount
 from tests.storage.notify.case_events import CASE, happened
 from tests.storage.notify.desk import NORAS_EMAIL, Desk
@@ -19,6 +22,10 @@ from tests.storage.notify.desk import NORAS_EMAIL, Desk
 @pytest.fixture
 def address(known: Desk, monkeypatch: pytest.MonkeyPatch) -> str:
     """Where Nora answers the mail she has had about her case."""
+    return mail_with_reply_address(known, monkeypatch).reply_to
+
+
+def mail_with_reply_address(known: Desk, monkeypatch: pytest.MonkeyPatch) -> Mail:
     account = MailboxAccount(host="imap.vann.example", subaddresses=True)
     monkeypatch.setattr(reply_addresses, "mailbox", lambda: account)
     known.hear(happened(SupplementAccepted, letter=1))
@@ -27,7 +34,7 @@ def address(known: Desk, monkeypatch: pytest.MonkeyPatch) -> str:
     known.post.mails.clear()
     assert mails[NORAS_EMAIL].reply_to
     assert [mail.reply_to for to, mail in mails.items() if to != NORAS_EMAIL] in ([], [""])
-    return mails[NORAS_EMAIL].reply_to
+    return mails[NORAS_EMAIL]
 
 
 def answer(
@@ -39,8 +46,8 @@ def answer(
     mail = EmailMessage()
     mail["From"], mail["To"] = f"Nora Muffe <{sender}>", to
     mail.set_content(f"{text}\n\n> Hei!\n")
-    for content in (b"%PDF", *more):
-        mail.add_attachment(content, maintype="application", subtype="pdf", filename="kart.pdf")
+    for number, content in enumerate((b"%PDF", *more)):
+        mail.add_attachment(content, "application", "pdf", filename=f"kart{number}.pdf")
     return mail.as_bytes()
 
 
@@ -91,20 +98,51 @@ def test_what_proves_nothing_reaches_no_case(known: Desk, address: str) -> None:
     other = "ba" if name[-2] == "a" else "aa"
     returned.handle(answer(f"{name[:-2]}{other}@{domain}"))
     returned.handle(answer(f"portal@{domain}"))
-    returned.handle(answer(address, text="x" * 4001))
-    for contents in ([b""], [b"%PDF"] * 5):
-        returned.handle(answer(address, more=contents))
     known.later(days=31)
     returned.handle(answer(address))
     assert known.emitted("mail_answered") == []
 
 
-def test_who_wrote_more_than_a_case_takes_is_told_that_it_was_not_read(
-    known: Desk, address: str
+def test_the_original_is_the_last_file_and_travels_in_parts(known: Desk, address: str) -> None:
+    mail = answer(address, more=[bytes(PART_SIZE * 3 // 4)])
+    returned.handle(mail)
+    original = known.emitted("mail_answered")[0]["document_ids"][-1]
+    parts = [each for each in known.emitted("file_mailed") if each["document_id"] == original]
+    assert [(each["filename"], each["part"], each["size"]) for each in parts] == [
+        ("Opprinnelig e-post.eml", number, len(mail)) for number in (1, 2)
+    ]
+    assert b"".join(b64decode(each["content"]) for each in parts) == mail
+
+
+def test_an_answer_inside_the_quote_of_our_real_mail_is_all_that_remains(
+    known: Desk, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    returned.handle(answer(address, text="x" * 4001))
+    sent = mail_with_reply_address(known, monkeypatch)
+    heading = f"Fra: VA <{sent.reply_to}><br>Sendt: 3. mars 10:15<br>Emne: {sent.subject}<br>"
+    reply = EmailMessage()
+    reply["From"], reply["To"] = NORAS_EMAIL, sent.reply_to
+    reply.set_content(heading + sent.html.replace("Hei!", "Hei!<p>32 mm\0 PE</p>"), subtype="html")
+    returned.handle(reply.as_bytes())
+    assert [each["text"] for each in known.emitted("mail_answered")] == ["32 mm PE"]
+
+
+def test_a_reply_with_only_a_file_is_a_message(known: Desk, address: str) -> None:
+    returned.handle(answer(address, text=""))
+    assert [each["text"] for each in known.emitted("mail_answered")] == [
+        "(E-posten har ingen tekst.)"
+    ]
+
+
+def test_what_exceeds_a_message_is_named_to_the_sender(known: Desk, address: str) -> None:
+    returned.handle(answer(address, text="x" * 4001, more=[b"", *[b"%PDF"] * 19]))
+    [told] = known.emitted("mail_answered")
+    SendMessage(case_id=CASE, text=told["text"], document_ids=told["document_ids"])
+    assert told["text"].endswith("står i den opprinnelige e-posten.)")
+    names = ("case_id", "answer_id", "delivery_id", "files_left_out", "text_shortened")
+    known.hear(MailAnswerSettled(taken=True, **{name: told[name] for name in names}))
     known.deliver()
-    assert [mail.subject for _, mail in known.post.mails] == ["Svaret ditt ble ikke lest"]
+    [(_, mail)] = known.post.mails
+    assert "– slutten av teksten\n– kart1.pdf\n– kart20.pdf\n" in mail.text
 
 
 def delivery(address: str) -> str:

@@ -2,21 +2,30 @@
 
 from __future__ import annotations
 
-import socketserver
-import threading
 from collections.abc import Iterator
 from email.message import EmailMessage
 
 import pytest
+from prometheus_client import REGISTRY
+from pydantic import SecretStr
+from sqlalchemy import create_engine
+from sqlalchemy.exc import OperationalError
+from sqlalchemy.orm import sessionmaker
 
+from deploy.sandbox.portal_mailbox import PortalMailbox
+from deploy.sandbox.settings import Inbox
 from services.cases.contract.events.endings import CaseClosed
+from services.chassis.db import transaction
 from services.notify import returned
 from services.notify.contract.operations.deliveries import ListDeliveries, ListFailedDeliveries
-from services.notify.providers.inbox import Inbox
 from services.notify.settings import MailboxAccount
 from tests.storage.notify.case_events import CASE, happened
 from tests.storage.notify.desk import NORAS_EMAIL, OTHER_UTILITY, Desk, staff
+from tests.storage.notify.test_mail_answers import answer, mail_with_reply_address
 from tests.storage.notify.test_people_news import invitation
+from tests.support.mails import HEADERS, file_part, multipart
+from tests.support.ports import free_port
+from tests.unit.sandbox.outside import Sandbox
 
 REPORT = """From: MAILER-DAEMON@mx.example
 Content-Type: multipart/report; report-type=delivery-status; boundary=x
@@ -44,42 +53,21 @@ Subject: Saken er avsluttet
 """
 
 
-class _Mailbox(socketserver.StreamRequestHandler):
-    """As much IMAP as reading a mailbox takes."""
-
-    def handle(self) -> None:
-        mails: list[bytes] = self.server.mails  # type: ignore[attr-defined]  # set by the fixture
-        self.wfile.write(b"* OK ready\r\n")
-        while line := self.rfile.readline():
-            tag, command, *rest = line.decode().split()
-            if command == "CAPABILITY":
-                self.wfile.write(b"* CAPABILITY IMAP4REV1\r\n")
-            if command == "SEARCH":
-                numbers = " ".join(str(number + 1) for number in range(len(mails)))
-                self.wfile.write(f"* SEARCH {numbers}\r\n".encode())
-            if command == "FETCH":
-                mail = mails[int(rest[0]) - 1]
-                self.wfile.write(f"* {rest[0]} FETCH (BODY[]<0> {{{len(mail)}}}\r\n".encode())
-                self.wfile.write(mail + b")\r\n")
-            if command == "CLOSE":
-                mails.clear()
-            self.wfile.write(f"{tag} OK done\r\n".encode())
-
-
 @pytest.fixture
-def mails(monkeypatch: pytest.MonkeyPatch) -> Iterator[list[bytes]]:
-    """What lies in the portal's mailbox."""
-    lying: list[bytes] = []
-    with socketserver.ThreadingTCPServer(("127.0.0.1", 0), _Mailbox) as server:
-        server.daemon_threads = True
-        server.mails = lying  # type: ignore[attr-defined]  # read by the handler
-        threading.Thread(target=server.serve_forever, daemon=True).start()
-        account = MailboxAccount(
-            host="127.0.0.1", port=server.server_address[1], user="portal", encrypted=False
-        )
-        monkeypatch.setattr(returned, "inbox", lambda: Inbox(account))
-        yield lying
-        server.shutdown()
+def mails(monkeypatch: pytest.MonkeyPatch) -> Iterator[PortalMailbox]:
+    """The portal's mailbox, served over IMAP by the sandbox."""
+    sandbox = Sandbox(inbox=Inbox(port=0, user="portal", password="secret"))
+    assert sandbox.ports is not None
+    account = MailboxAccount(
+        host="127.0.0.1",
+        port=sandbox.ports.imap_port or 0,
+        user="portal",
+        password=SecretStr("secret"),
+        encrypted=False,
+    )
+    monkeypatch.setattr(returned, "mailbox", lambda: account)
+    yield sandbox.ports.world.portal_mailbox
+    sandbox.close()
 
 
 @pytest.fixture
@@ -91,13 +79,14 @@ def sent(known: Desk) -> str:
     return next(each.id for each in known.deliveries() if each.recipient == NORAS_EMAIL)
 
 
-def test_what_comes_back_later_is_marked_once(known: Desk, sent: str, mails: list[bytes]) -> None:
+def test_what_comes_back_later_is_marked_once(known: Desk, sent: str, mails: PortalMailbox) -> None:
     delayed = REPORT.format(delivery=sent, action="delayed", status="4.4.1")
-    mails.append(delayed.encode())
+    mails.deliver(delayed.encode())
     assert returned.read_inbox() == 1
     assert known.ask(ListFailedDeliveries(case_id=CASE), staff("caseworker")).items == []
     back = REPORT.format(delivery=sent, action="failed", status="5.1.1").encode()
-    mails.extend([back, back])
+    for _ in range(2):
+        mails.deliver(back)
     assert returned.read_inbox() == 2
     [failed] = known.ask(ListFailedDeliveries(case_id=CASE), staff("caseworker")).items
     assert (failed.delivery_id, failed.problem) == (sent, "smtp 5.1.1")
@@ -106,17 +95,18 @@ def test_what_comes_back_later_is_marked_once(known: Desk, sent: str, mails: lis
 
 
 def test_who_answers_is_told_where_to_write_and_a_machine_is_not(
-    known: Desk, sent: str, mails: list[bytes]
+    known: Desk, sent: str, mails: PortalMailbox
 ) -> None:
     senders = ((NORAS_EMAIL, "auto-replied"), ("x@y.example", ""), (NORAS_EMAIL, ""))
     for sender, automatic in senders:
-        answer = EmailMessage()
-        answer["From"] = f"Nora Muffe <{sender}>"
-        answer["In-Reply-To"] = f"<{sent}@vann.example>"
+        reply = EmailMessage()
+        reply["From"] = f"Nora Muffe <{sender}>"
+        reply["In-Reply-To"] = f"<{sent}@vann.example>"
         if automatic:
-            answer["Auto-Submitted"] = automatic
-        answer.set_content("Takk!")
-        mails.extend([answer.as_bytes()] * 2)
+            reply["Auto-Submitted"] = automatic
+        reply.set_content("Takk!")
+        for _ in range(2):
+            mails.deliver(reply.as_bytes())
     returned.read_inbox()
     known.deliver()
     [(to, mail)] = known.post.mails
@@ -125,13 +115,13 @@ def test_who_answers_is_told_where_to_write_and_a_machine_is_not(
 
 
 def test_an_invitation_that_did_not_arrive_waits_until_it_is_sent_again(
-    desk: Desk, mails: list[bytes]
+    desk: Desk, mails: PortalMailbox
 ) -> None:
     offered = invitation(portal="operator", firm_id="", place="Bergen Vann")
     desk.hear(offered)
     desk.deliver()
     report = REPORT.format(delivery=desk.delivery().id, action="failed", status="5.1.1")
-    mails.append(report.encode())
+    mails.deliver(report.encode())
     returned.read_inbox()
     failed = ListDeliveries(failed=True)
     [waits] = desk.ask(failed, staff("administrator")).items
@@ -140,3 +130,51 @@ def test_an_invitation_that_did_not_arrive_waits_until_it_is_sent_again(
     assert desk.ask(failed, staff("administrator")).items == [waits], "that was the neighbour's"
     desk.hear(offered)
     assert desk.ask(failed, staff("administrator")).items == []
+
+
+def bounce_of(delivery_id: str) -> bytes:
+    return REPORT.format(delivery=delivery_id, action="failed", status="5.1.1").encode()
+
+
+def test_an_unreadable_mail_is_set_aside_and_later_mails_are_processed(
+    known: Desk, sent: str, mails: PortalMailbox
+) -> None:
+    odd_name = file_part(b"%PDF", 'attachment; filename="=?windows-874?Q?tilbud.pdf?="')
+    mails.deliver(HEADERS + multipart("mixed", odd_name))
+    unreadable = mails.deliver(HEADERS + multipart("mixed", *[b"\nx"] * 1001))
+    mails.deliver(bounce_of(sent))
+    assert [returned.read_inbox(), returned.read_inbox()] == [3, 0]
+    assert (mails.mails, unreadable.is_flagged) == ([unreadable], True)
+    assert REGISTRY.get_sample_value("inbound_mails_set_aside") == 1
+    assert len(known.emitted("address_bounced")) == 1
+    unreadable.flags.clear()
+    assert returned.read_inbox() == 1, "an operator removes the flag to have it tried again"
+
+
+def test_a_mail_is_retried_when_the_database_is_down(
+    known: Desk, sent: str, mails: PortalMailbox, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    bounce = mails.deliver(bounce_of(sent))
+    down = sessionmaker(create_engine(f"postgresql+psycopg2://127.0.0.1:{free_port()}/notify"))
+    with monkeypatch.context() as outage:
+        outage.setattr(transaction, "sessions", lambda: down)
+        with pytest.raises(OperationalError):
+            returned.read_inbox()
+    assert (mails.mails, bounce.flags) == ([bounce], set())
+    assert returned.read_inbox() == 1
+    assert (mails.mails, len(known.emitted("address_bounced"))) == ([], 1)
+
+
+def test_a_reply_that_cannot_reach_its_case_is_set_aside_and_reported(
+    known: Desk, mails: PortalMailbox, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    address = mail_with_reply_address(known, monkeypatch).reply_to
+    monkeypatch.setattr(returned, "MAX_BYTES", 2000)
+    mails.deliver(answer(address, more=[bytes(2000)]))
+    mails.deliver(answer(address, sender="kollega@muffe.example"))
+    returned.read_inbox()
+    known.deliver()
+    assert [each.is_flagged for each in mails.mails] == [True, True]
+    assert known.emitted("mail_answered") == []
+    told = [(to, mail.subject) for to, mail in known.post.mails]
+    assert told == [(NORAS_EMAIL, "Svaret ditt ble ikke lest")]

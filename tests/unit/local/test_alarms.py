@@ -71,6 +71,7 @@ CASES = {
     "MessageRejected": Case(
         {'events_rejected_total{queue="notify.inbox"}': "0x9 1x9"}, 9, 11, {"queue": "notify.inbox"}
     ),
+    "MailSetAside": Case({'inbound_mails_set_aside{process="notify"}': "0 1x9"}, 5, 6, NOTIFY),
     "RequestsBreak": Case(
         {
             'http_requests_total{status="200"}': "0+100x30",

@@ -1,56 +1,132 @@
-"""Of an answer, only what its writer said is kept."""
+"""All text and files of a reply are read, whatever client wrote it."""
 
 from __future__ import annotations
 
-from email.message import EmailMessage
-
 import pytest
 
-from services.notify.domain.mail_text import files, own_words
+from services.notify.domain.returned_mail import Answered, understand
+from tests.support.mails import HEADERS, apple_mail_reply, file_part, multipart, text_part
 
-OWN = "Vi kommer på torsdag.\n\nHilsen Nora"
+
+def read(body: bytes) -> Answered:
+    reply = understand(HEADERS + body)
+    assert isinstance(reply, Answered)
+    return reply
+
+
+def files(reply: Answered) -> list[tuple[str, bytes]]:
+    return [(each.filename, each.content) for each in reply.files]
+
+
+def test_an_inline_photo_and_the_text_after_it_are_read() -> None:
+    reply = understand(apple_mail_reply("Hei!", "Her.", ("IMG_1.jpeg", b"JPEG"), "Ferdig fredag."))
+    assert isinstance(reply, Answered)
+    assert (reply.text, files(reply)) == ("Her.\nFerdig fredag.", [("IMG_1.jpeg", b"JPEG")])
+
+
+def test_a_file_inside_the_html_version_is_found_and_the_text_is_read_once() -> None:
+    pdf = file_part(b"%PDF", "inline; filename=kart.pdf")
+    html = multipart(
+        "mixed", text_part("<p>Før", "text/html"), pdf, text_part("Etter", "text/html")
+    )
+    reply = read(multipart("alternative", text_part("Før\nEtter"), html))
+    assert (reply.text, files(reply)) == ("Før\nEtter", [("kart.pdf", b"%PDF")])
+
+
+def test_the_html_version_is_read_when_the_plain_one_is_empty() -> None:
+    versions = multipart("alternative", text_part(" \n"), text_part("<p>Ja</p>", "text/html"))
+    assert read(versions).text == "Ja"
+
+
+def test_a_large_photo_embedded_in_the_html_is_a_file() -> None:
+    image = f'<img src="data:image/png;base64,{"UE5H" * 200_000}">'
+    reply = read(text_part(f"<p>Før</p>{image}<p>Etter</p>", "text/html"))
+    assert (reply.text, files(reply)) == ("Før\nEtter", [("vedlegg-1.png", b"PNG" * 200_000)])
+
+
+def test_text_that_exchange_moved_into_a_file_is_text() -> None:
+    moved = file_part(b"Etter", "attachment; filename=ATT00001.txt", "text/plain")
+    survey = file_part(b".HODE", "inline; filename=kum.sos", "text/plain")
+    reply = read(multipart("mixed", text_part("Før"), survey, moved))
+    assert (reply.text, files(reply)) == ("Før\nEtter", [("kum.sos", b".HODE")])
+
+
+def test_a_mail_forwarded_as_an_attachment_is_a_file_with_its_exact_bytes() -> None:
+    forwarded = "Subject:  Tilbud på rør\n".encode() + multipart("related", text_part("Kr 100"))
+    attached = b"Content-Type: message/rfc822\n\n" + forwarded
+    reply = read(multipart("mixed", text_part("Se under."), attached))
+    assert (reply.text, files(reply)) == ("Se under.", [("vedlegg-1.eml", forwarded)])
 
 
 @pytest.mark.parametrize(
-    "quoted",
+    ("disposition", "name"),
     [
-        "tor. 24. des. 2026 kl. 08:00 skrev Eksempel VA <portal@vann.example>:\n> Hei!",
-        "On Thu, 24 Dec 2026 at 08:00, Eksempel VA\n<portal@vann.example> wrote:\n> Hello",
-        "Fra: Eksempel VA\nSendt: torsdag 24. desember 2026 08:00\nTil: Nora\n\nHei!",
-        "-----Opprinnelig melding-----\nHei!",
-        "________________________________\nFrom: Eksempel VA",
-        "-- \nNora Muffe, daglig leder",
-        "> Hei!\n> Dere må svare.",
+        ('attachment; filename="grøft.pdf"', "grøft.pdf"),
+        ('attachment; filename="=?utf-8?Q?gr=F8ft.pdf?="', "grøft.pdf"),
+        ('attachment; filename="=?windows-874?Q?=B7=E8=CD.pdf?="', "ท่อ.pdf"),
+        ('attachment; filename="=?no-such?Q?tilbud.pdf?="', "tilbud.pdf"),
+        ('attachment; filename="=?utf-8?Q?gr=C3?=\n =?utf-8?Q?=B8ft.pdf?="', "grøft.pdf"),
+        ("attachment; filename*=iso-8859-1''gr%F8ft.pdf", "grøft.pdf"),
+        (
+            "inline; filename*0*=utf-8''pa%CC;\n filename*1*=%8A; filename*2=\" vei.pdf\"",
+            "på vei.pdf",
+        ),
+        ("attachment; filename=kum 12.pdf", "kum 12.pdf"),
+        ('attachment; filename="a; \\"b\\"\0.pdf"', 'a; "b".pdf'),
+        ("attachment; filename=kart", "kart.pdf"),
+        ("inline", "vedlegg-1.pdf"),
     ],
 )
-def test_what_is_quoted_is_left_out(quoted: str) -> None:
-    mail = EmailMessage()
-    mail.set_content(f"{OWN}\n\n{quoted}\n")
-    assert own_words(mail) == OWN
+def test_a_file_name_is_decoded(disposition: str, name: str) -> None:
+    reply = read(multipart("mixed", text_part("Se"), file_part(b"%PDF", disposition)))
+    assert files(reply) == [(name, b"%PDF")]
 
 
 @pytest.mark.parametrize(
-    "said",
+    ("label", "written_in"),
     [
-        "Fra: porten til kummen.\nDet er 3 m.",
-        "Han skrev: nei.\nOk?",
-        "Kunden skrev:\nNei takk.",
-        "Send til per@muffe.example:\nKartet.",
+        ("iso-8859-1", "cp1252"),
+        ("us-ascii", "cp1252"),
+        ("utf-8", "cp1252"),
+        ("iso-8859-1", "utf-8"),
+        ("unknown-8bit", "utf-8"),
+        ("base64", "utf-8"),
     ],
 )
-def test_ones_own_words_may_look_like_a_heading(said: str) -> None:
-    mail = EmailMessage()
-    mail.set_content(said)
-    assert own_words(mail) == said
+def test_a_wrong_charset_label_changes_no_character(label: str, written_in: str) -> None:
+    text = "Grøfta er 1,5–2 m, “målt” i går"
+    headers = f"Content-Type: text/plain; charset={label}\n\n"
+    assert read((headers + text).encode(written_in)).text == text
 
 
-def test_a_mail_without_a_plain_version_is_read_and_its_files_found() -> None:
-    mail = EmailMessage()
-    quoted = "<blockquote>Hei!<br>Svar oss</blockquote>"
-    mail.set_content(f"</title><p>Se <b>vedlegg</b>.</p>{quoted}<style>p</style>", subtype="html")
-    mail.add_attachment(b"%PDF", maintype="application", subtype="pdf", filename="søknad.pdf")
-    mail.add_attachment(b"x", maintype="image", subtype="png", disposition="inline", cid="<logo>")
-    mail.add_attachment(b"x", maintype="image", subtype="png")  # without a name
-    mail.add_attachment(EmailMessage(), filename="videresendt.eml")
-    assert own_words(mail) == "Se vedlegg."
-    assert [(each.filename, each.content) for each in files(mail)] == [("søknad.pdf", b"%PDF")]
+def test_control_characters_are_removed() -> None:
+    assert read(text_part("Ja\0, i dag.\x1b")).text == "Ja, i dag."
+
+
+@pytest.mark.parametrize(
+    ("html", "text"),
+    [
+        ("<table><tr><td>32</td><td>40</td></tr><tr><td>50<td>63</table>", "32 | 40\n50 | 63"),
+        ("<table><tr><td><p>32</p></td><td><p>40</p></td></tr></table>Ok", "32 | 40\nOk"),
+        ("<div>32</div>40", "32\n40"),
+        ("<ol><li>Ja<li>Nei</ol>", "1. Ja\n2. Nei"),
+        ("10<sup>3</sup> liter", "10^3 liter"),
+        ('<a href="https://sky.example/1">Film</a>', "Film <https://sky.example/1>"),
+        ('<blockquote style="margin:0 0 0 40px;border:none">Innrykk</blockquote>', "Innrykk"),
+        ("<head><style>p{}</style><body><![if !x]>Ja<![x]> R&D", "Ja R&D"),
+        ("</title><p>Se <b>her</b>.</p><blockquote>Hei!<br>Svar</blockquote>Takk", "Se her.\nTakk"),
+    ],
+)
+def test_html_is_read_as_it_is_shown(html: str, text: str) -> None:
+    assert read(text_part(html, "text/html")).text == text
+
+
+def test_flowed_lines_are_joined_and_an_escaped_mark_is_no_quote() -> None:
+    flowed = text_part(
+        "Vi kommer på \ntorsdag.\n >ti meter\n> Hei \n> der", "text/plain; format=flowed"
+    )
+    assert read(flowed).text == "Vi kommer på torsdag.\n >ti meter"
+
+
+def test_a_multipart_without_its_boundary_is_read_as_text() -> None:
+    assert read(b"Content-Type: multipart/mixed; boundary=x\n\nJa.").text == "Ja."

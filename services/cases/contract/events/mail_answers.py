@@ -12,8 +12,12 @@ class MailAnswerSettled(Event):
 
     aggregate_kind: ClassVar[str] = "case"
     aggregate_field: ClassVar[str] = "case_id"
+    unaudited: ClassVar[frozenset[str]] = frozenset({"files_left_out"})
 
     case_id: str
     answer_id: str
     delivery_id: str
     taken: bool
+    files_left_out: list[str] = []
+    """Copied from `MailAnswered`, like `text_shortened`, for the confirmation to the sender."""
+    text_shortened: bool = False

@@ -8,7 +8,10 @@ from services.chassis.messages import Event
 
 
 class FileMailed(Event):
-    """A file came with an answer; until cases tells that it was sent, it is its sender's alone."""
+    """One part of a file from a mailed reply, or of the original mail.
+
+    Only the sender can see the file until cases has accepted the reply.
+    """
 
     aggregate_kind: ClassVar[str] = "case"
     aggregate_field: ClassVar[str] = "case_id"
@@ -21,7 +24,11 @@ class FileMailed(Event):
     sender_name: str
     filename: str
     content: str
-    """In base64; at most a part of an upload."""
+    """In base64; at most `PART_SIZE` bytes."""
+    part: int = 1
+    """Counted from 1, as in an upload."""
+    size: int | None = None
+    """Of the whole file, in bytes; None when `content` is all of it."""
 
 
 class MailAnswered(Event):
@@ -29,7 +36,7 @@ class MailAnswered(Event):
 
     aggregate_kind: ClassVar[str] = "case"
     aggregate_field: ClassVar[str] = "case_id"
-    unaudited: ClassVar[frozenset[str]] = frozenset({"text"})
+    unaudited: ClassVar[frozenset[str]] = frozenset({"text", "files_left_out"})
 
     case_id: str
     answer_id: str
@@ -39,4 +46,7 @@ class MailAnswered(Event):
     person_id: str
     text: str
     document_ids: list[str]
-    """Each told of before."""
+    """Each was published as `FileMailed` before. The last is the original mail."""
+    files_left_out: list[str] = []
+    """Names of the files that are only in the original mail."""
+    text_shortened: bool = False

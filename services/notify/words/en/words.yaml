@@ -2,6 +2,11 @@ frame:
   regards: Regards,
   no_reply: You cannot reply to this e-mail. Write to us in the portal.
   reply: If you answer this e-mail, your answer is put on the case, with its attachments.
+reply:
+  original: Original e-mail.eml
+  no_text: (The e-mail has no text.)
+  continues: (The rest of the text is in the original e-mail.)
+  end_of_text: the end of the text
 outcome:
   approved: approved
   approved_with_conditions: approved with conditions

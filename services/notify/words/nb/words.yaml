@@ -2,6 +2,11 @@ frame:
   regards: Hilsen
   no_reply: Du kan ikke svare på denne e-posten. Skriv til oss i portalen.
   reply: Svarer du på denne e-posten, kommer svaret inn på saken, med vedlegg.
+reply:
+  original: Opprinnelig e-post.eml
+  no_text: (E-posten har ingen tekst.)
+  continues: (Resten av teksten står i den opprinnelige e-posten.)
+  end_of_text: slutten av teksten
 outcome:
   approved: godkjent
   approved_with_conditions: godkjent med vilkår

@@ -2,6 +2,11 @@ frame:
   regards: Helsing
   no_reply: Du kan ikkje svare på denne e-posten. Skriv til oss i portalen.
   reply: Svarar du på denne e-posten, kjem svaret inn på saka, med vedlegg.
+reply:
+  original: Opphavleg e-post.eml
+  no_text: (E-posten har ingen tekst.)
+  continues: (Resten av teksten står i den opphavlege e-posten.)
+  end_of_text: slutten av teksten
 outcome:
   approved: godkjent
   approved_with_conditions: godkjent med vilkår

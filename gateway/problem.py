@@ -250,7 +250,7 @@ MEBIBYTE = 1024 * KIBIBYTE
 def _shown(name: str, value: Any, language: Language) -> str:
     if name in _BYTES and isinstance(value, int):
         unit, size = ("kB", KIBIBYTE) if value < MEBIBYTE else ("MB", MEBIBYTE)
-        return f"{show_number(value / size, language)} {unit}"
+        return f"{show_number(round(value / size, 3), language)} {unit}"
     if isinstance(value, float) or (name in _LIMITS and isinstance(value, int)):
         return show_number(value, language)
     if isinstance(value, list | tuple | set | frozenset):

@@ -11,6 +11,8 @@ from xml.etree.ElementTree import Element, SubElement, tostring
 
 from fastapi import Response
 
+from services.chassis.text import clean_text
+
 MEDIA_TYPE = "application/rss+xml"
 ANSWERS: dict[int | str, dict[str, Any]] = {200: {"content": {MEDIA_TYPE: {}}}}
 """For the description of a feed's route."""
@@ -47,5 +49,6 @@ def as_feed(
 
 
 def _add(parent: Element, **texts: str) -> None:
+    """Stored text can have control characters, which XML forbids even when escaped."""
     for tag, text in texts.items():
-        SubElement(parent, tag).text = text
+        SubElement(parent, tag).text = clean_text(text)

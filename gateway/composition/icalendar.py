@@ -11,6 +11,8 @@ from dataclasses import dataclass
 from datetime import UTC, date, datetime
 from typing import Literal
 
+from services.chassis.text import clean_text
+
 OCTETS = 75
 """The longest line."""
 OSLO = """\
@@ -94,10 +96,10 @@ def _instant(at: datetime) -> str:
 
 
 def _text(value: str) -> str:
-    """With what has a meaning of its own escaped (3.3.11)."""
+    """Escape a TEXT value and remove the control characters that it may not have (3.3.11)."""
     for mark in ("\\", ";", ","):
         value = value.replace(mark, f"\\{mark}")
-    return "\\n".join(value.splitlines())
+    return "\\n".join(clean_text(value).splitlines())
 
 
 def _folded(line: str) -> bytes:

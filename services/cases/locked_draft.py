@@ -39,6 +39,7 @@ class LockedDraft(LockedCase):
         contact: PersonRef | None = None,
         title: str = "",
         form: dict[str, Any] | None = None,
+        unfinished: dict[str, Any] | None = None,
         origin: Origin | None = None,
         continues: str | None = None,
     ) -> Self:
@@ -66,7 +67,7 @@ class LockedDraft(LockedCase):
         )
         draft = cls(work, row)
         draft.set_type(case_type)
-        draft.set_form(form or {})
+        draft.set_form(form or {}, unfinished)
         work.session.add(row)
         draft.note("create", {})
         draft.emit(CaseCreated)

@@ -33,11 +33,11 @@ from services.identity.contract.events.firms import (
 )
 from services.identity.contract.types.enums import FirmRole, FirmStatus
 from services.identity.contract.types.firms import (
+    FirmDetails,
     FirmEmails,
     FirmPerson,
     FirmRow,
     FirmView,
-    NewFirm,
 )
 from services.identity.contract.types.registry import RegistryAnswer
 from services.identity.domain.firm_names import ensure_firm_name, is_registered
@@ -275,7 +275,7 @@ class FirmRecord:
         return registered_name(self.work, self.firm.orgnr)
 
 
-def profile_of(firm: NewFirm, emails: FirmEmails, professions: Sequence[str]) -> dict[str, Any]:
+def profile_of(firm: FirmDetails, emails: FirmEmails, professions: Sequence[str]) -> dict[str, Any]:
     """What a firm says of itself, by column."""
     return {
         "name": firm.name,

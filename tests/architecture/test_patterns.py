@@ -15,7 +15,6 @@ SHORT_OR_OURS = {
     "gateway/portals/shared/icons.py": "files of a pinned package",
     "gateway/portals/shared/summaries.py": "our own pages, in which nobody else's text has a `<`",
     "gateway/session/access.py": "what must stand before it lets the search begin once only",
-    "services/cases/catalogue/answers.py": "an address has at most 254 letters",
     "services/chassis/transport/unit_of_work.py": "as in the gateway",
     "services/identity/catalogue/common_passwords.py": "a password has at most 128 letters",
 }

@@ -17,15 +17,18 @@ field:
   not_a_choice: Choose one of the options.
   pattern: This is not written as it should be. See the example at the field.
   number_invalid: Write a number.
+  number_ambiguous: Do you mean thousands or decimals? Write thousands without a point (1200) and decimals with a comma (1,2).
   whole_number: Write a whole number.
   drawing_invalid: 'Write one point a line, like this: 60.39130, 5.32210. A line has at least two points, an area at least three.'
   date_invalid: Write a valid date.
+  year_out_of_range: The year cannot be right. Write it with four digits, for example 2027.
   date_in_the_past: The date must be today or later.
   ends_too_early: The end must come after the beginning, and lie ahead.
   over_a_year_ahead: That is more than a year ahead. Check the year.
   instant_passed: Choose a time ahead, or leave the field empty.
   answered_meanwhile: A colleague has answered the item. Read the answer, and send again if yours is to take its place.
   email_invalid: 'Write the address like this: name@firm.no'
+  email_not_ascii: We cannot send e-mail to an address with æ, ø, å or similar letters before the @. Check the address.
   orgnr_invalid: Write a valid organisation number, nine digits.
   phone_invalid: Write a valid telephone number.
   mobile_invalid: Write a Norwegian mobile number, eight digits.
@@ -60,7 +63,7 @@ field:
   model_type: An object is required here.
   model_attributes_type: An object is required here.
   date_type: Write a valid date.
-  date_parsing: Write a valid date.
+  date_parsing: Write a valid date. Check the year.
   date_from_datetime_parsing: Write a valid date.
   date_from_datetime_inexact: Write a date without a time.
   time_parsing: 'Write the time like this: 08:00.'

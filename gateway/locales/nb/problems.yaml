@@ -17,15 +17,18 @@ field:
   not_a_choice: Velg et av alternativene.
   pattern: Dette er ikke skrevet slik det skal. Se eksempelet ved feltet.
   number_invalid: Skriv et tall.
+  number_ambiguous: Mener du tusener eller desimaler? Skriv tusener uten punktum (1200) og desimaler med komma (1,2).
   whole_number: Skriv et helt tall.
   drawing_invalid: 'Skriv ett punkt per linje, slik: 60.39130, 5.32210. En linje har minst to punkter, et område minst tre.'
   date_invalid: Skriv en gyldig dato.
+  year_out_of_range: Årstallet kan ikke stemme. Skriv det med fire siffer, for eksempel 2027.
   date_in_the_past: Datoen må være i dag eller senere.
   ends_too_early: Slutten må komme etter starten, og være fram i tid.
   over_a_year_ahead: Tidspunktet er mer enn ett år fram i tid. Sjekk årstallet.
   instant_passed: Velg et tidspunkt fram i tid, eller la feltet stå tomt.
   answered_meanwhile: En kollega har svart på punktet. Les svaret, og send på nytt hvis ditt skal stå i stedet.
   email_invalid: 'Skriv adressen slik: navn@firma.no'
+  email_not_ascii: Vi kan ikke sende e-post til en adresse med æ, ø, å eller lignende foran @. Sjekk adressen.
   orgnr_invalid: Skriv et gyldig organisasjonsnummer, ni siffer.
   phone_invalid: Skriv et gyldig telefonnummer.
   mobile_invalid: Skriv et norsk mobilnummer, åtte siffer.
@@ -60,7 +63,7 @@ field:
   model_type: Her kreves et objekt.
   model_attributes_type: Her kreves et objekt.
   date_type: Skriv en gyldig dato.
-  date_parsing: Skriv en gyldig dato.
+  date_parsing: Skriv en gyldig dato. Sjekk årstallet.
   date_from_datetime_parsing: Skriv en gyldig dato.
   date_from_datetime_inexact: Skriv en dato uten klokkeslett.
   time_parsing: 'Skriv klokkeslettet slik: 08:00.'

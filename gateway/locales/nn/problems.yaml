@@ -17,15 +17,18 @@ field:
   not_a_choice: Vel eitt av alternativa.
   pattern: Dette er ikkje skrive slik det skal. Sjå dømet ved feltet.
   number_invalid: Skriv eit tal.
+  number_ambiguous: Meiner du tusen eller desimalar? Skriv tusen utan punktum (1200) og desimalar med komma (1,2).
   whole_number: Skriv eit heilt tal.
   drawing_invalid: 'Skriv eitt punkt per linje, slik: 60.39130, 5.32210. Ei linje har minst to punkt, eit område minst tre.'
   date_invalid: Skriv ein gyldig dato.
+  year_out_of_range: Årstalet kan ikkje stemme. Skriv det med fire siffer, til dømes 2027.
   date_in_the_past: Datoen må vere i dag eller seinare.
   ends_too_early: Slutten må kome etter starten, og vere fram i tid.
   over_a_year_ahead: Tidspunktet er meir enn eitt år fram i tid. Sjekk årstalet.
   instant_passed: Vel eit tidspunkt fram i tid, eller lat feltet stå tomt.
   answered_meanwhile: Ein kollega har svara på punktet. Les svaret, og send på nytt om ditt skal stå i staden.
   email_invalid: 'Skriv adressa slik: namn@firma.no'
+  email_not_ascii: Vi kan ikkje sende e-post til ei adresse med æ, ø, å eller liknande framfor @. Sjekk adressa.
   orgnr_invalid: Skriv eit gyldig organisasjonsnummer, ni siffer.
   phone_invalid: Skriv eit gyldig telefonnummer.
   mobile_invalid: Skriv eit norsk mobilnummer, åtte siffer.
@@ -60,7 +63,7 @@ field:
   model_type: Her trengst eit objekt.
   model_attributes_type: Her trengst eit objekt.
   date_type: Skriv ein gyldig dato.
-  date_parsing: Skriv ein gyldig dato.
+  date_parsing: Skriv ein gyldig dato. Sjekk årstalet.
   date_from_datetime_parsing: Skriv ein gyldig dato.
   date_from_datetime_inexact: Skriv ein dato utan klokkeslett.
   time_parsing: 'Skriv klokkeslettet slik: 08:00.'

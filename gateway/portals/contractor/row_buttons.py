@@ -29,6 +29,7 @@ class PressedRows:
     lookup: AddressLookup | None = None
     picked: bool = False
     """An address was chosen: the rows are whole, and can be saved."""
+    removed: bool = False
 
 
 async def press_row_button(
@@ -47,7 +48,9 @@ async def press_row_button(
     if move == "add":
         return PressedRows(name, [*rows, {}])
     if move == "remove":
-        return PressedRows(name, [row for at, row in enumerate(rows) if str(at) != which] or [{}])
+        return PressedRows(
+            name, [row for at, row in enumerate(rows) if str(at) != which] or [{}], removed=True
+        )
     if move == PICK:
         return PressedRows(name, choose_address(which, rows), picked=True)
     at = int(which) if which.isdigit() and int(which) < len(rows) else 0

@@ -17,6 +17,7 @@ from gateway.portals.shared.property_points import (
 )
 from gateway.problem import Problem
 from services.cases.contract.types.catalogue import FieldView, StepView
+from services.cases.contract.types.enums import FieldType
 from services.documents.contract.types import DocumentView
 
 PROPERTY_PARTS = (*NUMBERS, "fnr", "snr", "address", POINT, POSITION, FOUND)
@@ -51,18 +52,20 @@ def read_field(form: PostedForm, view: FieldView) -> Any:
     match view.type:
         case "choices" | "attachment":
             return form.all(view.name)
-        case "properties":
-            return filled_rows(property_rows(form, view.name))
+        case "properties" | "rows":
+            return answered_rows(view.type, group_rows(form, view))
         case "line" | "area":
             return read_shapes(form.text(view.name)) or None
-        case "rows":
-            return [
-                {part: value for part, value in row.items() if value}
-                for row in group_rows(form, view)
-                if any(row.values())
-            ]
         case _:
             return form.text(view.name) or None
+
+
+def answered_rows(kind: FieldType, rows: list[dict[str, str]]) -> list[dict[str, str]]:
+    """Return the rows of a repeating field as they are saved: without empty rows and cells."""
+    if kind == "properties":
+        return filled_rows(rows)
+    answered = ({part: value for part, value in row.items() if value} for row in rows)
+    return [row for row in answered if row]
 
 
 def filled_rows(rows: list[dict[str, str]]) -> list[dict[str, str]]:

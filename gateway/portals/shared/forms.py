@@ -23,6 +23,7 @@ from services.chassis.clock import OSLO
 from services.chassis.ids import new_id
 from services.chassis.messages import Command, Edit, FieldError, InvalidRequest, Refusal
 from services.chassis.messages import Request as ServiceRequest
+from services.chassis.norway import AmbiguousNumber, parse_number
 
 KEY = "key"
 LANGUAGES = ("nb", "nn", "en")
@@ -69,8 +70,16 @@ class PostedForm:
             return text
 
     def number(self, name: str) -> str | None:
-        """As people write numbers, with a comma and spaces; None for an empty field."""
-        return "".join(self.text(name).split()).replace(",", ".") or None
+        """Return a typed number with a decimal point, or other text for the contract to refuse.
+
+        None for an empty field. Raises InvalidRequest for an ambiguous number such as `1.200`.
+        """
+        try:
+            return str(parse_number(self.text(name)))
+        except AmbiguousNumber:
+            raise InvalidRequest(errors=[FieldError(field=name, code="number_ambiguous")]) from None
+        except ValueError:
+            return self.text(name) or None
 
     def all(self, name: str) -> list[str]:
         """Every ticked value of the field."""

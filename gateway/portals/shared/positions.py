@@ -4,20 +4,62 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterable, Mapping
+from math import copysign
 from typing import Any
 
 from pydantic import ValidationError
 
+from services.chassis.text import clean_line
 from services.notify.contract.types.emergencies import Place
 
-_DEGREES = r"(-?\d{1,3}(?:[.,]\d+)?)"
-_POSITION = re.compile(rf"{_DEGREES}\s*(?:[;,]\s*|\s){_DEGREES}")
+_DECIMALS = r"(?:[.,]\d{1,20})?"
+_ANGLE = (
+    rf"(-?\d{{1,3}}{_DECIMALS})"
+    rf"(?: ?°(?: ?([0-5]?\d{_DECIMALS}) ?'(?: ?([0-5]?\d{_DECIMALS}) ?\")?)?)?"
+)
+_BETWEEN = r"(?: ?[;,] ?| )"
+_COMPASS = "[NSEØWV]"
+_POSITIONS = (
+    re.compile(rf"{_ANGLE}(?: ?{_COMPASS})?{_BETWEEN}{_ANGLE}(?: ?{_COMPASS})?"),
+    re.compile(rf"{_COMPASS} ?{_ANGLE}{_BETWEEN}{_COMPASS} ?{_ANGLE}"),
+)
+_PLAIN_MARKS = str.maketrans("º\u02da\u2032\u2019\u2033\u201d\u2212", "°°''\"\"-")
 
 
 def read_position(text: str) -> tuple[str, str] | None:
-    """Latitude and longitude with decimal points, whatever stands between; None for other words."""
-    found = _POSITION.fullmatch(text.strip())
-    return (found[1].replace(",", "."), found[2].replace(",", ".")) if found else None
+    """Return latitude and longitude in decimal degrees, or None for any other text.
+
+    Accepts minutes, seconds and compass letters: `60,39130° N, 5,32210° Ø`, `60°23'28"N 5°19'19"E`.
+    """
+    written = clean_line(text).strip("()").translate(_PLAIN_MARKS).replace("''", '"').upper()
+    found = next(filter(None, (pattern.fullmatch(written) for pattern in _POSITIONS)), None)
+    if found is None:
+        return None
+    first, second = _degrees(*found.groups()[:3]), _degrees(*found.groups()[3:])
+    letters = re.findall(_COMPASS, written)
+    if not letters:
+        return first, second
+    angles = dict(zip(letters, (first, second), strict=False))
+    lat, lon = _signed(angles, "N", "S"), _signed(angles, "EØ", "WV")
+    return (lat, lon) if lat and lon else None
+
+
+def _degrees(degrees: str, minutes: str | None, seconds: str | None) -> str:
+    degrees, minutes, seconds = (
+        (part or "").replace(",", ".") for part in (degrees, minutes, seconds)
+    )
+    if not minutes:
+        return degrees
+    angle = abs(float(degrees)) + float(minutes) / 60 + float(seconds or 0) / 3600
+    return f"{copysign(angle, float(degrees)):.6f}"
+
+
+def _signed(angles: Mapping[str, str], positive: str, negative: str) -> str | None:
+    """Return the angle that has one of the compass letters of an axis."""
+    for letter, angle in angles.items():
+        if letter in positive + negative:
+            return angle if letter in positive else f"-{angle.removeprefix('-')}"
+    return None
 
 
 def place_of(address: str, position: str) -> dict[str, Any]:

@@ -2,10 +2,8 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Callable
 from datetime import date
-from decimal import Decimal, InvalidOperation
 from typing import Annotated, Any, Literal
 
 from pydantic import (
@@ -24,7 +22,16 @@ from services.cases.catalogue.drawings import LEAST_OF_AREA, LEAST_OF_LINE, draw
 from services.cases.catalogue.form_check import EMPTY
 from services.cases.contract.types.catalogue import MOST_FILES, FieldView
 from services.cases.contract.types.enums import FieldType
-from services.chassis.norway import Mobile, Orgnr, Property
+from services.chassis.messages import Lines, OneLine, ValidEmail
+from services.chassis.norway import (
+    AmbiguousNumber,
+    Mobile,
+    Orgnr,
+    PossibleYear,
+    Property,
+    parse_number,
+)
+from services.chassis.text import clean_line
 
 MOST = 20
 """Properties or rows in one field, when the field does not say."""
@@ -33,7 +40,6 @@ CASE_NUMBER = "^[A-Z]{2,10}-[0-9]{4}-[0-9]{6}$"
 """The portal's own numbers, `VA-2026-000123`; whether there is such a case is asked elsewhere."""
 RAISED = str.maketrans("²³", "23")
 YES_NO = {"yes": True, "true": True, "no": False, "false": False}
-EMAIL = re.compile(r"[^@\s\0]{1,64}@[^@\s\0]+\.[^@\s\0]{2,}")
 
 
 def form_model(definition: CaseTypeDefinition) -> type[BaseModel]:
@@ -55,32 +61,21 @@ def _number(value: Any, unit: str) -> Any:
     if isinstance(value, bool):
         raise PydanticCustomError("number_invalid", "Not a number")
     if isinstance(value, str):
-        bare = "".join(_without_unit(value, unit).split()).replace(",", ".")
         try:
-            value = Decimal(bare)
-        except InvalidOperation:
+            return parse_number(_without_unit(clean_line(value), unit))
+        except AmbiguousNumber:
+            raise PydanticCustomError("number_ambiguous", "Thousands or decimals?") from None
+        except ValueError:
             raise PydanticCustomError("number_invalid", "Not a number") from None
-        if not value.is_finite():
-            raise PydanticCustomError("number_invalid", "Not a number")
     return value
 
 
-def storable(value: str) -> str:
-    """The database stores no NUL, and no form has a use for one."""
-    if "\0" in value:
-        raise PydanticCustomError("string_unicode", "Holds a character that cannot be stored")
-    return value
-
-
-def _place(value: Property) -> Property:
-    storable(value.address)
-    return value
-
-
-def _email(value: str) -> str:
-    if not EMAIL.fullmatch(value):
-        raise PydanticCustomError("email_invalid", "Not an e-mail address")
-    return value
+def _clean_parts(place: Any) -> Any:
+    if not isinstance(place, dict):
+        return place
+    return {
+        name: clean_line(part) if isinstance(part, str) else part for name, part in place.items()
+    }
 
 
 def _yes_no(value: Any) -> Any:
@@ -101,7 +96,7 @@ def _day(value: Any) -> Any:
 
 
 def _upper(value: Any) -> Any:
-    return value.strip().upper() if isinstance(value, str) else value
+    return clean_line(value).upper() if isinstance(value, str) else value
 
 
 def _once(values: list[str]) -> list[str]:
@@ -117,8 +112,8 @@ def _numeric(field: FieldView) -> Any:
 
 
 def _written(field: FieldView) -> Any:
-    limits = StringConstraints(max_length=field.max_length)
-    return Annotated[str, limits, AfterValidator(storable)]
+    normalise = Lines if field.type == "long_text" else OneLine
+    return Annotated[str, StringConstraints(max_length=field.max_length), normalise]
 
 
 def _choices(field: FieldView) -> Any:
@@ -149,12 +144,12 @@ def _value_type(field: FieldView) -> Any:
 
 
 DOCUMENT_ID = Annotated[str, StringConstraints(pattern="^[0-9A-Za-z_-]{1,64}$")]
-ADDRESS = Annotated[str, StringConstraints(max_length=254), AfterValidator(_email)]
-PLACE = Annotated[Property, AfterValidator(_place)]
+ADDRESS = Annotated[str, StringConstraints(max_length=254), ValidEmail, OneLine]
+PLACE = Annotated[Property, BeforeValidator(_clean_parts)]
 NUMBER = Annotated[
     str, BeforeValidator(_upper), StringConstraints(pattern=CASE_NUMBER, max_length=40)
 ]
-DAY = Annotated[date, Limits(strict=True), BeforeValidator(_day)]
+DAY = Annotated[date, Limits(strict=True), PossibleYear, BeforeValidator(_day), OneLine]
 
 VALUE_TYPES: dict[FieldType, Callable[[FieldView], Any]] = {
     "text": _written,

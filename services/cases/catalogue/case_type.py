@@ -21,7 +21,7 @@ from services.cases.catalogue.faults import CatalogueInvalid, from_validation_er
 from services.cases.catalogue.form_check import EMPTY, Values, find_problems, holds, visible
 from services.cases.catalogue.problem_codes import field_errors
 from services.cases.catalogue.schema import json_schema
-from services.cases.catalogue.unfinished import can_be_typed
+from services.cases.catalogue.unfinished import as_typed, can_be_typed
 from services.cases.contract.errors import InvalidForm
 from services.cases.contract.types.catalogue import CaseTypeSummary, CaseTypeView, FieldView
 from services.cases.contract.types.enums import FieldType
@@ -109,6 +109,17 @@ class CaseType:
             raise InvalidForm(errors=refused)
         answers = {name: value for name, value in values.items() if name not in typed}
         return self.normalise(answers), {name: values[name] for name in values if name in typed}
+
+    def outdated_as_typed(self, stored: Values) -> Values:
+        """Convert stored answers that fail a newer rule to text, which `read_draft` retains."""
+        try:
+            self.normalise(stored)
+        except InvalidForm as refusal:
+            wrong = {error.field.partition(".")[0] for error in refusal.errors}
+            return {
+                name: as_typed(each) if name in wrong else each for name, each in stored.items()
+            }
+        return stored
 
     def _answered(self, name: str, value: Any) -> Any:
         """The value, without what was not answered in the rows of a repeating group."""

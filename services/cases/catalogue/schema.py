@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable
 from typing import Any
 
-from services.cases.catalogue.answers import CASE_NUMBER, EMAIL, MOST
+from services.cases.catalogue.answers import CASE_NUMBER, MOST
 from services.cases.catalogue.definition import CaseTypeDefinition
 from services.cases.catalogue.drawings import LEAST_OF_AREA, LEAST_OF_LINE, drawing_schema
 from services.cases.contract.types.catalogue import MOST_FILES, FieldView, FormRule
@@ -147,7 +147,7 @@ VALUES: dict[FieldType, Callable[[FieldView], Schema]] = {
         "type": "string",
         "format": "email",
         "maxLength": 254,
-        "pattern": f"^{EMAIL.pattern}$",
+        "pattern": r"^[^@\s\0]{1,64}@[^@\s\0]+\.[^@\s\0]{2,}$",
     },
     "mobile": lambda _: {"type": "string", "pattern": "^\\+[0-9]{8,15}$"},
     "rows": _rows,

@@ -6,15 +6,23 @@ from typing import Annotated, Any
 
 from pydantic import AfterValidator, TypeAdapter, ValidationError
 from pydantic import Field as Limits
+from pydantic_core import PydanticCustomError
 
-from services.cases.catalogue.answers import storable
 from services.cases.contract.types.enums import FieldType
 
 LONGEST = 20_000
 MOST = 100
 """Characters of a text, and rows or corners: more than any field takes, so that nobody is cut."""
 
-Text = Annotated[str, Limits(max_length=LONGEST), AfterValidator(storable)]
+
+def _storable(value: str) -> str:
+    """PostgreSQL cannot store NUL."""
+    if "\0" in value:
+        raise PydanticCustomError("string_unicode", "Holds a character that cannot be stored")
+    return value
+
+
+Text = Annotated[str, Limits(max_length=LONGEST), AfterValidator(_storable)]
 Rows = Annotated[list[dict[Text, Text]], Limits(max_length=MOST)]
 _TEXT: TypeAdapter[Any] = TypeAdapter(Text)
 _ROWS: TypeAdapter[Any] = TypeAdapter(Rows)
@@ -46,3 +54,18 @@ def can_be_typed(kind: FieldType, value: Any) -> bool:
     except ValidationError:
         return False
     return True
+
+
+def as_typed(value: Any) -> Any:
+    """Convert a stored answer back to the text that a form would post for it."""
+    match value:
+        case list():
+            return [as_typed(each) for each in value]
+        case dict():
+            return {name: as_typed(each) for name, each in value.items() if each is not None}
+        case bool():
+            return "yes" if value else "no"
+        case int() | float():
+            return str(value).removesuffix(".0").replace(".", ",")
+        case _:
+            return value

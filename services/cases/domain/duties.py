@@ -9,6 +9,7 @@ from services.cases.contract.types.enums import Status
 from services.cases.domain.deadlines import remind_from
 from services.cases.domain.rows.row import APPROVED, BUILDING
 from services.chassis.norway import (
+    LAST_DAY,
     add_months,
     add_weeks,
     end_of_day,
@@ -28,8 +29,11 @@ def begins(terms: DutyTerms, before: Status, after: Status) -> bool:
 
 
 def first_day(terms: DutyTerms, begun: date, counted_from: date | None) -> date:
-    """The first last day, not yet moved out of a weekend or holiday."""
-    since = max(begun, counted_from or begun)
+    """Return the first due date, not yet moved out of a weekend or holiday.
+
+    Earlier releases stored answers such as 9999-12-31, from which no later date can be computed.
+    """
+    since = min(max(begun, counted_from or begun), LAST_DAY)
     return add_weeks(add_months(since, terms.due_months), terms.due_weeks)
 
 

@@ -54,7 +54,8 @@ def save_form(request: SaveForm, work: Work) -> CaseView:
     if request.title is not None:
         draft.row.title = request.title
     before = draft.type.attachments(draft.row.form)
-    draft.save({**draft.row.written, **request.values}, page=request.page)
+    stored = draft.type.outdated_as_typed(draft.row.written)
+    draft.save({**stored, **request.values}, page=request.page)
     taken_out = before.keys() - draft.type.attachments(draft.row.form).keys()
     if taken_out:
         draft.remove_files(taken_out)
@@ -126,7 +127,9 @@ def restore_draft(request: RestoreDraft, work: Work) -> CaseView:
     later = [change for change in changes if change.version > request.to]
     form = form_before(draft.row.written, later)
     removed = documents.list_removed(work.session, request.case_id)
-    draft.save(without_files(form, removed, draft.type.attachment_fields))
+    draft.save(
+        without_files(draft.type.outdated_as_typed(form), removed, draft.type.attachment_fields)
+    )
     return draft.view()
 
 

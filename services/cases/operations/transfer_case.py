@@ -89,12 +89,14 @@ def _ask_for_new_application(case: LockedCase, firm: FirmRef, reason: str) -> No
         for name, value in row.form.items()
         if name in case_type.fields and name not in case_type.attachment_fields
     }
+    form, unfinished = case_type.read_draft(case_type.outdated_as_typed(answers))
     draft = LockedDraft.begin(
         work,
         case_type,
         firm,
         title=row.title,
-        form=case_type.normalise(answers),
+        form=form,
+        unfinished=unfinished,
         continues=row.id,
     )
     facts = {"to": firm.name, "reason": reason, "case_id": draft.row.id}

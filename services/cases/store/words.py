@@ -24,6 +24,8 @@ FOUND_WORDS = func.found_by(*(getattr(Case, name) for name in FOUND_BY), type_=T
 """What the index of words knows of a case."""
 shares = WordShares()
 _GROUPED_ORGNR = re.compile(r"\b(\d{3})\s(\d{3})\s(\d{3})\b")
+_BETWEEN_WORDS = re.compile(r"(?<!\d) | (?![^\W\d](?![^ ,;]))")
+"""A house number and its letter are one word, since the case may have them without a space."""
 _MORE_THAN_WORDS = re.compile(r'"|(^|\s)(-|or\s)', re.IGNORECASE)
 """`"per eier"`, `-lekkasje`, `kum or sluk`: a word means something only beside the others."""
 
@@ -99,7 +101,7 @@ def _uncommon(session: Session, q: str) -> str:
     To follow the lists of `Firma` and `nr` through a million cases took fifteen times as long as
     to read the few with `1234`.
     """
-    words = q.split()
+    words = _BETWEEN_WORDS.split(" ".join(q.split()))
     if len(words) == 1 or _MORE_THAN_WORDS.search(q):
         return q
     each = zip(words, shares.of(session, words), strict=True)

@@ -87,9 +87,13 @@ def last_day(instant: datetime) -> date:
 def show_number(
     number: int | float | Decimal, language: Language = "nb", decimals: int | None = None
 ) -> str:
-    """`1 234,5` in Norwegian, `1,234.5` in English; a fixed count of decimals when given."""
+    """`1 234,5` in Norwegian, `1,234.5` in English, unrounded unless `decimals` is given."""
     pattern = None if decimals is None else f"#,##0.{'0' * decimals}".rstrip(".")
-    return str(format_decimal(number, format=pattern, locale=_LOCALES[language]))
+    return str(
+        format_decimal(
+            number, pattern, locale=_LOCALES[language], decimal_quantization=decimals is not None
+        )
+    )
 
 
 def show_relative(instant: datetime, language: Language = "nb", now: datetime | None = None) -> str:

@@ -1,6 +1,6 @@
 """What travels between processes: requests, events, refusals, actors, envelopes."""
 
-from services.chassis.messages.addresses import Email
+from services.chassis.messages.addresses import Email, StoredEmail, ValidEmail
 from services.chassis.messages.editing import Edit, version_of
 from services.chassis.messages.links import holds_link
 from services.chassis.messages.practice import is_practice, practice_code, utility_shown
@@ -16,7 +16,7 @@ from services.chassis.messages.refusal import (
     RoleMissing,
     SignInRequired,
 )
-from services.chassis.messages.texts import Lines, OneLine
+from services.chassis.messages.texts import Lines, Markdown, OneLine
 from services.chassis.messages.wire import (
     Actor,
     Audience,
@@ -46,6 +46,7 @@ __all__ = [
     "KeyReused",
     "Kind",
     "Lines",
+    "Markdown",
     "Message",
     "Nothing",
     "OneLine",
@@ -55,6 +56,8 @@ __all__ = [
     "Request",
     "RoleMissing",
     "SignInRequired",
+    "StoredEmail",
+    "ValidEmail",
     "events_exchange",
     "holds_link",
     "is_practice",

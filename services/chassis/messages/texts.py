@@ -9,7 +9,7 @@ from typing import Any
 
 from pydantic import BeforeValidator
 
-from services.chassis.text import clean_line, clean_text
+from services.chassis.text import clean_line, clean_text, without_invisible
 
 # Earlier names, which are part of the public Python interface.
 in_one_line = clean_line
@@ -24,8 +24,15 @@ def _lines(value: Any) -> Any:
     return clean_text(value) if isinstance(value, str) else value
 
 
+def _markdown(value: Any) -> Any:
+    return without_invisible(value) if isinstance(value, str) else value
+
+
 OneLine = BeforeValidator(_one_line)
 """For names and titles."""
 
 Lines = BeforeValidator(_lines)
 """For texts of several lines."""
+
+Markdown = BeforeValidator(_markdown)
+"""For Markdown, where spaces at the end of a line have a meaning."""

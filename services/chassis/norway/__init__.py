@@ -16,16 +16,20 @@ from services.chassis.norway.calendar import (
 )
 from services.chassis.norway.clock_time import ClockTime
 from services.chassis.norway.fields import (
+    LAST_DAY,
     Day,
+    Instant,
     Mobile,
     NoNationalId,
     Orgnr,
     Phone,
+    PossibleYear,
     ShownPhone,
     ShownPhoneIfAny,
 )
 from services.chassis.norway.lead_time import LeadTime, order_deadline
 from services.chassis.norway.national_id import holds_national_id
+from services.chassis.norway.numbers import AmbiguousNumber, parse_number
 from services.chassis.norway.orgnr import format_orgnr, parse_orgnr
 from services.chassis.norway.phone import (
     mask_phone,
@@ -37,8 +41,11 @@ from services.chassis.norway.phone import (
 from services.chassis.norway.words import plain_words
 
 __all__ = [
+    "LAST_DAY",
+    "AmbiguousNumber",
     "ClockTime",
     "Day",
+    "Instant",
     "Kommunenr",
     "Latitude",
     "LeadTime",
@@ -47,6 +54,7 @@ __all__ = [
     "NoNationalId",
     "Orgnr",
     "Phone",
+    "PossibleYear",
     "Property",
     "ShownPhone",
     "ShownPhoneIfAny",
@@ -63,6 +71,7 @@ __all__ = [
     "next_working_day",
     "order_deadline",
     "parse_mobile",
+    "parse_number",
     "parse_orgnr",
     "parse_phone",
     "parse_shown_phone",

@@ -10,7 +10,7 @@ from collections.abc import Callable
 from datetime import date
 from typing import Annotated, LiteralString
 
-from pydantic import AfterValidator, Field
+from pydantic import AfterValidator, AwareDatetime, Field
 from pydantic_core import PydanticCustomError
 
 from services.chassis.norway.national_id import holds_national_id
@@ -80,12 +80,24 @@ NoNationalId = AfterValidator(_without_national_id)
 """For free text: a fødselsnummer or D-number in it is refused, so that none is ever kept."""
 
 
-def _in_our_time(day: date) -> date:
-    """What is reckoned from the first or last day there is has no date."""
-    if not 1900 <= day.year < 2200:
-        raise PydanticCustomError("date_parsing", "Not a day of our time")
-    return day
+FIRST_DAY, LAST_DAY = date(1900, 1, 1), date(2199, 12, 31)
+"""A year outside these is a typing error (`0026` for `2026`), and date arithmetic may overflow."""
 
 
-Day = Annotated[date, AfterValidator(_in_our_time)]
-"""A day somebody names; `0026` for `2026` is no day."""
+def _year_refused_as(code: LiteralString) -> AfterValidator:
+    def validate(value: date) -> date:
+        if not FIRST_DAY.year <= value.year <= LAST_DAY.year:
+            raise PydanticCustomError(code, "The year is out of range")
+        return value
+
+    return AfterValidator(validate)
+
+
+PossibleYear = _year_refused_as("year_out_of_range")
+"""For a date or an instant that a user enters."""
+
+Day = Annotated[date, _year_refused_as("date_parsing")]
+"""A date that a user enters."""
+
+Instant = Annotated[AwareDatetime, PossibleYear]
+"""An instant that a user enters."""

@@ -8,10 +8,14 @@ from collections.abc import Collection
 import phonenumbers
 from phonenumbers import PhoneNumber, PhoneNumberFormat, PhoneNumberType
 
+from services.chassis.text import clean_line
+
 NORWAY = frozenset({"NO"})
 """Where a one-time code may be sent unless configuration widens it (ISO 3166 codes)."""
 
-_WRITTEN = re.compile(r"[0-9+() ./\-\u00a0\u202f\u2011]{5,40}")
+_WRITTEN = re.compile(r"[0-9+() ./\-]{5,40}")
+_LABEL = re.compile(r"(?:telefon|tlf|tel|mobil|mob)\.?:? ?", re.IGNORECASE)
+_DASH = re.compile(r"[\u2010-\u2015\u2212]")
 _SHORT = re.compile(r"1[0-9]{2}|116[0-9]{3}|0[0-9]{4}")
 """Emergency numbers, European helplines and five-digit service numbers."""
 _NORWEGIAN = re.compile(r"(?:(?:\+|00)47)?([1-9][0-9]{7})")
@@ -53,7 +57,7 @@ def parse_shown_phone(text: str) -> str:
     Norwegian number of eight digits, in series nobody has been given too. Raises ValueError,
     which never holds the text.
     """
-    digits = re.sub(r"[() ./\-\u00a0\u202f\u2011]", "", text)
+    digits = re.sub(r"[() ./\-]", "", _plain(text))
     if _SHORT.fullmatch(digits):
         return digits
     if norwegian := _NORWEGIAN.fullmatch(digits):
@@ -83,8 +87,15 @@ def mask_phone(phone: str) -> str:
     return f"*** ** {''.join(digits[-_SHOWN_AT_MOST:])}"
 
 
+def _plain(text: str) -> str:
+    """Remove what pasting adds: invisible marks, typographic spaces and dashes, a label."""
+    line = _DASH.sub("-", clean_line(text))
+    label = _LABEL.match(line)
+    return line[label.end() :] if label else line
+
+
 def _parsed(text: str) -> PhoneNumber:
-    written = text.strip()
+    written = _plain(text)
     if not _WRITTEN.fullmatch(written):
         raise ValueError("not a telephone number")
     try:

@@ -2,11 +2,11 @@
 
 from __future__ import annotations
 
-from typing import Any, ClassVar, Literal
+from typing import Annotated, Any, ClassVar, Literal
 
 from pydantic import Field
 
-from services.chassis.messages import Command, Query
+from services.chassis.messages import Command, Lines, Query
 from services.chassis.messages.housekeeping import (
     CanaryRequest,
     ListParkedRequest,
@@ -189,7 +189,7 @@ class PreviewFirmLetter(Query[LetterPreview]):
     name: str
     orgnr: str
     decision: FirmDecision
-    words: str = Field(default="", max_length=2000)
+    words: Annotated[str, Field(max_length=2000), Lines] = ""
     """The reason, or a note."""
 
 
@@ -310,7 +310,7 @@ class LiftShielding(Command[DocumentView]):
     """Show a shielded document again. Refuses DocumentNotFound, NotAccepted, NotShielded."""
 
     document_id: str
-    reason: str = Field(min_length=3, max_length=1000)
+    reason: Annotated[str, Field(min_length=3, max_length=1000), Lines]
 
 
 class SettleFollowUp(Command[DocumentView]):

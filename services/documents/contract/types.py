@@ -3,11 +3,12 @@
 from __future__ import annotations
 
 from datetime import date, datetime
-from typing import Literal
+from typing import Annotated, Literal
 
 from pydantic import Field
 
-from services.chassis.messages import Message
+from services.chassis.messages import Lines, Message, OneLine
+from services.chassis.norway import Day
 from services.documents.contract.surveys import SurveyView
 
 DocumentState = Literal["quarantined", "accepted", "rejected"]
@@ -70,16 +71,19 @@ class Shield(Message):
 
     basis: str = Field(max_length=40)
     """The code of a legal basis (`ListLegalBases`); the restriction follows from it."""
-    reason: str = Field(min_length=3, max_length=1000)
-    ends_on: date | None = None
+    reason: Annotated[str, Field(min_length=3, max_length=1000), Lines]
+    ends_on: Day | None = None
     """The last day it is hidden from them; without one until somebody lifts it."""
-    public_title: str = Field(default="", max_length=200)
+    public_title: Annotated[str, Field(max_length=200), OneLine] = ""
     """The title with masked words (Noark: offentligTittel), for the public journal alone."""
 
 
 class ShieldingView(Shield):
     """A shielding that holds; staff alone see it."""
 
+    # As stored: earlier releases had looser rules than `Shield`.
+    reason: str = Field(min_length=3, max_length=1000)
+    ends_on: date | None = None
     restriction: str
     ends_at: datetime | None
     shielded_at: datetime
@@ -110,8 +114,8 @@ class Entry(Message):
 
     journal_type: JournalType
     """Incoming for what somebody sent on paper or by e-mail."""
-    title: str = Field(min_length=3, max_length=200)
-    dated_on: date | None = None
+    title: Annotated[str, Field(min_length=3, max_length=200), OneLine]
+    dated_on: Day | None = None
     """The date on the document; today when it is left out."""
     shield: Shield | None = None
     """Hidden from firms from the first moment."""

@@ -22,7 +22,7 @@ from services.identity.contract.operations.registration import (
     ResendRegistrationCode,
 )
 from services.identity.contract.types.enums import FirmStatus
-from services.identity.contract.types.firms import NewFirm
+from services.identity.contract.types.firms import FirmDetails
 from services.identity.contract.types.registration import RegistrationReceipt
 from services.identity.domain.firm_names import ensure_firm_name, ensure_firms
 from services.identity.domain.lifetimes import REGISTRATION
@@ -198,7 +198,7 @@ def _finish_if_proven(work: Work, registration: Registration) -> FirmStatus:
     answer = enhetsregisteret.last_answers(work.session, [firm.orgnr]).get(firm.orgnr)
     if answer:
         take_over_answer(work, firm, answer)
-    described = NewFirm.model_validate(registration.firm)
+    described = FirmDetails.model_validate(registration.firm)
     profile = profile_of(described, described.emails, registration.professions)
     # The register's målform when it has answered, else what the administrator reads.
     profile["language"] = answer.language if answer and answer.found else registration.language

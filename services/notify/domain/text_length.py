@@ -1,6 +1,8 @@
-"""How many texts a message is paid for (3GPP TS 23.038)."""
+"""The GSM-7 alphabet, and the number of parts that an SMS is billed as (3GPP TS 23.038)."""
 
 from __future__ import annotations
+
+from services.chassis.text import without_invisible
 
 _PLAIN = frozenset(
     "@£$¥èéùìòÇ\nØø\rÅåΔ_ΦΓΛΩΠΨΣΘΞÆæßÉ !\"#¤%&'()*+,-./0123456789:;<=>?"
@@ -8,6 +10,24 @@ _PLAIN = frozenset(
 )
 _DOUBLE = frozenset("^{}\\[~]|€\f")
 """Takes the room of two letters."""
+_LOOKALIKES = {
+    "'": "\u2018\u2019\u201a\u201b\u2032\u2039\u203a\u02bc\u00b4`",
+    '"': "\u201c\u201d\u201e\u201f\u2033«»",
+    "-": "\u2010\u2011\u2012\u2013\u2014\u2015\u2212\u2043•·",
+    " ": "\u00a0\u2002\u2003\u2004\u2005\u2006\u2007\u2008\u2009\u200a\u202f\u205f\u3000",
+    "...": "…",
+    "x": "\N{MULTIPLICATION SIGN}",
+    "/": "\N{FRACTION SLASH}",
+}
+_TO_GSM = {ord(each): plain for plain, lookalikes in _LOOKALIKES.items() for each in lookalikes}
+
+
+def with_gsm_punctuation(text: str) -> str:
+    """Replace typographic punctuation, since one such character more than doubles the parts.
+
+    Letters are never replaced: a name stays as it is spelled.
+    """
+    return without_invisible(text).translate(_TO_GSM)
 
 
 def parts(text: str) -> int:

@@ -13,6 +13,7 @@ from jinja2 import Environment, FileSystemLoader, StrictUndefined
 from services.chassis.i18n import as_language
 from services.chassis.i18n.catalogue import fill
 from services.chassis.messages import holds_link
+from services.notify.domain.text_length import with_gsm_punctuation
 from services.notify.messages.catalogue import OURS, message, word
 
 MAY_LINK = OURS | {"link", "stop_link", "lead", "reason", "note", "items"}
@@ -35,8 +36,8 @@ class Mail:
 
 
 def sms_of(key: str, language: str, values: Mapping[str, str]) -> str:
-    """The words of a text message. KeyError when the message or a value is missing."""
-    return fill(message(key).texts[as_language(language)]["sms"], values)
+    """Return the text of an SMS. Raises KeyError when the message or a value is missing."""
+    return with_gsm_punctuation(fill(message(key).texts[as_language(language)]["sms"], values))
 
 
 def email_of(key: str, language: str, values: Mapping[str, str], *, reply_to: str = "") -> Mail:

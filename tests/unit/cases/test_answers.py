@@ -69,12 +69,10 @@ def test_kept_in_one_form(kind: CaseType, field: str, given_value: Any, kept: An
         ("owner_email", "ikke-en-adresse", "owner_email", "email_invalid"),
         ("own_reference", "x" * 101, "own_reference", "too_long"),
         ("description", 5, "description", "wrong_type"),
-        ("description", "a\0b", "description", "string_unicode"),
         ("photos", "id", "photos", "wrong_type"),
         ("photos", [str(n) for n in range(21)], "photos", "too_many"),
         ("properties", [{"gnr": 1, "bnr": 1}], "properties.0.kommunenr", "required"),
         ("properties", [{**PLACE, "kommunenr": "46"}], "properties.0.kommunenr", "pattern"),
-        ("properties", [{**PLACE, "address": "\0"}], "properties.0", "string_unicode"),
         ("ukjent", "x", "ukjent", "unknown_field"),
     ],
 )

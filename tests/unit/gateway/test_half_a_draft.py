@@ -9,6 +9,7 @@ from gateway.portals.shared.form_fields import show_field
 from services.cases.contract.operations.drafts import CheckCase, SaveForm
 from services.cases.contract.types.catalogue import FieldView
 from services.cases.contract.types.drafts import CaseRef, Duplicate
+from services.cases.contract.types.enums import FieldType
 from services.cases.contract.types.forms import CheckView, FieldProblem
 from tests.unit.gateway.bus import Bus
 from tests.unit.gateway.cases import WORDS, show_case
@@ -93,3 +94,19 @@ async def test_a_case_like_this_one_is_told_of_where_the_place_is_written(
         show_case(bus, fields=[view], type=view.name.upper(), status="draft", waiting_on="firm")
         page = (await client.get(STEP, headers=by_cookie("kari"))).text
         assert ("2026/2, Storgata 5" in page) is (view is WHERE)
+
+
+@pytest.mark.parametrize("kind", ["rows", "properties"])
+async def test_a_row_removed_without_scripts_is_removed_from_the_draft(
+    client: AsyncClient, bus: Bus, kind: FieldType
+) -> None:
+    bus.open_session("kari", KARI)
+    columns = [FieldView(name="address", type="text", label=WORDS)] if kind == "rows" else []
+    field = FieldView(name="places", type=kind, label=WORDS, columns=columns)
+    draft = {"status": "draft", "waiting_on": "firm"}
+    bus.answer(SaveForm, show_case(bus, fields=[field], type=f"LESS-{kind.upper()}", **draft))
+    bus.answer(CheckCase, CheckView(complete=False, problems=[], steps_complete=[]))
+    typed = {f"places.{at}.address": f"Vei {at}" for at in range(3)} | {"version": "1"}
+    await client.post(STEP, data={**typed, "go": "remove:places:1"}, headers=by_cookie("kari"))
+    saved = bus.of(SaveForm)[-1].request.values["places"]
+    assert saved == [{"address": "Vei 0"}, {"address": "Vei 2"}]

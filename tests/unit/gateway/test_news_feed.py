@@ -33,3 +33,15 @@ async def test_titles_are_in_the_language_asked_for(
     titles = [item.findtext("title") for item in channel.iter("item")]
     assert titles == [TITLES[language], "Stengt kran"]
     assert channel.findtext("item/description") == TITLES[language]
+
+
+async def test_a_stored_control_character_leaves_the_feed_valid(
+    client: AsyncClient, bus: Bus
+) -> None:
+    title, lead = {"nb": "Stengt\x1b kran\uffff"}, {"nb": "to\vtre"}
+    row = NewsRow(slug="stengt", title=title, lead=lead, published_at=AT, updated_at=AT)
+    bus.answer(ListNews, NewsList(items=[row]))
+    answer = await client.get("/api/v1/news.rss")
+    channel = ElementTree.fromstring(answer.content)[0]  # noqa: S314 - our own feed
+    assert channel.findtext("item/title") == "Stengt kran"
+    assert channel.findtext("item/description") == "to\ntre"

@@ -80,7 +80,7 @@ def test_a_position_that_is_none_goes_on_to_be_refused_and_is_shown_again(writte
         ("60,3913; 5,3221", ("60.3913", "5.3221")),
         ("60 5", ("60", "5")),
         ("60.3913", None),
-        ("60.39130N 5.32210Ø", None),
+        ("60.39130N 5.32210Ø", ("60.39130", "5.32210")),
         ("", None),
     ],
 )

@@ -29,6 +29,7 @@ def refusals() -> Iterator[str]:
         "gateway.refusals",
         "services.chassis.messages.refusal",
         "services.chassis.db.inbox",
+        "services.chassis.db.parked_events",
     ):
         importlib.import_module(module)
     waiting = [Refusal]

@@ -17,7 +17,7 @@ NAME: TypeAdapter[str] = TypeAdapter(Name)
     [
         "kari@muffe.example",
         "kari.o'hara+sak@post.muffe.example",
-        "åse@rørlegger.example",
+        "ase@rørlegger.example",
         "a_b-c@muffe.example",
     ],
 )
@@ -36,10 +36,6 @@ def test_an_address_is_taken(address: str) -> None:
         "offer@muffe.example;x.example",
         "a,offer@muffe.example",
         "off\\er@muffe.example",
-        "offer\x7f@muffe.example",
-        "off\u200ber@muffe.example",
-        "offer@muffe.\u202eexample",
-        "offer@muffe\0.example",
         "to@tre@muffe.example",
         "offer @muffe.example",
         "offer@muffe",
@@ -49,6 +45,20 @@ def test_one_mailbox_under_many_names_is_refused(address: str) -> None:
     with pytest.raises(ValidationError) as refused:
         ADDRESS.validate_python(address)
     assert refused.value.errors()[0]["type"] == "string_pattern_mismatch"
+
+
+@pytest.mark.parametrize(
+    "address",
+    [
+        "offer\x7f@muffe.example",
+        "off\u200ber@muffe.example",
+        "offer@muffe.\u202eexample",
+        "offer@muffe\0.example",
+        "offer@\uff4duffe.example",
+    ],
+)
+def test_other_spellings_of_a_mailbox_are_normalised(address: str) -> None:
+    assert ADDRESS.validate_python(address) == "offer@muffe.example"
 
 
 @pytest.mark.parametrize(

@@ -2,9 +2,12 @@
 
 from __future__ import annotations
 
+from collections import defaultdict
+
 import pytest
 
 from services.notify.domain.text_length import parts
+from services.notify.messages.rendering import sms_of
 
 
 @pytest.mark.parametrize(
@@ -25,3 +28,14 @@ from services.notify.domain.text_length import parts
 )
 def test_a_text_is_paid_for_by_its_length_and_signs(text: str, count: int) -> None:
     assert parts(text) == count
+
+
+def test_a_phones_punctuation_does_not_multiply_the_parts() -> None:
+    typed = "Ola’s “kum” – «full»… 5\u202fm" + " vann" * 30
+    plain = 'Ola\'s "kum" - "full"... 5 m' + " vann" * 30
+    sent, expected = (
+        sms_of("incident_page", "nb", defaultdict(str, description=text)) for text in (typed, plain)
+    )
+    assert plain in expected
+    assert sent == expected
+    assert parts(sent) == 2

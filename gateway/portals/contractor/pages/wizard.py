@@ -17,7 +17,7 @@ from gateway.portals.contractor.saving import Written, save_beside_others
 from gateway.portals.contractor.step_files import drop_file, take_files
 from gateway.portals.contractor.step_page import Place, step_page
 from gateway.portals.shared.case_type import type_of
-from gateway.portals.shared.form_fields import filled_rows, read_step
+from gateway.portals.shared.form_fields import answered_rows, read_step
 from gateway.portals.shared.forms import (
     FAILURES,
     PostedForm,
@@ -64,8 +64,9 @@ async def save_step(request: Request, caller: Contractor, case_id: str, key: str
     try:
         drop_file(values, wanted)
         pressed = await press_row_button(request, form, here.step.fields)
-        if pressed and pressed.picked:
-            values[pressed.name] = filled_rows(pressed.rows)
+        if pressed and (pressed.picked or pressed.removed):
+            [kind] = [view.type for view in here.step.fields if view.name == pressed.name]
+            values[pressed.name] = answered_rows(kind, pressed.rows)
         refused = await take_files(request, caller, here, form, values)
         saved = await save_beside_others(caller, _draft_of_form(form, here, values))
     except FAILURES as failure:

@@ -2,10 +2,9 @@
 
 from __future__ import annotations
 
-from datetime import date
-
 from services.cases.contract.types.absences import Absences
 from services.chassis.messages import Command, Query
+from services.chassis.norway import Day
 
 
 class ListAbsences(Query[Absences]):
@@ -21,8 +20,8 @@ class AddAbsence(Command[Absences]):
 
     person_id: str
     stand_in_id: str
-    starts_on: date
-    ends_on: date
+    starts_on: Day
+    ends_on: Day
 
 
 class EndAbsence(Command[Absences]):

@@ -2,10 +2,12 @@
 
 from __future__ import annotations
 
+from typing import Annotated
+
 from pydantic import Field
 
 from services.cases.contract.types.catalogue import CaseTypeView, Catalogue, OldForm
-from services.chassis.messages import Command, Nothing, Query
+from services.chassis.messages import Command, Nothing, OneLine, Query
 
 
 class ListCaseTypes(Query[Catalogue]):
@@ -16,7 +18,7 @@ class ListCaseTypes(Query[Catalogue]):
     """
 
     utility: str
-    q: str = Field(default="", max_length=100)
+    q: Annotated[str, Field(max_length=100), OneLine] = ""
 
 
 class FindOldForm(Query[OldForm]):

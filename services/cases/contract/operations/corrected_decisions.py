@@ -2,11 +2,13 @@
 
 from __future__ import annotations
 
+from typing import Annotated
+
 from pydantic import Field
 
 from services.cases.contract.events.decisions import DecisionCorrected
 from services.cases.contract.types.moves import StaffMove
-from services.chassis.messages import Query
+from services.chassis.messages import Lines, Query
 
 
 class CorrectDecision(StaffMove):
@@ -16,10 +18,10 @@ class CorrectDecision(StaffMove):
     """
 
     action = "correct_decision"
-    conditions: list[str] | None = Field(default=None, max_length=30)
-    undocumented: list[str] | None = Field(default=None, max_length=30)
-    text: str | None = Field(default=None, min_length=3, max_length=20000)
-    reason: str = Field(min_length=3, max_length=2000)
+    conditions: list[Annotated[str, Lines]] | None = Field(default=None, max_length=30)
+    undocumented: list[Annotated[str, Lines]] | None = Field(default=None, max_length=30)
+    text: Annotated[str, Field(min_length=3, max_length=20000), Lines] | None = None
+    reason: Annotated[str, Field(min_length=3, max_length=2000), Lines]
     """What was mended; it stands in the letter."""
     appeal_anew: bool = False
     """The decision says something else now: the time to appeal begins again."""

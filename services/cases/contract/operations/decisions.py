@@ -2,12 +2,14 @@
 
 from __future__ import annotations
 
+from typing import Annotated
+
 from pydantic import Field
 
 from services.cases.contract.events.decisions import DecisionRecorded, StatementGiven
 from services.cases.contract.types.enums import Outcome
 from services.cases.contract.types.moves import Judgement, StaffMove
-from services.chassis.messages import Query
+from services.chassis.messages import Lines, Query
 
 
 class ProposeDecision(StaffMove):
@@ -19,10 +21,10 @@ class ProposeDecision(StaffMove):
 
     action = "propose_decision"
     outcome: Outcome
-    conditions: list[str] = Field(default=[], max_length=30)
-    undocumented: list[str] = Field(default=[], max_length=30)
+    conditions: list[Annotated[str, Lines]] = Field(default=[], max_length=30)
+    undocumented: list[Annotated[str, Lines]] = Field(default=[], max_length=30)
     """Conditions the firm does not have to document."""
-    text: str = Field(min_length=3, max_length=20000)
+    text: Annotated[str, Field(min_length=3, max_length=20000), Lines]
     sure: bool = False
     """It is meant, though the firm waits for an answer, or nobody can decide yet."""
 
@@ -40,7 +42,7 @@ class DeclineProposal(Judgement):
     """The approver sends it back."""
 
     action = "decline_proposal"
-    reason: str = Field(min_length=3, max_length=2000)
+    reason: Annotated[str, Field(min_length=3, max_length=2000), Lines]
 
 
 class TakeBackProposal(StaffMove):
@@ -54,9 +56,9 @@ class DecideCase(Judgement):
 
     action = "decide"
     outcome: Outcome | None = None
-    conditions: list[str] | None = Field(default=None, max_length=30)
-    undocumented: list[str] | None = Field(default=None, max_length=30)
-    text: str | None = Field(default=None, min_length=3, max_length=20000)
+    conditions: list[Annotated[str, Lines]] | None = Field(default=None, max_length=30)
+    undocumented: list[Annotated[str, Lines]] | None = Field(default=None, max_length=30)
+    text: Annotated[str, Field(min_length=3, max_length=20000), Lines] | None = None
     sure: bool = False
     """As in `ProposeDecision`."""
 
@@ -74,8 +76,8 @@ class AnswerStatement(StaffMove):
     """
 
     action = "answer_statement"
-    text: str = Field(min_length=3, max_length=20000)
-    conditions: list[str] = Field(default=[], max_length=30)
+    text: Annotated[str, Field(min_length=3, max_length=20000), Lines]
+    conditions: list[Annotated[str, Lines]] = Field(default=[], max_length=30)
     sure: bool = False
     """As in `ProposeDecision`."""
 

@@ -18,7 +18,7 @@ from services.cases.contract.types.deficiencies import (
 )
 from services.cases.contract.types.enums import Severity
 from services.cases.contract.types.moves import FirmMove, StaffMove
-from services.chassis.messages import Command, Query
+from services.chassis.messages import Command, Lines, Query
 from services.chassis.norway import Day
 
 
@@ -71,7 +71,7 @@ class SupplementCase(FirmMove):
 
     action = "supplement"
     answers: list[Answer] = Field(default=[], max_length=30)
-    text: str = Field(default="", max_length=4000)
+    text: Annotated[str, Field(max_length=4000), Lines] = ""
     """What is sent of its own accord."""
     document_ids: list[str] = Field(default=[], max_length=20)
 
@@ -80,7 +80,7 @@ class CloseUnanswered(StaffMove):
     """Close a case whose letter was not followed up; refuses ClosingNotAnnounced."""
 
     action = "close_unanswered"
-    reason: str = Field(min_length=3, max_length=2000)
+    reason: Annotated[str, Field(min_length=3, max_length=2000), Lines]
 
 
 class PreviewClosing(Query[CaseClosedUnanswered]):
@@ -96,7 +96,7 @@ class CloseUnansweredCases(Command[ClosingReport]):
     """
 
     case_ids: list[Annotated[str, Field(max_length=100)]] = Field(min_length=1, max_length=100)
-    reason: str = Field(min_length=3, max_length=2000)
+    reason: Annotated[str, Field(min_length=3, max_length=2000), Lines]
     dry_run: bool = False
     seconds: ClassVar[float] = 30.0
 

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from typing import Any
+from typing import Annotated, Any
 
 from pydantic import Field
 
@@ -10,7 +10,7 @@ from services.cases.contract.types.case import CaseView
 from services.cases.contract.types.drafts import DraftComparison, DraftVersions
 from services.cases.contract.types.forms import CheckView
 from services.cases.contract.types.moves import FirmMove
-from services.chassis.messages import Command, Nothing, Query
+from services.chassis.messages import Command, Lines, Nothing, OneLine, Query
 
 
 class CreateCase(Command[CaseView]):
@@ -18,10 +18,10 @@ class CreateCase(Command[CaseView]):
     NotForYourProfession, CaseNotFound for an earlier case one may not see."""
 
     type: str
-    title: str = Field(default="", max_length=200)
+    title: Annotated[str, Field(max_length=200), OneLine] = ""
     copy_of: str | None = Field(default=None, max_length=100)
     """A case of the firm whose answers are taken over where they still fit."""
-    reference_case: str | None = Field(default=None, max_length=100)
+    reference_case: Annotated[str, Field(max_length=100), OneLine] | None = None
     """A case of the firm this one follows on; place and client are taken over."""
 
 
@@ -36,7 +36,7 @@ class SaveForm(Command[CaseView]):
     case_id: str
     version: int
     values: dict[str, Any] = Field(max_length=200)
-    title: str | None = Field(default=None, max_length=200)
+    title: Annotated[str, Field(max_length=200), OneLine] | None = None
     page: str = Field(default="", max_length=40)
     """Names the open page that saves, so that it is not taken for another's (see CompareDraft)."""
 
@@ -95,4 +95,4 @@ class WithdrawCase(FirmMove):
     """The firm takes it back."""
 
     action = "withdraw"
-    reason: str = Field(default="", max_length=2000)
+    reason: Annotated[str, Field(max_length=2000), Lines] = ""

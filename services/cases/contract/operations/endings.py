@@ -2,9 +2,12 @@
 
 from __future__ import annotations
 
+from typing import Annotated
+
 from pydantic import Field
 
 from services.cases.contract.types.moves import FirmMove, Judgement, StaffMove
+from services.chassis.messages import Lines
 from services.chassis.norway import Day
 
 
@@ -15,7 +18,7 @@ class CloseCase(Judgement):
     """
 
     action = "close"
-    reason: str = Field(default="", max_length=2000)
+    reason: Annotated[str, Field(max_length=2000), Lines] = ""
     sure: bool = False
     """It is to end though water is off, somebody is to come, the open trench was not in order, or
     work or an answer is not done."""
@@ -25,7 +28,7 @@ class AcceptNotice(Judgement):
     """The utility takes note of a notice: it needs no decision, and the work may start."""
 
     action = "accept_notice"
-    reason: str = Field(default="", max_length=2000)
+    reason: Annotated[str, Field(max_length=2000), Lines] = ""
     """A remark to the firm."""
     sure: bool = False
     """As in `ProposeDecision`."""
@@ -35,7 +38,7 @@ class ReopenCase(StaffMove):
     """A leader opens a case again; the reason is logged."""
 
     action = "reopen"
-    reason: str = Field(min_length=3, max_length=2000)
+    reason: Annotated[str, Field(min_length=3, max_length=2000), Lines]
 
 
 class ReportStart(FirmMove):
@@ -55,6 +58,6 @@ class ExtendCase(StaffMove):
     action = "extend"
     until: Day
     """The last day; a weekend or holiday moves to the next working day."""
-    reason: str = Field(min_length=3, max_length=2000)
+    reason: Annotated[str, Field(min_length=3, max_length=2000), Lines]
     sure: bool = False
     """The date is meant, though it is more than twelve weeks after the limit."""

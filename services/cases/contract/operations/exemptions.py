@@ -2,11 +2,13 @@
 
 from __future__ import annotations
 
-from pydantic import AwareDatetime, Field
+from typing import Annotated
+
+from pydantic import Field
 
 from services.cases.contract.types.exemptions import ExemptionView
-from services.chassis.messages import Command, Nothing
-from services.chassis.norway import Orgnr
+from services.chassis.messages import Command, Lines, Nothing, OneLine
+from services.chassis.norway import Instant, Orgnr
 
 
 class GrantExemption(Command[ExemptionView]):
@@ -20,10 +22,10 @@ class GrantExemption(Command[ExemptionView]):
     freeze_id: str
     orgnr: Orgnr | None = None
     case_id: str | None = None
-    number: str | None = Field(default=None, max_length=40)
+    number: Annotated[str, Field(max_length=40), OneLine] | None = None
     """The case's own number, as people know it."""
-    reason: str = Field(min_length=3, max_length=2000)
-    ends_at: AwareDatetime | None = None
+    reason: Annotated[str, Field(min_length=3, max_length=2000), Lines]
+    ends_at: Instant | None = None
     """When the freeze ends unless an earlier instant is given."""
 
 

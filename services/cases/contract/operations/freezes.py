@@ -2,22 +2,25 @@
 
 from __future__ import annotations
 
-from pydantic import AwareDatetime, Field
+from typing import Annotated, Literal
 
-from services.cases.contract.types.enums import Switch, Texts
+from pydantic import Field
+
+from services.cases.contract.types.enums import Switch
 from services.cases.contract.types.freezes import FreezeView, FreezeWindows
-from services.chassis.messages import Command, Edit, Query
+from services.chassis.messages import Command, Edit, Lines, Query
+from services.chassis.norway import Instant
 
 
 class PlanFreeze(Command[FreezeView]):
     """An administrator plans a freeze window. Refuses BadInterval, FreezesOverlap."""
 
-    starts_at: AwareDatetime
-    ends_at: AwareDatetime
+    starts_at: Instant
+    ends_at: Instant
     blocks: list[Switch] = Field(min_length=1)
-    reason: Texts
+    reason: dict[Literal["nb", "nn", "en"], Annotated[str, Lines]]
     """In bokmål at least."""
-    announce_at: AwareDatetime | None = None
+    announce_at: Instant | None = None
     """When the public is told; at once unless a later instant is given."""
 
 
@@ -28,10 +31,10 @@ class ChangeFreeze(Edit[FreezeView]):
     """
 
     freeze_id: str
-    starts_at: AwareDatetime | None = None
-    ends_at: AwareDatetime | None = None
+    starts_at: Instant | None = None
+    ends_at: Instant | None = None
     blocks: list[Switch] | None = Field(default=None, min_length=1)
-    reason: Texts | None = None
+    reason: dict[Literal["nb", "nn", "en"], Annotated[str, Lines]] | None = None
     cancel: bool = False
 
 

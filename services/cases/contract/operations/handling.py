@@ -8,7 +8,7 @@ from pydantic import Field
 
 from services.cases.contract.types.handovers import Handovers
 from services.cases.contract.types.moves import StaffMove
-from services.chassis.messages import Command, Nothing
+from services.chassis.messages import Command, Nothing, OneLine
 from services.chassis.norway import Kommunenr
 
 
@@ -45,7 +45,7 @@ class ConfigureZone(Command[Nothing]):
 
     utility: str
     code: str
-    name: str
+    name: Annotated[str, OneLine]
     email: str
     phone: str
     kommunenr: Kommunenr

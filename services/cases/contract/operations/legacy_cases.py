@@ -15,7 +15,7 @@ from services.cases.contract.types.legacy_cases import (
     LegacyRows,
     StagedRows,
 )
-from services.chassis.messages import Command, Nothing, Query
+from services.chassis.messages import Command, Lines, Nothing, OneLine, Query
 
 Cell = Annotated[str, Field(max_length=10_000)]
 Written = Annotated[str, Field(min_length=1, max_length=200)]
@@ -45,7 +45,7 @@ class ListLegacyRows(Query[LegacyRows]):
 
     problem: LegacyFault | LegacyRemark | None = None
     column: LegacyColumn | None = None
-    q: str = Field(default="", max_length=60)
+    q: Annotated[str, Field(max_length=60), OneLine] = ""
     """The beginning of a number."""
     cursor: str = Field(default="", max_length=200)
     limit: int = Field(default=25, ge=1, le=100)
@@ -58,7 +58,7 @@ class MendLegacyRow(Command[LegacyRow]):
     """
 
     number: Number
-    cells: dict[LegacyColumn, Cell]
+    cells: dict[LegacyColumn, Annotated[Cell, Lines]]
 
 
 class ExplainLegacyWord(Command[Nothing]):

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from typing import Literal
+from typing import Annotated, Literal
 
 from pydantic import Field
 
@@ -13,7 +13,7 @@ from services.cases.contract.types.parties import (
     Invitations,
     PartyRight,
 )
-from services.chassis.messages import Command, Nothing, Query
+from services.chassis.messages import Command, Lines, Nothing, Query
 from services.chassis.norway import Orgnr
 
 
@@ -67,7 +67,7 @@ class TransferCase(Command[CaseView]):
 
     case_id: str
     orgnr: Orgnr
-    reason: str = Field(min_length=3, max_length=2000)
+    reason: Annotated[str, Field(min_length=3, max_length=2000), Lines]
     confirmations: list[Confirmation] = Field(default=[], max_length=2)
 
 

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from pydantic import AwareDatetime, Field
+from pydantic import Field
 
 from services.cases.contract.types.case import CaseView
 from services.cases.contract.types.publishing import (
@@ -12,6 +12,7 @@ from services.cases.contract.types.publishing import (
     TypeVersions,
 )
 from services.chassis.messages import Command, Query
+from services.chassis.norway import Instant
 
 LONGEST_SOURCE = 400_000
 """Characters; the longest type of the product is a tenth of it."""
@@ -43,7 +44,7 @@ class PublishTypeVersion(Command[TypeVersionRow]):
     """
 
     source: str = Field(max_length=LONGEST_SOURCE)
-    valid_from: AwareDatetime | None = None
+    valid_from: Instant | None = None
     """At once unless a later instant is given."""
 
 

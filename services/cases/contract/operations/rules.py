@@ -2,11 +2,12 @@
 
 from __future__ import annotations
 
-from pydantic import AwareDatetime, Field
+from pydantic import Field
 
 from services.cases.contract.types.duties import DutyCode
 from services.cases.contract.types.rules import FormAddress, RulesView, TransferPolicy, TypeCode
 from services.chassis.messages import Edit, Query
+from services.chassis.norway import Instant
 
 
 class GetRules(Query[RulesView]):
@@ -24,7 +25,7 @@ class SetRules(Edit[RulesView]):
 
     utility: str = ""
     """Named by the system; others set their own utility's."""
-    opens_at: AwareDatetime | None = None
+    opens_at: Instant | None = None
     transfer: TransferPolicy | None = None
     duty_forms: dict[DutyCode, FormAddress] | None = Field(default=None, max_length=20)
     """All of them: one that is left out is gone."""

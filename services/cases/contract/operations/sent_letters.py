@@ -7,6 +7,7 @@ from typing import Annotated
 from pydantic import Field
 
 from services.cases.contract.types.moves import Judgement, StaffMove
+from services.chassis.messages import Lines
 from services.chassis.norway import Day
 
 
@@ -18,14 +19,14 @@ class WaiveItems(StaffMove):
 
     action = "waive_items"
     item_ids: list[Annotated[str, Field(max_length=100)]] = Field(min_length=1, max_length=30)
-    reason: str = Field(min_length=3, max_length=2000)
+    reason: Annotated[str, Field(min_length=3, max_length=2000), Lines]
 
 
 class WithdrawLetter(StaffMove):
     """The utility does without all that is not answered yet, and the case goes on."""
 
     action = "withdraw_letter"
-    reason: str = Field(min_length=3, max_length=2000)
+    reason: Annotated[str, Field(min_length=3, max_length=2000), Lines]
 
 
 class SetAnswerDate(StaffMove):
@@ -36,7 +37,7 @@ class SetAnswerDate(StaffMove):
 
     action = "set_answer_date"
     due_on: Day
-    reason: str = Field(default="", max_length=2000)
+    reason: Annotated[str, Field(max_length=2000), Lines] = ""
     sure: bool = False
 
 

@@ -8,7 +8,7 @@ from pydantic import Field
 
 from services.cases.contract.types.case import CaseView
 from services.cases.contract.types.zones import Caseworkers, Ring, ZoneRange, Zones, ZoneSetup
-from services.chassis.messages import Command, Edit, OneLine, Query
+from services.chassis.messages import Command, Edit, Lines, OneLine, Query, ValidEmail
 from services.chassis.norway import ShownPhoneIfAny
 
 
@@ -27,8 +27,10 @@ class SetZone(Edit[ZoneSetup]):
 
     code: str = Field(pattern=r"^[a-z0-9-]{2,20}$")
     name: Annotated[str, Field(min_length=2, max_length=100), OneLine]
-    email: str = Field(default="", max_length=200, pattern=r"^(|[^@\s]+@[^@\s]+\.[^@\s]+)$")
-    phone: str = Field(default="", max_length=20)
+    email: Annotated[
+        str, Field(max_length=200, pattern=r"^(|[^@\s]+@[^@\s]+\.[^@\s]+)$"), ValidEmail, OneLine
+    ] = ""
+    phone: Annotated[str, Field(max_length=20), OneLine] = ""
     default_caseworker: str = Field(default="", max_length=100)
     """A person id; empty: nobody."""
     ranges: list[ZoneRange] = Field(default=[], max_length=500)
@@ -43,7 +45,9 @@ class SetZoneContact(Edit[ZoneSetup]):
 
     code: str = Field(min_length=1, max_length=40)
     phone: ShownPhoneIfAny = ""
-    email: str = Field(default="", max_length=200, pattern=r"^(|[^@\s]+@[^@\s]+\.[^@\s]+)$")
+    email: Annotated[
+        str, Field(max_length=200, pattern=r"^(|[^@\s]+@[^@\s]+\.[^@\s]+)$"), ValidEmail, OneLine
+    ] = ""
 
 
 class RouteCase(Command[CaseView]):
@@ -51,7 +55,7 @@ class RouteCase(Command[CaseView]):
 
     case_id: str
     zone: str = Field(min_length=1, max_length=40)
-    reason: str = Field(default="", max_length=1000)
+    reason: Annotated[str, Field(max_length=1000), Lines] = ""
 
 
 class ListCaseworkers(Query[Caseworkers]):

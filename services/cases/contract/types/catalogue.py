@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from datetime import datetime
-from typing import Any
+from typing import Annotated, Any
 
 from pydantic import Field
 
@@ -16,7 +16,7 @@ from services.cases.contract.types.enums import (
     Texts,
     Topic,
 )
-from services.chassis.messages import Message
+from services.chassis.messages import Message, OneLine
 
 
 class Choice(Message):
@@ -124,7 +124,7 @@ class CaseTypeSummary(Message):
 class OldForm(Message):
     """A form that used to be, and the type that took its place."""
 
-    address: str = Field(min_length=1, max_length=200)
+    address: Annotated[str, Field(min_length=1, max_length=200), OneLine]
     """The last part of its address, or its name."""
     code: str = Field(max_length=20)
 

@@ -3,13 +3,14 @@
 from __future__ import annotations
 
 from datetime import date, datetime
+from typing import Annotated
 
 from pydantic import Field
 
 from services.cases.contract.types.duties import DutyTerms
 from services.cases.contract.types.enums import ItemStatus, OrderKind, Texts
 from services.cases.contract.types.parties import CaseLink, FirmRef, PersonRef
-from services.chassis.messages import Message
+from services.chassis.messages import Lines, Message
 from services.chassis.messages.photos import Taken
 
 
@@ -141,4 +142,4 @@ class ReturnedItem(Message):
     """A part the utility sends back."""
 
     item: str = Field(max_length=60)
-    reason: str = Field(min_length=3, max_length=2000)
+    reason: Annotated[str, Field(min_length=3, max_length=2000), Lines]

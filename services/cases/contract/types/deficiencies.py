@@ -3,13 +3,13 @@
 from __future__ import annotations
 
 from datetime import date, datetime
-from typing import Any, Literal
+from typing import Annotated, Any, Literal
 
 from pydantic import Field
 
 from services.cases.contract.types.enums import DeficiencyReason, Severity, Texts
 from services.cases.contract.types.parties import FirmRef, PersonRef
-from services.chassis.messages import Message
+from services.chassis.messages import Lines, Message
 
 ItemCode = Literal[
     "missing_document", "replace_document", "correct_field", "clarify", "fee", "other"
@@ -32,7 +32,7 @@ class MissingItem(Message):
     code: ItemCode = "other"
     reason: DeficiencyReason = "other"
     """Why it is asked for; counted, so that a form step that is misunderstood is seen."""
-    text: str = Field(min_length=3, max_length=2000)
+    text: Annotated[str, Field(min_length=3, max_length=2000), Lines]
     target: str = ""
     """Field name or document id it is aimed at."""
     mark: PageMark | None = None
@@ -42,6 +42,7 @@ class MissingItem(Message):
 class ItemView(MissingItem):
     """A missing item with its answer."""
 
+    text: str = Field(min_length=3, max_length=2000)  # as stored, not normalised again
     item_id: str
     number: int
     state: Literal["open", "answered", "accepted", "cancelled"]
@@ -70,7 +71,7 @@ class Answer(Message):
     """The firm's answer to one item: a file, a corrected value, or why not."""
 
     item_id: str
-    text: str = Field(default="", max_length=4000)
+    text: Annotated[str, Field(max_length=4000), Lines] = ""
     document_ids: list[str] = Field(default=[], max_length=20)
     """Files; where the item is aimed at a field or a file of the form, they take its place."""
     value: Any = None

@@ -2,13 +2,13 @@
 
 from __future__ import annotations
 
-from typing import Literal
+from typing import Annotated, Literal
 
 from pydantic import Field
 
 from services.cases.contract.types.case import CaseRow
 from services.cases.contract.types.enums import Status, WaitingOn
-from services.chassis.messages import Message
+from services.chassis.messages import Message, OneLine
 
 Sort = Literal["-updated", "updated", "due", "-submitted"]
 
@@ -16,7 +16,7 @@ Sort = Literal["-updated", "updated", "due", "-submitted"]
 class CaseFilters(Message):
     """What narrows and sorts a list of cases."""
 
-    q: str = Field(default="", max_length=100)
+    q: Annotated[str, Field(max_length=100), OneLine] = ""
     status: list[Status] = []
     type: str = Field(default="", max_length=40)
     waiting_on: WaitingOn | Literal["somebody"] | None = None

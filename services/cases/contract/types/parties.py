@@ -3,12 +3,12 @@
 from __future__ import annotations
 
 from datetime import datetime
-from typing import Literal
+from typing import Annotated, Literal
 
 from pydantic import Field
 
 from services.cases.contract.types.enums import Texts
-from services.chassis.messages import Message
+from services.chassis.messages import Message, OneLine
 
 PartyRole = Literal["SOK", "PRO", "UTF"]
 """Ansvarlig søker, prosjekterende, utførende: the words of plan- og bygningsloven chapter 23."""
@@ -126,6 +126,6 @@ class Confirmation(Message):
     """How a firm said that it agrees to a transfer."""
 
     side: Literal["former", "new"]
-    by: str = Field(min_length=2, max_length=100)
+    by: Annotated[str, Field(min_length=2, max_length=100), OneLine]
     """The name of who said so for the firm."""
     how: Literal["letter", "email", "phone", "meeting", "portal"]

@@ -2,17 +2,17 @@
 
 from __future__ import annotations
 
-from typing import Literal
+from typing import Annotated, Literal
 
 from pydantic import Field
 
-from services.chassis.messages import Command, Edit, Query
+from services.chassis.messages import Command, Edit, OneLine, Query
 from services.chassis.norway import Orgnr
 from services.identity.contract.operations.origin import Caller
 from services.identity.contract.types.enums import FirmName, FirmStatus, FreeText, Reason
 from services.identity.contract.types.firms import (
+    EnteredEmails,
     FirmContact,
-    FirmEmails,
     FirmHit,
     FirmHits,
     FirmPage,
@@ -26,7 +26,7 @@ from services.identity.contract.types.trades import TradeCode
 class FindFirms(Query[FirmHits]):
     """ "Finn mitt firma": by name, tolerant of spelling, or by organisation number (public)."""
 
-    q: str = Field(min_length=2, max_length=100)
+    q: Annotated[str, Field(min_length=2, max_length=100), OneLine]
     utility: str
     caller: Caller = Caller()
 
@@ -66,7 +66,7 @@ class ListFirms(Query[FirmPage]):
 
     status: FirmStatus | None = None
     """Among those that wait are firms whose new name or profession does."""
-    q: str = Field(default="", max_length=100)
+    q: Annotated[str, Field(max_length=100), OneLine] = ""
     """A part of the name, or the beginning of the number."""
     warned: bool = False
     """Only those the register has a warning about."""
@@ -164,6 +164,6 @@ class ImportFirm(Command[FirmView]):
     utility: str
     orgnr: Orgnr
     firm: NewFirm
-    emails: FirmEmails | None = None
+    emails: EnteredEmails | None = None
     professions: list[TradeCode]
     status: Literal["waiting", "approved"] = "approved"

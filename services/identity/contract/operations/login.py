@@ -6,7 +6,7 @@ from typing import ClassVar
 
 from pydantic import Field
 
-from services.chassis.messages import Command, Email, Nothing
+from services.chassis.messages import Command, Nothing, StoredEmail
 from services.chassis.norway import Mobile
 from services.identity.contract.operations.origin import Caller
 from services.identity.contract.types.enums import FactorMethod, Portal, SecretText
@@ -23,7 +23,7 @@ class BeginLogin(Command[LoginStep]):
 
     heavy: ClassVar[bool] = True
     secret_reply: ClassVar[bool] = True
-    email: Email
+    email: StoredEmail
     password: SecretText
     portal: Portal
     utility: str

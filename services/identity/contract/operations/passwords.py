@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import ClassVar
 
-from services.chassis.messages import Command, Email, Nothing
+from services.chassis.messages import Command, Nothing, StoredEmail
 from services.identity.contract.operations.origin import Caller
 from services.identity.contract.types.enums import Portal, SecretText
 
@@ -26,7 +26,7 @@ class AskPasswordReset(Command[Nothing]):
     Refuses TooManySends, counted against the network address alone.
     """
 
-    email: Email
+    email: StoredEmail
     portal: Portal
     utility: str
     caller: Caller = Caller()

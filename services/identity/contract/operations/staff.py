@@ -2,9 +2,11 @@
 
 from __future__ import annotations
 
+from typing import Annotated
+
 from pydantic import Field
 
-from services.chassis.messages import Command, Edit, Nothing, Query
+from services.chassis.messages import Command, Edit, Nothing, OneLine, Query
 from services.identity.contract.types.enums import StaffRole
 from services.identity.contract.types.users import (
     IdentityCheck,
@@ -20,7 +22,7 @@ from services.identity.contract.types.users import (
 class ListStaff(Query[StaffPage]):
     """The staff of the utility."""
 
-    q: str = Field(default="", max_length=100)
+    q: Annotated[str, Field(max_length=100), OneLine] = ""
     person_id: str = ""
     role: StaffRole | None = None
     state: UserState | None = None

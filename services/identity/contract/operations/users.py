@@ -2,9 +2,11 @@
 
 from __future__ import annotations
 
+from typing import Annotated
+
 from pydantic import Field
 
-from services.chassis.messages import Command, Edit, Nothing, Query
+from services.chassis.messages import Command, Edit, Nothing, OneLine, Query
 from services.identity.contract.types.enums import FirmRole
 from services.identity.contract.types.users import (
     FirmRoles,
@@ -18,7 +20,7 @@ from services.identity.contract.types.users import (
 class ListUsers(Query[UserPage]):
     """People of one's own firm; for staff those of every firm at the utility, or of one."""
 
-    q: str = Field(default="", max_length=100)
+    q: Annotated[str, Field(max_length=100), OneLine] = ""
     """Part of a name, an address, or a firm's name."""
     firm_id: str = ""
     person_id: str = ""

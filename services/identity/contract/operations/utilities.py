@@ -4,10 +4,10 @@ from __future__ import annotations
 
 from typing import Annotated
 
-from pydantic import AwareDatetime, Field
+from pydantic import Field
 
-from services.chassis.messages import Command, Edit, OneLine, Query
-from services.chassis.norway import NoNationalId
+from services.chassis.messages import Command, Edit, Lines, OneLine, Query
+from services.chassis.norway import Instant, NoNationalId
 from services.identity.contract.types.enums import Language, Name
 from services.identity.contract.types.trades import TradeCode
 from services.identity.contract.types.utilities import (
@@ -24,7 +24,7 @@ from services.identity.contract.types.utilities import (
 )
 
 MOST_LOGO = 140_000
-Explanation = Annotated[str, Field(min_length=1, max_length=1000), NoNationalId]
+Explanation = Annotated[str, Field(min_length=1, max_length=1000), NoNationalId, Lines]
 
 
 class ListUtilities(Query[Utilities]):
@@ -84,7 +84,7 @@ class SetTwoFactorPolicy(Edit[TwoFactorPolicy]):
     `seen` is the version of the utility. Refuses RoleMissing, ExplanationMissing, Overtaken.
     """
 
-    since: AwareDatetime | None = None
+    since: Instant | None = None
     why: dict[Language, Explanation] = {}
     """Empty: the portal's own words."""
 

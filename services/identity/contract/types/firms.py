@@ -5,9 +5,9 @@ from __future__ import annotations
 from datetime import datetime
 from typing import Annotated
 
-from pydantic import Field
+from pydantic import AfterValidator, Field, TypeAdapter
 
-from services.chassis.messages import Email, Message, OneLine
+from services.chassis.messages import Email, Message, OneLine, StoredEmail
 from services.chassis.norway import NoNationalId, Orgnr, Phone
 from services.identity.contract.types.enums import FirmName, FirmRole, FirmStatus, Language
 from services.identity.contract.types.registry import RegistryAnswer, SimilarFirm
@@ -17,19 +17,38 @@ from services.identity.contract.types.trades import Profession
 class FirmEmails(Message):
     """E-mail addresses by purpose."""
 
-    post: Email
-    invoice: Email | None = None
-    contact: Email | None = None
+    post: StoredEmail
+    invoice: StoredEmail | None = None
+    contact: StoredEmail | None = None
     """Whom the utility writes to about the firm itself."""
 
 
-class NewFirm(Message):
-    """A firm as its first administrator describes it."""
+_BY_PURPOSE = TypeAdapter(dict[str, Email])
+
+
+def _valid(emails: FirmEmails) -> FirmEmails:
+    return emails.model_copy(
+        update=_BY_PURPOSE.validate_python(emails.model_dump(exclude_none=True))
+    )
+
+
+EnteredEmails = Annotated[FirmEmails, AfterValidator(_valid)]
+"""Addresses in a request. `FirmEmails` alone also loads what earlier releases stored."""
+
+
+class FirmDetails(Message):
+    """A firm's own description, as stored with a pending registration."""
 
     name: FirmName
     municipality: Annotated[str, Field(min_length=2, max_length=60), NoNationalId, OneLine]
     phone: Phone
     emails: FirmEmails
+
+
+class NewFirm(FirmDetails):
+    """A firm as its first administrator describes it."""
+
+    emails: EnteredEmails
 
 
 class FirmHit(Message):

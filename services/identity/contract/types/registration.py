@@ -7,7 +7,7 @@ from typing import Annotated
 from pydantic import AfterValidator, Field
 from pydantic_core import PydanticCustomError
 
-from services.chassis.messages import Email, Message
+from services.chassis.messages import Email, Message, OneLine
 from services.chassis.norway import Mobile, parse_orgnr
 from services.identity.contract.types.enums import FirmStatus, Language, Name, NewPassword
 from services.identity.contract.types.users import AccountWarning
@@ -30,7 +30,7 @@ def _parse(number: str) -> str:
 
 
 FirmNumber = Annotated[
-    str, Field(min_length=1, max_length=40, examples=["123456785"]), AfterValidator(_parse)
+    str, Field(min_length=1, max_length=40, examples=["123456785"]), AfterValidator(_parse), OneLine
 ]
 """An organisation number, or what may be a private person's, who is told where to go."""
 

@@ -2,11 +2,11 @@
 
 from __future__ import annotations
 
-from typing import Literal
+from typing import Annotated, Literal
 
 from pydantic import Field
 
-from services.chassis.messages import Command
+from services.chassis.messages import Command, Lines
 from services.notify.contract.types.incidents import ClosedIncidents, IncidentCause, IncidentRow
 
 
@@ -19,7 +19,7 @@ class ResolveIncident(Command[IncidentRow]):
     reference: str
     water: Literal["on", "stays_off"] | None = None
     cause: IncidentCause = "unknown"
-    note: str = Field(min_length=3, max_length=4000)
+    note: Annotated[str, Field(min_length=3, max_length=4000), Lines]
 
 
 class ResolveSource(Command[ClosedIncidents]):
@@ -32,7 +32,7 @@ class ResolveSource(Command[ClosedIncidents]):
     only: list[str] | None = Field(default=None, min_length=1, max_length=200)
     """These of them; None: all, also those that came since one looked."""
     cause: IncidentCause = "false_report"
-    note: str = Field(min_length=3, max_length=4000)
+    note: Annotated[str, Field(min_length=3, max_length=4000), Lines]
 
 
 class ReopenIncident(Command[IncidentRow]):

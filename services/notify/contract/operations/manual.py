@@ -2,11 +2,11 @@
 
 from __future__ import annotations
 
-from typing import Annotated
+from typing import Annotated, Literal
 
 from pydantic import Field
 
-from services.chassis.messages import Command, Edit, Nothing, OneLine, Query
+from services.chassis.messages import Command, Edit, Lines, Markdown, Nothing, OneLine, Query
 from services.notify.contract.types.manual import (
     ChapterSlug,
     ManualChapter,
@@ -15,7 +15,6 @@ from services.notify.contract.types.manual import (
     ManualQuestions,
     ManualVersions,
 )
-from services.notify.contract.types.texts import Texts
 
 Words = Annotated[str, Field(max_length=200), OneLine]
 
@@ -42,9 +41,9 @@ class WriteManualChapter(Edit[ManualChapter]):
     slug: ChapterSlug
     portal: ManualPortal = "contractor"
     part: str = Field(default="", max_length=40)
-    title: Texts
-    text: Texts
-    asked_as: Texts = {}
+    title: dict[Literal["nb", "nn", "en"], Annotated[str, OneLine]]
+    text: dict[Literal["nb", "nn", "en"], Annotated[str, Markdown]]
+    asked_as: dict[Literal["nb", "nn", "en"], Annotated[str, Lines]] = {}
     shipped: str = Field(default="", max_length=64)
 
 

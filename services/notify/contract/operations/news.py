@@ -3,12 +3,13 @@
 from __future__ import annotations
 
 from datetime import datetime
+from typing import Annotated, Literal
 
 from pydantic import Field
 
-from services.chassis.messages import Command, Edit, Query
+from services.chassis.messages import Command, Edit, Lines, Markdown, OneLine, Query
+from services.chassis.norway import PossibleYear
 from services.notify.contract.types.news import NewsList, NewsView
-from services.notify.contract.types.texts import Texts
 
 
 class ListNews(Query[NewsList]):
@@ -32,11 +33,11 @@ class WriteNews(Edit[NewsView]):
 
     slug: str = Field(default="", pattern="^([a-z0-9-]{3,80})?$")
     """Its lasting address; a new post without one gets it from its title."""
-    title: Texts
-    lead: Texts
-    body: Texts
+    title: dict[Literal["nb", "nn", "en"], Annotated[str, OneLine]]
+    lead: dict[Literal["nb", "nn", "en"], Annotated[str, Lines]]
+    body: dict[Literal["nb", "nn", "en"], Annotated[str, Markdown]]
     new: bool = True
-    correction: Texts = {}
+    correction: dict[Literal["nb", "nn", "en"], Annotated[str, Lines]] = {}
     """What is put right, if readers shall be told; of a post nobody has read there is nothing."""
 
 
@@ -44,7 +45,7 @@ class PublishNews(Command[NewsView]):
     """Make it public, dated now or as given, and mail it to each once."""
 
     slug: str
-    published_at: datetime | None = None
+    published_at: Annotated[datetime, PossibleYear] | None = None
     professions: list[str] = []
     """Approved firms of these have it by mail as well, of others later; subscribers always do."""
 

@@ -4,10 +4,10 @@ from __future__ import annotations
 
 from typing import Annotated, Literal
 
-from pydantic import AwareDatetime, Field
+from pydantic import Field
 
 from services.chassis.messages import Command, Edit, Lines, Nothing, OneLine, Query
-from services.chassis.norway import NoNationalId
+from services.chassis.norway import Instant, NoNationalId
 from services.notify.contract.types.public_notices import (
     PublicNoticeKind,
     PublicNotices,
@@ -56,8 +56,8 @@ class WritePublicNotice(Edit[PublicNoticeView]):
     kind: PublicNoticeKind
     area: Area
     shapes: Annotated[list[Shape], Field(max_length=10)] = []
-    starts_at: AwareDatetime | None = None
-    ends_at: AwareDatetime | None = None
+    starts_at: Instant | None = None
+    ends_at: Instant | None = None
     note: dict[Literal["nb", "nn", "en"], Note] = {}
 
 

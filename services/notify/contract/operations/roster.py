@@ -7,6 +7,7 @@ from datetime import date
 from pydantic import AwareDatetime, Field
 
 from services.chassis.messages import Command, Edit, Nothing, Query
+from services.chassis.norway import Instant
 from services.notify.contract.types.on_call import DutyLine, Watches
 from services.notify.contract.types.roster import (
     NewRotation,
@@ -54,8 +55,8 @@ class MakeOverride(Command[OverrideView]):
     """Somebody takes the line over for a while. Refuses BadInterval, NotADutyOfficer."""
 
     line: DutyLine
-    starts_at: AwareDatetime
-    ends_at: AwareDatetime
+    starts_at: Instant
+    ends_at: Instant
     person_id: Person
 
 

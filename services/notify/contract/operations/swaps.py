@@ -4,9 +4,8 @@ from __future__ import annotations
 
 from typing import Literal
 
-from pydantic import AwareDatetime
-
 from services.chassis.messages import Command, Nothing
+from services.chassis.norway import Instant
 from services.notify.contract.types.on_call import DutyLine
 from services.notify.contract.types.roster import Person, SwapView
 
@@ -18,12 +17,12 @@ class AskSwap(Command[SwapView]):
     """
 
     line: DutyLine
-    starts_at: AwareDatetime
-    ends_at: AwareDatetime
+    starts_at: Instant
+    ends_at: Instant
     person_id: Person
     return_line: DutyLine | None = None
-    return_starts_at: AwareDatetime | None = None
-    return_ends_at: AwareDatetime | None = None
+    return_starts_at: Instant | None = None
+    return_ends_at: Instant | None = None
 
 
 class AnswerSwap(Command[Nothing]):

@@ -7,7 +7,7 @@ from typing import Annotated, Literal
 
 from pydantic import Field
 
-from services.chassis.messages import Message, OneLine, version_of
+from services.chassis.messages import Message, OneLine, ValidEmail, version_of
 from services.chassis.norway import NoNationalId, ShownPhoneIfAny
 
 ContactPurpose = Literal[
@@ -35,7 +35,12 @@ class NewContactPoint(Message):
     purpose: ContactPurpose
     name: Annotated[str, Field(min_length=2, max_length=120), NoNationalId, OneLine]
     phone: ShownPhoneIfAny = ""
-    email: str = Field(default="", pattern=r"^$|^[^@\s]{1,64}@[^@\s]+\.[^@\s]{2,}$", max_length=254)
+    email: Annotated[
+        str,
+        Field(pattern=r"^$|^[^@\s]{1,64}@[^@\s]+\.[^@\s]{2,}$", max_length=254),
+        ValidEmail,
+        OneLine,
+    ] = ""
     hours: Annotated[str, Field(max_length=100), NoNationalId, OneLine] = ""
 
 

@@ -8,7 +8,7 @@ from typing import Annotated, Literal
 from pydantic import Field
 
 from services.chassis.messages import Message
-from services.chassis.norway import ClockTime
+from services.chassis.norway import ClockTime, Day
 from services.notify.contract.types.on_call import DutyLine, PersonOnCall, Watch
 
 Person = Annotated[str, Field(min_length=1, max_length=64)]
@@ -17,7 +17,7 @@ Person = Annotated[str, Field(min_length=1, max_length=64)]
 class NewRotation(Message):
     """People who take turns from a day on, until the line's next rotation begins."""
 
-    begins_on: date
+    begins_on: Day
     hand_over: ClockTime
     """Of every turn, as clocks in Norway show it."""
     days: Literal[1, 7]

@@ -43,7 +43,7 @@ def test_a_firm_across_the_border_may_have_its_own_number() -> None:
         "5556781",
         "555678155",
         "12345678",
-        "tlf 55567815",
+        "ring 55567815",
         "55567815 ext. 12",
         "+999 55567815",
         "+",

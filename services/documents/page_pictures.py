@@ -50,6 +50,7 @@ class Drawn(Message):
     height: int = Field(ge=1, lt=2**31)
     lengths: list[int]
     """Of the pictures, in bytes."""
+    is_blank: bool
 
 
 def can_be_shown(row: Document) -> bool:
@@ -119,7 +120,9 @@ def draw_page(work: Work, row: Document, page: int, size: PageSize) -> None:
         key = pages.page_key(sha256, page, each)
         objects().put(key, [picture], len(picture))
         facts = {"key": key, "width": drawn.width, "height": drawn.height}
-        pages.keep(work.session, sha256=sha256, page=page, size=each, **facts)
+        pages.keep(
+            work.session, sha256=sha256, page=page, size=each, is_blank=drawn.is_blank, **facts
+        )
     pages.count(work.session, sha256, min(drawn.pages, MOST_PAGES))
 
 
@@ -148,6 +151,6 @@ def _enter_failure(work: Work, sha256: str, page: int, size: PageSize) -> None:
     instead = smaller or PagePicture(key="", width=0, height=0)
     facts = {"key": instead.key, "width": instead.width, "height": instead.height}
     for each in TOGETHER[size]:
-        pages.keep(work.session, sha256=sha256, page=page, size=each, **facts)
+        pages.keep(work.session, sha256=sha256, page=page, size=each, is_blank=False, **facts)
     if page == 1 and size in ("small", "page"):
         pages.count(work.session, sha256, 0)

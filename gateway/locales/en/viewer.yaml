@@ -11,6 +11,7 @@ viewer:
   sheet: "{name}, page {page}. Scroll with the arrow keys."
   picture: 'Picture of page {page} of {name}. Choose "Read as text" to have it read aloud.'
   not_shown: This file cannot be shown here. Download it.
+  blank: This page looks blank. If it should have content, download the file and open it in another program.
   dwg: DWG cannot be shown here. PDF and DXF can.
   measure: Measure
   measure_help: 'Press both ends of something whose length you know, and type it. After that each new line gets its length. With the keyboard: choose the drawing, move the cross with the arrow keys and set the point with Enter.'

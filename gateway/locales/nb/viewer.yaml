@@ -11,6 +11,7 @@ viewer:
   sheet: "{name}, side {page}. Bla med piltastene."
   picture: 'Bilde av side {page} av {name}. Velg «Les som tekst» for å få den lest opp.'
   not_shown: Denne filen kan ikke vises her. Last den ned.
+  blank: Denne siden ser tom ut. Skal den ha innhold, kan du laste ned filen og åpne den i et annet program.
   dwg: DWG kan ikke vises her. PDF og DXF kan.
   measure: Mål
   measure_help: 'Trykk på begge ender av noe du vet lengden av, og skriv den. Etterpå får hver ny strek sin lengde. Med tastaturet: velg tegningen, flytt krysset med piltastene og sett punktet med Enter.'

@@ -11,6 +11,7 @@ viewer:
   sheet: "{name}, side {page}. Bla med piltastane."
   picture: 'Bilete av side {page} av {name}. Vel «Les som tekst» for å få ho lesen opp.'
   not_shown: Denne fila kan ikkje visast her. Last ho ned.
+  blank: Denne sida ser tom ut. Skal ho ha innhald, kan du laste ned fila og opne ho i eit anna program.
   dwg: DWG kan ikkje visast her. PDF og DXF kan.
   measure: Mål
   measure_help: 'Trykk på begge endane av noko du veit lengda av, og skriv ho. Etterpå får kvar ny strek si lengd. Med tastaturet: vel teikninga, flytt krysset med piltastane og set punktet med Enter.'

@@ -24,3 +24,5 @@ class OpenedPage(Message):
     """Of the page itself: their ratio is what counts."""
     is_new: bool = False
     """Nobody has looked at the page yet; `DrawPage` does."""
+    is_blank: bool = False
+    """Nothing is visible in the picture: the page is empty, or could not be rendered."""

@@ -9,6 +9,7 @@ from dataclasses import dataclass
 from typing import BinaryIO, Literal, cast
 
 import pikepdf
+import pypdfium2
 from PIL import Image
 
 from services.documents.inspection.banner import add_banner
@@ -42,12 +43,19 @@ def _pages(file: BinaryIO, part: Part) -> int:
         return 1
     try:
         return len(_open(file, part).pages)
-    except pikepdf.PdfError:
+    except (pikepdf.PdfError, pypdfium2.PdfiumError):
         return 0
 
 
 def _open(file: BinaryIO, part: Part) -> pikepdf.Pdf:
-    return pikepdf.open(cast(BinaryIO, _Window(file, part)))
+    try:
+        return pikepdf.open(cast(BinaryIO, _Window(file, part)))
+    except pikepdf.QpdfRuntimeError:
+        # qpdf opens /dev/urandom to check an AES-256 password, which this process cannot.
+        decrypted = io.BytesIO()
+        document = pypdfium2.PdfDocument(_Window(file, part).read())
+        document.save(decrypted, flags=pypdfium2.raw.FPDF_REMOVE_SECURITY)
+        return pikepdf.open(decrypted)
 
 
 def bind(file: BinaryIO, parts: Iterable[Part], out: BinaryIO) -> None:

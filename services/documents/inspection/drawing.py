@@ -6,6 +6,7 @@ One sheet shows the whole model, as large as A1 where it is longest.
 from __future__ import annotations
 
 from collections.abc import Iterable, Sequence
+from contextlib import suppress
 from pathlib import Path
 from typing import Any
 
@@ -16,6 +17,8 @@ from ezdxf.addons.drawing.config import BackgroundPolicy, Configuration, ImagePo
 from ezdxf.addons.drawing.frontend import Frontend
 from ezdxf.addons.drawing.properties import BackendProperties, RenderContext
 from ezdxf.addons.drawing.recorder import Player, Recorder
+from ezdxf.document import Drawing
+from ezdxf.lldxf.const import DXFValueError
 from ezdxf.math import Matrix44, Vec2
 from ezdxf.path import Command
 
@@ -24,21 +27,40 @@ LONGEST_SIDE = 841 * POINTS_A_MM
 MARGIN = 10 * POINTS_A_MM
 THINNEST = 0.13
 """Millimetres."""
+WHITE = "1.00 1.00 1.00"
 PASS_OVER: Any = lambda *_: None  # noqa: E731 - takes whatever is said of what no sheet shows
 
 
 def main() -> None:
     """Raises what the reader raises, and ValueError when nothing is drawn in it."""
     document, _ = recover.readfile("document.dxf")
-    drawn, lines = Recorder(), _Lines()
-    looks = Configuration(background_policy=BackgroundPolicy.WHITE, image_policy=ImagePolicy.IGNORE)
-    Frontend(RenderContext(document), drawn, config=looks).draw_layout(document.modelspace())
-    player = drawn.player()
+    _define_missing_layers(document)
+    player, lines = _record(document), _Lines()
     size = _place(player)
     player.replay(lines)
     sheet = pikepdf.new()
     sheet.add_blank_page(page_size=size).contents_add("\n".join(lines.drawn).encode())
     sheet.save(Path("document.pdf"))
+
+
+def _define_missing_layers(document: Drawing) -> None:
+    """A DXF need not have a layer table, and ezdxf draws an undefined layer in white."""
+    used = {each.dxf.layer for each in document.entitydb.values() if each.dxf.hasattr("layer")}
+    for name in used:
+        if name not in document.layers:
+            with suppress(DXFValueError):  # not a legal name; `_pen` still makes its lines visible
+                document.layers.add(name)
+
+
+def _record(document: Drawing) -> Player:
+    """Draw the model space, or the first sheet with content when the model is empty."""
+    looks = Configuration(background_policy=BackgroundPolicy.WHITE, image_policy=ImagePolicy.IGNORE)
+    for name in document.layout_names_in_taborder():
+        drawn = Recorder()
+        Frontend(RenderContext(document), drawn, config=looks).draw_layout(document.layout(name))
+        if drawn.player().bbox().has_data:
+            return drawn.player()
+    raise ValueError("nothing is drawn")
 
 
 def _place(player: Player) -> tuple[float, float]:
@@ -47,8 +69,6 @@ def _place(player: Player) -> tuple[float, float]:
     PDFs do not hold metres from the equator exactly.
     """
     box = player.bbox()
-    if not box.has_data:
-        raise ValueError("nothing is drawn")
     scale = LONGEST_SIDE / (max(box.size.x, box.size.y) or 1)
     size = box.size.x * scale + 2 * MARGIN, box.size.y * scale + 2 * MARGIN
     to_corner = Matrix44.translate(-box.extmin.x, -box.extmin.y, 0)
@@ -102,7 +122,8 @@ def _colour(properties: BackendProperties) -> str:
 
 def _pen(properties: BackendProperties) -> str:
     width = max(properties.lineweight, THINNEST) * POINTS_A_MM
-    return f"{_colour(properties)} RG {width:.2f} w"
+    colour = _colour(properties)
+    return f"{'0 0 0' if colour == WHITE else colour} RG {width:.2f} w"  # meant for a dark screen
 
 
 def _outline(path: BkPath2d) -> str:

@@ -6,6 +6,7 @@ takes milliseconds, and the child ends with its verdict. What a file does to its
 
 from __future__ import annotations
 
+import gc
 import json
 import os
 import resource
@@ -30,6 +31,10 @@ MAX_REQUEST_BYTES = 128 * 1024
 """As long as that of a case of many documents, with their names."""
 CPU_SECONDS = 5
 """The largest honest photo (a progressive one of 80 megapixels and 30 MB) takes two."""
+CPU_SECONDS_TO_DRAW = {"heic": 15, "tiff": 15}
+"""A HEIC of 48 megapixels, or an A0 scan, takes about five."""
+SURVEY_BYTES_A_SECOND = 2 * 1024 * 1024
+"""A survey gets one more second for each such share of its size; parsing is twice as fast."""
 NICENESS = 10
 """Hostile files hold up no answer: the processor is theirs when nobody else wants it."""
 MEMORY = 640 * 1024 * 1024
@@ -72,7 +77,7 @@ def _serve(requests: socket.socket, request: bytes, file: int, reply: int) -> No
             if "pdf_of" in about:  # other programs open files: they are confined by themselves
                 _convert(opened, reply, about["pdf_of"])
                 return
-            confine()
+            confine(_cpu_seconds(about))
             if "page" in about:
                 _write(reply, _draw(opened, **about))
             elif "parts" in about:
@@ -84,6 +89,13 @@ def _serve(requests: socket.socket, request: bytes, file: int, reply: int) -> No
     _, status = os.waitpid(child, 0)
     if os.WIFSIGNALED(status) and os.WTERMSIG(status) == signal.SIGXCPU:
         os.write(reply, b"too_complex")
+
+
+def _cpu_seconds(about: dict[str, Any]) -> int:
+    if "page" in about:
+        return CPU_SECONDS_TO_DRAW.get(about["format"], CPU_SECONDS)
+    survey_bytes: int = about["size"] if about.get("expected") else 0
+    return CPU_SECONDS + min(survey_bytes, survey.MOST_BYTES) // SURVEY_BYTES_A_SECOND
 
 
 def _inspect(subject: Subject, reply: int) -> None:
@@ -140,6 +152,7 @@ def _survey(subject: Subject, expected: Expected) -> bytes:
     """The report as JSON, or the name of what went wrong."""
     subject.file.seek(0)
     content = subject.file.read(survey.MOST_BYTES + 1)
+    gc.disable()  # a survey is many small objects without cycles, and this process ends soon
     try:
         return json.dumps(survey.read_survey(content, subject.format or "", expected)).encode()
     except (MemoryError, RecursionError):
@@ -153,13 +166,13 @@ def _write(reply: int, said: bytes) -> None:
         said = said[os.write(reply, said) :]
 
 
-def confine() -> None:
+def confine(cpu_seconds: int = CPU_SECONDS) -> None:
     """Leave this process time and memory for one file, and nothing else of the machine.
 
     It can open neither file nor connection from here on, and write to no file it has.
     """
     os.closerange(0, 3)
-    resource.setrlimit(resource.RLIMIT_CPU, (CPU_SECONDS, CPU_SECONDS + 1))
+    resource.setrlimit(resource.RLIMIT_CPU, (cpu_seconds, cpu_seconds + 1))
     resource.setrlimit(resource.RLIMIT_AS, (MEMORY, MEMORY))
     for none in (resource.RLIMIT_FSIZE, resource.RLIMIT_CORE, resource.RLIMIT_NOFILE):
         resource.setrlimit(none, (0, 0))

@@ -6,23 +6,29 @@ import struct
 
 from PIL import Image
 
+from services.documents.inspection import heif
 from services.documents.inspection.jpeg import MAX_SCANS, scans
 from services.documents.inspection.subject import Rejected, Subject
 
 MAX_PIXELS = 80_000_000
+MAX_GREY_PIXELS = 160_000_000
+"""For one byte per pixel: an A0 scan at 300 dpi has 140 million."""
 _OPENED = {"jpeg": "JPEG", "png": "PNG", "tiff": "TIFF"}
 _SMALLEST = (64, 64)
 Image.MAX_IMAGE_PIXELS = None  # measured here, before anything is decoded
 
 
 def image(subject: Subject) -> None:
-    """Rejects as `too_large_image` above 80 megapixels, as `too_complex` a JPEG drawn too often,
-    as `unreadable` what is broken.
+    """Rejects as `too_large_image` above the pixel limits, as `too_complex` a JPEG with too many
+    scans, and as `unreadable` a broken file.
 
-    HEIC is not decoded, only measured: its pictures stand with width and height in `ispe` boxes.
+    HEIC is only measured, not decoded.
     """
     if subject.format == "heic":
-        _measure_heic(subject.head)
+        pixels = heif.largest_picture(subject.file)
+        if pixels == 0:
+            raise Rejected("unreadable")
+        _ensure_small(pixels, MAX_PIXELS)
     elif subject.format in _OPENED:
         if subject.format == "jpeg" and scans(subject.file) > MAX_SCANS:
             raise Rejected("too_complex")
@@ -33,7 +39,8 @@ def _open(subject: Subject, format: str) -> None:
     subject.file.seek(0)
     try:
         with Image.open(subject.file, formats=[format]) as opened:
-            _ensure_small(opened.width * opened.height)
+            is_grey = opened.format != "JPEG" and opened.mode in ("1", "L")
+            _ensure_small(opened.width * opened.height, MAX_GREY_PIXELS if is_grey else MAX_PIXELS)
             _read(opened)
     except (OSError, SyntaxError, ValueError, EOFError, struct.error):
         raise Rejected("unreadable") from None
@@ -48,17 +55,6 @@ def _read(opened: Image.Image) -> None:
         opened.verify()
 
 
-def _measure_heic(head: bytes) -> None:
-    largest, at = 0, head.find(b"ispe")
-    while at >= 0 and at + 16 <= len(head):
-        width, height = struct.unpack(">II", head[at + 8 : at + 16])
-        largest = max(largest, width * height)
-        at = head.find(b"ispe", at + 4)
-    if largest == 0:
-        raise Rejected("unreadable")
-    _ensure_small(largest)
-
-
-def _ensure_small(pixels: int) -> None:
-    if pixels > MAX_PIXELS:
+def _ensure_small(pixels: int, most: int) -> None:
+    if pixels > most:
         raise Rejected("too_large_image")

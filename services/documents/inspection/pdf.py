@@ -1,8 +1,10 @@
-"""A PDF is whole and not locked."""
+"""A PDF must be complete and open without a password."""
 
 from __future__ import annotations
 
 import re
+
+import pypdfium2
 
 from services.documents.inspection.subject import Rejected, Subject
 
@@ -23,18 +25,28 @@ _LOCKED = re.compile(
 def pdf(subject: Subject) -> None:
     """Rejects as `unreadable` when its end is missing, as `encrypted` when it needs a password.
 
-    The end (`startxref`, `%%EOF`) stands in the last bytes (ISO 32000-1, 7.5.5); what encrypts
-    a file is named in its trailer, which is never compressed.
+    A PDF that only restricts editing or printing is encrypted with an empty password, and passes.
+    `startxref` and `%%EOF` are in the last bytes (ISO 32000-1, 7.5.5); `/Encrypt` is in the
+    trailer, which is never compressed.
     """
     if subject.format != "pdf":
         return
     if b"startxref" not in subject.tail or b"%%EOF" not in subject.tail:
         raise Rejected("unreadable")
-    if _is_locked(subject):
+    if _is_encrypted(subject) and not _opens(subject):
         raise Rejected("encrypted")
 
 
-def _is_locked(subject: Subject) -> bool:
+def _opens(subject: Subject) -> bool:
+    subject.file.seek(0)
+    try:
+        pypdfium2.PdfDocument(subject.file).close()
+    except pypdfium2.PdfiumError:
+        return False
+    return True
+
+
+def _is_encrypted(subject: Subject) -> bool:
     subject.file.seek(0)
     previous = b""
     while chunk := subject.file.read(CHUNK):

@@ -41,6 +41,8 @@ class PagePicture(Base):
     width: Mapped[int]
     height: Mapped[int]
     """Of the page itself: in points for a PDF, in pixels for a picture."""
+    is_blank: Mapped[bool | None]
+    """Nothing is visible on it. None for a picture from before this check; it is drawn again."""
 
 
 class StoreCheck(Base):

@@ -65,4 +65,5 @@ def _look_up(request: OpenPage, work: Work, row: Document) -> OpenedPage:
         width=found.width,
         height=found.height,
         is_new=was_another,
+        is_blank=bool(found.is_blank),
     )

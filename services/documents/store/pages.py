@@ -27,13 +27,23 @@ def page_key(sha256: str, page: int, size: Kept) -> str:
 
 
 def find(session: Session, sha256: str, page: int, size: Kept) -> PagePicture | None:
-    """None when nobody has tried to draw it."""
-    return session.get(PagePicture, (sha256, page, size))
+    """None when the page has not been drawn, or must be drawn again."""
+    found = session.get(PagePicture, (sha256, page, size), populate_existing=True)
+    return found if found and found.is_blank is not None else None
 
 
-def keep(session: Session, **values: Any) -> None:
-    """Enter a picture; one that is there stays."""
-    session.execute(insert(PagePicture).values(**values).on_conflict_do_nothing())
+def keep(session: Session, *, is_blank: bool = False, **values: Any) -> None:
+    """Record a picture. An existing row is replaced only if it was due to be drawn again."""
+    values["is_blank"] = is_blank
+    session.execute(
+        insert(PagePicture)
+        .values(**values)
+        .on_conflict_do_update(
+            index_elements=["sha256", "page", "size"],
+            set_=values,
+            where=PagePicture.is_blank.is_(None),
+        )
+    )
 
 
 def count(session: Session, sha256: str, pages: int) -> None:

@@ -8,6 +8,7 @@ import os
 import pytest
 from PIL import Image
 from pypdf import PdfReader
+from sqlalchemy import update
 
 from services.cases.contract.events.drafts import FilesRemoved
 from services.chassis.db.transaction import begin
@@ -28,6 +29,7 @@ from services.documents.inspection import as_pdf
 from services.documents.inspection.isolation import InspectionFailed
 from services.documents.inspector.draw_pages import draw_next_page, draw_pages_when_idle
 from services.documents.inspector.inspect_files import inspect_next_file
+from services.documents.model import PagePicture
 from services.documents.sweeps import erase_removed
 from tests.storage.documents.entries import shield
 from tests.storage.documents.stories import (
@@ -76,6 +78,19 @@ def pages_of(document_id: str) -> int | None:
 def seen(store: ObjectStore, document_id: str, page: int, size: PageSize) -> Image.Image:
     opened = ask(DrawPage(document_id=document_id, page=page, size=size))
     return Image.open(io.BytesIO(b"".join(store.get(opened.key))))
+
+
+def test_a_blank_picture_is_flagged_also_when_an_earlier_release_drew_it(
+    store: ObjectStore,
+) -> None:
+    document_id = arrived(store, picture("TIFF"), "grått.tif")
+    assert ask(DrawPage(document_id=document_id)).is_blank
+    with begin(SYSTEM) as work:
+        work.session.execute(update(PagePicture).values(is_blank=None))
+
+    assert ask(OpenPage(document_id=document_id)).is_new
+    assert ask(DrawPage(document_id=document_id)).is_blank
+    assert not ask(OpenPage(document_id=document_id)).is_new
 
 
 def test_the_first_to_look_has_the_page_drawn(

@@ -42,7 +42,7 @@ from tests.storage.documents.stories import (
 )
 from tests.storage.documents.test_letters import utility
 from tests.support.infected import INFECTED, nested, pdf_with, zipped
-from tests.support.inputs import oversized
+from tests.support.inputs import edit_locked, oversized
 from tests.support.liars import LIARS, liar
 from tests.support.virus_scanner import VirusScanner
 
@@ -95,6 +95,16 @@ def test_a_virus_is_found_wherever_it_hides_and_served_to_nobody(store: ObjectSt
     assert inspect_all() == dict.fromkeys(files, "infected")
     assert [served(document.document_id) for document in sent] == [[]] * len(sent)
     assert not any(store.head(content_key(sha256(content))) for content in files.values())
+
+
+@pytest.mark.parametrize("revision", [3, 4, 6])
+def test_an_edit_locked_pdf_is_accepted_and_still_scanned(
+    store: ObjectStore, revision: int
+) -> None:
+    uploaded(store, edit_locked(PAPER, revision), "clean.pdf")
+    uploaded(store, edit_locked(INFECTED["as it is"], revision), "infected.pdf")
+
+    assert inspect_all() == {"clean.pdf": None, "infected.pdf": "infected"}
 
 
 def test_what_cannot_be_looked_through_is_refused_with_the_reason(store: ObjectStore) -> None:

@@ -11,7 +11,12 @@ from services.chassis.norway import Property
 from tests.support.inputs.drawing import dxf_pipe
 from tests.support.inputs.hostile import exe_named_pdf, oversized
 from tests.support.inputs.office import docx_method, xlsx_pressure_loss
-from tests.support.inputs.pdf import pdf_fdv_separator, pdf_situation_plan, pdf_tall_report
+from tests.support.inputs.pdf import (
+    edit_locked,
+    pdf_fdv_separator,
+    pdf_situation_plan,
+    pdf_tall_report,
+)
 from tests.support.inputs.photo import heic_phone_photo, jpeg_trench_photo
 from tests.support.inputs.sketch import png_sketch
 
@@ -37,6 +42,7 @@ __all__ = [
     "INPUTS",
     "docx_method",
     "dxf_pipe",
+    "edit_locked",
     "exe_named_pdf",
     "heic_phone_photo",
     "jpeg_trench_photo",

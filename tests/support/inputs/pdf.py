@@ -2,8 +2,10 @@
 
 from __future__ import annotations
 
+import io
 from pathlib import Path
 
+import pikepdf
 import typst
 
 from services.chassis.norway import Property
@@ -48,3 +50,18 @@ def _set(template: str, **inputs: str) -> bytes:
     )
     assert isinstance(made, bytes)
     return made
+
+
+def edit_locked(pdf: bytes, revision: int = 6) -> bytes:
+    """The PDF as makers publish data sheets: it opens without a password but may not be edited."""
+    lock = pikepdf.Encryption(
+        owner="eier",
+        R=revision,
+        aes=revision > 3,
+        metadata=revision > 3,
+        allow=pikepdf.Permissions(modify_other=False),
+    )
+    out = io.BytesIO()
+    with pikepdf.open(io.BytesIO(pdf)) as opened:
+        opened.save(out, encryption=lock)
+    return out.getvalue()

@@ -9,13 +9,14 @@ import zlib
 from collections.abc import Callable
 
 import pytest
+from PIL import Image
 
 from services.documents.catalogue.kinds import allowed_format, table
 from services.documents.inspection.content_type import FORMAT_CHECKS
 from services.documents.inspection.inspect import STEPS, inspect
 from services.documents.inspection.subject import HEAD, Rejected, Subject
 from tests.support.inputs import heic_phone_photo, oversized
-from tests.unit.documents.samples import GOOD, TYPE_CONFUSION, picture
+from tests.unit.documents.samples import GOOD, TYPE_CONFUSION, locked_pdf, picture
 
 
 def subject(
@@ -91,9 +92,14 @@ def test_a_picture_is_measured_before_it_is_decoded() -> None:
     assert reason_of(subject("a.png", bomb)) == "too_large_image"
 
 
-@pytest.mark.parametrize(("width", "passes"), [(8_000, True), (8_001, False)])
-def test_eighty_megapixels_are_the_limit(width: int, passes: bool) -> None:
-    tiff = picture("TIFF", 8, 8).replace(
+@pytest.mark.parametrize(
+    ("mode", "width", "passes"),
+    [("RGB", 8_000, True), ("RGB", 8_001, False), ("1", 16_000, True), ("L", 16_001, False)],
+)
+def test_the_pixel_limit_is_doubled_for_grey(mode: str, width: int, passes: bool) -> None:
+    out = io.BytesIO()
+    Image.new(mode, (8, 8)).save(out, "TIFF")
+    tiff = out.getvalue().replace(
         struct.pack("<HHII", 256, 4, 1, 8), struct.pack("<HHII", 256, 4, 1, width)
     )
     tiff = tiff.replace(struct.pack("<HHII", 257, 4, 1, 8), struct.pack("<HHII", 257, 4, 1, 10_000))
@@ -112,10 +118,11 @@ def test_a_word_about_encryption_does_not_lock_a_paper() -> None:
 
 def test_the_lock_is_found_across_the_border_of_two_reads() -> None:
     megabyte = 1024 * 1024
-    content = bytearray(oversized(megabyte * 2))
-    content[megabyte - 5 : megabyte + 12] = b"/Encrypt 12 0 R\n\n"
+    locked = locked_pdf()
+    padding = b" " * (megabyte - 4 - locked.index(b"/Encrypt "))
+    content = locked.replace(b"/Encrypt ", padding + b"/Encrypt ")
 
-    assert reason_of(subject("a.pdf", bytes(content))) == "encrypted"
+    assert reason_of(subject("a.pdf", content)) == "encrypted"
 
 
 @pytest.mark.parametrize("step", STEPS)

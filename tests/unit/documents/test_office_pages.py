@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import io
+import json
 import os
 import socket
 import tempfile
@@ -15,7 +16,7 @@ import pytest
 from pypdf import PdfReader
 
 from services.chassis import clock
-from services.documents.inspection import as_pdf, isolation
+from services.documents.inspection import as_pdf, isolation, page_pictures
 from services.documents.inspection.isolation import (
     DEADLINE_SECONDS,
     InspectionFailed,
@@ -64,6 +65,22 @@ def test_a_drawing_is_seen_on_one_sheet_however_far_north_it_is() -> None:
     drawn = page.get_contents()
     assert drawn is not None
     assert b"28.35 28.35 m 2412.28 1220.31 l" in drawn.get_data()
+
+
+@pytest.mark.parametrize(
+    "entity",
+    [
+        "LINE\n8\nVA\n10\n0\n20\n0\n11\n9\n21\n9",
+        "LINE\n8\n0\n420\n16777215\n10\n0\n20\n0\n11\n9\n21\n9",
+        "LINE\n8\n0\n67\n1\n10\n0\n20\n0\n11\n9\n21\n9",
+        "SOLID\n8\nVA\n10\n0\n20\n0\n11\n9\n21\n0\n12\n0\n22\n9\n13\n0\n23\n9",
+    ],
+    ids=["undefined layer", "white line", "paper space only", "fill on an undefined layer"],
+)
+def test_a_drawing_is_not_white_on_white(entity: str) -> None:
+    dxf = f"0\nSECTION\n2\nENTITIES\n0\n{entity}\n0\nENDSEC\n0\nEOF\n".encode()
+    about = page_pictures.draw(io.BytesIO(pdf_of(dxf, "dxf")), "pdf", 1, ["page"])
+    assert json.loads(about.partition(b"\n")[0])["is_blank"] is False
 
 
 def test_links_lead_nowhere(tmp_path: Path) -> None:

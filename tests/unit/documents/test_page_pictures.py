@@ -8,19 +8,29 @@ import os
 import tempfile
 from collections import Counter
 from collections.abc import Iterator
+from pathlib import Path
 from random import Random
 
 import pytest
-from PIL import Image
+from PIL import Image, ImageDraw
 from pypdf import PdfWriter
 
 from services.documents.inspection import isolation, page_pictures
 from services.documents.inspection.isolation import read_isolated
+from services.documents.inspection.whole import WHOLE
+from tests.support import inputs
 from tests.support.hostile_files import HostileFiles, progressive_jpeg
-from tests.support.inputs import heic_phone_photo, jpeg_trench_photo, pdf_fdv_separator, png_sketch
+from tests.support.inputs import (
+    edit_locked,
+    heic_phone_photo,
+    jpeg_trench_photo,
+    pdf_fdv_separator,
+    png_sketch,
+)
 from tests.unit.documents.isolated import end_servers
 
 FILES = int(os.environ.get("HOSTILE_PAGES", "50"))
+INPUTS = Path(inputs.__file__).parent
 POSITION = 0x8825
 SIDEWAYS = 6
 """Of EXIF's orientation: the camera was held upright, and the picture lies."""
@@ -60,6 +70,81 @@ def test_a_page_is_seen_and_nothing_else_of_the_file(format: str) -> None:
     assert len(picture.convert("RGB").getcolors(2**22) or []) > 1
     assert not picture.getexif()
     assert not picture.info.keys() & {"exif", "xmp", "icc_profile"}
+
+
+def saved(picture: Image.Image, format: str, **options: object) -> bytes:
+    out = io.BytesIO()
+    picture.save(out, format, **options)
+    return out.getvalue()
+
+
+def grey_at(picture: Image.Image, x: float, y: float) -> int:
+    """At a share of its width and height."""
+    return picture.convert("L").getpixel((int(x * picture.width), int(y * picture.height)))
+
+
+@pytest.mark.parametrize("revision", [2, 3, 4, 6])
+def test_an_edit_locked_pdf_is_drawn_and_bound(revision: int) -> None:
+    locked = edit_locked(DRAWN["pdf"], revision)
+    assert answer(locked, "pdf") == answer(DRAWN["pdf"], "pdf")
+    with tempfile.TemporaryFile() as file:
+        file.write(locked)
+        file.flush()
+        part = {"format": "pdf", "start": 0, "length": len(locked), "title": "Datablad"}
+        bound = read_isolated({"parts": [part]}, file).removesuffix(WHOLE)
+    assert drawn(bound, "pdf")[1].tobytes() == drawn(locked, "pdf")[1].tobytes()
+
+
+@pytest.mark.parametrize(("mode", "light"), [("I;16", 60_000), ("I;16B", 4_000), ("F", 1.0)])
+def test_deep_grey_is_scaled_and_not_clipped(mode: str, light: float) -> None:
+    scan = Image.new("F", (64, 64), light)
+    scan.paste(light / 8, (0, 0, 32, 64))
+    scan = scan if mode == "F" else scan.convert("I").convert(mode)
+
+    _, picture = drawn(saved(scan, "TIFF"), "tiff")
+
+    assert grey_at(picture, 0.25, 0.5) < 50
+    assert grey_at(picture, 0.75, 0.5) > 240
+
+
+def test_every_thin_line_of_an_a0_scan_is_visible() -> None:
+    scan = Image.new("1", (9933, 14043), 1)
+    for at in range(1, 10):
+        ImageDraw.Draw(scan).line((0, at * 1404, 9933, at * 1404), fill=0, width=2)
+
+    _, picture = drawn(saved(scan, "TIFF", compression="group4"), "tiff")
+
+    grey = picture.convert("L")
+    darkest = [
+        grey.crop((500, at * 160 - 3, 501, at * 160 + 3)).getextrema()[0] for at in range(1, 10)
+    ]
+    assert max(darkest) < 240
+
+
+def test_the_main_picture_of_a_spatial_photo_is_drawn() -> None:
+    about, picture = drawn((INPUTS / "two_pictures.heic").read_bytes(), "heic")
+    assert (about["pages"], max(picture.size), about["is_blank"]) == (1, 1600, False)
+
+
+@pytest.mark.parametrize("rotated_by", ["irot", "exif"])
+def test_a_heic_is_rotated_exactly_once(rotated_by: str) -> None:
+    """The file's pixels are landscape with a black left half; upright, the top is black."""
+    content = (INPUTS / "upright.heic").read_bytes()
+    if rotated_by == "exif":  # what remains is a box that libheif ignores, and EXIF's orientation
+        content = content.replace(b"irot", b"free")
+
+    _, picture = drawn(content, "heic")
+
+    assert picture.size == (64, 128)
+    assert grey_at(picture, 0.5, 0.25) < 50
+    assert grey_at(picture, 0.5, 0.75) > 200
+
+
+def test_a_blank_page_is_flagged_and_a_page_with_one_word_is_not() -> None:
+    page = Image.new("RGB", (1131, 1600), "white")
+    blank, _ = drawn(saved(page, "PDF"), "pdf")
+    ImageDraw.Draw(page).text((100, 100), "Vedlegg", fill="black", font_size=20)
+    assert (blank["is_blank"], drawn(saved(page, "PDF"), "pdf")[0]["is_blank"]) == (True, False)
 
 
 def test_the_position_is_in_the_original_alone() -> None:

@@ -21,8 +21,9 @@ from services.documents.contract.surveys import (
 )
 from services.documents.contract.types import DocumentView
 
-_FAMILIES = {"utm": 25800, "ntm": 5100, "ngo": 27390}
-"""EPSG codes of coordinate systems that are counted by zone or axis, less the number."""
+_FAMILIES = {"utm": 25800, "wgs84_utm": 32600, "ed50_utm": 23000, "ntm": 5100, "ngo": 27390}
+"""Families of coordinate systems; the EPSG code is this base plus the zone or axis."""
+_DEGREES = (4326, 4258)
 _MOST_PLACES = 20
 
 
@@ -90,9 +91,11 @@ def fault_message(fault: SurveyFault, language: Language) -> str:
 
 
 def faults_by_sentence(survey: SurveyView, language: Language) -> list[FaultOfLines]:
-    """Each sentence once, with all the lines it is true of."""
+    """Each error's sentence once, with all the lines it applies to. Notices are left out."""
     found: dict[str, FaultOfLines] = {}
     for fault in survey.faults:
+        if fault.severity == "notice":
+            continue
         sentence = _sentence(fault, language)
         of_lines = found.setdefault(sentence, FaultOfLines(sentence))
         of_lines.more += fault.more
@@ -107,11 +110,13 @@ def system_name(code: str, language: Language) -> str:
     for family, base in _FAMILIES.items():
         if 0 < number - base < 100:
             return texts().text(f"survey.system.{family}", language, zone=number - base)
-    return texts().text("survey.system.degrees", language)
+    return texts().text("survey.system.degrees", language) if number in _DEGREES else code
 
 
 def _sentence(fault: SurveyFault, language: Language) -> str:
     facts = {name: _shown(name, fact, language) for name, fact in fault.facts.items()}
+    if fault.severity == "notice":  # `system_missing` is the only one
+        return texts().text("survey.assumed", language, **facts)
     return texts().text(f"survey.fault.{fault.code}", language, **facts)
 
 

@@ -47,8 +47,8 @@ def test_what_is_wrong_is_read_by_line_and_corrected(enter: Enter, scripts: bool
     firm.press("Sjekk filen")
     expect(page.locator("[role=status] h2")).to_have_text("Innmålingen har feil")
     told = page.locator("main .list li").all_inner_texts()
-    assert [each.split("\n")[-1] for each in told] == ["Hele filen", "Linje 3", "Linje 4"]
-    assert "Den skal være i EUREF89 UTM sone 32." in told[0]
+    assert [each.split("\n")[-1] for each in told] == ["Linje 3", "Linje 4"]
+    expect(page.locator("[role=status]")).to_contain_text("regnet om til EUREF89 UTM sone 32")
 
     page.set_input_files("[name=file]", file(kof()))
     firm.press("Sjekk en fil til")
@@ -66,10 +66,10 @@ def test_a_survey_in_a_form_says_what_is_wrong_before_it_is_sent(
     firm.log_in(*FIRM_ADMIN)
     firm.open(f"/saker/{case_id}/skjema/attachments")
     survey = firm.page.locator("[data-kind=INNMALING]")
-    survey.locator("input[type=file]").set_input_files(file(kof(system="23")))
+    survey.locator("input[type=file]").set_input_files(file(kof(system="99")))
 
     survey.get_by_text("Innmålingen har feil").click()
-    expect(survey).to_contain_text("Den skal være i EUREF89 UTM sone 32.")
+    expect(survey).to_contain_text("Det skal være EUREF89 UTM sone 32.")
     survey.get_by_role("link", name="Sjekk innmålingsfilen").click()
     expect(firm.page.locator("h1")).to_have_text("Sjekk innmålingsfilen")
 
@@ -107,7 +107,7 @@ def test_the_answer_can_be_read_by_everybody(enter: Enter) -> None:
     firm.open("/sjekk-innmaling")
     firm.page.set_input_files("[name=file]", file(kof(system="")))
     firm.press("Sjekk filen")
-    expect(firm.page.locator("[role=status] h2")).to_be_visible()
+    expect(firm.page.locator("[role=status]")).to_contain_text("Vi har antatt EUREF89 UTM sone 32")
 
     assert beyond_the_edge(firm.page) == 0
     assert firm.page.evaluate("axe.run().then(r => r.violations.map(v => v.id))") == []

@@ -42,7 +42,7 @@ def test_a_survey_is_checked_corrected_sent_and_shown(
         (None, "system_missing"),
         (4, "height_missing"),
     ]
-    assert faulty["faults"][0]["message"].endswith("Det skal være EUREF89 UTM sone 32.")
+    assert faulty["faults"][0]["message"].endswith("Vi har antatt EUREF89 UTM sone 32.")
     assert faulty["faults"][1]["message"] == "Punktet mangler høyde."
 
     case_id = draft(firm_admin)

@@ -46,6 +46,7 @@ def sosi(
         *([f"...KOORDSYS {system}"] if system else []),
         f"...ORIGO-NØ {origin[0]} {origin[1]}",
         *([f"...ENHET {unit}"] if unit else []),
+        "..OMRÅDE ...MIN-NØ 6700000 297000 ...MAX-NØ 6701000 298000",
         "..SOSI-VERSJON 4.5  ! laget for en prøve",
     ]
     points = [

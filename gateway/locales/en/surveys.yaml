@@ -5,7 +5,7 @@ survey:
   heading: Survey
   to_case: To the case
   file: Survey file
-  file_help: SOSI (.sos), KOF (.kof), GMI from Gemini (.gmi) or GeoJSON (.geojson), 8 MB at most.
+  file_help: SOSI (.sos), KOF (.kof), GMI from Gemini (.gmi) or GeoJSON (.geojson), 8 MB at most. Files of up to 32 MB are checked when you attach them to the case.
   check: Check the file
   check_again: Check another file
   fine: We found nothing wrong with the survey
@@ -22,8 +22,13 @@ survey:
   coordinate_system: Coordinate system
   no_system: Not stated
   points: Measured points
+  assumed: The file names no coordinate system. We have assumed {wanted}.
+  transformed: The file is in {found}. We have transformed it to {wanted} for the check and the map. The file itself is unchanged.
+  map_is_partial: The map shows only the first 5,000 points.
   system:
     utm: EUREF89 UTM zone {zone}
+    wgs84_utm: WGS 84 UTM zone {zone}
+    ed50_utm: ED50 UTM zone {zone}
     ntm: EUREF89 NTM zone {zone}
     ngo: NGO 1948 axis {zone}
     degrees: degrees of latitude and longitude
@@ -39,10 +44,15 @@ survey:
     ende: Pipe end
     utlop: Inlet or outlet
     overgang: Transition or joint
+    stasjon: Station or treatment plant
+    basseng: Basin, tank or well
+    tappested: Tapping or emptying point
+    konstruksjon: Structure
+    foringsvei: Cable, casing or other conduit
     ledning: Pipe
     annet: Other
   fault:
-    too_large: The file is too large for us to read. Split it into files of 8 MB at most.
+    too_large: The file is too large for us to read. Split it into files of 32 MB at most.
     too_complex: The file takes too long to read. Split it into several files.
     not_read: We could not read the file. Export it again, or choose another format.
     wrong_format: The content is not of the type the name says. Export the file again.
@@ -57,6 +67,8 @@ survey:
     system_missing: The file does not say which coordinate system it is in. It should be {wanted}.
     system_unknown: 'We do not know the coordinate system the file states: {named}. It should be {wanted}.'
     system_wrong: The file is in {found}. It should be in {wanted}.
+    systems_mixed: The file names several different coordinate systems. Export everything in one system.
+    observations_only: The file has observations only, not computed coordinates. Export it with coordinates (block 05).
     no_heights: None of the points has a height. Export the file with heights.
     height_missing: The point has no height.
     height_absurd: The height cannot be right.

@@ -5,7 +5,7 @@ survey:
   heading: Innmåling
   to_case: Til saken
   file: Innmålingsfil
-  file_help: SOSI (.sos), KOF (.kof), GMI fra Gemini (.gmi) eller GeoJSON (.geojson), på høyst 8 MB.
+  file_help: SOSI (.sos), KOF (.kof), GMI fra Gemini (.gmi) eller GeoJSON (.geojson), på høyst 8 MB. Filer på opptil 32 MB blir sjekket når dere legger dem ved saken.
   check: Sjekk filen
   check_again: Sjekk en fil til
   fine: Vi fant ingen feil i innmålingen
@@ -22,8 +22,13 @@ survey:
   coordinate_system: Koordinatsystem
   no_system: Ikke oppgitt
   points: Målte punkter
+  assumed: Filen oppgir ikke koordinatsystem. Vi har antatt {wanted}.
+  transformed: Filen er i {found}. Vi har regnet om til {wanted} for kontrollen og kartet. Selve filen er uendret.
+  map_is_partial: Kartet viser bare de første 5 000 punktene.
   system:
     utm: EUREF89 UTM sone {zone}
+    wgs84_utm: WGS 84 UTM sone {zone}
+    ed50_utm: ED50 UTM sone {zone}
     ntm: EUREF89 NTM sone {zone}
     ngo: NGO 1948 akse {zone}
     degrees: lengde- og breddegrader
@@ -39,10 +44,15 @@ survey:
     ende: Ende
     utlop: Innløp eller utløp
     overgang: Overgang eller skjøt
+    stasjon: Stasjon eller renseanlegg
+    basseng: Basseng, tank eller brønn
+    tappested: Tappe- eller tømmested
+    konstruksjon: Konstruksjon
+    foringsvei: Kabel, varerør eller annen føringsvei
     ledning: Ledning
     annet: Annet
   fault:
-    too_large: Filen er for stor til at vi kan lese den. Del den i filer på høyst 8 MB.
+    too_large: Filen er for stor til at vi kan lese den. Del den i filer på høyst 32 MB.
     too_complex: Filen tar for lang tid å lese. Del den i flere filer.
     not_read: Vi klarte ikke å lese filen. Eksporter den på nytt, eller velg et annet format.
     wrong_format: Innholdet er ikke av den filtypen navnet sier. Eksporter filen på nytt.
@@ -57,6 +67,8 @@ survey:
     system_missing: Filen sier ikke hvilket koordinatsystem den er i. Det skal være {wanted}.
     system_unknown: 'Vi kjenner ikke koordinatsystemet filen oppgir: {named}. Det skal være {wanted}.'
     system_wrong: Filen er i {found}. Den skal være i {wanted}.
+    systems_mixed: Filen oppgir flere ulike koordinatsystemer. Eksporter alt i ett system.
+    observations_only: Filen har bare observasjoner, ikke beregnede koordinater. Eksporter den med koordinater (blokk 05).
     no_heights: Ingen av punktene har høyde. Eksporter filen med høyder.
     height_missing: Punktet mangler høyde.
     height_absurd: Høyden kan ikke stemme.

@@ -5,7 +5,7 @@ survey:
   heading: Innmåling
   to_case: Til saka
   file: Innmålingsfil
-  file_help: SOSI (.sos), KOF (.kof), GMI frå Gemini (.gmi) eller GeoJSON (.geojson), på høgst 8 MB.
+  file_help: SOSI (.sos), KOF (.kof), GMI frå Gemini (.gmi) eller GeoJSON (.geojson), på høgst 8 MB. Filer på opptil 32 MB blir sjekka når de legg dei ved saka.
   check: Sjekk fila
   check_again: Sjekk ei fil til
   fine: Vi fann ingen feil i innmålinga
@@ -22,8 +22,13 @@ survey:
   coordinate_system: Koordinatsystem
   no_system: Ikkje oppgjeve
   points: Målte punkt
+  assumed: Fila oppgir ikkje koordinatsystem. Vi har gått ut frå {wanted}.
+  transformed: Fila er i {found}. Vi har rekna om til {wanted} for kontrollen og kartet. Sjølve fila er uendra.
+  map_is_partial: Kartet viser berre dei første 5 000 punkta.
   system:
     utm: EUREF89 UTM sone {zone}
+    wgs84_utm: WGS 84 UTM sone {zone}
+    ed50_utm: ED50 UTM sone {zone}
     ntm: EUREF89 NTM sone {zone}
     ngo: NGO 1948 akse {zone}
     degrees: lengde- og breiddegrader
@@ -39,10 +44,15 @@ survey:
     ende: Ende
     utlop: Innløp eller utløp
     overgang: Overgang eller skøyt
+    stasjon: Stasjon eller reinseanlegg
+    basseng: Basseng, tank eller brønn
+    tappested: Tappe- eller tømmestad
+    konstruksjon: Konstruksjon
+    foringsvei: Kabel, varerøyr eller annan føringsveg
     ledning: Leidning
     annet: Anna
   fault:
-    too_large: Fila er for stor til at vi kan lese ho. Del ho i filer på høgst 8 MB.
+    too_large: Fila er for stor til at vi kan lese ho. Del ho i filer på høgst 32 MB.
     too_complex: Fila tek for lang tid å lese. Del ho i fleire filer.
     not_read: Vi klarte ikkje å lese fila. Eksporter ho på nytt, eller vel eit anna format.
     wrong_format: Innhaldet er ikkje av den filtypen namnet seier. Eksporter fila på nytt.
@@ -57,6 +67,8 @@ survey:
     system_missing: Fila seier ikkje kva koordinatsystem ho er i. Det skal vere {wanted}.
     system_unknown: 'Vi kjenner ikkje koordinatsystemet fila oppgjev: {named}. Det skal vere {wanted}.'
     system_wrong: Fila er i {found}. Ho skal vere i {wanted}.
+    systems_mixed: Fila oppgir fleire ulike koordinatsystem. Eksporter alt i eitt system.
+    observations_only: Fila har berre observasjonar, ikkje utrekna koordinatar. Eksporter ho med koordinatar (blokk 05).
     no_heights: Ingen av punkta har høgd. Eksporter fila med høgder.
     height_missing: Punktet manglar høgd.
     height_absurd: Høgda kan ikkje stemme.

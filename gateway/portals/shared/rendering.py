@@ -45,7 +45,7 @@ from services.chassis.i18n import (
 )
 from services.chassis.i18n.formats import DateStyle
 from services.chassis.norway import format_orgnr, show_phone
-from services.documents.contract.surveys import SURVEY_ENDINGS, SurveyView
+from services.documents.contract.surveys import STORED_SURVEY_ENDINGS, SURVEY_ENDINGS, SurveyView
 from services.documents.contract.types import DocumentView
 
 _PORTALS = Path(__file__).parents[1]
@@ -101,6 +101,7 @@ def environment() -> Environment:
         same_before=_same_before,
         survey_faults=_survey_faults,
         survey_endings=sorted(SURVEY_ENDINGS),
+        survey_upload_endings=sorted(SURVEY_ENDINGS | STORED_SURVEY_ENDINGS),
         system_name=_system_name,
         typed_of=_typed_of,
         was_left_alone=_was_left_alone,

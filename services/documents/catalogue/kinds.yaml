@@ -2,7 +2,7 @@
 # 2048), and whether its pages are shown as pictures, if need be by a PDF made of it.
 # `kinds`: the formats each kind of document takes; a kind not named here takes those of ANNET.
 # What must be signed (declarations, agreements, guarantees) is no Office file, which anybody may change.
-# SOSI, KOF, GMI and GeoJSON are what survey data (innmåling) is delivered in, and they are read (`../surveys`).
+# Surveys (innmåling) in SOSI, KOF, GMI and GeoJSON are parsed and checked (`../surveys`); GML and LandXML are only stored.
 
 formats:
   pdf:  {extensions: [pdf], media_type: application/pdf, limit: 100, has_pages: true}
@@ -21,6 +21,9 @@ formats:
   kof:  {extensions: [kof], media_type: text/plain, limit: 500}
   gmi:  {extensions: [gmi], media_type: text/plain, limit: 500}
   geojson: {extensions: [geojson], media_type: application/geo+json, limit: 500}
+  gml:  {extensions: [gml], media_type: application/gml+xml, limit: 500}
+  landxml: {extensions: [xml, landxml], media_type: application/xml, limit: 500}
+  mov:  {extensions: [mov], media_type: video/quicktime, limit: 2047}
   mp4:  {extensions: [mp4, m4v], media_type: video/mp4, limit: 2047}
 
 groups:
@@ -30,8 +33,8 @@ groups:
   drawing: [pdf, dwg, dxf, tiff, jpeg, png]
   photo: [jpeg, png, heic, pdf]
   picture: [jpeg, png, heic]
-  survey: [sosi, kof, gmi, geojson, dxf, pdf]
-  video: [mp4, pdf]
+  survey: [sosi, kof, gmi, geojson, gml, landxml, dxf, pdf]
+  video: [mp4, mov, pdf]
 
 kinds:
   ANNET: [paper, drawing, photo, survey, video, office, mail]

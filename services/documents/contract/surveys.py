@@ -1,4 +1,4 @@
-"""What is told of an as-built survey (innmåling): objects, faults by line, and its map."""
+"""The report on an as-built survey (innmåling): objects, faults by line, and its map."""
 
 from __future__ import annotations
 
@@ -21,6 +21,11 @@ SurveyObject = Literal[
     "ende",
     "utlop",
     "overgang",
+    "stasjon",
+    "basseng",
+    "tappested",
+    "konstruksjon",
+    "foringsvei",
     "ledning",
     "annet",
 ]
@@ -41,6 +46,8 @@ SurveyFaultCode = Literal[
     "system_missing",
     "system_unknown",
     "system_wrong",
+    "systems_mixed",
+    "observations_only",
     "no_heights",
     "height_missing",
     "height_absurd",
@@ -49,9 +56,12 @@ SurveyFaultCode = Literal[
     "far_away",
     "object_missing",
 ]
+"""`system_wrong` occurs only in reports stored before other systems were transformed."""
 MOST_SURVEY_BYTES = 8 * 1024 * 1024
-"""A hundred thousand points; a larger file is stored with its case, and not read."""
+"""The limit of `CheckSurvey`, whose file travels in a message. Uploads have a higher one."""
 SURVEY_ENDINGS = frozenset({".sos", ".sosi", ".kof", ".gmi", ".geojson"})
+STORED_SURVEY_ENDINGS = frozenset({".gml", ".xml", ".landxml"})
+"""Accepted as survey documents, but not parsed."""
 
 
 def is_survey(filename: str) -> bool:
@@ -60,7 +70,7 @@ def is_survey(filename: str) -> bool:
 
 
 class SurveyFault(Message):
-    """One thing that is wrong."""
+    """One finding of the check."""
 
     line: int | None
     """From 1; null for what the whole file lacks."""
@@ -68,32 +78,38 @@ class SurveyFault(Message):
     facts: dict[str, Any] = {}
     more: int = 0
     """Further lines with the same fault."""
+    severity: Literal["error", "notice"] = "error"
+    """A notice does not fail the survey: `system_missing` when the utility's system was assumed."""
     message: str = ""
-    """The same in the reader's language; the gateway says it."""
+    """The finding in the caller's language, added by the gateway."""
 
 
 class SurveyView(Message):
     """What a survey file holds, and what is wrong with it."""
 
     ok: bool
-    """Nothing is wrong."""
+    """There is no fault of severity `error`."""
     coordinate_system: str | None
-    """`EPSG:25832`; null when the file names none that we know."""
+    """The file's horizontal system, such as `EPSG:25832`; null if it names no supported one."""
+    checked_in: str | None = None
+    """The utility's system, which the coordinates were transformed to or assumed to be in."""
     points: int
     lines: int
     objects: dict[SurveyObject, int]
     """How many there are of each kind; a line counts once."""
     faults: list[SurveyFault] = Field(max_length=300)
+    map_is_partial: bool = False
+    """The map shows only the first 5,000 vertices; the checks cover all."""
 
     @classmethod
     def unread(cls, code: SurveyFaultCode) -> SurveyView:
-        """Of a file nobody could read to its end."""
+        """The report on a file that could not be parsed."""
         fault = SurveyFault(line=None, code=code)
         return cls(ok=False, coordinate_system=None, points=0, lines=0, objects={}, faults=[fault])
 
 
 class SurveyShape(Message):
-    """An object of a survey, in metres of its coordinate system."""
+    """An object of a survey, in the system `checked_in`, or else in `coordinate_system`."""
 
     line: int
     code: str
@@ -104,7 +120,7 @@ class SurveyShape(Message):
 
 
 class SurveyReport(Message):
-    """All that is kept of a survey, as told by a process that read a stranger's file."""
+    """What is stored of a survey. It comes from the confined process and is not trusted."""
 
     survey: SurveyView
     shapes: list[SurveyShape] = Field(default=[], max_length=5000)

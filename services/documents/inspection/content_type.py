@@ -1,7 +1,7 @@
 """The content, the extension and the declared kind must agree on what a file is.
 
-Two checks read the content: our own looks at the first bytes, where a format must start
-with its signature (a PDF behind anything else is no PDF), and libmagic.
+A file must start with its format's signature (a PDF behind anything else is no PDF). Where
+libmagic labels a format consistently, it must agree too. A survey is recognised by its parser.
 """
 
 from __future__ import annotations
@@ -9,23 +9,20 @@ from __future__ import annotations
 import re
 from collections.abc import Callable
 from dataclasses import dataclass
+from functools import partial
 
 import magic
 
 from services.documents.inspection.subject import Rejected, Subject
+from services.documents.surveys import survey
 
 _ISO_MEDIA = slice(4, 8)
 _BRAND = slice(8, 12)
 _HEIC_BRANDS = {b"heic", b"heix", b"heim", b"heis", b"hevc", b"hevx", b"mif1", b"msf1"}
-_OTHER_BRANDS = {*_HEIC_BRANDS, b"avif", b"avis", b"qt  "}
+_PICTURE_BRANDS = {*_HEIC_BRANDS, b"avif", b"avis"}
 _DXF = re.compile(rb"(?:\xef\xbb\xbf)?(?:\s*999\r?\n[^\n]*\n)*\s*0\r?\nSECTION\r?\n")
-_SOSI = re.compile(rb"(?:\xef\xbb\xbf)?\s*(?:![^\n]*\n\s*)*\.HODE\b", re.IGNORECASE)
-_KOF = re.compile(rb"(?:\xef\xbb\xbf)?(?:[ -]?[!#][^\n]*\n|[^\S\n]*\n)*[ -]?[0-9]{2}[ \r\n]")
-_CONTROL = re.compile(rb"[\x00-\x08\x0e-\x19\x1b-\x1f]")
 _MAIL = re.compile(rb"(?:\xef\xbb\xbf)?(?:From |[A-Za-z][!-9;-~]{0,200}[ \t]?:)")
 """A header field (RFC 5322), or the separator line of an mbox file."""
-_MARKUP = re.compile(rb"(?:\xef\xbb\xbf)?\s*<[!?a-z]", re.IGNORECASE)
-_PLAIN = frozenset({"text/plain", "text/csv"})
 _UNSURE = "application/octet-stream"
 _OPENXML = "application/vnd.openxmlformats-officedocument"
 _OFFICE = frozenset(
@@ -48,10 +45,6 @@ def _starts(*signatures: bytes) -> Callable[[bytes], bool]:
     return lambda head: head.startswith(signatures)
 
 
-def _is_text(head: bytes) -> bool:
-    return not _CONTROL.search(head) and not _MARKUP.match(head)
-
-
 def _is_heic(head: bytes) -> bool:
     return head[_ISO_MEDIA] == b"ftyp" and head[_BRAND] in _HEIC_BRANDS
 
@@ -60,24 +53,34 @@ def _is_office(head: bytes) -> bool:
     return head.startswith((b"PK\x03\x04", b"\xd0\xcf\x11\xe0"))
 
 
-def _is_mp4(head: bytes) -> bool:
-    return head[_ISO_MEDIA] == b"ftyp" and head[_BRAND] not in _OTHER_BRANDS
+def _is_video(head: bytes) -> bool:
+    return head[_ISO_MEDIA] == b"ftyp" and head[_BRAND] not in _PICTURE_BRANDS
+
+
+def _is_quicktime(head: bytes) -> bool:
+    """Older QuickTime files have no `ftyp` box."""
+    return _is_video(head) or head[_ISO_MEDIA] in (b"moov", b"mdat", b"wide")
 
 
 def _is_dxf(head: bytes) -> bool:
     return head.startswith(b"AutoCAD Binary DXF\r\n\x1a\x00") or bool(_DXF.match(head))
 
 
-def _is_sosi(head: bytes) -> bool:
-    return _is_text(head) and bool(_SOSI.match(head))
+def _root_tag(head: bytes) -> bytes:
+    """The start tag of an XML file's root element, found without parsing the untrusted XML."""
+    rest = head.replace(b"\0", b"").lstrip(b"\xef\xbb\xbf\xff\xfe").lstrip()  # NUL: UTF-16
+    while rest.startswith((b"<?xml ", b"<!--")):
+        rest = rest.partition(b"?>" if rest.startswith(b"<?") else b"-->")[2].lstrip()
+    return rest.partition(b">")[0] if rest.startswith(b"<") else b""
 
 
-def _is_kof(head: bytes) -> bool:
-    return _is_text(head) and bool(_KOF.match(head))
+def _is_gml(head: bytes) -> bool:
+    root = _root_tag(head).lower()
+    return b"www.opengis.net/" in root and not root.startswith((b"<html", b"<svg", b"<!", b"<?"))
 
 
-def _is_json(head: bytes) -> bool:
-    return _is_text(head) and head.removeprefix(b"\xef\xbb\xbf").lstrip().startswith(b"{")
+def _is_landxml(head: bytes) -> bool:
+    return _root_tag(head).startswith(b"<LandXML")
 
 
 @dataclass(frozen=True)
@@ -86,7 +89,7 @@ class FormatCheck:
 
     matches: Callable[[bytes], bool]
     media: frozenset[str] | None
-    """None where libmagic's label is unreliable: it labels a mail by what the mail contains."""
+    """None where libmagic's label varies with the content, the brand or libmagic's version."""
 
 
 FORMAT_CHECKS: dict[str, FormatCheck] = {
@@ -96,21 +99,21 @@ FORMAT_CHECKS: dict[str, FormatCheck] = {
     "tiff": FormatCheck(
         _starts(b"II*\x00", b"MM\x00*", b"II+\x00", b"MM\x00+"), frozenset({"image/tiff"})
     ),
-    "heic": FormatCheck(_is_heic, frozenset({"image/heic", "image/heif"})),
+    "heic": FormatCheck(_is_heic, None),
     "eml": FormatCheck(lambda head: bool(_MAIL.match(head)), None),
     "dwg": FormatCheck(
         lambda head: bool(re.match(rb"AC10[0-9]{2}", head)),
         frozenset({"image/vnd.dwg", "application/x-dwg", _UNSURE}),
     ),
     "dxf": FormatCheck(_is_dxf, frozenset({"image/vnd.dxf", "text/plain", _UNSURE})),
-    "sosi": FormatCheck(_is_sosi, _PLAIN),
-    "kof": FormatCheck(_is_kof, _PLAIN),
-    "gmi": FormatCheck(_is_text, _PLAIN),
-    "geojson": FormatCheck(_is_json, _PLAIN | {"application/json", "application/geo+json"}),
+    **{name: FormatCheck(partial(survey.recognises, format=name), None) for name in survey.READERS},
+    "gml": FormatCheck(_is_gml, None),
+    "landxml": FormatCheck(_is_landxml, None),
     **dict.fromkeys(("docx", "xlsx", "odt", "ods"), FormatCheck(_is_office, _OFFICE)),
-    "mp4": FormatCheck(_is_mp4, frozenset({"video/mp4", "video/x-m4v", "video/3gpp"})),
+    "mp4": FormatCheck(_is_video, None),
+    "mov": FormatCheck(_is_quicktime, None),
 }
-"""One for each format of the catalogue. GMI has no published signature: it must be plain text."""
+"""One for each format of the catalogue."""
 
 
 def content_type(subject: Subject) -> None:

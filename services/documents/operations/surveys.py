@@ -70,7 +70,7 @@ def get_survey_map(request: GetSurveyMap, work: Work) -> SurveyMap:
         raise NotASurvey
     record_read(work, row)
     shapes = [SurveyShape(**shape) for shape in row.survey_shapes or []]
-    return survey_map(row.survey["coordinate_system"], shapes)
+    return survey_map(row.survey.get("checked_in") or row.survey["coordinate_system"], shapes)
 
 
 def _decode(content: str) -> bytes:

@@ -1,6 +1,6 @@
-"""As-built surveys (innmåling) as surveyors' programs write them: read, and checked.
+"""As-built surveys (innmåling): parse, check and map them.
 
-One small reader for each format gives the same `Reading`; `survey.py` puts the steps together.
-It all runs where strangers' files are read (`inspection/`), so it knows no settings, no database
-and no library that is not loaded there.
+Each format has a parser with `recognises` and `read`; `survey.py` runs the steps. The package
+runs in the confined inspection process, so it uses no settings and opens no file after
+`survey.load()`.
 """

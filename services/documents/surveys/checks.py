@@ -1,6 +1,6 @@
-"""What a survey must be to be of use: named system, heights, in the right place, all objects.
+"""Check a parsed survey: coordinate system, heights, location and required objects.
 
-Source: VA-norm 3.9 and the utilities' survey instructions, which ask for the same everywhere.
+Source: VA-norm 3.9 and the utilities' survey instructions.
 """
 
 from __future__ import annotations
@@ -9,9 +9,9 @@ from collections import Counter
 from dataclasses import dataclass, field
 from math import hypot
 
-from services.documents.surveys.objects import kind_of
-from services.documents.surveys.reading import Point, Reading
-from services.documents.surveys.systems import area_of, name_of
+from services.documents.surveys.objects import OTHER, kind_of
+from services.documents.surveys.reading import Point, Reading, Surface
+from services.documents.surveys.systems import Coordinates, in_norway, name_of, transform
 
 LOWEST, HIGHEST = -500.0, 2500.0
 """Metres: from the deepest outlet to Galdhøpiggen."""
@@ -27,49 +27,74 @@ class Expected:
     places: list[list[float]] = field(default_factory=list)
     """Easting and northing of the case's properties in that system; empty when none is known."""
     metres: float = 0.0
-    """How far from them a point may lie."""
+    """The greatest allowed distance from the nearest of them."""
     objects: list[str] = field(default_factory=list)
-    """Kinds of which there must be one at least."""
+    """Kinds that must occur at least once."""
 
 
-def check(reading: Reading, expected: Expected) -> None:
-    """Add what is wrong to what the reader found; `empty` for a file that has no point."""
+def check(reading: Reading, expected: Expected) -> int | None:
+    """Add faults to the reading. Return the system that its coordinates were taken to be in."""
     if reading.stopped_early:
-        return
+        return reading.coordinate_system
     points = reading.every_point()
-    if points:
-        _check_system(reading, expected)
-        _check_heights(reading, points)
-        _check_places(reading, expected, points)
-        _check_objects(reading, expected)
-    elif not reading.faults:
-        reading.add_fault("empty")
+    if not points:
+        if not reading.faults:
+            reading.add_fault("empty")
+        return None
+    system = _settle_system(reading, expected, points)
+    _check_heights(reading, points)
+    if system:
+        _check_places(reading, expected, points, system)
+    found = count_objects(reading)
+    for kind in expected.objects:
+        if kind not in found:
+            reading.add_fault("object_missing", kind=kind)
+    return system
 
 
 def count_objects(reading: Reading) -> dict[str, int]:
-    """Kinds and how many there are of each; a line counts once, whatever its points."""
-    codes = [*(point.code for point in reading.points), *(line.code for line in reading.lines)]
-    return dict(Counter(map(kind_of, codes)).most_common())
+    """The number of objects per kind; a line counts once, however many points it has."""
+    kinds = Counter(kind_of(point.code) for point in reading.points)
+    kinds.update(kind_of(line.code, is_line=True) for line in reading.lines)
+    kinds.update(kind_of(surface.code) for surface in known_surfaces(reading))
+    return dict(kinds.most_common())
 
 
-def _check_system(reading: Reading, expected: Expected) -> None:
-    """`system_missing`, `system_unknown`, or `system_wrong` for another than the utility's."""
-    found, wanted = reading.coordinate_system, name_of(expected.coordinate_system)
+def known_surfaces(reading: Reading) -> list[Surface]:
+    """A surface of unknown kind adds nothing to its boundary lines, which are objects already."""
+    return [surface for surface in reading.surfaces if kind_of(surface.code) != OTHER]
+
+
+def coordinates_of(points: list[Point]) -> Coordinates:
+    """Eastings and northings."""
+    return [point.east for point in points], [point.north for point in points]
+
+
+def printable(text: str, longest: int) -> str:
+    """Text from a file, shortened and without the characters that PostgreSQL or JSON refuse."""
+    return "".join(filter(str.isprintable, text[:longest]))
+
+
+def _settle_system(reading: Reading, expected: Expected, points: list[Point]) -> int | None:
+    """The named system, else the utility's, provided that it puts most points in Norway."""
+    wanted = name_of(expected.coordinate_system)
+    if reading.coordinate_system:
+        return reading.coordinate_system
     if reading.unknown_system:
-        named = reading.unknown_system[:LONGEST_NAME]
+        named = printable(reading.unknown_system, LONGEST_NAME)
         reading.add_fault("system_unknown", named=named, wanted=wanted)
-    elif found is None:
-        reading.add_fault("system_missing", wanted=wanted)
-    elif found != expected.coordinate_system:
-        reading.add_fault("system_wrong", found=name_of(found), wanted=wanted)
+        return None
+    east, north = coordinates_of(points)
+    for axes in ((east, north), (north, east)):
+        if 2 * sum(in_norway(expected.coordinate_system, axes)) >= len(points):
+            reading.add_notice("system_missing", wanted=wanted)
+            return expected.coordinate_system
+    reading.add_fault("system_missing", wanted=wanted)
+    return None
 
 
 def _check_heights(reading: Reading, points: list[Point]) -> None:
-    """`no_heights` when none is measured, else `height_missing` and `height_absurd` by line.
-
-    Programs write 0 for a height nobody measured.
-    """
-    if not any(point.height for point in points):
+    if not any(point.height for point in points):  # programs write 0 for an unmeasured height
         reading.add_fault("no_heights")
         return
     for point in points:
@@ -79,29 +104,17 @@ def _check_heights(reading: Reading, points: list[Point]) -> None:
             reading.add_fault("height_absurd", point.line)
 
 
-def _check_places(reading: Reading, expected: Expected, points: list[Point]) -> None:
-    """`swapped` when north and east are, `outside` for points that do not lie in Norway, and
-    `far_away` for those too far from the case's properties."""
-    area = area_of(reading.coordinate_system or 0)
-    if area is None:
+def _check_places(reading: Reading, expected: Expected, points: list[Point], system: int) -> None:
+    """Report points with swapped axes, outside Norway, or far from the case's properties."""
+    coordinates = coordinates_of(points)
+    inside = in_norway(system, coordinates)
+    strays = [point for point, is_inside in zip(points, inside, strict=True) if not is_inside]
+    east, north = coordinates_of(strays)
+    for point, is_swapped in zip(strays, in_norway(system, (north, east)), strict=True):
+        reading.add_fault("swapped" if is_swapped else "outside", point.line)
+    if not expected.places:
         return
-    is_comparable = reading.coordinate_system == expected.coordinate_system
-    places = expected.places if is_comparable else []
-    for point in points:
-        if not area.holds(point.east, point.north):
-            is_swapped = area.holds(point.north, point.east)
-            reading.add_fault("swapped" if is_swapped else "outside", point.line)
-        elif places and _distance(point, places) > expected.metres:
+    east, north = transform(system, expected.coordinate_system, coordinates)
+    for point, is_inside, x, y in zip(points, inside, east, north, strict=True):
+        if is_inside and all(hypot(x - e, y - n) > expected.metres for e, n in expected.places):
             reading.add_fault("far_away", point.line, metres=round(expected.metres))
-
-
-def _distance(point: Point, places: list[list[float]]) -> float:
-    return min(hypot(point.east - east, point.north - north) for east, north in places)
-
-
-def _check_objects(reading: Reading, expected: Expected) -> None:
-    """`object_missing` for each kind there must be one of."""
-    found = count_objects(reading)
-    for kind in expected.objects:
-        if kind not in found:
-            reading.add_fault("object_missing", kind=kind)

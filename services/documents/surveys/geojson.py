@@ -1,134 +1,196 @@
-"""GeoJSON (RFC 7946): features decoded one by one, so that each knows its line.
+"""GeoJSON (RFC 7946). Features are decoded one at a time, so that each knows its line.
 
-By the standard coordinates are degrees of WGS 84. Programs that survey write others and name them
-in `crs`, as the format of 2008 had it.
+The standard has WGS 84 degrees only. Survey programs write metres and name the system in `crs`, as
+the 2008 specification allowed. Kartverket wraps one collection per object type in an outer object.
 """
 
 from __future__ import annotations
 
 import json
 import re
+from collections.abc import Callable
+from dataclasses import dataclass
 from json import JSONDecodeError
-from typing import Any
+from typing import Any, TypeGuard
 
+from services.documents.surveys.objects import code_among
 from services.documents.surveys.reading import Line, Point, Reading
 from services.documents.surveys.systems import WGS84, in_words
 
 _DECODER = json.JSONDecoder(parse_int=float)
-"""Python refuses whole numbers of thousands of digits; as floats they are merely too large."""
-_FEATURES, _BLANK = '"features"', re.compile(r"[ \t\r\n]*")
-_OBJECT_NAMES = ("tema", "s_fcode", "objtype", "kode", "code", "type", "navn", "name")
-_DEPTHS = {"Point": 0, "MultiPoint": 1, "LineString": 1, "MultiLineString": 2, "Polygon": 2}
-"""How deep positions lie in the coordinates of a geometry."""
+"""Python refuses integers with thousands of digits; as floats they are merely too large."""
+_BLANK = re.compile(r"[ \t\n\x1e]*")
+"""Includes the record separator of GeoJSON text sequences (RFC 8142)."""
+_MEMBERS = frozenset({"crs", "geometry", "properties"})
+"""Members whose value is an object but not a layer."""
+_DEPTHS = {
+    "Point": 0,
+    "MultiPoint": 1,
+    "LineString": 1,
+    "MultiLineString": 2,
+    "Polygon": 2,
+    "MultiPolygon": 3,
+}
+"""How many arrays enclose the positions of a geometry."""
 _LARGEST = 1e9
-"""Metres; nothing on earth is farther."""
+
+
+@dataclass
+class _Scanner:
+    """Walks the outer objects and arrays; the JSON library decodes everything within them."""
+
+    text: str
+    reading: Reading
+    at: int = 0
+    _line: int = 1
+    _counted: int = 0
+
+    def next_character(self) -> str:
+        """Skip blanks and return the next character without consuming it; empty at the end."""
+        found = _BLANK.match(self.text, self.at)
+        self.at = found.end() if found else self.at
+        return self.text[self.at : self.at + 1]
+
+    def take_document(self, layer: str = "") -> None:
+        """A collection, a feature, a geometry, or an object or array of those."""
+        if self.next_character() == "[":
+            self._each("[]", lambda: self.take_document(layer))
+            return
+        line, members = self._line_here(), dict[str, Any]()
+        self._each("{}", lambda: self._take_member(members, layer))
+        if "features" not in members and members.keys() & {"geometry", "coordinates", "geometries"}:
+            _take_feature(members, line, layer, self.reading)
+        else:
+            _take_system(members, line, self.reading)
+
+    def _take_member(self, members: dict[str, Any], layer: str) -> None:
+        if self.next_character() != '"':
+            raise JSONDecodeError("expected a name", self.text, self.at)
+        name = self._value()
+        self._expect(":")
+        if name == "features" and self.next_character() == "[":
+            members[name] = None
+            named = members.get("name")
+            self._each("[]", lambda: self._take_feature(named if isinstance(named, str) else layer))
+        elif name not in _MEMBERS and self.next_character() == "{":
+            self.take_document(name)
+        else:
+            members[name] = self._value()
+
+    def _take_feature(self, layer: str) -> None:
+        line = self._line_here()
+        _take_feature(self._value(), line, layer, self.reading)
+
+    def _each(self, brackets: str, take: Callable[[], None]) -> None:
+        self._expect(brackets[0])
+        if self.next_character() != brackets[1]:
+            take()
+            while self.next_character() == ",":
+                self.at += 1
+                take()
+        self._expect(brackets[1])
+
+    def _expect(self, character: str) -> None:
+        if self.next_character() != character:
+            raise JSONDecodeError(f"expected {character}", self.text, self.at)
+        self.at += 1
+
+    def _value(self) -> Any:
+        self.next_character()
+        value, self.at = _DECODER.raw_decode(self.text, self.at)
+        return value
+
+    def _line_here(self) -> int:
+        self.next_character()
+        self._line += self.text.count("\n", self._counted, self.at)
+        self._counted = self.at
+        return self._line
+
+
+def recognises(text: str) -> bool:
+    """True when the text begins with a JSON object or an array of objects."""
+    return text.lstrip(" \t\n\x1e[").startswith("{")
 
 
 def read(text: str, reading: Reading) -> None:
-    """Every feature; `not_json` where the text is none, `cut_off` when it ends too early."""
+    """Parse every feature; `not_json` at a syntax error, `cut_off` when the text ends early."""
+    scanner = _Scanner(text, reading)
     try:
-        whole = _read_features(text, reading)
+        while scanner.next_character():
+            scanner.take_document()
     except JSONDecodeError as problem:
         written = text.rstrip()
-        is_cut = problem.pos >= len(written) or not written.endswith("}")
+        is_cut = problem.pos >= len(written) or not written.endswith(("}", "]"))
         reading.add_fault("cut_off" if is_cut else "not_json", problem.lineno)
         reading.stopped_early = True
-        return
-    _find_system(whole, reading)
+    except RecursionError:
+        reading.add_fault("too_complex")
+        reading.stopped_early = True
+    is_unnamed = reading.coordinate_system is None and not reading.unknown_system
+    points = reading.every_point() if is_unnamed else []
+    if points and all(abs(point.east) <= 180 and abs(point.north) <= 90 for point in points):
+        reading.coordinate_system = WGS84
 
 
-def _read_features(text: str, reading: Reading) -> Any:
-    """Takes the features in, and gives the object around them."""
-    start = text.find("[", text.find(_FEATURES)) if _FEATURES in text else -1
-    if start < 0:
-        whole = _DECODER.decode(text)
-        _take_feature(whole, 1, reading)
-        return whole
-    at, line, counted = _after_blank(text, start + 1), 1, 0
-    while text[at : at + 1] != "]":
-        line += text.count("\n", counted, at)
-        counted = at
-        feature, at = _DECODER.raw_decode(text, at)
-        _take_feature(feature, line, reading)
-        at = _after_comma(text, at)
-    try:
-        return _DECODER.decode(f"{text[:start]}[]{text[at + 1 :]}")
-    except JSONDecodeError as problem:
-        is_behind = problem.pos > start
-        place = problem.pos + (at - start - 1 if is_behind else 0)
-        raise JSONDecodeError(problem.msg, text, place) from None
-
-
-def _after_blank(text: str, at: int) -> int:
-    found = _BLANK.match(text, at)
-    return found.end() if found else at
-
-
-def _after_comma(text: str, at: int) -> int:
-    """Where the next element or the end of the list stands."""
-    at = _after_blank(text, at)
-    if text[at : at + 1] == ",":
-        return _after_blank(text, at + 1)
-    if text[at : at + 1] != "]":
-        raise JSONDecodeError("the list neither goes on nor ends", text, at)
-    return at
-
-
-def _take_feature(feature: Any, line: int, reading: Reading) -> None:
-    geometry = feature.get("geometry", feature) if isinstance(feature, dict) else None
-    kind = geometry.get("type") if isinstance(geometry, dict) else None
-    if geometry is None or kind not in _DEPTHS:
+def _take_feature(feature: Any, line: int, layer: str, reading: Reading) -> None:
+    if not isinstance(feature, dict):
         reading.add_fault("no_coordinates", line)
         return
-    code = _code_of(feature.get("properties"))
-    for positions in _paths(geometry.get("coordinates"), _DEPTHS[kind]):
-        points = [point for each in positions if (point := _point(each, line, code))]
-        if not points or len(points) < len(positions):
-            reading.add_fault("bad_number", line)
-        if kind in ("Point", "MultiPoint"):
-            reading.points.extend(points)
-        elif points:
-            reading.lines.append(Line(line, code, points))
+    if "geometry" in feature:
+        _take_system(feature, line, reading)
+    properties = feature.get("properties")
+    named = properties.items() if isinstance(properties, dict) else ()
+    said = {name.upper(): value for name, value in named if isinstance(value, str)}
+    code = code_among(said, (said.get("NAVN", ""), said.get("NAME", ""), layer))
+    _take_geometry(feature.get("geometry", feature), line, code, reading)
+
+
+def _take_geometry(geometry: Any, line: int, code: str, reading: Reading) -> None:
+    said = geometry if isinstance(geometry, dict) else {}
+    kind, parts = said.get("type"), said.get("geometries")
+    _take_system(said, line, reading)
+    if kind == "GeometryCollection" and isinstance(parts, list) and parts:
+        for part in parts:
+            _take_geometry(part, line, code, reading)
+    elif isinstance(kind, str) and kind in _DEPTHS and said.get("coordinates") != []:
+        for positions in _paths(said.get("coordinates"), _DEPTHS[kind]):
+            points = [point for each in positions if (point := _point(each, line, code))]
+            if not points or len(points) < len(positions):
+                reading.add_fault("bad_number", line)
+            if kind.endswith("Point"):
+                reading.points.extend(points)
+            elif points:
+                reading.lines.append(Line(line, code, points))
+    else:
+        reading.add_fault("no_coordinates", line)
 
 
 def _paths(coordinates: Any, depth: int) -> list[list[Any]]:
-    """Positions that belong together."""
+    """The lists of positions: one per line or ring."""
     if not isinstance(coordinates, list):
         return [[]]
-    if depth == 0:
-        return [[coordinates]]
-    return [coordinates] if depth == 1 else [each for each in coordinates if isinstance(each, list)]
+    if depth <= 1:
+        return [coordinates if depth else [coordinates]]
+    return [path for each in coordinates for path in _paths(each, depth - 1)]
 
 
 def _point(position: Any, line: int, code: str) -> Point | None:
     values = position[:3] if isinstance(position, list) else []
-    if not all(isinstance(each, int | float) and abs(each) < _LARGEST for each in values):
-        return None
-    if len(values) < 2:
-        return None
-    east, north, *rest = map(float, values)
-    return Point(line, east, north, rest[0] if rest else None, code)
+    east, north, height, *_ = [*values, None, None, None]
+    if _is_number(east) and _is_number(north) and (height is None or _is_number(height)):
+        return Point(line, east, north, height, code)
+    return None
 
 
-def _code_of(properties: Any) -> str:
-    if not isinstance(properties, dict):
-        return ""
-    said = {name.lower(): value for name, value in properties.items()}
-    return next((said[name] for name in _OBJECT_NAMES if isinstance(said.get(name), str)), "")
+def _is_number(value: Any) -> TypeGuard[float]:
+    return isinstance(value, float) and abs(value) < _LARGEST
 
 
-def _find_system(whole: Any, reading: Reading) -> None:
-    """The one it names; without a name degrees are WGS 84, and metres are nobody knows what."""
-    named = _system_named(whole)
-    if named:
-        reading.coordinate_system = WGS84 if "CRS84" in named else in_words(named)
-        reading.unknown_system = "" if reading.coordinate_system else named
-    elif all(abs(point.east) <= 180 and abs(point.north) <= 90 for point in reading.every_point()):
-        reading.coordinate_system = WGS84
-
-
-def _system_named(whole: Any) -> str:
-    """`crs.properties.name`."""
-    for name in ("crs", "properties", "name"):
-        whole = whole.get(name) if isinstance(whole, dict) else None
-    return whole if isinstance(whole, str) else ""
+def _take_system(members: dict[str, Any], line: int, reading: Reading) -> None:
+    """`crs` is text, or an object with the name or the EPSG code among its properties."""
+    named = members.get("crs")
+    if isinstance(named, dict) and isinstance(properties := named.get("properties"), dict):
+        code = properties.get("code")
+        named = f"EPSG:{code}".removesuffix(".0") if code else properties.get("name")
+    if named and isinstance(named, str):
+        reading.name_system(named, in_words(named), line)

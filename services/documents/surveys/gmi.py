@@ -1,92 +1,114 @@
-"""GMI (`.gmi`), Gemini's own format as text: sections in brackets, then points and lines.
+"""GMI (`.gmi`), Gemini's text format: sections in brackets, each with numbered objects.
 
-It has no published description; this follows what Gemini Terrain writes. `[P_]` and `[L_]` name the
-fields of points and lines, `[+P_]` and `[+L_]` hold them. Coordinates are in metres, east first.
+There is no published specification. `[P_]`, `[L_]` and `[Y_]` name the fields of points, lines and
+polygons; `[+P_]`, `[+L_]` and `[+Y_]` hold them. Labels (`T`) and terrain meshes (`N`) are
+skipped. Coordinates are in metres, east first.
 """
 
 from __future__ import annotations
 
 from dataclasses import dataclass, field
 
-from services.documents.surveys.reading import Line, Point, Reading, number
-from services.documents.surveys.systems import is_known
+from services.documents.surveys.objects import code_among
+from services.documents.surveys.reading import Form, Line, Point, Reading, number
+from services.documents.surveys.systems import in_words, of_epsg
 from services.documents.surveys.text import lines_of
 
 _START, _END = "[GMIFILE_ASCII]", "[END]"
-_OBJECT_NAMES = ("TEMA", "S_FCODE")
-_COORDINATES, _PROPERTIES = "/XYZ", ("/", "_", "GUID")
-_DATA = {"[+P_]": "P", "[+L_]": "L"}
-_FIELDS = {"[P_]": "P", "[L_]": "L"}
+_DIMENSIONS = {"/XYZ": 3, "/XYH": 2, "/XY": 2}
+"""`/XYH` is followed by one height for the whole object."""
+_PROPERTIES = ("/", "_", "GUID")
+_OBJECT_SECTIONS = ("[+P_]", "[+L_]", "[+Y_]")
+
+
+@dataclass(slots=True)
+class _Object:
+    line: int
+    is_closed: bool
+    code: str = ""
+    dimensions: int = 0
+    """Of the coordinate lines that follow; 0 when none are expected."""
+    height: float | None = None
+    points: list[Point] = field(default_factory=list)
 
 
 @dataclass
 class _GmiFile:
     reading: Reading
     section: str = ""
+    header: dict[str, str] = field(default_factory=dict)
     fields: dict[str, list[str]] = field(default_factory=dict)
-    begun: int = 0
-    """The line on which the object being gathered begins; 0 between objects."""
-    code: str = ""
-    points: list[Point] = field(default_factory=list)
-    is_in_coordinates: bool = False
+    """Field names by the section that holds the objects."""
+    current: _Object | None = None
 
     def take(self, at: int, line: str) -> None:
-        """The next line."""
-        if line.startswith(("[", ":")):
-            self._close_object()
-            self.section = line if line.startswith("[") else self.section
-            self.begun = at if line.startswith(":") else 0
-        elif self.is_in_coordinates and not line.startswith(_PROPERTIES):
-            self._take_point(at, line)
+        """Consume the next non-empty line."""
+        if line[0] in "[:":
+            self.close_object()
+            if line[0] == "[":
+                self.section = line
+            elif self.section in _OBJECT_SECTIONS:
+                self.current = _Object(at, is_closed=self.section == "[+Y_]")
+        elif self.current and self.current.dimensions and not line.startswith(_PROPERTIES):
+            self._take_point(self.current, at, line)
         else:
-            self.is_in_coordinates = line == _COORDINATES
-            name, _, value = line.partition(" ")
-            self._take_property(name, value)
+            name, *value = line.split(maxsplit=1)
+            self._take_property(name, "".join(value))
 
-    def _close_object(self) -> None:
-        """Keep the object that was gathered; `no_coordinates` when it lies nowhere."""
-        kind, points = _DATA.get(self.section), self.points
-        if self.begun and kind and not points:
-            self.reading.add_fault("no_coordinates", self.begun)
-        elif kind == "P":
-            self.reading.points.extend(points)
-        elif kind == "L" and points:
-            self.reading.lines.append(Line(self.begun, self.code, points))
-        self.code, self.points, self.is_in_coordinates = "", [], False
+    def close_object(self) -> None:
+        """Add the current object to the reading; `no_coordinates` if it has none."""
+        done, self.current = self.current, None
+        if done is None:
+            return
+        if not done.points:
+            self.reading.add_fault("no_coordinates", done.line)
+        elif self.section == "[+P_]":
+            self.reading.points += [point._replace(code=done.code) for point in done.points]
+        else:
+            form: Form = "closed" if done.is_closed else "open"
+            self.reading.lines.append(Line(done.line, done.code, done.points, form))
 
     def _take_property(self, name: str, value: str) -> None:
-        if name == "COSYS_EPSG":
-            code = value.strip()
-            known = code.isdecimal() and len(code) <= 5 and is_known(int(code))
-            self.reading.coordinate_system = int(code) if known else None
-            self.reading.unknown_system = "" if known else code
-        elif name == "_FIELDNAMES" and self.section in _FIELDS:
-            names = [each.strip().upper() for each in value.split(";")]
-            self.fields[_FIELDS[self.section]] = names
-        elif name == "_FIELDVALUES" and self.section in _DATA:
-            names = self.fields.get(_DATA[self.section], [])
-            said = dict(zip(names, value.split(";"), strict=False))
-            self.code = next((said[each] for each in _OBJECT_NAMES if said.get(each)), "").strip()
+        if self.current is not None:
+            self._take_object_property(self.current, name, value)
+        elif name == "_FIELDNAMES":
+            names = [each.strip(" .").upper() for each in value.split(";")]
+            self.fields[self.section.replace("[", "[+")] = names
+        elif name.startswith("COSYS"):
+            self.header[name] = value
 
-    def _take_point(self, at: int, line: str) -> None:
-        words = line.split()[:3]
+    def _take_object_property(self, current: _Object, name: str, value: str) -> None:
+        if name == "_FIELDVALUES":  # never quoted: a value may hold a lone inch mark
+            names, values = self.fields.get(self.section, []), map(str.strip, value.split(";"))
+            current.code = code_among(dict(zip(names, values, strict=False)))
+        elif name.startswith("/"):
+            current.dimensions = _DIMENSIONS.get(name, 0)
+            current.height = number(value) if name == "/XYH" else None
+
+    def _take_point(self, current: _Object, at: int, line: str) -> None:
+        words = line.split()[: current.dimensions]  # Gemini may add flags after the numbers
         values = [value for value in map(number, words) if value is not None]
         if len(values) < max(2, len(words)):
             self.reading.add_fault("bad_number", at)
             return
-        east, north, *rest = values
-        self.points.append(Point(at, east, north, rest[0] if rest else None, self.code))
+        height = values[2] if len(values) == 3 else current.height
+        current.points.append(Point(at, values[0], values[1], height))
+
+
+def recognises(text: str) -> bool:
+    """True when the text begins with GMI's signature."""
+    return text.lstrip().startswith(_START)
 
 
 def read(text: str, reading: Reading) -> None:
-    """Points and lines; `wrong_format` when it does not begin as GMI, `cut_off` without an end."""
-    if not text.startswith(_START):
-        reading.add_fault("wrong_format", 1)
-        return
+    """Parse points, lines and polygons; `cut_off` when `[END]` is missing."""
     file, lines = _GmiFile(reading), lines_of(text, reading)
     for at, raw in enumerate(lines, start=1):
-        line = raw.strip()
-        if line:
+        if line := raw.strip():
             file.take(at, line)
+    file.close_object()
     if file.section != _END:
         reading.add_fault("cut_off", len(lines))
+    code, words = file.header.get("COSYS_EPSG", "").lstrip("0"), file.header.get("COSYS", "")
+    if code or words:
+        reading.name_system(code or words, of_epsg(code) if code else in_words(words), 1)

@@ -1,125 +1,189 @@
-"""KOF (`.kof`), what total stations and machines write: a record a line, its kind in front.
+"""KOF (`.kof`), written by total stations and GNSS receivers: one record per line.
 
-Source: KOF-beskrivelse 2.00 (Norkart, 2005). Columns are fixed; files written by hand, or by
-programs that do not count, are read word by word.
+Source: KOF-spesifikasjon 2.00 (Norkart, 2005). Columns are fixed, but many programs ignore them,
+so a record that does not fit the columns is split at blanks.
 """
 
 from __future__ import annotations
 
-from dataclasses import dataclass
-from itertools import pairwise
+import re
+from dataclasses import dataclass, field
 
-from services.documents.surveys.reading import Line, Point, Reading, number
+from services.documents.surveys.reading import Form, Line, Point, Reading, number
 from services.documents.surveys.systems import in_words, of_sosi
 from services.documents.surveys.text import lines_of
 
-_CODE, _FIRST, _SECOND, _HEIGHT = slice(15, 23), slice(24, 36), slice(37, 48), slice(49, 57)
-"""Of a point (05); its name stands before."""
-_GAPS = (23, 36, 48)
-"""Blank between them in every line that keeps to the columns."""
-_SYSTEM, _UNITS = slice(30, 37), slice(43, 55)
-"""Of the heading (01)."""
-_EAST_FIRST = "$2"
-_LINE_STARTS, _LINE_ENDS = frozenset({"91", "92", "93"}), frozenset({"96", "99"})
+_RECORD = re.compile(r" [0-9]{2}(?:[\s_]|$)")
+_CODE, _FIRST, _SECOND = slice(15, 23), slice(24, 36), slice(37, 48)
+_HEIGHT, _CALCULATION = slice(49, 57), slice(58, 60)
+_GAPS = (23, 36, 48, 57)
+"""Columns of a point (05), and the blanks between them."""
+_SYSTEM = slice(30, 37)
+"""Column of the header (01)."""
+_HEADER_END = re.compile(r" [0-9]{8}\s{1,9}[0-9]{1,3}\s{1,9}([0-9]{1,7})\s{1,9}[0-9]{1,4} \$")
+"""Date, version, system and municipality of a header that ignores the columns."""
+_EAST_FIRST = " $2"
+_PROGRAM = re.compile(r" 09[\s_]{1,9}([0-9]{2})(?![0-9])")
+_SINGLE_POINT = "37"
+"""The calculation code of a point that is not part of the open line."""
+_SAW, _WAVE = range(72, 80), range(82, 90)
+"""Start 2 to 9 parallel lines, measured ABC ABC (saw) or ABC CBA (wave)."""
+_STRAIGHT, _SPLINE, _ARC, _SWARM, _CLOSE, _END = 91, 92, 93, 94, 96, 99
+_OBSERVATIONS = frozenset({"03", "04", "06", "33", "35", "43", "45", "50"})
+"""Raw measurements, and positions that are not in the map plane or have ellipsoidal heights."""
 _LEAST_NORTH = 900_000
-"""Northings are larger, eastings smaller, in every system that is delivered today."""
+"""Northings are larger and eastings smaller, in UTM and NTM."""
+_ABOVE_CODES = 10_000
+"""Object codes and heights are smaller."""
+
+
+@dataclass
+class _OpenLines:
+    """One line, or several parallel ones, being measured."""
+
+    line: int
+    program: int
+    points: list[Point] = field(default_factory=list)
+
+    def finish(self, *, is_closed: bool) -> list[Line]:
+        """Deal the points out to their lines; the first code on a line names it."""
+        count = self.program % 10 if self.program < _STRAIGHT else 1
+        lines: list[list[Point]] = [[] for _ in range(count)]
+        for at, point in enumerate(self.points):
+            crossing, place = divmod(at, count)
+            is_returning = self.program in _WAVE and crossing % 2
+            lines[count - 1 - place if is_returning else place].append(point)
+        forms: tuple[Form, Form] = ("arc", "circle") if self.program == _ARC else ("open", "closed")
+        return [
+            Line(self.line, next((p.code for p in points if p.code), ""), points, forms[is_closed])
+            for points in lines
+            if points
+        ]
 
 
 @dataclass
 class _KofFile:
     reading: Reading
     is_east_first: bool = False
-    line: Line | None = None
-    """The one being measured."""
+    open: _OpenLines | None = None
 
-    def take_heading(self, row: str) -> None:
-        """The coordinate system by SOSI's number, and which axis stands first."""
-        code = row[_SYSTEM].strip()
-        if code.isdecimal():
-            self.reading.coordinate_system = of_sosi(code)
-            self.reading.unknown_system = "" if self.reading.coordinate_system else code
-        self.is_east_first = row[_UNITS].strip().startswith(_EAST_FIRST)
-
-    def take_remark(self, row: str) -> None:
-        """Some programs name the system in words only."""
-        if self.reading.coordinate_system is None:
-            self.reading.coordinate_system = in_words(row)
+    def take_header(self, at: int, row: str) -> None:
+        """Read the coordinate system, given by SOSI's number, and the axis order."""
+        found = _HEADER_END.search(row)
+        code = found[1] if found else row[_SYSTEM].lstrip()  # version 1 has left-aligned text here
+        if code.isdecimal() and int(code):
+            self.reading.name_system(code, of_sosi(str(int(code))), at)
+        self.is_east_first = _EAST_FIRST in row
 
     def take_point(self, at: int, row: str) -> None:
-        """`bad_number` for a line without two coordinates."""
-        point = self._by_columns(at, row) or self._by_words(at, row)
-        if point is None:
+        """`bad_number` for a record without both coordinates."""
+        parsed = _by_columns(row) or _by_words(row, is_east_first=self.is_east_first)
+        if parsed is None:
             self.reading.add_fault("bad_number", at)
-        elif self.line is None:
+            return
+        first, second, height, code, calculation = parsed
+        east, north = (first, second) if self.is_east_first else (second, first)
+        point = Point(at, east, north, height, code)
+        if self.open is None or calculation == _SINGLE_POINT:
             self.reading.points.append(point)
         else:
-            self.line.points.append(point)
+            self.open.points.append(point)
 
     def take_program(self, at: int, row: str) -> None:
-        """`09 91` begins a line, `09 99` ends it and `09 96` ends and closes it."""
-        code = row[3:].strip(" _")[:2]
-        if code in _LINE_STARTS | _LINE_ENDS:
-            self.end_line()
-        if code in _LINE_STARTS:
-            self.line = Line(at, "", [])
+        """Start or end lines. Starting one also ends the previous one."""
+        found = _PROGRAM.match(row)
+        program = int(found[1]) if found else 0
+        starts = program in (*_SAW, *_WAVE, _STRAIGHT, _SPLINE, _ARC)
+        if starts or program in (_SWARM, _CLOSE, _END):
+            self.end_lines(is_closed=program == _CLOSE)
+        if starts:
+            self.open = _OpenLines(at, program)
 
-    def end_line(self) -> None:
-        """Its first point says what it is."""
-        line, self.line = self.line, None
-        if line is not None and line.points:
-            self.reading.lines.append(Line(line.line, line.points[0].code, line.points))
+    def end_lines(self, *, is_closed: bool = False) -> None:
+        """Add the open lines to the reading."""
+        if self.open is not None:
+            self.reading.lines += self.open.finish(is_closed=is_closed)
+        self.open = None
 
-    def _by_columns(self, at: int, row: str) -> Point | None:
-        if any(row[gap : gap + 1].strip() for gap in _GAPS):
-            return None
-        first, second = number(row[_FIRST].strip()), number(row[_SECOND].strip())
-        height = row[_HEIGHT].strip()
-        if first is None or second is None or (height and number(height) is None):
-            return None
-        return self._point(at, first, second, number(height), row[_CODE].strip())
 
-    def _by_words(self, at: int, row: str) -> Point | None:
-        """Looks for a northing and an easting side by side: a code may be a number too."""
-        words = row.split()[1:]
-        values = [number(word) or 0.0 for word in words]
-        pairs = [
-            (self._is_swapped(first, second), place)
-            for place, (first, second) in enumerate(pairwise(values))
-            if first and second and max(first, second) >= _LEAST_NORTH > min(first, second)
-        ]
-        if not pairs:
-            return None
-        _, place = min(pairs)
-        height = number(words[place + 2]) if place + 2 < len(words) else None
-        code = " ".join(words[1:place])
-        return self._point(at, values[place], values[place + 1], height, code)
+_Record = tuple[float, float, float | None, str, str]
+"""First and second coordinate, height, object code and calculation code."""
 
-    def _is_swapped(self, first: float, second: float) -> bool:
-        return (first > second) == self.is_east_first
 
-    def _point(
-        self, at: int, first: float, second: float, height: float | None, code: str
-    ) -> Point:
-        north, east = (second, first) if self.is_east_first else (first, second)
-        return Point(at, east, north, height, code)
+def _by_columns(row: str) -> _Record | None:
+    if "\t" in row or any(row[gap : gap + 1].strip() for gap in _GAPS):
+        return None
+    first, second, height = number(row[_FIRST]), number(row[_SECOND]), row[_HEIGHT].strip()
+    if first is None or second is None or (height and number(height) is None):
+        return None
+    return first, second, number(height), row[_CODE].strip(), row[_CALCULATION]
+
+
+def _by_words(row: str, *, is_east_first: bool) -> _Record | None:
+    words = row.split()[1:]
+    values = [number(word) for word in words] + [None, None]
+    places = range(len(words) - 1)
+    rank, place = max(
+        ((_rank(words, values, place, is_east_first=is_east_first), place) for place in places),
+        key=lambda ranked: ranked[0],
+        default=(0, 0),
+    )
+    first, second = values[place : place + 2]
+    if not rank or first is None or second is None:
+        return None
+    calculation = "".join(words[place + 3 : place + 4])
+    return first, second, values[place + 2], " ".join(words[1:place]), calculation
+
+
+def _rank(words: list[str], values: list[float | None], place: int, *, is_east_first: bool) -> int:
+    """How surely two adjacent words are the coordinates; 0 if they cannot be.
+
+    Names and codes may be numbers too, and a missing coordinate must not be replaced by them.
+    """
+    first, second, height = values[place : place + 3]
+    if first is None or second is None:
+        return 0
+    east, north = (first, second) if is_east_first else (second, first)
+    if north >= _LEAST_NORTH > east and abs(east) >= _ABOVE_CODES:
+        return 3
+    if east >= _LEAST_NORTH > north >= _ABOVE_CODES:  # swapped, which the checks report
+        return 2
+    return int(height is not None and all("." in word for word in words[place : place + 3]))
+
+
+def _rows(lines: list[str]) -> list[tuple[int, str]]:
+    """Numbered rows with the record type in columns 2 and 3; a leading minus disables a row."""
+    numbered = enumerate(map(str.strip, lines), start=1)
+    return [(at, f" {row}") for at, row in numbered if row and row[0] not in "-!#"]
+
+
+def recognises(text: str) -> bool:
+    """True when the first row is a record, or a point follows a title."""
+    rows = [row for _, row in _rows(text.split("\n"))]
+    if rows and _RECORD.match(rows[0]):
+        return True
+    return any(row.startswith(" 05") and _by_words(row, is_east_first=False) for row in rows)
 
 
 def read(text: str, reading: Reading) -> None:
-    """Points and lines; `cut_off` when the last line is never ended."""
+    """Parse points and lines; `cut_off` when the last line is never ended."""
     file, lines = _KofFile(reading), lines_of(text, reading)
-    for at, raw in enumerate(lines, start=1):
-        if raw.startswith("-"):  # out of use
-            continue
-        row = f" {raw.strip()}"
+    remarked, has_observations = None, False
+    for at, row in _rows(lines):
         kind = row[1:3]
         if kind == "00":
-            file.take_remark(row)
+            remarked = remarked or in_words(row)
         elif kind == "01":
-            file.take_heading(row)
+            file.take_header(at, row)
         elif kind == "05":
             file.take_point(at, row.partition("!")[0])
         elif kind == "09":
             file.take_program(at, row)
-    if file.line is not None:
+        has_observations |= kind in _OBSERVATIONS
+    if file.open is not None:
         reading.add_fault("cut_off", len(lines))
-    file.end_line()
+    file.end_lines()
+    if reading.coordinate_system is None and not reading.unknown_system:
+        reading.coordinate_system = remarked
+    if has_observations and not reading.points and not reading.lines:
+        reading.add_fault("observations_only")

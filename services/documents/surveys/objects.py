@@ -1,8 +1,9 @@
-"""Which kind of object a surveyor's code means; from `objects.yaml`."""
+"""Classify surveyors' object codes, using the table in `objects.yaml`."""
 
 from __future__ import annotations
 
 import re
+from collections.abc import Iterable, Mapping
 from functools import lru_cache
 from pathlib import Path
 from typing import NamedTuple
@@ -10,29 +11,56 @@ from typing import NamedTuple
 import yaml
 
 OTHER = "annet"
-_WORD = re.compile(r"[^\W\d_]+")
+CODE_FIELDS = (
+    *("TEMA", "P_TEMA", "L_TEMA", "S_FCODE", "FCODE", "OBJTYPE", "OBJEKTTYPE", "S_OBJTYPE"),
+    *("PTEMA", "LTEMA", "KODE", "CODE", "TYPE"),
+)
+"""Attributes that may hold an object's code, the most specific first."""
+_LETTERS, _LETTERS_AND_DIGITS = re.compile(r"[^\W\d_]+"), re.compile(r"[^\W_]+")
 _LONGEST_CODE = 100
 
 
 class Names(NamedTuple):
-    """What tells one kind."""
+    """The codes and word endings of one kind."""
 
-    codes: frozenset[str]
+    points: frozenset[str]
+    lines: frozenset[str]
     endings: tuple[str, ...]
 
 
 @lru_cache(maxsize=1)
 def table() -> dict[str, Names]:
-    """Kinds in the order they are tried."""
+    """The kinds, in the order they are tried."""
     read = yaml.safe_load(Path(__file__).with_name("objects.yaml").read_text(encoding="utf-8"))
-    return {kind: Names(frozenset(n["codes"]), tuple(n["endings"])) for kind, n in read.items()}
+    return {
+        kind: Names(
+            frozenset(names.get("points", ())),
+            frozenset(names.get("lines", ())),
+            tuple(names["endings"]),
+        )
+        for kind, names in read.items()
+    }
 
 
 @lru_cache(maxsize=4096)
-def kind_of(code: str) -> str:
-    """`SP 160PE` is a pipe, `VL_Kum` a manhole; `annet` for what the table does not have."""
-    words = _WORD.findall(code[:_LONGEST_CODE])
+def kind_of(code: str, *, is_line: bool = False) -> str:
+    """`SP 160PE` is a pipe and `VL_Kum` a manhole; `annet` when nothing matches."""
+    code = code[:_LONGEST_CODE]
+    whole = code.strip().upper()
     for kind, names in table().items():
-        if any(word in names.codes or word.lower().endswith(names.endings) for word in words):
+        if whole in (names.lines if is_line else names.points):
+            return kind
+    words = _LETTERS.findall(code)
+    # Within longer text only capitals are codes: "red" and "san" are also ordinary words.
+    codes = {whole, *words, *_LETTERS_AND_DIGITS.findall(code)}
+    for kind, names in table().items():
+        has_ending = any(word.lower().endswith(names.endings) for word in words)
+        if has_ending or codes & names.points or codes & names.lines:
             return kind
     return OTHER
+
+
+def code_among(attributes: Mapping[str, str], fallbacks: Iterable[str] = ()) -> str:
+    """The first code that has a known kind, else the first at all. Keys are in upper case."""
+    codes = [code for code in (*map(attributes.get, CODE_FIELDS), *fallbacks) if code]
+    return next((code for code in codes if kind_of(code) != OTHER), codes[0] if codes else "")

@@ -1,88 +1,113 @@
-"""What a survey file says, whatever its format."""
+"""The parsed content of a survey file, independent of its format."""
 
 from __future__ import annotations
 
 from collections import Counter
 from dataclasses import dataclass, field
-from math import isfinite
-from typing import Any
+from typing import Any, Literal, NamedTuple
 
 MOST_OF_A_KIND = 10
-"""Lines named for one kind of fault; how many more there are is told with the last."""
+"""Lines listed per fault code; the last one carries the count of the rest."""
 LONGEST_NUMBER = 30
+LARGEST_NUMBER = 1e15
+"""Above any coordinate in any unit, and small enough that arithmetic cannot overflow."""
+Form = Literal["open", "closed", "arc", "circle"]
+"""How a line's points are joined. An arc or circle passes through exactly three points."""
 
 
 @dataclass
 class Fault:
-    """What is wrong; `line` counts from 1 and is None for what the whole file lacks."""
+    """A finding; `line` counts from 1 and is None when it concerns the whole file."""
 
     line: int | None
     code: str
     facts: dict[str, Any]
     more: int = 0
     """Further lines with the same fault."""
+    severity: Literal["error", "notice"] = "error"
 
 
-@dataclass(frozen=True, slots=True)
-class Point:
-    """A measured point, in metres of the file's coordinate system."""
+class Point(NamedTuple):
+    """A measured point in the file's coordinate system."""
 
     line: int
     east: float
     north: float
     height: float | None
     code: str = ""
-    """What the surveyor calls the object."""
+    """The surveyor's object code."""
 
 
-@dataclass(frozen=True, slots=True)
-class Line:
-    """Points measured along something, in order."""
+class Line(NamedTuple):
+    """Measured points along one object, in order."""
 
     line: int
     code: str
     points: list[Point]
+    form: Form = "open"
+    via: Point | None = None
+    """The computed middle of an arc that the file gives as two points and a radius."""
+
+
+class Surface(NamedTuple):
+    """An object without points of its own: its geometry is that of the lines it refers to."""
+
+    line: int
+    code: str
+    boundary: list[Line]
 
 
 @dataclass
 class Reading:
-    """The objects of a file in its order, and what was wrong with how it is written."""
+    """The objects of a file in file order, and the faults found so far."""
 
     coordinate_system: int | None = None
-    """EPSG code; None when the file names none that we know."""
+    """Horizontal EPSG code; None when the file names no supported system."""
     unknown_system: str = ""
-    """How it names one that we do not know."""
+    """The file's own words for a system that is not supported."""
     stopped_early: bool = False
-    """The reader gave up at a fault: what seems to be missing may stand behind it."""
+    """The parser stopped at a fault, so nothing can be said about what is missing."""
     points: list[Point] = field(default_factory=list)
     lines: list[Line] = field(default_factory=list)
+    surfaces: list[Surface] = field(default_factory=list)
     faults: list[Fault] = field(default_factory=list)
-    _told: Counter[str] = field(default_factory=Counter)
+    _counts: Counter[str] = field(default_factory=Counter)
+
+    def name_system(self, named: str, epsg: int | None, line: int) -> None:
+        """Record a declared system; `systems_mixed` if it contradicts an earlier declaration."""
+        if self.coordinate_system is None and not self.unknown_system:
+            self.coordinate_system, self.unknown_system = epsg, "" if epsg else named
+        elif epsg != self.coordinate_system:
+            self.add_fault("systems_mixed", line)
 
     def add_fault(self, code: str, line: int | None = None, **facts: Any) -> None:
-        """Name the line, or count it when enough of its kind are named."""
-        self._told[code] += 1
-        if self._told[code] <= MOST_OF_A_KIND:
+        """List the fault, or only count it once enough lines with its code are listed."""
+        self._counts[code] += 1
+        if self._counts[code] <= MOST_OF_A_KIND:
             self.faults.append(Fault(line, code, facts))
 
+    def add_notice(self, code: str, **facts: Any) -> None:
+        """Something the user should know about the whole file; the survey still passes."""
+        self.faults.append(Fault(None, code, facts, severity="notice"))
+
     def ordered_faults(self) -> list[Fault]:
-        """What the whole file lacks, then line by line."""
+        """Faults of the whole file first, then by line."""
         last = {fault.code: fault for fault in self.faults}
         for code, fault in last.items():
-            fault.more = max(0, self._told[code] - MOST_OF_A_KIND)
+            fault.more = max(0, self._counts[code] - MOST_OF_A_KIND)
         return sorted(self.faults, key=lambda fault: fault.line or 0)
 
     def every_point(self) -> list[Point]:
-        """Those that stand alone and those of lines."""
+        """Single points and the points of lines."""
         return [*self.points, *(point for line in self.lines for point in line.points)]
 
 
 def number(text: str) -> float | None:
-    """The number, as formats write it: a point before decimals, no `nan`, no `1_000`."""
+    """Parse a number with a decimal point; None for `nan`, `1_000` and absurd magnitudes."""
     if len(text) > LONGEST_NUMBER or "_" in text:
         return None
     try:
         value = float(text)
     except ValueError:
         return None
-    return value if isfinite(value) else None
+    return value if abs(value) < LARGEST_NUMBER else None

@@ -1,150 +1,221 @@
-"""SOSI (`.sos`), Norway's exchange format: groups and their properties on levels told by dots.
+"""SOSI (`.sos`), Norway's exchange format: groups of elements whose level is their number of dots.
 
-Source: SOSI part 1, Realisering i SOSI-format (Kartverket). Coordinates are whole numbers of the
-file's unit, north before east, counted from an origin in metres.
+Sources: SOSI part 1, Realisering i SOSI-format, and Kartverket's FYBA library. Coordinates are
+integers in the file's unit, north before east, relative to an origin.
 """
 
 from __future__ import annotations
 
+import re
+from collections.abc import Iterator
 from dataclasses import dataclass, field
+from typing import NamedTuple
 
-from services.documents.surveys.reading import Line, Point, Reading, number
-from services.documents.surveys.systems import of_sosi
+from services.documents.surveys.arcs import middle_by_radius
+from services.documents.surveys.objects import code_among
+from services.documents.surveys.reading import Form, Line, Point, Reading, Surface, number
+from services.documents.surveys.systems import is_geographic, of_sosi
 from services.documents.surveys.text import lines_of
 
-_SINGLE, _JOINED = frozenset({"PUNKT", "SYMBOL"}), frozenset({"KURVE", "LINJE", "BUEP", "TRASE"})
-_DIMENSIONS = {"NØ": 2, "NØH": 3}
-_OBJECT_NAMES = ("P_TEMA", "L_TEMA", "OBJTYPE", "PTEMA", "LTEMA")
-"""What says which object it is, the most exact first: Gemini VA has codes beside SOSI's types."""
+_POINTS = frozenset({"PUNKT", "SVERM", "SYMBOL", "SIRKEL"})
+_LINES: dict[str, Form] = {
+    **dict.fromkeys(("KURVE", "LINJE", "KLOTOIDE", "BEZIER", "TRASE"), "open"),
+    **dict.fromkeys(("BUEP", "BUE"), "arc"),
+    "SIRKELP": "circle",
+}
+_BY_REFERENCE = frozenset({"FLATE", "TRASE"})
+_DIMENSIONS = {"NØ": 2, "NØH": 3, "NØD": 3}
+_TOKEN = re.compile(r""""[^"]*"|'[^']*'|!.*|[^\s!]+""")
+_ELEMENT = re.compile(r"(\.{1,9})([^\W\d]\S*)")
+_REFERENCE = re.compile(r":-?([0-9]{1,12})")
+_SECONDS = 3600
+"""Per degree; geographic coordinates may be given in arc seconds."""
 
 
-@dataclass
+class _Element(NamedTuple):
+    """One element, or with level 0 the continuation of the previous element's values."""
+
+    level: int
+    name: str
+    values: list[str]
+
+
+@dataclass(slots=True)
 class _Group:
-    """A group as it is gathered: its names, and coordinates in the file's unit."""
+    """A group being read, with coordinates still in the file's unit."""
 
     line: int
     kind: str
-    names: dict[str, str] = field(default_factory=dict)
-    dimensions: int = 0
-    """Of the coordinates that may follow; 0 within another property."""
-    numbers: list[float] = field(default_factory=list)
-    coordinates: list[tuple[int, list[float]]] = field(default_factory=list)
-
-    @property
-    def code(self) -> str:
-        """What the surveyor calls it."""
-        return next((self.names[name] for name in _OBJECT_NAMES if self.names.get(name)), "")
+    serial: str
+    attributes: dict[str, str] = field(default_factory=dict)
+    current: str = ""
+    """The level-2 element that values on following lines belong to."""
+    pending: list[float] = field(default_factory=list)
+    coordinates: list[tuple[int, str, list[float]]] = field(default_factory=list)
+    references: list[str] = field(default_factory=list)
 
 
 @dataclass
 class _SosiFile:
     reading: Reading
-    head: dict[str, str] = field(default_factory=dict)
-    is_in_head: bool = True
     group: _Group | None = None
     origin: tuple[float, float] = (0.0, 0.0)
-    unit: float = 1.0
-    height_unit: float = 1.0
-    is_whole: bool = False
+    units: dict[str, float] = field(default_factory=dict)
+    by_serial: dict[str, Line] = field(default_factory=dict)
+    surfaces: list[_Group] = field(default_factory=list)
 
-    def take(self, at: int, line: str) -> None:
-        """The next line."""
-        if not line.startswith("."):
-            self._take_coordinates(at, line)
-            return
-        named = line.lstrip(".")
-        name, *rest = named.split(maxsplit=1) or [""]
-        value = rest[0].strip() if rest else ""
-        if len(line) - len(named) == 1:
-            self._begin(at, name.upper().rstrip(":"))
-        elif self.group is None:
-            self.head.setdefault(name.upper(), value)
-        else:
-            self._take_property(self.group, at, name.upper(), value)
+    def take(self, at: int, element: _Element) -> None:
+        """Consume the next element."""
+        level, name, values = element
+        if level == 1:
+            self.close_group()
+            self.group = _Group(at, name.rstrip(":"), values[0].rstrip(":") if values else "")
+        elif group := self.group:
+            if level == 2:
+                self._end_coordinates(group, at)
+                group.current = name
+            if level <= 2 and group.current in _DIMENSIONS:
+                self._take_coordinates(group, at, values)
+            elif level <= 2 and group.current == "REF":
+                group.references += _REFERENCE.findall(" ".join(values))
+            elif level == 2 or (level and (group.kind == "HODE" or "ENHET" not in name)):
+                # In a data group a deeper ENHET belongs to an attribute, not to the coordinates.
+                group.attributes.setdefault(name, " ".join(values))
 
-    def finish(self) -> None:
-        """Keep the last group; a file that ends in its heading has one too."""
-        self._read_head()
-        self._close_group()
-
-    def _begin(self, at: int, kind: str) -> None:
-        self._close_group()
-        self.is_whole = kind == "SLUTT"
-        if kind != "HODE":
-            self._read_head()
-            self.group = _Group(at, kind)
-
-    def _take_property(self, group: _Group, at: int, name: str, value: str) -> None:
-        group.dimensions, group.numbers = _DIMENSIONS.get(name, 0), []
-        if group.dimensions:
-            self._take_coordinates(at, value)
-        else:
-            group.names.setdefault(name, value.strip(' "'))
-
-    def _take_coordinates(self, at: int, text: str) -> None:
-        """Numbers stand beside the property or below it; what follows dots is no coordinate."""
-        group = self.group
-        if group is None or not group.dimensions:
-            return
-        for word in text.partition("..")[0].split():
-            value = number(word)
-            if value is None:
-                self.reading.add_fault("bad_number", at)
-                group.numbers = []
-                return
-            group.numbers.append(value)
-            if len(group.numbers) == group.dimensions:
-                group.coordinates.append((at, group.numbers))
-                group.numbers = []
-
-    def _close_group(self) -> None:
-        """Keep what was gathered, in metres."""
+    def close_group(self) -> None:
+        """Add the group's object to the reading."""
         group, self.group = self.group, None
-        if group is None or group.kind not in _SINGLE | _JOINED:
+        if group is None:
             return
-        points = [self._in_metres(line, numbers, group) for line, numbers in group.coordinates]
+        self._end_coordinates(group, group.line)
+        if group.kind == "HODE":
+            self._read_header(group)
+        elif group.kind in _BY_REFERENCE and group.references:
+            self.surfaces.append(group)
+        elif group.kind in _POINTS or group.kind in _LINES:
+            self._add_object(group)
+
+    def resolve_surfaces(self) -> None:
+        """Run last: a surface may refer to curves that come after it."""
+        for group in self.surfaces:
+            serials = dict.fromkeys(group.references)
+            boundary = [self.by_serial[each] for each in serials if each in self.by_serial]
+            if boundary:
+                code = code_among(group.attributes)
+                self.reading.surfaces.append(Surface(group.line, code, boundary))
+
+    def _take_coordinates(self, group: _Group, at: int, values: list[str]) -> None:
+        numbers = [value for value in map(number, values) if value is not None]
+        if len(numbers) < len(values):
+            self.reading.add_fault("bad_number", at)
+            group.pending = []
+        elif not group.pending and len(numbers) in (2, 3):
+            # One point on the line, even if a height is missing or has no ..NØH to announce it.
+            group.coordinates.append((at, group.current, numbers))
+        else:
+            pending, size = group.pending + numbers, _DIMENSIONS[group.current]
+            whole = len(pending) - len(pending) % size
+            for start in range(0, whole, size):
+                group.coordinates.append((at, group.current, pending[start : start + size]))
+            group.pending = pending[whole:]
+
+    def _end_coordinates(self, group: _Group, at: int) -> None:
+        if group.pending:
+            self.reading.add_fault("bad_number", at)
+            group.pending = []
+
+    def _read_header(self, header: _Group) -> None:
+        said = header.attributes
+        if code := said.get("KOORDSYS", "").partition(" ")[0]:
+            self.reading.name_system(code, of_sosi(code), header.line)
+        elif other := next((name for name in ("GEOSYS", "TRANSSYS") if name in said), None):
+            self.reading.name_system(f"{other} {said[other]}", None, header.line)
+        north, east, *_ = [*said.get("ORIGO-NØ", "").split(), "0", "0"]
+        self.origin = (number(north) or 0.0, number(east) or 0.0)
+        unit = _unit(said, "ENHET")
+        if unit is None:
+            self.reading.add_fault("no_unit")
+        self.units = {
+            name: _unit(said, name) or unit or 1.0 for name in ("ENHET", "ENHET-H", "ENHET-D")
+        }
+
+    def _add_object(self, group: _Group) -> None:
+        code = code_among(group.attributes)
+        points = list(self._points_of(group, code))
         if not points:
             self.reading.add_fault("no_coordinates", group.line)
-        elif group.kind in _SINGLE:
-            self.reading.points.extend(points)
+        elif group.kind in _POINTS:
+            # A symbol's further coordinates give its placement and direction on a map sheet.
+            self.reading.points.extend(points[:1] if group.kind == "SYMBOL" else points)
         else:
-            self.reading.lines.append(Line(group.line, group.code, points))
+            line = Line(group.line, code, points, _LINES[group.kind], _via(group, points))
+            self.reading.lines.append(line)
+            self.by_serial[group.serial] = line
 
-    def _read_head(self) -> None:
-        if not self.is_in_head:
-            return
-        self.is_in_head = False
-        code = self.head.get("KOORDSYS", "").partition(" ")[0]
-        self.reading.coordinate_system = of_sosi(code)
-        self.reading.unknown_system = "" if self.reading.coordinate_system else code
-        north, east, *_ = [*self.head.get("ORIGO-NØ", "").split(), "0", "0"]
-        self.origin = (number(north) or 0.0, number(east) or 0.0)
-        unit = number(self.head.get("ENHET", "")) or 0.0
-        if unit <= 0:
-            self.reading.add_fault("no_unit")
-        self.unit = unit if unit > 0 else 1.0
-        self.height_unit = number(self.head.get("ENHET-H", "")) or self.unit
-
-    def _in_metres(self, line: int, numbers: list[float], group: _Group) -> Point:
-        north, east, *rest = numbers
-        height = rest[0] * self.height_unit if rest else number(group.names.get("HØYDE", ""))
-        return Point(
-            line=line,
-            east=self.origin[1] + east * self.unit,
-            north=self.origin[0] + north * self.unit,
-            height=height,
-            code=group.code,
+    def _points_of(self, group: _Group, code: str) -> Iterator[Point]:
+        said = group.attributes
+        unit, height_unit, depth_unit = (
+            _unit(said, name) or self.units.get(name, 1.0)
+            for name in ("ENHET", "ENHET-H", "ENHET-D")
         )
+        common_height = number(said["HØYDE"]) if "HØYDE" in said else None
+        is_degrees = is_geographic(self.reading.coordinate_system)
+        for at, name, numbers in group.coordinates:
+            north, east = self.origin[0] + numbers[0] * unit, self.origin[1] + numbers[1] * unit
+            if is_degrees and abs(north) > 90:
+                north, east = north / _SECONDS, east / _SECONDS
+            height = common_height
+            if len(numbers) == 3:
+                height = numbers[2] * (-depth_unit if name == "NØD" else height_unit)
+            yield Point(at, east, north, height, code)
+
+
+def _unit(attributes: dict[str, str], name: str) -> float | None:
+    value = number(attributes[name]) if name in attributes else None
+    return value if value and value > 0 else None
+
+
+def _via(group: _Group, points: list[Point]) -> Point | None:
+    """The middle of a `.BUE`, which gives its two ends and a radius."""
+    if group.kind != "BUE" or len(points) != 2:
+        return None
+    radius = number(group.attributes.get("RADIUS", "")) or 0.0
+    is_major = group.attributes.get("STORBUE") == "1"
+    return middle_by_radius(points[0], points[1], radius, is_major=is_major)
+
+
+def _elements(line: str) -> list[_Element]:
+    """Split a line, which may hold several elements, quoted text and a `!` comment."""
+    is_plain = '"' not in line and "'" not in line
+    tokens = line.partition("!")[0].split() if is_plain else _TOKEN.findall(line)
+    elements: list[_Element] = []
+    for token in tokens:
+        if token[0] == "!":
+            break
+        if token[0] == "." and (found := _ELEMENT.fullmatch(token)):
+            # A file that passed through the wrong character set has lost the Ø of ..NØH.
+            elements.append(_Element(len(found[1]), found[2].upper().replace("\ufffd", "Ø"), []))
+        elif elements:
+            elements[-1].values.append(token.strip("\"'"))
+        else:
+            elements.append(_Element(0, "", [token]))
+    return elements
+
+
+def recognises(text: str) -> bool:
+    """True when the first element is `.HODE`."""
+    first = next((each for line in text.split("\n") for each in _elements(line)), None)
+    return first is not None and (first.level, first.name.rstrip(":")) == (1, "HODE")
 
 
 def read(text: str, reading: Reading) -> None:
-    """Every group with coordinates; `cut_off` when the file has no end."""
+    """Parse every group that has geometry; `cut_off` when `.SLUTT` is missing."""
     file, last = _SosiFile(reading), 1
-    for at, raw in enumerate(lines_of(text, reading), start=1):
-        line = (raw if '"' in raw else raw.partition("!")[0]).strip()
-        if line and not line.startswith("!"):
-            file.take(at, line)
+    for at, line in enumerate(lines_of(text, reading), start=1):
+        for element in _elements(line):
+            file.take(at, element)
             last = at
-    file.finish()
-    if not file.is_whole:
+    if file.group is None or file.group.kind != "SLUTT":
         reading.add_fault("cut_off", last)
+    file.close_group()
+    file.resolve_surfaces()

@@ -1,92 +1,70 @@
-"""A survey file from its bytes to what is told of it."""
+"""From the bytes of a survey file to its report."""
 
 from __future__ import annotations
 
-from collections.abc import Callable
-from typing import Any
+import re
+from typing import Any, Protocol
 
 from services.documents.surveys import geojson, gmi, kof, sosi
 from services.documents.surveys.checks import Expected, check, count_objects
-from services.documents.surveys.objects import kind_of, table
-from services.documents.surveys.reading import Line, Reading
-from services.documents.surveys.systems import area_of, name_of
+from services.documents.surveys.objects import table
+from services.documents.surveys.reading import Reading
+from services.documents.surveys.shapes import shapes_of
+from services.documents.surveys.systems import UTM, name_of, to_degrees
 from services.documents.surveys.text import decode, load_character_sets
 
-READERS: dict[str, Callable[[str, Reading], None]] = {
-    "sosi": sosi.read,
-    "kof": kof.read,
-    "gmi": gmi.read,
-    "geojson": geojson.read,
-}
+
+class Parser(Protocol):
+    """What the module of each format provides."""
+
+    def recognises(self, text: str) -> bool:
+        """Whether the text, which may be only the start of a file, is in this format."""
+
+    def read(self, text: str, reading: Reading) -> None:
+        """Add the objects and syntax faults to the reading. Never raises on bad input."""
+
+
+READERS: dict[str, Parser] = {"sosi": sosi, "kof": kof, "gmi": gmi, "geojson": geojson}
 """By the format's name in the catalogue."""
-MOST_BYTES = 8 * 1024 * 1024
-"""A larger file is stored, not read: this is a hundred thousand points."""
-MOST_ON_MAP = 5000
-"""Points that are kept for the map."""
-LONGEST_CODE = 40
+MOST_BYTES = 32 * 1024 * 1024
+"""A larger file is stored but not read. 50,000 objects with attributes take 10 to 25 MiB."""
+_BINARY = re.compile(r"[\x00-\x08\x0e-\x19\x1b-\x1d\x1f]")
 
 
 def load() -> None:
-    """What is otherwise read from files when the first survey comes."""
+    """Read from disk everything that the first survey would otherwise need."""
     load_character_sets()
     table()
+    to_degrees(UTM + 32, ([0.0], [0.0]))
+
+
+def recognises(head: bytes, format: str) -> bool:
+    """Whether a file that begins with these bytes is text in the given format."""
+    text = decode(head, Reading())
+    is_markup = text.lstrip().startswith("<")
+    return not is_markup and not _BINARY.search(text) and READERS[format].recognises(text)
 
 
 def read_survey(content: bytes, format: str, expected: Expected) -> dict[str, Any]:
-    """The file's system, objects, faults and points, as `SurveyReport` of the contract.
-
-    `too_large` for more than `MOST_BYTES`, of which nothing is read.
-    """
-    reading = Reading()
+    """Parse and check the file; the result has the shape of `SurveyReport` in the contract."""
+    reading, system = Reading(), None
     if len(content) > MOST_BYTES:
         reading.add_fault("too_large", most=MOST_BYTES)
     else:
-        READERS[format](decode(content, reading), reading)
-        check(reading, expected)
-    return _report(reading)
-
-
-def _report(reading: Reading) -> dict[str, Any]:
-    system = reading.coordinate_system
+        READERS[format].read(decode(content, reading), reading)
+        system = check(reading, expected)
+    named, target = reading.coordinate_system, expected.coordinate_system
+    shapes, is_partial = shapes_of(reading, system, target) if system else ([], False)
     return {
         "survey": {
-            "ok": not reading.faults,
-            "coordinate_system": name_of(system) if system else None,
+            "ok": all(fault.severity == "notice" for fault in reading.faults),
+            "coordinate_system": name_of(named) if named else None,
+            "checked_in": name_of(target) if system else None,
             "points": len(reading.every_point()),
             "lines": len(reading.lines),
             "objects": count_objects(reading),
             "faults": [vars(fault) for fault in reading.ordered_faults()],
+            "map_is_partial": is_partial,
         },
-        "shapes": _shapes(reading),
-    }
-
-
-def _shapes(reading: Reading) -> list[dict[str, Any]]:
-    """The first lines and points for the map, less what lies nowhere on it."""
-    area = area_of(reading.coordinate_system or 0)
-    if area is None:
-        return []
-    objects = [*reading.lines, *(Line(point.line, point.code, [point]) for point in reading.points)]
-    shapes: list[dict[str, Any]] = []
-    room = MOST_ON_MAP
-    for each in objects:
-        room -= len(each.points)
-        if room < 0:
-            break
-        if all(area.holds(point.east, point.north) for point in each.points):
-            shapes.append(_shape(each))
-    return shapes
-
-
-def _shape(line: Line) -> dict[str, Any]:
-    """Easting, northing and, where it was measured, height, to the millimetre (or a degree's)."""
-    at = [
-        [round(value, 8) for value in (point.east, point.north, point.height) if value is not None]
-        for point in line.points
-    ]
-    return {
-        "line": line.line,
-        "code": line.code[:LONGEST_CODE],
-        "kind": kind_of(line.code),
-        "at": at,
+        "shapes": shapes,
     }

@@ -1,82 +1,151 @@
-"""Coordinate systems of Norwegian surveys, by EPSG code, and where Norway lies in them."""
+"""The coordinate systems of Norwegian surveys: how files name them, and how to transform them.
+
+The confined process cannot open PROJ's database, so the supported systems are defined here as
+PROJ pipelines. A test compares each with the EPSG registry.
+"""
 
 from __future__ import annotations
 
 import re
-from dataclasses import dataclass
+from collections.abc import Sequence
+from functools import cache
 
-WGS84, EUREF89 = 4326, 4258
-"""Latitude and longitude in degrees."""
-UTM, NTM, NGO = 25800, 5100, 27390
-"""With the zone (31-36, 5-30) or the axis (1-8) added: EPSG:25832 is EUREF89 UTM zone 32."""
-_SOSI_UTM, _SOSI_NTM = range(21, 27), range(205, 231)
-_SOSI_NGO = range(1, 9)
-_SOSI_DEGREES = 84
-_NAMED: dict[str, int] = {"EPSG": 0, "SRID": 0, "UTM": UTM, "NTM": NTM}
-"""What stands before a number, or before one more word and the number."""
+from pyproj import Transformer
+from pyproj.enums import TransformDirection
+
+WGS84, EUREF89, WEB_MERCATOR = 4326, 4258, 3857
+UTM, WGS84_UTM, ED50_UTM, NTM, NGO = 25800, 32600, 23000, 5100, 27390
+"""Add the zone or axis to get the EPSG code: 25832 is EUREF89 UTM zone 32."""
+UTM_ZONES, NTM_ZONES = range(31, 37), range(5, 31)
+Coordinates = tuple[Sequence[float], Sequence[float]]
+"""Eastings and northings, or longitudes and latitudes."""
+
+_OSLO_MERIDIAN = 10 + 43 / 60 + 22.5 / 3600
+_NGO_AXES = dict(enumerate((-28, -14, 0, 15, 37, 61, 85, 110), start=1))
+"""Central meridians, in sixths of a degree from Oslo."""
+_BESSEL_MODIFIED = "+a=6377492.018 +rf=299.1528128"
+_NGO_SHIFT = "+x=278.3 +y=93 +z=474.5 +rx=7.889 +ry=0.05 +rz=-6.61 +s=6.21"
+_ED50_SHIFT = "+x=-87 +y=-95 +z=-120"
+"""EPSG's datum shifts for mainland Norway, accurate to 3 m (NGO 1948) and 7 m (ED50)."""
+
+
+def _old_datum(projection: str, ellipsoid: str, shift: str) -> str:
+    return (
+        f"+step +inv {projection} {ellipsoid} +step +proj=push +v_3 +step +proj=cart {ellipsoid}"
+        f" +step +proj=helmert {shift} +convention=position_vector"
+        " +step +inv +proj=cart +ellps=GRS80 +step +proj=pop +v_3"
+    )
+
+
+def _definitions() -> dict[int, str]:
+    """Pipeline steps from each system to longitude and latitude in radians.
+
+    EUREF89 and WGS 84 are treated as equal, as EPSG does; they differ by less than a metre.
+    """
+    steps = dict.fromkeys((WGS84, EUREF89), "+step +proj=unitconvert +xy_in=deg +xy_out=rad")
+    steps[WEB_MERCATOR] = "+step +inv +proj=webmerc +ellps=WGS84"
+    for zone in UTM_ZONES:
+        utm = f"+proj=utm +zone={zone}"
+        steps[UTM + zone] = steps[WGS84_UTM + zone] = f"+step +inv {utm} +ellps=GRS80"
+        steps[ED50_UTM + zone] = _old_datum(utm, "+ellps=intl", _ED50_SHIFT)
+    for zone in NTM_ZONES:
+        ntm = f"+proj=tmerc +lat_0=58 +lon_0={zone + 0.5} +x_0=100000 +y_0=1000000"
+        steps[NTM + zone] = f"+step +inv {ntm} +ellps=GRS80"
+    for axis, sixths in _NGO_AXES.items():
+        ngo = f"+proj=tmerc +lat_0=58 +lon_0={_OSLO_MERIDIAN + sixths / 6}"
+        steps[NGO + axis] = _old_datum(ngo, _BESSEL_MODIFIED, _NGO_SHIFT)
+    return steps
+
+
+SUPPORTED = _definitions()
+HORIZONTAL_PART: dict[int, int] = {
+    **{base + zone: UTM + zone for base in (5940, 6140, 3012) for zone in UTM_ZONES},
+    **{base + zone: NTM + zone for base in (5940, 6140) for zone in NTM_ZONES},
+    **dict.fromkeys((5942, 6144, 4937), EUREF89),
+    4979: WGS84,
+}
+"""Codes that add heights (NN2000, NN54, ellipsoidal) or an axis order to a supported system."""
+_SOSI_CODES: dict[int, int] = {
+    **{axis: NGO + axis for axis in _NGO_AXES},
+    **{zone - 10: UTM + zone for zone in UTM_ZONES},
+    **{zone: ED50_UTM + zone for zone in UTM_ZONES},
+    **{zone + 30: WGS84_UTM + zone for zone in UTM_ZONES},
+    **{zone + 200: NTM + zone for zone in NTM_ZONES},
+    84: EUREF89,
+    184: WGS84,
+}
 _WORD = re.compile(r"[A-Z]+|[0-9]+")
 _LONGEST_REMARK = 1000
 
 
-@dataclass(frozen=True)
-class Area:
-    """A rectangle in metres or degrees, both ends included."""
-
-    east: tuple[float, float]
-    north: tuple[float, float]
-
-    def holds(self, east: float, north: float) -> bool:
-        """True for a point in it."""
-        return self.east[0] <= east <= self.east[1] and self.north[0] <= north <= self.north[1]
-
-
-_UTM_AREA = Area((-300_000, 1_400_000), (6_400_000, 9_000_000))
-_NTM_AREA = Area((-50_000, 250_000), (950_000, 2_600_000))
-"""A zone is a degree wide; works near its edge are measured in the neighbour's."""
-_DEGREES_AREA = Area((-10, 34), (57, 81.5))
-
-
 def name_of(epsg: int) -> str:
-    """`EPSG:25832`, as programs know it."""
+    """For example `EPSG:25832`."""
     return f"EPSG:{epsg}"
 
 
-def is_known(epsg: int) -> bool:
-    """One of those above."""
-    return (
-        epsg in (WGS84, EUREF89)
-        or epsg - UTM in range(31, 37)
-        or epsg - NTM in range(5, 31)
-        or epsg - NGO in _SOSI_NGO
-    )
+def of_epsg(code: str) -> int | None:
+    """The supported horizontal system that an EPSG code denotes."""
+    value = int(code) if code.isdecimal() and len(code) <= 5 else 0
+    return value if value in SUPPORTED else HORIZONTAL_PART.get(value)
 
 
 def of_sosi(code: str) -> int | None:
-    """What SOSI and KOF call by a number of their own (SOSI part 1, `KOORDSYS`)."""
-    value = int(code) if code.isdecimal() and len(code) <= 3 else 0
-    if value in _SOSI_UTM:
-        return UTM + value + 10
-    if value in _SOSI_NTM:
-        return NTM + value - 200
-    if value in _SOSI_NGO:
-        return NGO + value
-    return EUREF89 if value == _SOSI_DEGREES else None
+    """The system that SOSI and KOF denote by a number of their own (`KOORDSYS`)."""
+    return _SOSI_CODES.get(int(code)) if code.isdecimal() and len(code) <= 3 else None
 
 
 def in_words(text: str) -> int | None:
-    """The system a remark names: `EUREF89 UTM 32`, `ETRS_1989_NTM_Zone_10`, `SRID: 25832`."""
+    """The system named in free text: `EUR89 32`, `ETRS_1989_NTM_Zone_10`, `urn:…:EPSG::5972`."""
     words = _WORD.findall(text[:_LONGEST_REMARK].upper())
+    utm = ED50_UTM if "ED" in words else WGS84_UTM if "WGS" in words else UTM
     for at, word in enumerate(words):
-        number = next(filter(str.isdecimal, words[at + 1 : at + 3]), "")
-        if word in _NAMED and 0 < len(number) <= 5 and is_known(_NAMED[word] + int(number)):
-            return _NAMED[word] + int(number)
+        following = words[at + 1 : at + 5]
+        if word in ("EPSG", "SRID"):  # a version of the registry may come before the code
+            found = next(filter(None, map(of_epsg, following)), None)
+        elif word in ("UTM", "NTM"):
+            found = _zone(utm if word == "UTM" else NTM, following[:2])
+        elif word in ("EUR", "EUREF") and "NTM" not in words:
+            found = _zone(UTM, following[1:3])
+        else:
+            found = WGS84 if [word, *following[:1]] == ["CRS", "84"] else None
+        if found:
+            return found
     return None
 
 
-def area_of(epsg: int) -> Area | None:
-    """Where Norway lies, generously; None for the old axes (NGO 1948)."""
-    if epsg - UTM in range(31, 37):
-        return _UTM_AREA
-    if epsg in (WGS84, EUREF89):
-        return _DEGREES_AREA
-    return _NTM_AREA if epsg - NTM in range(5, 31) else None
+def _zone(base: int, words: list[str]) -> int | None:
+    zone = next(filter(str.isdecimal, words), "")
+    return base + int(zone) if 0 < len(zone) <= 2 and base + int(zone) in SUPPORTED else None
+
+
+def is_geographic(epsg: int | None) -> bool:
+    """True when coordinates are degrees."""
+    return epsg in (WGS84, EUREF89)
+
+
+def to_degrees(epsg: int, coordinates: Coordinates) -> Coordinates:
+    """Longitudes and latitudes; infinity for a point that the system cannot represent."""
+    return _transformer(epsg).transform(*coordinates)
+
+
+def transform(source: int, target: int, coordinates: Coordinates) -> Coordinates:
+    """From one supported system to another."""
+    if source == target:
+        return coordinates
+    degrees = to_degrees(source, coordinates)
+    return _transformer(target).transform(*degrees, direction=TransformDirection.INVERSE)
+
+
+def in_norway(epsg: int, coordinates: Coordinates) -> list[bool]:
+    """For each point, whether it is within a generous box that includes Svalbard and Jan Mayen."""
+    longitudes, latitudes = to_degrees(epsg, coordinates)
+    return [
+        -10 <= lon <= 34 and 57 <= lat <= 81.5 and abs(north) < 2e7  # projections wrap around
+        for lon, lat, north in zip(longitudes, latitudes, coordinates[1], strict=True)
+    ]
+
+
+@cache
+def _transformer(epsg: int) -> Transformer:
+    degrees = "+step +proj=unitconvert +xy_in=rad +xy_out=deg"
+    return Transformer.from_pipeline(f"+proj=pipeline {SUPPORTED[epsg]} {degrees}")

@@ -1,4 +1,4 @@
-"""Bytes of a survey file as numbered lines, in the character sets surveyors' programs write."""
+"""Decode a survey file, in the character sets that survey programs write, and split its lines."""
 
 from __future__ import annotations
 
@@ -8,57 +8,66 @@ from typing import Literal
 
 from services.documents.surveys.reading import Reading
 
-Family = Literal["ascii", "utf-8", "latin", "dos"]
+Family = Literal["ascii", "utf-8", "utf-16", "latin", "dos"]
 LONGEST_LINE = 10_000
-"""Characters of a line that is read; SOSI and KOF have a few hundred at most."""
-DECODED_AS: dict[Family, str] = {
+"""Characters; a line of SOSI, KOF or GMI has a few hundred at most."""
+DEFAULT_CODECS: dict[Family, str] = {
     "ascii": "ascii",
     "utf-8": "utf-8-sig",
+    "utf-16": "utf-16",
     "latin": "cp1252",
     "dos": "cp865",
 }
-"""Windows' set holds that of ISO 8859-1, and has æ, ø and å where ISO 8859-10 has them."""
-FAMILIES: dict[str, Family] = {
-    "UTF-8": "utf-8",
-    "ISO8859-1": "latin",
-    "ISO8859-10": "latin",
-    "ANSI": "latin",
-    "DOSN8": "dos",
+DECLARED: dict[str, tuple[Family, str]] = {
+    "UTF-8": ("utf-8", "utf-8-sig"),
+    "ISO8859-1": ("latin", "cp1252"),
+    "ISO8859-10": ("latin", "iso8859-10"),
+    "ANSI": ("latin", "cp1252"),
+    "DOSN8": ("dos", "cp865"),
 }
-"""What SOSI calls a character set (`..TEGNSETT`)."""
-_HEAD = 4096
-_DECLARED = re.compile(rb"\n\.\.TEGNSETT[ \t]{1,20}([A-Za-z0-9-]{1,20})")
+"""SOSI's 8-bit character sets (`..TEGNSETT`), with the codec for each."""
+_SEVEN_BIT = str.maketrans("[\\]{|}", "ÆØÅæøå")
+"""SOSI's ND7 and DECN7 put the Norwegian letters in these places of ASCII."""
+_SEVEN_BIT_ORIGIN = b"...ORIGO-N\\"
+_HEAD = 16 * 1024
+_DECLARATION = re.compile(rb"\.\.TEGNSETT[ \t]{1,80}[\"']?([A-Za-z0-9-]{1,20})")
 _ASCII = bytes(range(128))
 _DOS_LETTERS, _LATIN_LETTERS = "æøåÆØÅ".encode("cp865"), "æøåÆØÅ".encode("cp1252")
-_CUT_LETTER = 3
-"""Bytes a letter of UTF-8 may lack when the file ends in the middle of it."""
+_PADDING = "\x1a\x00"
+"""Instruments and DOS programs end a file with Ctrl-Z or pad it with NUL."""
 
 
 def load_character_sets() -> None:
-    """Python reads their tables from files when they are first used."""
-    for name in DECODED_AS.values():
+    """Import the codecs, which Python otherwise reads from disk at first use."""
+    for name in (*DEFAULT_CODECS.values(), *(codec for _, codec in DECLARED.values())):
         codecs.lookup(name)
 
 
 def decode(content: bytes, reading: Reading) -> str:
-    """The text; letters nobody can make out become `\ufffd`.
+    """Return the text with LF line ends; undecodable bytes become U+FFFD.
 
-    `wrong_charset` when a SOSI file is written in another character set than it says: what reads it
-    next would find neither `..NØ` nor the names.
+    The bytes decide the character set. A SOSI file that declares another one gets
+    `wrong_charset`, because the utility's pipe register will trust the declaration.
     """
     family = _family(content)
-    declared = _DECLARED.search(content[:_HEAD])
-    if declared and family != "ascii":
-        name = declared[1].decode().upper()
-        if FAMILIES.get(name, family) != family:
-            line = content.count(b"\n", 0, declared.start(1)) + 1
+    codec = DEFAULT_CODECS[family]
+    if family != "ascii" and (found := _DECLARATION.search(content, 0, _HEAD)):
+        name = found[1].decode().upper()
+        declared_family, declared_codec = DECLARED.get(name, (family, codec))
+        if declared_family == family:
+            codec = declared_codec
+        else:
+            line = len(content[: found.end()].splitlines())
             reading.add_fault("wrong_charset", line, declared=name)
-    return content.decode(DECODED_AS[family], "replace")
+    text = content.decode(codec, "replace").rstrip(_PADDING)
+    if _SEVEN_BIT_ORIGIN in content[:_HEAD]:
+        text = text.translate(_SEVEN_BIT)
+    return text.replace("\r\n", "\n").replace("\r", "\n")
 
 
 def lines_of(text: str, reading: Reading) -> list[str]:
-    """The lines without their ends. One that is too long to be one is a fault, and empty."""
-    lines = text.replace("\r\n", "\n").replace("\r", "\n").split("\n")
+    """Split into lines; an overlong line is reported as `long_line` and returned empty."""
+    lines = text.split("\n")
     for at, line in enumerate(lines):
         if len(line) > LONGEST_LINE:
             reading.add_fault("long_line", at + 1)
@@ -67,15 +76,15 @@ def lines_of(text: str, reading: Reading) -> list[str]:
 
 
 def _family(content: bytes) -> Family:
-    """Read off the bytes: few files say it, and not all of those are right."""
+    if content.startswith((codecs.BOM_UTF16_LE, codecs.BOM_UTF16_BE)):
+        return "utf-16"
     if content.isascii():
         return "ascii"
     try:
-        content.decode("utf-8")
-    except UnicodeDecodeError as problem:
-        if problem.start < len(content) - _CUT_LETTER:
-            foreign = content.translate(None, _ASCII)
-            dos = sum(foreign.count(letter) for letter in _DOS_LETTERS)
-            latin = sum(foreign.count(letter) for letter in _LATIN_LETTERS)
-            return "dos" if dos > latin else "latin"
+        codecs.utf_8_decode(content, "strict", False)  # not final: the file may be truncated
+    except UnicodeDecodeError:
+        foreign = content.translate(None, _ASCII)
+        dos = sum(foreign.count(letter) for letter in _DOS_LETTERS)
+        latin = sum(foreign.count(letter) for letter in _LATIN_LETTERS)
+        return "dos" if dos > latin else "latin"
     return "utf-8"

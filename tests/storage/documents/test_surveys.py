@@ -39,7 +39,7 @@ from tests.storage.documents.stories import (
     uploaded,
 )
 from tests.support.inputs import exe_named_pdf, oversized
-from tests.support.surveys import GOOD, PLACE, kof, sosi
+from tests.support.surveys import GOOD, PLACE, geojson, kof, sosi
 
 HERE = SurveyPlace(lat=PLACE[0], lon=PLACE[1])
 AWAY = SurveyPlace(lat=61.5, lon=5.33)
@@ -69,13 +69,13 @@ def test_what_a_survey_holds_is_kept_with_the_document(store: ObjectStore) -> No
 
 def test_a_faulty_survey_is_accepted_with_its_faults(store: ObjectStore) -> None:
     """It is a document of the case all the same; who handles it sees what is wrong."""
-    uploaded(store, sosi(system="23").encode(), "innmåling.sos")
+    uploaded(store, sosi(system="99").encode(), "innmåling.sos")
     inspect_next_file()
 
     (document,) = journal()
     assert document.state == "accepted"
     assert document.survey is not None
-    assert [fault.code for fault in document.survey.faults] == ["system_wrong"]
+    assert [fault.code for fault in document.survey.faults] == ["system_unknown"]
 
 
 def test_it_is_checked_against_the_case_as_it_was_when_the_file_came(store: ObjectStore) -> None:
@@ -129,8 +129,17 @@ def test_each_utility_has_its_own_coordinate_system() -> None:
     facts = {"name": "Nordvik Vann", "short_name": "Nordvik", "duty_phone": "110"}
     hear(UtilityConfigured(utility_id=UTILITY, training=False, coordinate_system=25833, **facts))
 
-    assert checked("innmåling.sos", sosi(system="23").encode()).ok
-    assert not checked("innmåling.sos", sosi(system="22").encode()).ok
+    survey = checked("innmåling.sos", sosi(system="22").encode())
+    assert (survey.coordinate_system, survey.checked_in) == ("EPSG:25832", "EPSG:25833")
+
+
+def test_a_transformed_survey_is_on_the_map_where_it_was_measured(store: ObjectStore) -> None:
+    in_degrees = geojson([("KUM", PLACE[1], PLACE[0], 4.0)], [], system="")
+    document = uploaded(store, in_degrees.encode(), "innmåling.geojson")
+    inspect_next_file()
+
+    (manhole,) = ask(GetSurveyMap(document_id=document.document_id)).features
+    assert manhole.geometry.coordinates == pytest.approx([PLACE[1], PLACE[0], 4.0], abs=1e-7)
 
 
 def test_what_is_no_survey_file_is_refused() -> None:

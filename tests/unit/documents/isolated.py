@@ -5,6 +5,7 @@ from __future__ import annotations
 import tempfile
 
 from services.documents.catalogue.kinds import allowed_format
+from services.documents.contract.surveys import SurveyReport
 from services.documents.inspection import isolation
 from services.documents.inspection.isolation import inspect_isolated
 from services.documents.inspection.subject import Rejected, Subject
@@ -27,3 +28,15 @@ def end_servers() -> None:
     """Those a test leaves behind."""
     while not isolation.idle.empty():
         isolation.idle.get().close()
+
+
+def inspect_survey(content: str | bytes, format: str) -> SurveyReport:
+    """Inspect an upload to a utility in UTM zone 32, in the confined process. Raises Rejected."""
+    data = content.encode() if isinstance(content, str) else content
+    expected = {"coordinate_system": 25832}
+    with tempfile.TemporaryFile() as file:
+        file.write(data)
+        file.flush()
+        report = inspect_isolated(Subject(file, format, len(data), None, len(data), "", expected))
+    assert report is not None
+    return report

@@ -13,6 +13,7 @@ from pypdf import PdfReader, PdfWriter
 from tests.support import surveys
 from tests.support.inputs import (
     docx_method,
+    edit_locked,
     exe_named_pdf,
     jpeg_trench_photo,
     office,
@@ -114,6 +115,13 @@ GOOD: dict[str, bytes] = {
     "innmåling.gmi": GMI,
     "innmåling.geojson": GEOJSON,
     "rør.mp4": mp4(),
+    "rør mp4v.mp4": mp4().replace(b"isom", b"mp4v"),
+    "IMG_0001.MOV": mp4().replace(b"isom", b"qt  "),
+    "serie.heic": heic().replace(b"ftypheic", b"ftypmsf1"),
+    "metadata sist.heic": heic()[:24] + _box(b"mdat", bytes(100_000)) + heic()[24:],
+    "datablad.pdf": edit_locked(pdf_fdv_separator()),
+    "innmåling.gml": b'<?xml version="1.0"?><!-- FME --><a:F xmlns:a="http://www.opengis.net/gml"/>',
+    "innmåling.xml": '<?xml version="1.0"?>\r\n<LandXML version="1.2"/>'.encode("utf-16"),
 }
 
 TYPE_CONFUSION: dict[str, tuple[str, bytes, str]] = {
@@ -198,6 +206,13 @@ TYPE_CONFUSION: dict[str, tuple[str, bytes, str]] = {
     "prose named KOF": ("a.kof", b"Dette er ikke KOF.\n", "type_mismatch"),
     "prose named GeoJSON": ("a.geojson", b"Dette er ikke JSON.\n", "type_mismatch"),
     "prose named SOSI": ("a.sos", b"Dette er ikke SOSI.\n", "type_mismatch"),
+    "a web page named GML": (
+        "a.gml",
+        b'<html xmlns="http://www.opengis.net/gml">',
+        "type_mismatch",
+    ),
+    "other XML named LandXML": ("a.xml", b"<invoice><LandXML/></invoice>", "type_mismatch"),
+    "a web page named mov": ("a.mov", HTML, "type_mismatch"),
     "a HEIC named mp4": ("a.mp4", heic(), "type_mismatch"),
     "a film named heic": ("a.heic", mp4(), "type_mismatch"),
     "prose named DXF": ("a.dxf", b"0\nSEKSJON\n", "type_mismatch"),

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import pytest
 
-from services.documents.surveys.systems import in_words, of_sosi
 from tests.support.surveys import EAST, NORTH, geojson, gmi, kof, sosi
 from tests.unit.documents.test_surveys import faults, report
 
@@ -59,10 +58,6 @@ def test_geojson_beyond_the_pole_is_not_in_degrees() -> None:
         ).survey.coordinate_system
         is None
     )
-
-
-def test_a_system_needs_a_number_that_can_be_one() -> None:
-    assert (in_words("EUREF89 UTM"), of_sosi("2" * 5000)) == (None, None)
 
 
 def test_sosi_without_norwegian_letters_is_in_any_character_set() -> None:

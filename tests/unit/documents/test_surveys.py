@@ -21,12 +21,11 @@ from services.documents.surveys import objects
 from services.documents.surveys.checks import Expected
 from services.documents.surveys.reading import MOST_OF_A_KIND
 from services.documents.surveys.survey import MOST_BYTES, READERS, read_survey
-from services.documents.surveys.systems import in_words, of_sosi
 from tests.architecture.test_hygiene import codes
 from tests.support.surveys import EAST, GOOD, NORTH, PIPE, PLACE, WRITERS, geojson, gmi, kof, sosi
 
 UTM_32 = Expected(25832, [[EAST, NORTH]], metres=100, objects=["kum", "ledning"])
-MANHOLE_STANDS_ON = {"sosi": 11, "kof": 3, "gmi": 19, "geojson": 4}
+MANHOLE_STANDS_ON = {"sosi": 12, "kof": 3, "gmi": 19, "geojson": 4}
 """The line of its coordinates."""
 every_format = pytest.mark.parametrize("format", WRITERS)
 
@@ -132,57 +131,18 @@ def test_lines_of_kof_that_are_out_of_use_are_passed_over() -> None:
 
 
 @pytest.mark.parametrize(
-    ("format", "unnamed"),
-    [
-        ("sosi", sosi(system="")),
-        ("kof", kof(system="")),
-        ("gmi", gmi(system="")),
-        ("geojson", geojson(system="")),
-    ],
-)
-def test_a_file_that_names_no_coordinate_system(format: str, unnamed: str) -> None:
-    assert faults(unnamed, format) == [(None, "system_missing")]
-
-
-@pytest.mark.parametrize(
-    ("format", "other"),
-    [
-        ("sosi", sosi(system="23")),
-        ("kof", kof(system="23")),
-        ("gmi", gmi(system="25833")),
-        ("geojson", geojson(system="EPSG:25833")),
-    ],
-)
-def test_another_system_than_the_utility_s(format: str, other: str) -> None:
-    (fault,) = report(other, format).survey.faults
-    assert (fault.code, fault.facts) == (
-        "system_wrong",
-        {"found": "EPSG:25833", "wanted": "EPSG:25832"},
-    )
-    assert report(other, format, replace(UTM_32, coordinate_system=25833, places=[])).survey.ok
-
-
-@pytest.mark.parametrize(
     ("format", "text", "named"),
     [
         ("sosi", sosi(system="99"), "99"),
         ("kof", kof(system="99"), "99"),
         ("gmi", gmi(system="99999"), "99999"),
-        ("geojson", geojson(system="EPSG:3857"), "EPSG:3857"),
+        ("geojson", geojson(system="EPSG:27700"), "EPSG:27700"),
         ("gmi", gmi(system="9" * 5000), "9" * 40),
     ],
 )
 def test_a_system_nobody_knows(format: str, text: str, named: str) -> None:
     (fault,) = report(text, format).survey.faults
     assert (fault.code, fault.facts["named"]) == ("system_unknown", named)
-
-
-def test_geojson_without_a_system_is_in_degrees() -> None:
-    lat, lon = PLACE
-    text = geojson([("KUM", lon, lat, 4.0)], [], system="")
-    told = report(text, "geojson", replace(UTM_32, objects=[]))
-    assert told.survey.coordinate_system == "EPSG:4326"
-    assert [fault.code for fault in told.survey.faults] == ["system_wrong"]
 
 
 @every_format
@@ -243,7 +203,7 @@ def test_a_file_that_was_cut_off(format: str, cut: str) -> None:
 @pytest.mark.parametrize(
     ("format", "text", "line"),
     [
-        ("sosi", sosi().replace("950000 750000 12345", "950,5 750000 12345"), 11),
+        ("sosi", sosi().replace("950000 750000 12345", "950,5 750000 12345"), 12),
         ("kof", kof().replace("6700950.000  297750.000   12.345", "nord øst"), 3),
         ("gmi", gmi().replace("297750.0 6700950.0 12.345", "297750,0 6700950,0 12,3"), 19),
         ("geojson", geojson().replace("[297750.0, 6700950.0, 12.345]", '["x", "y"]'), 4),
@@ -287,6 +247,13 @@ def test_a_file_that_is_too_large_is_not_begun() -> None:
         ("el muffe 110 vann", "overgang"),
         ("Påkoplingspunkt", "pakobling"),
         ("SVA", "stoppekran"),
+        ("KRN", "stoppekran"),
+        ("sp", "ledning"),
+        ("KUMi", "kum"),
+        ("I2K 1000", "kum"),
+        ("TØKSTVL", "stasjon"),
+        ("Trekkerør", "foringsvei"),
+        ("San Marino", "annet"),
         ("TRE", "annet"),
         ("", "annet"),
     ],
@@ -295,37 +262,18 @@ def test_what_surveyors_call_things(code: str, kind: str) -> None:
     assert objects.kind_of(code) == kind
 
 
-@pytest.mark.parametrize(
-    ("words", "epsg"),
-    [
-        ("NORWAY-EUREF89 UTM 32", 25832),
-        ("ETRS_1989_NTM_Zone_10", 5110),
-        ("Spatial Reference ID (SRID): 25833", 25833),
-        ("UTM 99, EPSG:3857", None),
-    ],
-)
-def test_systems_in_words(words: str, epsg: int | None) -> None:
-    assert in_words(words) == epsg
-
-
-def test_systems_by_sosi_s_numbers() -> None:
-    codes = {"22": 25832, "25": 25835, "205": 5105, "3": 27393, "84": 4258, "x": None, "": None}
-    assert {code: of_sosi(code) for code in codes} == codes
+def test_a_code_in_both_lists_is_classified_by_its_geometry() -> None:
+    assert (objects.kind_of("I2P"), objects.kind_of("I2P", is_line=True)) == ("stasjon", "ledning")
 
 
 def test_on_the_map_a_survey_lies_where_it_was_measured() -> None:
     told = report(sosi(), "sosi")
     (pipe, manhole) = survey_map("EPSG:25832", told.shapes).features
     assert (pipe.geometry.type, len(pipe.geometry.coordinates)) == ("LineString", 3)
-    assert manhole.properties == {"kind": "kum", "code": "KUM", "line": 11}
+    assert manhole.properties == {"kind": "kum", "code": "KUM", "line": 12}
     lon, lat, height = manhole.geometry.coordinates
     assert (lat, lon) == pytest.approx(PLACE, abs=2e-4)
     assert height == 12.345
-
-
-def test_a_survey_without_a_known_system_lies_nowhere_on_the_map() -> None:
-    told = report(sosi(system=""), "sosi")
-    assert survey_map(told.survey.coordinate_system, told.shapes).features == []
 
 
 def test_degrees_stay_degrees_on_the_map() -> None:
@@ -339,7 +287,7 @@ def test_the_contract_and_the_reader_know_the_same_words() -> None:
     assert {ending[1:] for ending in SURVEY_ENDINGS} == {
         ending for format in READERS for ending in kinds.table().formats[format].extensions
     }
-    assert MOST_BYTES == MOST_SURVEY_BYTES
+    assert MOST_BYTES >= MOST_SURVEY_BYTES
     assert len(get_args(SurveyFaultCode)) == len({*get_args(SurveyFaultCode)})
 
 

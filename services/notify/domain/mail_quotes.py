@@ -33,6 +33,9 @@ _SEPARATOR = re.compile(
 )
 _FORWARD = re.compile(r"(?:forwarded message|vid[ae]resendt? (?:melding|e-post)) ?[-:]")
 _TIME = re.compile(r"\d[:.]\d\d")
+_DATE_FIRST = re.compile(
+    r"(?:(?:on|den|am|le|w dniu) )?(?:[^\W\d]{2,9}[.,]{1,2} )?(?:[a-z]{3,9} )?\d"
+)
 _COMPARISON = re.compile(r"> ?=? ?\d")
 _LINK = re.compile(r"(?:https?://|mailto:)[^\s<>\]]+")
 _WORD = re.compile(r"\w+")
@@ -64,7 +67,8 @@ def _classify(lines: Sequence[str], portal: Collection[str]) -> Iterator[_Kind]:
     at = 0
     while at < len(lines):
         block = _header_block(bare[at : at + 12])
-        length = block or _attribution(bare[at : at + 3])
+        has_quote = any(line.startswith(">") for line in lines[at : at + 4])
+        length = block or _attribution(bare[at : at + 2], portal, has_quote=has_quote)
         if length:
             author = " ".join(bare[at : at + (min(block, 2) or length)])
             named = {*map(_mailbox, addresses_in(author))}
@@ -95,25 +99,32 @@ def _header_block(lines: Sequence[str]) -> int:
     end = start
     for at, line in enumerate(lines[start:], start):
         name, colon, value = line.partition(":")
-        if colon and name.strip() in _FIELDS and name.strip() not in fields:
-            fields[name.strip()], end = value, at + 1
+        name = name.strip()
+        if name in fields:
+            break
+        if colon and name in (_FIELDS if fields else _FROM):
+            fields[name], end = value, at + 1
         elif not fields or not line or at > end:  # one field may wrap onto a second line
             break
-    author = next((value for name, value in fields.items() if name in _FROM), None)
-    if author is None or not fields.keys() & (_DATE | _SENT_OR_SUBJECT):
+    if not fields.keys() & (_DATE | _SENT_OR_SUBJECT):
         return 0
     is_dated = fields.keys() & _SENT_OR_SUBJECT and _TIME.search(" ".join(fields.values()))
-    return end if start or is_dated or "@" in author else 0
+    return end if start or is_dated or "@" in lines[start] else 0
 
 
-def _attribution(lines: Sequence[str]) -> int:
-    """Count the lines of an "On <date>, <name> wrote:" that starts here; 0 when there is none."""
-    for length in (1, 2):
-        text = " ".join(lines[:length])
-        if text.endswith(":") and _WROTE.search(text) and _TIME.search(lines[0]):
-            is_complete_below = length > 1 and _attribution(lines[1:2])
-            return 0 if is_complete_below or not re.search(r"\d{4}|@", text) else length
-    return 0
+def _attribution(lines: Sequence[str], portal: Collection[str], *, has_quote: bool) -> int:
+    """Count the lines of an "On <date>, <name> wrote:" that starts here; 0 when there is none.
+
+    A sender's own "Kunden skrev 3.12.2026:" has no quote nearby and does not name the portal.
+    """
+    is_dated = bool(_TIME.search(lines[0]))
+    is_wrapped = is_dated and not lines[0].endswith(":") and _DATE_FIRST.match(lines[0])
+    length = 2 if is_wrapped and not _TIME.search("".join(lines[1:2])) else 1
+    text = " ".join(lines[:length])
+    if not (text.endswith(":") and _WROTE.search(text)):
+        return 0
+    names_portal = any(_mailbox(each) in portal for each in addresses_in(text))
+    return length if (is_dated and has_quote) or (names_portal and (is_dated or has_quote)) else 0
 
 
 def _is_marked(lines: Sequence[str], at: int) -> bool:

@@ -42,6 +42,7 @@ def test_the_quoted_mail_is_removed(quoted: str) -> None:
         "Mål:\n________________________________\n32 mm",
         "Ja.\n--\nNora Muffe, tlf. 900 00 000",
         "Kunden skrev:\nNei takk.",
+        "Kunden skrev 3.12.2026:\nNei takk.",
         "Per (per@kunde.example) skrev dette:\nNei takk.",
         "Fra: Per <per@kunde.example>\nSendt: 3. mars 2026 10:15\nEmne: Graving\n\nDere kan grave.",
         "Videresendt melding:\n\n> Fra: Per\n> Emne: Graving\n> Dato: 3. mars 10:15\n>\n> Grav.",
@@ -51,6 +52,21 @@ def test_text_that_only_resembles_our_quote_is_retained(written: str) -> None:
     assert read(text_part(written)).text == written
     above_quote = read(text_part(f"{written}\n\n{OUTLOOK}\nHei!"))
     assert above_quote.text == above_quote.text_without(SENT) == written
+
+
+@pytest.mark.parametrize(
+    "quote",
+    [
+        OUTLOOK.partition("\n")[2] + "Hei!",
+        "VA <portal@vann.example> skrev:\n> Hei!",
+        "3. mars 2026 kl. 10:15 skrev VA <portal@vann.example>:\n> Hei!",
+    ],
+)
+@pytest.mark.parametrize(
+    "written", ["Fra: kum 12\nDato: 5. januar", "Til: kum 14", "Vi kommer 5.1.2027 kl. 10:15"]
+)
+def test_the_line_directly_above_the_quote_is_retained(written: str, quote: str) -> None:
+    assert read(text_part(f"{written}\n{quote}")).text == written
 
 
 def test_answers_between_quoted_lines_are_retained() -> None:

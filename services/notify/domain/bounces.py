@@ -21,7 +21,10 @@ _OTHER_REPORTS = ("message/feedback-report", "message/disposition-notification")
 _ACTION = re.compile(r"^action ?: {0,9}(failed|expired|delayed|deliver|relayed|expanded)", re.M)
 _STATUS_FIELD = re.compile(r"^status ?: {0,9}([45]\.\d{1,3}\.\d{1,3})", re.M)
 _STATUS = re.compile(r"(?<![\w.])[45]\.[0-7]\.\d{1,3}(?!\.?\d)")
-_MAIL_SYSTEM = re.compile(r"mailer.?daemon|post.?master|mail.delivery|microsoftexchange[0-9a-f]")
+_MAIL_SYSTEM = re.compile(
+    r"mailer.?daemon|mdaemon@|post.?master|mail.delivery|microsoftexchange[0-9a-f]"
+    r"|system administrator"
+)
 _RETURNED_MAIL = re.compile(r"^(?:received|return-path|message-id|dkim-signature):", re.M)
 _FAILED = re.compile(
     r"undeliver|returned mail|failure notice|mail failure|mail failed|delivery fail|failed deliver"
@@ -29,6 +32,7 @@ _FAILED = re.compile(
     r"|(?:not|n't) (?:be )?delivered|unable to deliver|permanent (?:error|fail|fatal)|user unknown"
     r"|unknown user|ikke lever[et]|ikkje lever[at]|kunne ikke sendes|inte levereras|unzustellbar"
     r"|failed permanently|did not reach the following|was aborted after|bounce notification"
+    r"|automatically rejected|non-delivery"
 )
 _DELAYED_SUBJECT = re.compile(r"delay|warning|forsink|forseink|fördröj|verzöger")
 _DELAYED = re.compile(
@@ -52,7 +56,7 @@ def failure_status(mail: Part, *, is_auto_reply: bool) -> str | None:
     if _ACTION.search(fields):
         return _reported_status(fields)
     is_server = bool(
-        _MAIL_SYSTEM.search(mail.header("From").lower())
+        _MAIL_SYSTEM.search(f"{mail.header('From')} {mail.header('Return-Path')}".lower())
         or mail.header("X-Failed-Recipients")
         or mail.parameter("Content-Type", "report-type").lower() == "delivery-status"
     )

@@ -34,6 +34,7 @@ BOUNCES = {
         "5.1.1",
     ),
     "Exim": (plain("Mail delivery failed", "host [10.4.1.2]: 550 5.1.1 no such user"), "5.1.1"),
+    "MDaemon": (plain("Permanent Delivery Failure", "", "From: MDaemon@x.example\n"), "5.0.0"),
     "qmail": (plain("failure notice", "I've given up. Sorry it didn't work out."), "5.0.0"),
     "Norwegian": (
         plain("Kan ikke leveres: Sak", "Ukjent.", "From: postmaster@x.example\n"),

@@ -12,7 +12,7 @@ from gateway.emergency.report import EmergencyBody
 from services.chassis.messages import Command, Message, OneLine, Request
 from services.chassis.messages.contracts import declared_in
 from services.chassis.norway import Day
-from tests.architecture.checks.sources import SERVICES
+from tests.architecture.checks.sources import ROOT, SERVICES
 from tests.architecture.checks.typed_values import unbounded_dates, unnormalised_text
 from tests.architecture.verdict import none_of
 
@@ -115,3 +115,12 @@ def test_planted_fields_are_found() -> None:
 
     assert unnormalised_text([Planted]) == {"Planted.reason", "Inner.notes"}
     assert unbounded_dates([Planted]) == {"Inner.until"}
+
+
+def test_no_field_truncates_pasted_text() -> None:
+    none_of(
+        f"{template.relative_to(ROOT)}: use `data-limit` instead of `maxlength`"
+        for template in (ROOT / "gateway").rglob("*.html")
+        for tag in re.findall(r"<(?:input|textarea)\b[^>]*", template.read_text(encoding="utf-8"))
+        if " maxlength=" in tag
+    )

@@ -41,6 +41,8 @@ form:
   error_prefix: 'Error:'
   choose: Choose
   optional: (optional)
+  characters_left: 'Characters left: {number}'
+  characters_over: 'Characters over the limit: {number}'
   saved_now: 'Saved now: {text}'
   empty_now: The field is empty now.
 error:

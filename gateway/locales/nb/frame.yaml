@@ -41,6 +41,8 @@ form:
   error_prefix: 'Feil:'
   choose: Velg
   optional: (valgfritt)
+  characters_left: '{number} tegn igjen'
+  characters_over: '{number} tegn for mye'
   saved_now: 'Nå er dette lagret: {text}'
   empty_now: Nå er feltet tomt.
 error:

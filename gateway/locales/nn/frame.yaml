@@ -41,6 +41,8 @@ form:
   error_prefix: 'Feil:'
   choose: Vel
   optional: (valfritt)
+  characters_left: '{number} teikn att'
+  characters_over: '{number} teikn for mykje'
   saved_now: 'No er dette lagra: {text}'
   empty_now: No er feltet tomt.
 error:

@@ -153,8 +153,8 @@ def test_another_time_names_the_one_that_does_not_hold(known: Desk) -> None:
     known.deliver()
     [(to, words)] = known.telephone.texts
     assert to == NORAS_MOBILE
-    assert "ny tid onsdag 30. desember 2026 12:00–13:00" in words
-    assert "ikke tirsdag 29. desember 2026 08:00–10:00" in words
+    assert "ny tid onsdag 30. desember 2026 12:00-13:00" in words
+    assert "ikke tirsdag 29. desember 2026 08:00-10:00" in words
     assert "/bestillinger/order-1" in words
 
 

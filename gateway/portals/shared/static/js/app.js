@@ -1,6 +1,7 @@
 // The comfort a page has with scripts; without them every form still works.
 import { openMenuWhenWide } from "./menu.js";
 import { countDown } from "./countdown.js";
+import { countCharacters, watchLimits } from "./counter.js";
 import { listen } from "./events.js";
 import { watchIdle } from "./idle.js";
 import { watchForm } from "./autosave.js";
@@ -36,12 +37,14 @@ function enliven(root) {
   planWeek(root);
   takePhotos(root);
   showChosenPictures(root);
+  countCharacters(root);
 }
 
 openMenuWhenWide();
 rememberList();
 returnToPage();
 forgetTaken();
+watchLimits();
 enliven(document);
 showWhatHasNoForm();
 putBackFromOtherTabs();

@@ -1,7 +1,7 @@
 // A place as a point: where the device is, where one presses on a map, or as it is written in the field beside them.
 const DIGITS = 5; // a metre
-const DEGREES = "(-?\\d{1,3}(?:[.,]\\d+)?)";
-const POSITION = new RegExp(`^${DEGREES}\\s*(?:[;,]\\s*|\\s)${DEGREES}$`);
+const DEGREES = "(-?\\d{1,3}(?:[.,]\\d+)?)°?(?:\\s?[NEØ])?";
+const POSITION = new RegExp(`^(?![^N]*[EØ].*N)${DEGREES}\\s*(?:[;,]\\s*|\\s)${DEGREES}$`); // latitude first; the server reads more forms
 const POSITION_OPTIONS = { enableHighAccuracy: true, timeout: 15000, maximumAge: 10000 };
 const drawn = new WeakMap();
 

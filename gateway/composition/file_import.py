@@ -8,16 +8,21 @@ from typing import Generic, TypeVar
 
 from pydantic import BaseModel
 
+from gateway.composition.table_layout import TableLayout, explained_facts, read_layout
 from gateway.limits.body_allowance import MEBIBYTE
 from gateway.problem import field_message
 from gateway.refusals import BodyTooLarge
+from gateway.rpc import RemoteRefusal
 from gateway.session import Caller
 from services.chassis.i18n import Language
 from services.chassis.messages import FieldError, InvalidRequest
 from services.chassis.messages import Request as ServiceRequest
+from services.chassis.messages.tables import ColumnSpec, TableOptions
+from services.identity.contract.errors import UnreadableFile
 from services.identity.contract.operations.firm_import import ImportFirms
 from services.identity.contract.operations.user_import import ImportUsers
 from services.identity.contract.types.firm_import import FirmImportLine, FirmImportReport
+from services.identity.contract.types.import_columns import FIRM_COLUMNS, USER_COLUMNS
 from services.identity.contract.types.user_import import ImportLine, ImportReport, LineProblem
 
 Report = TypeVar("Report", ImportReport, FirmImportReport)
@@ -40,6 +45,7 @@ class ExplainedReport(ImportReport):
     """What became, or would become, of each line."""
 
     lines: list[ExplainedLine]  # type: ignore[assignment]  # as above
+    layout: TableLayout | None = None
 
 
 class ExplainedFirmLine(FirmImportLine):
@@ -52,33 +58,48 @@ class ExplainedFirmReport(FirmImportReport):
     """What became, or would become, of each line."""
 
     lines: list[ExplainedFirmLine]  # type: ignore[assignment]  # as above
+    layout: TableLayout | None = None
 
 
 @dataclass(frozen=True)
 class FileImport(Generic[Report, Explained]):
-    """The operation that takes a file, and its report as people read it."""
+    """An import operation, its columns, and its report with translated messages."""
 
     operation: type[ServiceRequest[Report]]
     explained: type[Explained]
+    spec: ColumnSpec
+    labels: str
+    """The prefix of the text keys that name its fields."""
 
-    async def run(self, caller: Caller, content: bytes, *, dry_run: bool) -> Explained:
-        """Try the file, or carry it out.
+    async def run(
+        self, caller: Caller, content: bytes, options: TableOptions, *, dry_run: bool
+    ) -> Explained:
+        """Import the file, or do a dry run.
 
-        Refuses InvalidRequest for an empty one, BodyTooLarge, or as the service does.
+        Refuses InvalidRequest for an empty file, BodyTooLarge, UnreadableFile, or as the service
+        does.
         """
         if not content:
             raise InvalidRequest(errors=[FieldError(field="file", code="missing")])
         if len(content) > MEBIBYTE:
             raise BodyTooLarge(limit=MEBIBYTE)
-        said = {"content": base64.b64encode(content).decode(), "dry_run": dry_run}
-        report = (await caller.call(self.operation.model_validate(said))).model_dump()
+        layout = await read_layout(content, self.spec, options)
+        encoded = base64.b64encode(content).decode()
+        values = {"content": encoded, "dry_run": dry_run, "options": options}
+        try:
+            report = (await caller.call(self.operation.model_validate(values))).model_dump()
+        except RemoteRefusal as refusal:
+            if refusal.code != UnreadableFile.__name__:
+                raise
+            facts = explained_facts(refusal.facts, layout, self.labels, caller.language)
+            raise UnreadableFile(**facts) from None
         for line in report["lines"]:
             line["problems"] = [_explain(each, caller.language) for each in line["problems"]]
-        return self.explained.model_validate(report)
+        return self.explained.model_validate({**report, "layout": layout})
 
 
-USERS = FileImport(ImportUsers, ExplainedReport)
-FIRMS = FileImport(ImportFirms, ExplainedFirmReport)
+USERS = FileImport(ImportUsers, ExplainedReport, USER_COLUMNS, "import.column.")
+FIRMS = FileImport(ImportFirms, ExplainedFirmReport, FIRM_COLUMNS, "firm_import.column.")
 
 
 def _explain(problem: dict[str, object], language: Language) -> dict[str, object]:

@@ -1,50 +1,105 @@
-"""A file of an earlier system's cases, however long: read here, and taken in piece by piece."""
+"""Read a file of legacy cases, of any length, and stage its rows in batches."""
 
 from __future__ import annotations
 
 import hashlib
-from collections.abc import Iterator
+from collections.abc import AsyncIterator
 from itertools import islice
 
 from anyio import to_thread
 
+from gateway.composition.table_layout import EXAMPLE_ROWS, TableLayout, explained_facts, layout_of
+from gateway.rpc import RemoteRefusal
 from gateway.session import Caller
 from services.cases.contract.legacy_errors import UnreadableLegacyFile
-from services.cases.contract.operations.legacy_cases import StageLegacyCases
+from services.cases.contract.operations.legacy_cases import (
+    DiscardLegacyRows,
+    GetLegacyColumns,
+    StageLegacyCases,
+)
 from services.cases.contract.types.legacy_cases import StagedRows
 from services.chassis.messages import FieldError, InvalidRequest
-from services.chassis.tables import NoTable, read_rows
+from services.chassis.messages.tables import TableOptions
+from services.chassis.tables import Columns, NoTable, Table, match_columns, read_rows
 
-PIECE = 500
-"""Rows sent together."""
+BATCH = 500
+LONGEST_CELL = 10_000
+"""What the contract allows. A case stores less, and its row gets a remark about that."""
+Rows = list[tuple[int, list[str]]]
 
 
-async def take_in(caller: Caller, content: bytes) -> StagedRows:
-    """What became of its rows. The same file again is the same upload, and changes nothing.
+class StagedFile(StagedRows):
+    """The outcome for all rows of a file; nothing is counted in a dry run."""
 
-    Refuses InvalidRequest for an empty file, UnreadableLegacyFile.
+    upload: str
+    """Identifies the file together with the way it was read."""
+    layout: TableLayout
+
+
+async def stage_file(
+    caller: Caller,
+    content: bytes,
+    options: TableOptions,
+    *,
+    replaces: str = "",
+    dry_run: bool = False,
+) -> StagedFile:
+    """Stage the file's rows. Repeating the call changes nothing.
+
+    What remains of the upload `replaces` is then discarded: with another column for the case
+    number, its rows would otherwise stay. Refuses InvalidRequest, UnreadableLegacyFile.
     """
     if not content:
         raise InvalidRequest(errors=[FieldError(field="file", code="missing")])
-    upload, rows = hashlib.sha256(content).hexdigest(), read_rows(content)
-    [columns] = await _next(rows, 1)
-    line, told = 2, StagedRows(new=0, changed=0, unchanged=0, without_number=[])
-    while piece := await _next(rows, PIECE):
-        asked = StageLegacyCases(upload=upload, columns=columns, rows=piece, first_line=line)
-        staged = await caller.call(asked, step=str(line))
-        told = StagedRows(
-            new=told.new + staged.new,
-            changed=told.changed + staged.changed,
-            unchanged=told.unchanged + staged.unchanged,
-            without_number=[*told.without_number, *staged.without_number],
-        )
-        line += len(piece)
-    return told
-
-
-async def _next(rows: Iterator[list[str]], number: int) -> list[list[str]]:
-    """Read beside the loop: others are served meanwhile. Refuses UnreadableLegacyFile."""
+    spec = await caller.call(GetLegacyColumns(), step="columns")
+    layout = None
     try:
-        return await to_thread.run_sync(lambda: list(islice(rows, number)))
-    except NoTable as problem:
-        raise UnreadableLegacyFile(why=str(problem)) from None
+        table = await to_thread.run_sync(read_rows, content, spec, options)
+        first = await _next_batch(table)
+        examples = [cells for _, cells in first[:EXAMPLE_ROWS]]
+        layout = layout_of(table, examples, spec, options.mapping)
+        columns = match_columns(table.header, spec, options.mapping)
+        columns.check()
+        upload = hashlib.sha256(content + layout.model_dump_json().encode()).hexdigest()
+        batches = _stage(caller, upload, columns, table, [] if dry_run else first)
+        staged = [each async for each in batches]
+    except (NoTable, RemoteRefusal) as problem:
+        if isinstance(problem, RemoteRefusal) and problem.code != UnreadableLegacyFile.__name__:
+            raise
+        facts = explained_facts(problem.facts, layout, "legacy.column.", caller.language)
+        raise UnreadableLegacyFile(**facts) from None
+    if replaces and replaces != upload and not dry_run:
+        await caller.call(DiscardLegacyRows(upload=replaces), step="replaced")
+    return StagedFile(
+        new=sum(each.new for each in staged),
+        changed=sum(each.changed for each in staged),
+        unchanged=sum(each.unchanged for each in staged),
+        without_number=[line for each in staged for line in each.without_number],
+        mapping=columns.mapping,
+        upload=upload,
+        layout=layout,
+    )
+
+
+async def _stage(
+    caller: Caller, upload: str, columns: Columns, table: Table, batch: Rows
+) -> AsyncIterator[StagedRows]:
+    """Send `batch` and the rest of the table, with the mapped columns only."""
+    fields = list(columns.mapping)
+    while batch:
+        values = (columns.values(cells) for _, cells in batch)
+        request = StageLegacyCases(
+            upload=upload,
+            columns=fields,
+            mapping={field: number for number, field in enumerate(fields, start=1)},
+            rows=[[row.get(field, "")[:LONGEST_CELL] for field in fields] for row in values],
+            first_line=batch[0][0],
+            lines=[line for line, _ in batch],
+        )
+        yield await caller.call(request, step=str(request.first_line))
+        batch = await _next_batch(table)
+
+
+async def _next_batch(table: Table) -> Rows:
+    """Parse in a thread, so that other requests are served meanwhile."""
+    return await to_thread.run_sync(lambda: list(islice(table.rows, BATCH)))

@@ -24,8 +24,11 @@ PIECE_SECONDS = 30.0
 STRANGERS_SECONDS = 60.0
 """In which all of a stranger's body has to arrive."""
 ALLOWED = "body_allowed"
-_FILES = {"/api/v1/survey-checks": PART_LIMIT + 4 * KIBIBYTE}
-"""Where a whole file comes in a form, with the form's own lines."""
+_FILES = {
+    "/api/v1/survey-checks": PART_LIMIT + 4 * KIBIBYTE,
+    "/api/v1/operator/imports/file": FORM_LIMIT,
+}
+"""API routes that take a whole file; a multipart form adds a few lines to it."""
 PHOTO_LIMIT = MOST_PHOTO_BYTES + 4 * KIBIBYTE
 """The same for a photo of an incident, from strangers too."""
 

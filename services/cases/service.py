@@ -213,6 +213,7 @@ class CasesService:
     correct_party = expose(corrections.correct_party, open_to="staff")
 
     stage_legacy_cases = expose(legacy_cases.stage_legacy_cases, open_to="staff")
+    get_legacy_columns = expose(legacy_cases.get_legacy_columns, open_to="staff")
     get_legacy_import = expose(legacy_cases.get_legacy_import, open_to="staff")
     list_legacy_rows = expose(legacy_cases.list_legacy_rows, open_to="staff")
     mend_legacy_row = expose(legacy_cases.mend_legacy_row, open_to="staff")

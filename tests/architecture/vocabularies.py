@@ -167,7 +167,7 @@ CLOSED: dict[str, frozenset[str]] = {
     "freeze.blocks.": frozenset(get_args(Switch)),
     "freeze.state.": frozenset(get_args(FreezeState)),
     "hazard.": frozenset(get_args(Hazard)),
-    "firm_import.column.": frozenset(ImportedFirm.model_fields),
+    "firm_import.column.": frozenset({*ImportedFirm.model_fields, "post"}),
     "firm_import.outcome.": frozenset(get_args(FirmImportOutcome)),
     "import.column.": frozenset(ImportedUser.model_fields),
     "import.outcome.": frozenset(get_args(ImportOutcome)),

@@ -1,13 +1,15 @@
-"""The cases of an earlier system, taken in by a program; the portal's page takes a whole file."""
+"""Import the cases of an earlier system, from a file or as JSON rows."""
 
 from __future__ import annotations
 
 from typing import Annotated
 
-from fastapi import Query, Response
+from fastapi import Query, Request, Response
 
 from gateway.api.bodies import from_body
 from gateway.api.router import WRITES, resource
+from gateway.api.staff.table_files import TABLE_FILE, Options
+from gateway.composition.legacy_cases import StagedFile, stage_file
 from gateway.session import Caller, operator
 from services.cases.contract.operations.legacy_cases import (
     BringOverLegacyCases,
@@ -32,6 +34,17 @@ Administrator = Annotated[Caller, operator("administrator")]
 @router.get("/operator/imports", summary="How far it has come, and what is to be mended")
 async def get_legacy_import(caller: Administrator) -> LegacyImport:
     return await caller.call(GetLegacyImport())
+
+
+@router.post(
+    "/operator/imports/file",
+    openapi_extra=TABLE_FILE,
+    summary="Stage the rows of a file; a dry run only reports its layout",
+)
+async def stage_legacy_file(
+    http: Request, caller: Administrator, options: Options, dry_run: Annotated[bool, Query()] = True
+) -> StagedFile:
+    return await stage_file(caller, await http.body(), options, dry_run=dry_run)
 
 
 @router.post("/operator/imports/rows", summary="Take in up to 1000 rows of a file; makes no case")

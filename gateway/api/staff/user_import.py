@@ -7,6 +7,7 @@ from typing import Annotated
 from fastapi import Query, Request
 
 from gateway.api.router import WRITES, resource
+from gateway.api.staff.table_files import TABLE_FILE, Options
 from gateway.composition.file_import import (
     FIRMS,
     USERS,
@@ -18,24 +19,17 @@ from gateway.session import Caller, operator
 router = resource("operator: users", *WRITES)
 Administrator = Annotated[Caller, operator("administrator")]
 Registrar = Annotated[Caller, operator("firm_registrar")]
-_FILE = {
-    "requestBody": {
-        "required": True,
-        "description": "The file as it is: columns by name, UTF-8 or Windows-1252, `;`, `,` or tab",
-        "content": {"text/csv": {"schema": {"type": "string", "format": "binary"}}},
-    }
-}
 
 
-@router.post("/operator/users/import", openapi_extra=_FILE, summary="Bring in users from CSV")
+@router.post("/operator/users/import", openapi_extra=TABLE_FILE, summary="Import users from a file")
 async def import_users(
-    http: Request, caller: Administrator, dry_run: Annotated[bool, Query()] = True
+    http: Request, caller: Administrator, options: Options, dry_run: Annotated[bool, Query()] = True
 ) -> ExplainedReport:
-    return await USERS.run(caller, await http.body(), dry_run=dry_run)
+    return await USERS.run(caller, await http.body(), options, dry_run=dry_run)
 
 
-@router.post("/operator/firms/import", openapi_extra=_FILE, summary="Let in firms from CSV")
+@router.post("/operator/firms/import", openapi_extra=TABLE_FILE, summary="Import firms from a file")
 async def import_firms(
-    http: Request, caller: Registrar, dry_run: Annotated[bool, Query()] = True
+    http: Request, caller: Registrar, options: Options, dry_run: Annotated[bool, Query()] = True
 ) -> ExplainedFirmReport:
-    return await FIRMS.run(caller, await http.body(), dry_run=dry_run)
+    return await FIRMS.run(caller, await http.body(), options, dry_run=dry_run)

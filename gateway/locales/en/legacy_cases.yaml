@@ -34,7 +34,7 @@ legacy:
   firms_lead: Their cases can be brought over all the same. A firm sees them as soon as it is approved.
   of_firm: "{rows} cases, {open} open"
   file_title: Upload a file
-  how: "Save the cases as CSV, with these columns in any order. Case number, type, status, received and organisation number are needed. There may be as many cases as you like."
+  how: "Upload an Excel or CSV file with these columns in any order. Case number, type, status, received and organisation number are needed. There may be as many cases as you like. Dates are read day first: 01/03/24 is 1 March 2024."
   file: File with cases
   take_in: Read the file
   discard: Discard the rows
@@ -60,6 +60,9 @@ legacy:
     ended_before_received: is before the case was received
     orgnr_invalid: is no valid organisation number
     property_invalid: is no valid cadastral number
+    property_ambiguous: can mean two different properties. Write it as 4601-164/123, and check the other columns
+    kommunenr_invalid: is not a four-digit municipality number
+    shortened: is too long and will be shortened
     national_id: holds a national identity number
     repeated: stands twice in the file, with different content
     number_taken: is used by another case in the portal
@@ -94,7 +97,7 @@ refusal:
   UnreadableLegacyFile: The file cannot be read as a table of cases.
   LegacyRowNotFound: We find no row with that case number.
 refusal_detail:
-  UnreadableLegacyFile: Check that the columns for case number, type, status, received and organisation number are there, and that the file is saved as CSV.
+  UnreadableLegacyFile: Save the table as an Excel workbook (.xlsx) or as CSV, and try again.
 trail:
   did:
     legacy_row_mended: Mended a case of the earlier system

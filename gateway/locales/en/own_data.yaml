@@ -1,7 +1,7 @@
 refusal:
-  UnreadableFile: The file cannot be read as a table of users.
+  UnreadableFile: The file cannot be imported.
 refusal_detail:
-  UnreadableFile: Check that it has the columns e-mail, name, orgnr and roles, and that it is saved as CSV with at most 1000 lines.
+  UnreadableFile: Save the table as an Excel workbook (.xlsx) or as CSV, and try again.
 field:
   firm_unknown: The firm is not known here. Approve or import the firm first.
   last_administrator: The firm would lose its last administrator.
@@ -17,8 +17,8 @@ import:
   title: Import users
   lead: Bring in users from another system. They choose a password and register a mobile themselves at their next login.
   file_title: Choose a file
-  how: One row per person and firm. Save as CSV from Excel. Separate several roles with +. The columns may come in any order.
-  file: CSV file
+  how: One row per person and firm. Separate several roles with +. The columns may come in any order.
+  file: Excel or CSV file
   try: Try without saving
   run: Carry out the import
   report: Report

@@ -1,7 +1,7 @@
 firm_import:
   title: Importer foretak
   lead: Slipp inn foretakene dere kjenner fra før, alle på én gang. Hvert nytt foretak får e-post om at det er godkjent.
-  how: En rad per foretak. Lagre som CSV fra Excel. Flere fagområder skilles med +. Rekkefølgen på kolonnene er fri.
+  how: En rad per foretak. Flere fagområder skilles med +. Rekkefølgen på kolonnene er fri.
   outcome:
     new: Nytt foretak
     changed: Endrede opplysninger
@@ -13,6 +13,7 @@ firm_import:
     municipality: Kommune
     phone: Telefon
     emails: E-post
+    post: E-post
     professions: Fagområder
 trail:
   did:

@@ -34,7 +34,7 @@ legacy:
   firms_lead: Sakene deres kan føres over likevel. Foretaket ser dem så snart det er godkjent.
   of_firm: "{rows} saker, {open} pågår"
   file_title: Last opp fil
-  how: "Lagre sakene som CSV, med disse kolonnene i valgfri rekkefølge. Saksnummer, sakstype, status, mottatt og orgnr må være med. Det kan være så mange saker dere vil."
+  how: "Last opp en Excel- eller CSV-fil med disse kolonnene i valgfri rekkefølge. Saksnummer, sakstype, status, mottatt og orgnr må være med. Det kan være så mange saker dere vil. Datoer leses med dagen først: 01/03/24 er 1. mars 2024."
   file: Fil med saker
   take_in: Les filen
   discard: Forkast radene
@@ -60,6 +60,9 @@ legacy:
     ended_before_received: er før saken ble mottatt
     orgnr_invalid: er ikke et gyldig organisasjonsnummer
     property_invalid: er ikke et gyldig gårds- og bruksnummer
+    property_ambiguous: kan bety to ulike eiendommer. Skriv som 4601-164/123, og sjekk de andre kolonnene
+    kommunenr_invalid: er ikke et kommunenummer på fire siffer
+    shortened: er for lang og blir forkortet
     national_id: inneholder et fødselsnummer
     repeated: står to ganger i filen, med ulikt innhold
     number_taken: brukes av en annen sak i portalen
@@ -94,7 +97,7 @@ refusal:
   UnreadableLegacyFile: Filen kan ikke leses som en tabell med saker.
   LegacyRowNotFound: Vi finner ingen rad med det saksnummeret.
 refusal_detail:
-  UnreadableLegacyFile: Sjekk at kolonnene saksnummer, sakstype, status, mottatt og orgnr er med, og at filen er lagret som CSV.
+  UnreadableLegacyFile: Lagre tabellen som Excel-arbeidsbok (.xlsx) eller CSV, og prøv igjen.
 trail:
   did:
     legacy_row_mended: Rettet en sak fra det gamle systemet

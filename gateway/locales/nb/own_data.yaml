@@ -1,7 +1,7 @@
 refusal:
-  UnreadableFile: Filen kan ikke leses som en tabell med brukere.
+  UnreadableFile: Filen kan ikke importeres.
 refusal_detail:
-  UnreadableFile: Sjekk at kolonnene e-post, navn, orgnr og roller er med, og at filen er lagret som CSV med høyst 1000 linjer.
+  UnreadableFile: Lagre tabellen som Excel-arbeidsbok (.xlsx) eller CSV, og prøv igjen.
 field:
   firm_unknown: Foretaket er ikke kjent her. Godkjenn eller importer foretaket først.
   last_administrator: Foretaket ville mistet den siste administratoren.
@@ -17,8 +17,8 @@ import:
   title: Importer brukere
   lead: Hent inn brukere fra et annet system. De velger passord og registrerer mobil selv ved neste innlogging.
   file_title: Velg fil
-  how: En rad per person og foretak. Lagre som CSV fra Excel. Flere roller skilles med +. Rekkefølgen på kolonnene er fri.
-  file: CSV-fil
+  how: En rad per person og foretak. Flere roller skilles med +. Rekkefølgen på kolonnene er fri.
+  file: Excel- eller CSV-fil
   try: Prøv uten å lagre
   run: Gjennomfør importen
   report: Rapport

@@ -1,7 +1,7 @@
 firm_import:
   title: Importer føretak
   lead: Slepp inn føretaka de kjenner frå før, alle på éin gong. Kvart nytt føretak får e-post om at det er godkjent.
-  how: Ei rad per føretak. Lagre som CSV frå Excel. Fleire fagområde blir skilde med +. Rekkjefølgja på kolonnane er fri.
+  how: Ei rad per føretak. Fleire fagområde blir skilde med +. Rekkjefølgja på kolonnane er fri.
   outcome:
     new: Nytt føretak
     changed: Endra opplysningar
@@ -13,6 +13,7 @@ firm_import:
     municipality: Kommune
     phone: Telefon
     emails: E-post
+    post: E-post
     professions: Fagområde
 trail:
   did:

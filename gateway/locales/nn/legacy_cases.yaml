@@ -34,7 +34,7 @@ legacy:
   firms_lead: Sakene deira kan førast over likevel. Føretaket ser dei så snart det er godkjent.
   of_firm: "{rows} saker, {open} går no"
   file_title: Last opp fil
-  how: "Lagre sakene som CSV, med desse kolonnane i valfri rekkjefølgje. Saksnummer, sakstype, status, motteke og orgnr må vere med. Det kan vere så mange saker de vil."
+  how: "Last opp ei Excel- eller CSV-fil med desse kolonnane i valfri rekkjefølgje. Saksnummer, sakstype, status, motteke og orgnr må vere med. Det kan vere så mange saker de vil. Datoar blir lesne med dagen først: 01/03/24 er 1. mars 2024."
   file: Fil med saker
   take_in: Les fila
   discard: Forkast radene
@@ -60,6 +60,9 @@ legacy:
     ended_before_received: er før saka vart motteken
     orgnr_invalid: er ikkje eit gyldig organisasjonsnummer
     property_invalid: er ikkje eit gyldig gards- og bruksnummer
+    property_ambiguous: kan tyde to ulike eigedomar. Skriv som 4601-164/123, og sjekk dei andre kolonnane
+    kommunenr_invalid: er ikkje eit kommunenummer på fire siffer
+    shortened: er for lang og blir korta ned
     national_id: inneheld eit fødselsnummer
     repeated: står to gonger i fila, med ulikt innhald
     number_taken: blir brukt av ei anna sak i portalen
@@ -94,7 +97,7 @@ refusal:
   UnreadableLegacyFile: Fila kan ikkje lesast som ein tabell med saker.
   LegacyRowNotFound: Vi finn inga rad med det saksnummeret.
 refusal_detail:
-  UnreadableLegacyFile: Sjekk at kolonnane saksnummer, sakstype, status, motteke og orgnr er med, og at fila er lagra som CSV.
+  UnreadableLegacyFile: Lagre tabellen som Excel-arbeidsbok (.xlsx) eller CSV, og prøv igjen.
 trail:
   did:
     legacy_row_mended: Retta ei sak frå det gamle systemet

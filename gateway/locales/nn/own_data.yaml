@@ -1,7 +1,7 @@
 refusal:
-  UnreadableFile: Fila kan ikkje lesast som ein tabell med brukarar.
+  UnreadableFile: Fila kan ikkje importerast.
 refusal_detail:
-  UnreadableFile: Sjekk at kolonnane e-post, namn, orgnr og roller er med, og at fila er lagra som CSV med høgst 1000 linjer.
+  UnreadableFile: Lagre tabellen som Excel-arbeidsbok (.xlsx) eller CSV, og prøv igjen.
 field:
   firm_unknown: Føretaket er ikkje kjent her. Godkjenn eller importer føretaket først.
   last_administrator: Føretaket ville mista den siste administratoren.
@@ -17,8 +17,8 @@ import:
   title: Importer brukarar
   lead: Hent inn brukarar frå eit anna system. Dei vel passord og registrerer mobil sjølve ved neste innlogging.
   file_title: Vel fil
-  how: Ei rad per person og føretak. Lagre som CSV frå Excel. Fleire roller blir skilde med +. Rekkjefølgja på kolonnane er fri.
-  file: CSV-fil
+  how: Ei rad per person og føretak. Fleire roller blir skilde med +. Rekkjefølgja på kolonnane er fri.
+  file: Excel- eller CSV-fil
   try: Prøv utan å lagre
   run: Gjennomfør importen
   report: Rapport

@@ -2,10 +2,9 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable, Mapping, Sequence
 from functools import cache
 from pathlib import Path
-from typing import get_args
 
 import yaml
 from pydantic import BaseModel
@@ -15,7 +14,8 @@ from services.cases.contract.types.enums import Status
 from services.cases.contract.types.legacy_cases import LegacyColumn
 from services.cases.domain.legacy_rows import Vocabulary, plain
 from services.cases.domain.lifecycle import statuses
-from services.chassis.tables import word_of
+from services.chassis.messages.tables import ColumnSpec
+from services.chassis.tables import match_columns
 
 
 class LegacyWords(BaseModel, frozen=True, extra="forbid"):
@@ -34,12 +34,19 @@ def legacy_words() -> LegacyWords:
     return LegacyWords.model_validate(yaml.safe_load(file.read_text(encoding="utf-8")))
 
 
-def columns_of(header: Iterable[str]) -> list[LegacyColumn | None]:
-    """What each column holds; None for one nobody needs."""
-    known = legacy_words().columns
-    names = {str(name): words for name, words in known.items()}
-    found = [word_of(names, written) for written in header]
-    return [next((name for name in get_args(LegacyColumn) if name == each), None) for each in found]
+def column_spec() -> ColumnSpec:
+    """Return the fields of a legacy file with their known headers."""
+    headers = {str(name): words for name, words in legacy_words().columns.items()}
+    return ColumnSpec(headers=headers, required=["number", "type", "status", "received", "orgnr"])
+
+
+def columns_of(
+    header: Sequence[str], chosen: Mapping[str, int] | None = None
+) -> list[LegacyColumn | None]:
+    """Return the field of each column, or None for a column that is not read."""
+    mapping = match_columns(header, column_spec(), chosen or {}).mapping
+    fields = {mapping[name]: name for name in legacy_words().columns if name in mapping}
+    return [fields.get(number) for number in range(1, len(header) + 1)]
 
 
 def vocabulary(

@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 from collections.abc import Collection, Mapping
 from dataclasses import dataclass
-from datetime import date, datetime
+from datetime import date
 from typing import TypeVar
 
 from pydantic import ValidationError
@@ -17,18 +17,17 @@ from services.cases.contract.types.legacy_cases import (
     LegacyProblem,
     LegacyRemark,
 )
+from services.cases.domain.legacy_dates import read_date
+from services.cases.domain.legacy_properties import AmbiguousProperty, split_property
 from services.cases.domain.statuses import ENDED
 from services.chassis.norway import Property, holds_national_id, parse_orgnr
+from services.chassis.text import clean_line
 
 Cells = Mapping[LegacyColumn, str]
 Meaning = TypeVar("Meaning", bound=str)
 SAID_BY_PEOPLE: tuple[LegacyColumn, ...] = ("title", "firm", "address", "client", "description")
-DATES = ("%Y-%m-%d", "%d.%m.%Y", "%d.%m.%y", "%d/%m/%Y", "%Y%m%d")
-WHOLE_NUMBER = re.compile(r"(?:(\d{4})[- ])?(\d{1,5})/(\d{1,5})(?:/(\d{1,5}))?(?:/(\d{1,5}))?")
-"""`4601-164/123/0/0` or `164/123`: many write all of a property's number into one column."""
-EARLIEST = date(1900, 1, 1)
-"""A year before it lacks a digit."""
-PARTS: tuple[LegacyColumn, ...] = ("kommunenr", "gnr", "bnr", "fnr", "snr")
+PARTS: tuple[LegacyColumn, ...] = ("gnr", "bnr", "fnr", "snr")
+_DIGITS = re.compile(r"\d+")
 
 
 @dataclass(frozen=True)
@@ -73,7 +72,7 @@ class LegacyCase:
 
 def plain(word: str) -> str:
     """The same word, whatever its case and spaces."""
-    return " ".join(word.casefold().split())
+    return clean_line(word).casefold()
 
 
 def read_row(
@@ -103,15 +102,15 @@ def read_row(
         number=number,
         type=kind,
         status=status,
-        title=row.text("title")[:200],
+        title=row.cut("title", 200),
         received_on=received_on,
         ended_on=ended_on,
         orgnr=orgnr,
-        firm=row.text("firm")[:120],
+        firm=row.cut("firm", 120),
         place=place,
-        client=row.text("client")[:120],
-        caseworker=row.text("caseworker")[:120],
-        description=row.text("description")[:4000],
+        client=row.cut("client", 120),
+        caseworker=row.cut("caseworker", 120),
+        description=row.cut("description", 4000),
         designer=designer,
         builder=builder,
     )
@@ -136,7 +135,14 @@ class _Row:
         self.problems.append(LegacyProblem(column=column, code=code, keeps_out=False))
 
     def text(self, column: LegacyColumn) -> str:
-        return " ".join(self.cells.get(column, "").split())
+        return clean_line(self.cells.get(column, ""))
+
+    def cut(self, column: LegacyColumn, longest: int) -> str:
+        """Return the text, with a remark if it had to be shortened."""
+        text = self.text(column)
+        if len(text) > longest:
+            self.remark(column, "shortened")
+        return text[:longest]
 
     def word(self, column: LegacyColumn, meanings: Mapping[str, Meaning]) -> Meaning | None:
         written = self.text(column)
@@ -148,7 +154,7 @@ class _Row:
     def day(self, column: LegacyColumn, *, needed: bool = False) -> date | None:
         """The day, which has been; what hour it was does not matter."""
         written = self.text(column)
-        found = _read_day(written)
+        found = read_date(written)
         if found and found > self.today:
             self.fault(column, "date_ahead")
         elif not found and (written or needed):
@@ -171,30 +177,34 @@ class _Row:
         return ""
 
     def place(self, usual_kommunenr: str) -> Property | None:
-        """The property, in one column or in several."""
-        whole = WHOLE_NUMBER.fullmatch(self.text("gnr"))
-        written = whole.groups() if whole else tuple(map(self.text, PARTS))
-        if not any(written[1:]):
+        """Return the property, from one column or from several."""
+        if not any(map(self.text, PARTS)):
             self.remark("gnr", "property_missing")
             return None
-        numbers = {name: part for name, part in zip(PARTS, written, strict=True) if part}
-        named = numbers.get("kommunenr") or self.text("kommunenr")
-        numbers["kommunenr"] = named.zfill(4) if named else usual_kommunenr
-        if not numbers["kommunenr"]:
-            self.fault("kommunenr", "missing")
-            return None
+        municipality = self.text("kommunenr")
+        number = _DIGITS.search(municipality)
+        kommunenr = number[0].zfill(4) if number else usual_kommunenr
         try:
-            return Property.model_validate({**numbers, "address": self.text("address")[:200]})
-        except ValidationError:
-            self.fault("gnr", "property_invalid")
-            return None
+            parts = {"kommunenr": kommunenr, **self._property_parts(kommunenr)}
+            return Property.model_validate({**parts, "address": self.cut("address", 200)})
+        except AmbiguousProperty:
+            self.fault("gnr", "property_ambiguous")
+        except ValidationError as wrong:
+            if wrong.errors()[0]["loc"] == ("kommunenr",):
+                self.fault("kommunenr", "kommunenr_invalid" if municipality else "missing")
+            else:
+                self.fault("gnr", "property_invalid")
+        return None
 
-
-def _read_day(written: str) -> date | None:
-    for style in DATES:
-        try:
-            found = datetime.strptime(written[:10].rstrip("T "), style).date()  # noqa: DTZ007 - a day has no zone
-        except ValueError:
-            continue
-        return found if found >= EARLIEST else None
-    return None
+    def _property_parts(self, kommunenr: str) -> dict[str, str]:
+        """Combine the gnr cell with the other columns. Raises AmbiguousProperty if they differ."""
+        parts = split_property(self.text("gnr"), kommunenr)
+        for column in PARTS[1:]:
+            own, combined = (
+                each.lstrip("0-") for each in (self.text(column), parts.get(column, ""))
+            )
+            if own and combined and own != combined:
+                raise AmbiguousProperty
+            if own:
+                parts[column] = self.text(column)
+        return parts

@@ -4,14 +4,16 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 from functools import partial
+from itertools import chain, count
 from typing import Any, get_args
 
-from services.cases.catalogue.legacy_words import columns_of, legacy_words
+from services.cases.catalogue.legacy_words import column_spec, columns_of, legacy_words
 from services.cases.contract.legacy_errors import UnreadableLegacyFile
 from services.cases.contract.operations.legacy_cases import (
     BringOverLegacyCases,
     DiscardLegacyRows,
     ExplainLegacyWord,
+    GetLegacyColumns,
     GetLegacyImport,
     ListLegacyRows,
     MendLegacyRow,
@@ -19,6 +21,7 @@ from services.cases.contract.operations.legacy_cases import (
 )
 from services.cases.contract.types.enums import Status
 from services.cases.contract.types.legacy_cases import (
+    LegacyColumn,
     LegacyCount,
     LegacyImport,
     LegacyRow,
@@ -29,29 +32,37 @@ from services.cases.contract.types.legacy_cases import (
     UnknownWord,
 )
 from services.cases.contract.types.parties import PersonRef
+from services.cases.domain.legacy_dates import find_month_first
 from services.cases.domain.roles import ensure_role
 from services.cases.store import case_types, legacy_cases, legacy_firms
 from services.chassis.db.work import Work
 from services.chassis.messages import FieldError, InvalidRequest, Nothing
+from services.chassis.messages.tables import ColumnSpec
+from services.chassis.tables import NoTable, match_columns
+from services.chassis.text import clean_line, clean_text
 from services.chassis.wake import wake
 
 LONGEST_NUMBER = 60
-NEEDED = ("number", "type", "status", "received", "orgnr")
 
 
 def stage_legacy_cases(request: StageLegacyCases, work: Work) -> StagedRows:
-    """They are looked at within seconds. Raises RoleMissing, UnreadableLegacyFile."""
+    """Store the rows; a sweep validates them within seconds.
+
+    Raises RoleMissing, UnreadableLegacyFile.
+    """
     ensure_role(work.actor, "administrator")
-    columns = columns_of(request.columns)
-    if missing := [name for name in NEEDED if name not in columns]:
-        raise UnreadableLegacyFile(why="columns", missing=missing)
+    columns = match_columns(request.columns, column_spec(), request.mapping)
+    try:
+        columns.check()
+    except NoTable as problem:
+        raise UnreadableLegacyFile(**problem.facts) from None
+    numbered = list(_cells_by_field(request))
+    if found := find_month_first(numbered):
+        raise UnreadableLegacyFile(why="month_first", line=found[0], value=found[1])
     rows: dict[str, dict[str, Any]] = {}
     without_number = []
-    for line, cells in enumerate(request.rows, start=request.first_line):
-        said = {
-            c: cell.strip() for c, cell in zip(columns, cells, strict=False) if c and cell.strip()
-        }
-        number = " ".join(said.pop("number", "").split())
+    for line, said in numbered:
+        number = clean_line(said.pop("number", ""))
         if not 0 < len(number) <= LONGEST_NUMBER:
             without_number += [line] if said else []
             continue
@@ -64,7 +75,22 @@ def stage_legacy_cases(request: StageLegacyCases, work: Work) -> StagedRows:
         work.session, work.actor.utility, request.upload, list(rows.values())
     )
     _look_at_them(work)
-    return StagedRows(**staged._asdict(), without_number=without_number)
+    return StagedRows(**staged._asdict(), without_number=without_number, mapping=columns.mapping)
+
+
+def _cells_by_field(request: StageLegacyCases) -> Iterator[tuple[int, dict[LegacyColumn, str]]]:
+    fields = columns_of(request.columns, request.mapping)
+    lines = chain(request.lines, count(request.first_line + len(request.lines)))
+    for line, row in zip(lines, request.rows, strict=False):
+        cells = zip(fields, map(clean_text, row), strict=False)
+        yield line, {field: cell for field, cell in cells if field and cell}
+
+
+def get_legacy_columns(request: GetLegacyColumns, work: Work) -> ColumnSpec:
+    """Raises RoleMissing."""
+    del request
+    ensure_role(work.actor, "administrator")
+    return column_spec()
 
 
 def get_legacy_import(request: GetLegacyImport, work: Work) -> LegacyImport:
@@ -122,9 +148,8 @@ def bring_over_legacy_cases(request: BringOverLegacyCases, work: Work) -> Legacy
 
 def discard_legacy_rows(request: DiscardLegacyRows, work: Work) -> Nothing:
     """Cases that were made stay. Raises RoleMissing."""
-    del request
     ensure_role(work.actor, "administrator")
-    legacy_cases.discard(work.session, work.actor.utility)
+    legacy_cases.discard(work.session, work.actor.utility, request.upload)
     work.record("legacy_rows_discarded", chain=_chain(work), facts={})
     return Nothing()
 

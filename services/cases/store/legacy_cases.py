@@ -187,9 +187,11 @@ def lock(session: Session, utility: str, number: str) -> StagedCase:
     return row
 
 
-def discard(session: Session, utility: str) -> None:
-    """Forget what was not brought over."""
+def discard(session: Session, utility: str, upload: str = "") -> None:
+    """Delete the rows that have no case: all of them, or those of one upload."""
     gone = delete(StagedCase).where(StagedCase.utility == utility, StagedCase.case_id.is_(None))
+    if upload:
+        gone = gone.where(StagedCase.upload == upload)
     session.execute(gone, execution_options={"synchronize_session": False})
 
 

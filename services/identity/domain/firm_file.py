@@ -7,21 +7,15 @@ from dataclasses import dataclass
 
 from pydantic import ValidationError
 
+from services.chassis.messages.tables import TableOptions
 from services.chassis.tables import word_of
+from services.chassis.text import clean_line
 from services.identity.contract.types.firm_import import ImportedFirm
+from services.identity.contract.types.import_columns import FIRM_COLUMNS
 from services.identity.contract.types.user_import import LineProblem
 from services.identity.domain.import_file import problems_of, read_table
 
-COLUMNS = {
-    "orgnr": ("orgnr", "organisasjonsnummer", "orgnummer", "organisationnumber"),
-    "name": ("navn", "namn", "foretak", "foretaksnavn", "firma", "name"),
-    "municipality": ("kommune", "sted", "poststed", "municipality"),
-    "phone": ("telefon", "tlf", "mobil", "phone"),
-    "post": ("epost", "epostadresse", "email", "mail"),
-    "professions": ("fagomrade", "fagomrader", "fag", "fagomrada", "professions"),
-}
-NEEDED = tuple(COLUMNS)
-_MARKS = str.maketrans({"+": "|", ",": "|", "/": "|", ";": "|"})
+_MARKS = str.maketrans({"+": "|", ",": "|", "/": "|", ";": "|", "\n": "|"})
 
 
 @dataclass(frozen=True)
@@ -34,25 +28,27 @@ class Line:
     problems: list[LineProblem]
 
 
-def read(content: str, professions: Mapping[str, Sequence[str]]) -> list[Line]:
-    """Every line below the header; `professions` are the words of each code.
+def read(
+    content: str, professions: Mapping[str, Sequence[str]], options: TableOptions | None = None
+) -> list[Line]:
+    """Parse every row below the header; `professions` are the folded names of each code.
 
-    Raises UnreadableFile for what is no such table.
+    Raises UnreadableFile.
     """
-    rows = read_table(content, COLUMNS, NEEDED)
+    rows = read_table(content, FIRM_COLUMNS, options)
     return [_line(number, cells, professions) for number, cells in rows]
 
 
 def _line(number: int, cells: dict[str, str], words: Mapping[str, Sequence[str]]) -> Line:
-    name = " ".join(cells.get("name", "").split())
-    fields = [part for part in cells.get("professions", "").translate(_MARKS).split("|") if part]
+    name = clean_line(cells.get("name", ""))
+    fields = cells.get("professions", "").translate(_MARKS).split("|")
     values = {
         "orgnr": cells.get("orgnr", ""),
         "name": name,
-        "municipality": cells.get("municipality", "").strip(),
+        "municipality": clean_line(cells.get("municipality", "")),
         "phone": cells.get("phone", "").strip(),
         "emails": {"post": cells.get("post", "").strip()},
-        "professions": [word_of(words, part) or part.strip() for part in fields],
+        "professions": [word_of(words, part) or part.strip() for part in fields if part.strip()],
     }
     try:
         return Line(number, name, ImportedFirm.model_validate(values), [])

@@ -1,43 +1,41 @@
-"""A table somebody brings in, row by row, and what is wrong with a row; pure."""
+"""The rows of a firm or user import, and their validation errors."""
 
 from __future__ import annotations
 
 import base64
 import binascii
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterator
 
 from pydantic import ValidationError
 
-from services.chassis.tables import NoTable, read_rows, word_of
+from services.chassis.messages.tables import ColumnSpec, TableOptions
+from services.chassis.tables import NoTable, match_columns, read_rows
 from services.identity.contract.errors import UnreadableFile
 from services.identity.contract.types.user_import import MOST_LINES, LineProblem
 
-Columns = Mapping[str, Sequence[str]]
 _TELLABLE = ("min_length", "max_length")
 
 
 def read_table(
-    content: str, columns: Columns, needed: Sequence[str]
+    content: str, spec: ColumnSpec, options: TableOptions | None
 ) -> Iterator[tuple[int, dict[str, str]]]:
-    """Each row that is not empty, by its line in the file, and its cells by column.
+    """Yield the line number and the cells by field of each row in a base64-encoded file.
 
-    Raises UnreadableFile for what is no such table, also while it is read.
+    Raises UnreadableFile, also during iteration.
     """
+    options = options or TableOptions()
     try:
-        rows = read_rows(base64.b64decode(content, validate=True))
-        header = [word_of(columns, cell) for cell in next(rows)]
-        missing = [name for name in needed if name not in header]
-        if missing:
-            raise UnreadableFile(why="columns", missing=missing)
-        for count, (number, row) in enumerate(enumerate(rows, start=2)):
+        table = read_rows(base64.b64decode(content, validate=True), spec, options)
+        columns = match_columns(table.header, spec, options.mapping)
+        columns.check()
+        for count, (line, row) in enumerate(table.rows):
             if count >= MOST_LINES:
                 raise UnreadableFile(why="lines", most=MOST_LINES)
-            if any(cell.strip() for cell in row):
-                yield number, dict(zip(header, row, strict=False))
+            yield line, columns.values(row)
     except binascii.Error:
         raise UnreadableFile(why="encoding") from None
     except NoTable as problem:
-        raise UnreadableFile(why=str(problem)) from None
+        raise UnreadableFile(**problem.facts) from None
 
 
 def problems_of(wrong: ValidationError) -> list[LineProblem]:

@@ -6,18 +6,13 @@ from dataclasses import dataclass
 
 from pydantic import ValidationError
 
+from services.chassis.messages.tables import TableOptions
 from services.chassis.tables import word_of
+from services.chassis.text import clean_line
+from services.identity.contract.types.import_columns import USER_COLUMNS
 from services.identity.contract.types.user_import import ImportedUser, LineProblem
 from services.identity.domain.import_file import problems_of, read_table
 
-COLUMNS = {
-    "email": ("epost", "epostadresse", "email", "mail", "epostadressa"),
-    "name": ("navn", "namn", "name", "fulltnavn"),
-    "orgnr": ("orgnr", "organisasjonsnummer", "orgnummer", "organisationnumber"),
-    "roles": ("roller", "rolle", "roles", "role"),
-    "language": ("sprak", "malform", "language"),
-}
-NEEDED = ("email", "name", "orgnr", "roles")
 ROLES = {
     "firm_admin": ("firmadmin", "administrator", "brukeradministrator", "admin"),
     "applicant": ("applicant", "soker", "sokjar", "innsender", "innsendar"),
@@ -25,7 +20,7 @@ ROLES = {
     "reader": ("reader", "leser", "lesar"),
 }
 LANGUAGES = {"nb": ("nb", "bokmal", "norsk"), "nn": ("nn", "nynorsk"), "en": ("en", "english")}
-_ROLE_MARKS = str.maketrans({"+": "|", ",": "|", "/": "|", ";": "|"})
+_ROLE_MARKS = str.maketrans({"+": "|", ",": "|", "/": "|", ";": "|", "\n": "|"})
 
 
 @dataclass(frozen=True)
@@ -38,15 +33,15 @@ class Line:
     problems: list[LineProblem]
 
 
-def read(content: str) -> list[Line]:
-    """Every line below the header. Raises UnreadableFile for what is no such table."""
-    return [_line(number, cells) for number, cells in read_table(content, COLUMNS, NEEDED)]
+def read(content: str, options: TableOptions | None = None) -> list[Line]:
+    """Parse every row below the header. Raises UnreadableFile."""
+    return [_line(number, cells) for number, cells in read_table(content, USER_COLUMNS, options)]
 
 
 def _line(number: int, cells: dict[str, str]) -> Line:
     values: dict[str, object] = {
         "email": cells.get("email", "").strip(),
-        "name": " ".join(cells.get("name", "").split()),
+        "name": clean_line(cells.get("name", "")),
         "orgnr": cells.get("orgnr", ""),
         "roles": [_word(ROLES, role) for role in _parts(cells.get("roles", ""))],
         "language": _word(LANGUAGES, cells.get("language", "")) or "nb",

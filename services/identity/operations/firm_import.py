@@ -35,7 +35,9 @@ def import_firms(request: ImportFirms, work: Work) -> FirmImportReport:
     ensure_not_on_hold(work)
     words = {each.code: (each.code, *each.title.values()) for each in trades().professions}
     lines = firm_file.read(
-        request.content, {code: [folded(w) for w in said] for code, said in words.items()}
+        request.content,
+        {code: [folded(w) for w in said] for code, said in words.items()},
+        request.options,
     )
     with work.savepoint(undo=request.dry_run):  # a dry run does everything, and undoes it
         done = list(_each(work, lines))

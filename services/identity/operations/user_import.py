@@ -33,7 +33,7 @@ def import_users(request: ImportUsers, work: Work) -> ImportReport:
     ensure_administrator(work.actor)
     ensure_stepped_up(work)
     ensure_not_on_hold(work)
-    lines = user_file.read(request.content)
+    lines = user_file.read(request.content, request.options)
     with work.savepoint(undo=request.dry_run):  # a dry run does everything, and undoes it
         done = list(_each(work, lines))
         counts: dict[ImportOutcome, int] = dict(Counter(line.outcome for line in done))

@@ -757,6 +757,7 @@
     GET /oppsett/oving:
     POST /oppsett/oving: {form: {}}
     GET /api/v1/operator/imports:
+    POST /api/v1/operator/imports/file: {body: {}}
     GET /api/v1/operator/imports/rows:
     POST /api/v1/operator/imports/rows: {body: {upload: x, columns: [], rows: [], first_line: 1}}
     PATCH /api/v1/operator/imports/rows: {body: {number: none}}

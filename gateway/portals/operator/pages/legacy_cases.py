@@ -3,12 +3,20 @@
 from __future__ import annotations
 
 import asyncio
-from typing import Annotated, get_args
+from typing import Annotated, Any, get_args
 
 from fastapi import Query, Request, Response
 
-from gateway.composition.legacy_cases import take_in
-from gateway.portals.shared.forms import on_refusal, read_form, submit, with_idempotency_key
+from gateway.composition.legacy_cases import stage_file
+from gateway.portals.operator.import_form import carried, file_of, options_of
+from gateway.portals.shared.forms import (
+    FAILURES,
+    on_refusal,
+    problem_for,
+    read_form,
+    submit,
+    with_idempotency_key,
+)
 from gateway.portals.shared.page import page, redirect
 from gateway.portals.shared.routes import operator_pages
 from gateway.refusals import PageNotFound
@@ -43,23 +51,32 @@ async def show_import(request: Request, caller: Administrator) -> Response:
         found=found,
         registered=await _registered(caller, found),
         staged=None,
+        layout=None,
     )
 
 
 @router.post("/import")
-@on_refusal(show_import)
-async def take_in_file(request: Request, caller: Administrator) -> Response:
-    """No case is made; the page says what the file holds."""
+async def stage_upload(request: Request, caller: Administrator) -> Response:
+    """Stage the file's rows and show how its columns were read. No case is created."""
     form = await read_form(request)
-    staged = await take_in(with_idempotency_key(caller, form), await form.content("file"))
-    found = await caller.call(GetLegacyImport())
+    content, replaces = await file_of(form), form.text("replaces")[:64]
+    shown: dict[str, Any]
+    try:
+        keyed = with_idempotency_key(caller, form)
+        staged = await stage_file(keyed, content, options_of(form), replaces=replaces)
+        shown = {"staged": staged, "layout": staged.layout, "replaces": staged.upload}
+    except FAILURES as failure:
+        problem = problem_for(caller, failure)
+        layout = problem.facts.get("layout")
+        shown = {"staged": None, "layout": layout, "replaces": replaces, "problem": problem}
     return await page(
         request,
         caller,
         "operator/legacy_import.html",
-        found=found,
+        found=await caller.call(GetLegacyImport()),
         registered={},
-        staged=staged,
+        kept=await carried(content) if shown["layout"] else [],
+        **shown,
     )
 
 

@@ -2,16 +2,15 @@
 
 from __future__ import annotations
 
-import base64
-import binascii
 from typing import Annotated, Any
 
 from fastapi import Request, Response
 
 from gateway.composition.file_import import FIRMS, USERS, FileImport
+from gateway.portals.operator.import_form import carried, file_of, is_changed, options_of
 from gateway.portals.shared.forms import (
-    PostedForm,
-    on_refusal,
+    FAILURES,
+    problem_for,
     read_form,
     with_idempotency_key,
 )
@@ -28,11 +27,10 @@ OF_USERS, OF_FIRMS = "operator/user_import.html", "operator/firm_import.html"
 @router.get("/brukere/import")
 async def show_user_import(request: Request, caller: Administrator) -> Response:
     """How the file is to look."""
-    return await page(request, caller, OF_USERS, report=None, kept="")
+    return await page(request, caller, OF_USERS, report=None, layout=None, kept=[])
 
 
 @router.post("/brukere/import")
-@on_refusal(show_user_import)
 async def import_users(request: Request, caller: Administrator) -> Response:
     """Tried first, unless told to go on."""
     return await _bring_in(request, caller, OF_USERS, USERS)
@@ -41,11 +39,10 @@ async def import_users(request: Request, caller: Administrator) -> Response:
 @router.get("/foretak/import")
 async def show_firm_import(request: Request, caller: Registrar) -> Response:
     """How the file is to look."""
-    return await page(request, caller, OF_FIRMS, report=None, kept="")
+    return await page(request, caller, OF_FIRMS, report=None, layout=None, kept=[])
 
 
 @router.post("/foretak/import")
-@on_refusal(show_firm_import)
 async def import_firms(request: Request, caller: Registrar) -> Response:
     """As people are."""
     return await _bring_in(request, caller, OF_FIRMS, FIRMS)
@@ -54,17 +51,21 @@ async def import_firms(request: Request, caller: Registrar) -> Response:
 async def _bring_in(
     request: Request, caller: Caller, template: str, imported: FileImport[Any, Any]
 ) -> Response:
-    """A dry run comes first; its report carries the file on to the real one."""
+    """Import only after a dry run with the same choices; otherwise do a dry run."""
     form = await read_form(request)
-    dry_run = form.text("go") != "run"
-    content = await form.content("file") or _kept(form)
-    report = await imported.run(with_idempotency_key(caller, form), content, dry_run=dry_run)
-    kept = base64.b64encode(content).decode() if dry_run else ""
-    return await page(request, caller, template, report=report, kept=kept)
-
-
-def _kept(form: PostedForm) -> bytes:
+    dry_run = form.text("go") != "run" or is_changed(form)
+    content = await file_of(form)
     try:
-        return base64.b64decode(form.text("kept"), validate=True)
-    except binascii.Error:
-        return b""
+        keyed = with_idempotency_key(caller, form)
+        report = await imported.run(keyed, content, options_of(form), dry_run=dry_run)
+    except FAILURES as failure:
+        problem = problem_for(caller, failure)
+        layout = problem.facts.get("layout")
+        shown = {
+            "problem": problem,
+            "layout": layout,
+            "kept": await carried(content) if layout else [],
+        }
+        return await page(request, caller, template, report=None, **shown)
+    kept = await carried(content) if dry_run else []
+    return await page(request, caller, template, report=report, layout=report.layout, kept=kept)

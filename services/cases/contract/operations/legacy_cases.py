@@ -16,6 +16,7 @@ from services.cases.contract.types.legacy_cases import (
     StagedRows,
 )
 from services.chassis.messages import Command, Lines, Nothing, OneLine, Query
+from services.chassis.messages.tables import ColumnMapping, ColumnSpec
 
 Cell = Annotated[str, Field(max_length=10_000)]
 Written = Annotated[str, Field(min_length=1, max_length=200)]
@@ -34,6 +35,14 @@ class StageLegacyCases(Command[StagedRows]):
     """The header, as it is written."""
     rows: list[list[Cell]] = Field(max_length=1000)
     first_line: int = Field(ge=1)
+    lines: list[Annotated[int, Field(ge=1, lt=2**31)]] = Field(default=[], max_length=1000)
+    """The line number of each row, if they do not simply follow `first_line`."""
+    mapping: ColumnMapping = {}
+    """Column numbers (from 1, or 0 for none) by field. Other fields are matched by header."""
+
+
+class GetLegacyColumns(Query[ColumnSpec]):
+    """The fields of a legacy file, and the headers by which they are recognised."""
 
 
 class GetLegacyImport(Query[LegacyImport]):
@@ -79,4 +88,7 @@ class BringOverLegacyCases(Command[LegacyImport]):
 
 
 class DiscardLegacyRows(Command[Nothing]):
-    """Forget all rows whose cases are not in the portal: another file was meant."""
+    """Delete the staged rows that have not become cases."""
+
+    upload: str = Field(default="", max_length=64)
+    """Only the rows that were last staged by this upload."""

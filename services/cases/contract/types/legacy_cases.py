@@ -41,13 +41,15 @@ LegacyFault = Literal[
     "ended_before_received",
     "orgnr_invalid",
     "property_invalid",
+    "property_ambiguous",
+    "kommunenr_invalid",
     "national_id",
     "repeated",
     "number_taken",
 ]
 """What keeps a row out until it is mended."""
 
-LegacyRemark = Literal["orgnr_missing", "property_missing", "changed_here"]
+LegacyRemark = Literal["orgnr_missing", "property_missing", "changed_here", "shortened"]
 """What is better mended, and keeps no case out. `changed_here`: somebody has worked on the case in
 the portal, so the file changes nothing of it any more."""
 
@@ -154,3 +156,5 @@ class StagedRows(Message):
     unchanged: int
     without_number: list[int]
     """Lines that name no case, and were left out."""
+    mapping: dict[str, int] = {}
+    """The column that each field was read from, counted from 1."""

@@ -23,7 +23,7 @@ class ImportedFirm(NewFirm):
 
 
 class FirmImportLine(Message):
-    """What became, or would become, of a line; the header is line 1."""
+    """The outcome of a row; `line` is its number in the file."""
 
     line: int
     name: str

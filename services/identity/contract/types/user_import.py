@@ -36,7 +36,7 @@ class LineProblem(BaseModel):
 
 
 class ImportLine(Message):
-    """What became, or would become, of a line; the header is line 1."""
+    """The outcome of a row; `line` is its number in the file."""
 
     line: int
     email: str

@@ -1,0 +1,82 @@
+"""Parse the dates of a legacy file. Numeric dates are day first, unless the year comes first."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterable, Iterator, Mapping
+from contextlib import suppress
+from datetime import date, datetime
+
+from services.cases.contract.types.legacy_cases import LegacyColumn
+from services.chassis.clock import OSLO
+
+EARLIEST = date(1900, 1, 1)
+"""An earlier year is a typo."""
+LONGEST = 60
+PIVOT = 69
+"""Two-digit years from this one on are in the 1900s, as in POSIX."""
+MONTHS = {
+    name: number
+    for names in (
+        "januar februar mars april mai juni juli august september oktober november desember",
+        "january february march april may june july august september october november december",
+    )
+    for number, month in enumerate(names.split(), start=1)
+    for name in (month, month[:3], month[:4])
+}
+_WEEKDAY = re.compile(r"^[a-zø]{2,6}(?:dag|day),? (?:den )?")
+_TIME = r"(?:,? ?(?:t|kl\.? ?| )\d{1,2}[:.]\d\d[\d:.,]{0,14}(?P<half> ?[ap]m)?)?\.?"
+_GAP = r"[-./, ]{1,3}"
+_DAY, _MONTH, _YEAR = r"(?P<day>\d{1,2})", r"(?P<month>\d{1,2})", r"(?P<year>\d{4}|\d\d)"
+_NAME = r"(?P<month>[a-z]{3,9})"
+_DAY_FIRST = re.compile(_DAY + _GAP + _MONTH + _GAP + _YEAR + _TIME)
+_FORMATS = (
+    _DAY_FIRST,
+    re.compile(r"(?P<year>\d{4})" + _GAP + _MONTH + _GAP + _DAY + _TIME),
+    re.compile(_DAY + r"[-./ ]{0,2}" + _NAME + _GAP + _YEAR + _TIME),
+    re.compile(_NAME + _GAP + _DAY + _GAP + r"(?P<year>\d{4})" + _TIME),
+    re.compile(r"(?P<year>(?:19|20)\d\d)(?P<month>\d\d)(?P<day>\d\d)" + _TIME),
+    re.compile(r"(?P<day>\d\d)(?P<month>\d\d)(?P<year>(?:19|20)\d\d)" + _TIME),
+)
+
+
+def read_date(written: str) -> date | None:
+    """Return the date in Norway, ignoring the time of day; None if the text is not a date."""
+    return next((day for day in _readings(written[:LONGEST]) if day >= EARLIEST), None)
+
+
+def _readings(written: str) -> Iterator[date]:
+    with suppress(ValueError, OverflowError):
+        instant = datetime.fromisoformat(written)
+        if instant.tzinfo:
+            yield instant.astimezone(OSLO).date()
+    text = _WEEKDAY.sub("", written.lower())
+    for pattern in _FORMATS:
+        found = pattern.fullmatch(text)
+        if found is None or (pattern is _DAY_FIRST and found["half"]):  # AM or PM: month first?
+            continue
+        year = int(found["year"])
+        if len(found["year"]) == len("yy"):
+            year += 1900 if year >= PIVOT else 2000
+        with suppress(ValueError):
+            yield date(year, MONTHS.get(found["month"]) or int(found["month"]), int(found["day"]))
+
+
+def find_month_first(
+    rows: Iterable[tuple[int, Mapping[LegacyColumn, str]]],
+) -> tuple[int, str] | None:
+    """Return the line and text of a date like 3/25/2024, unless another proves day first.
+
+    In such a file, 3/1/2024 would silently become 3 January.
+    """
+    month_first = None
+    for line, cells in rows:
+        for written in (cells.get("received", ""), cells.get("ended", "")):
+            found = _DAY_FIRST.fullmatch(written[:LONGEST].lower())
+            if found is None or "." in written[: found.start("year")]:
+                continue
+            if int(found["day"]) not in MONTHS.values():
+                return None
+            if int(found["month"]) > max(MONTHS.values()):
+                month_first = month_first or (line, written)
+    return month_first

@@ -1,0 +1,34 @@
+"""What an import expects of a table, and how the user wants a file to be read."""
+
+from __future__ import annotations
+
+from typing import Annotated, Literal
+
+from pydantic import Field
+
+from services.chassis.messages.wire import Message
+
+TableEncoding = Literal["utf-8", "utf-16", "cp1252", "cp850", "mac_roman"]
+ColumnMapping = Annotated[
+    dict[Annotated[str, Field(max_length=40)], Annotated[int, Field(ge=0)]], Field(max_length=50)
+]
+"""Field name to column number, counted from 1. 0 means that no column is read for the field."""
+
+
+class ColumnSpec(Message):
+    """The fields of an import, and the headers by which their columns are recognised."""
+
+    headers: dict[str, list[str]]
+    """By field, the most exact first; lower-case letters only, with æ, ø, å as ae, o, a."""
+    required: list[str]
+    with_fallback: list[str] = []
+    """Fields whose second-best column is read where the best one is empty."""
+
+
+class TableOptions(Message):
+    """Overrides for what is otherwise detected."""
+
+    sheet: str = Field(default="", max_length=100)
+    header_line: int | None = Field(default=None, ge=1, le=1000)
+    encoding: TableEncoding | None = None
+    mapping: ColumnMapping = {}

@@ -1,0 +1,91 @@
+"""Match the columns of a table to the fields of an import."""
+
+from __future__ import annotations
+
+import unicodedata
+from collections import Counter
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass
+
+from services.chassis.messages.tables import ColumnSpec
+from services.chassis.tables.errors import NoTable
+
+_FOLD = str.maketrans({"ø": "o", "å": "a", "æ": "ae"})
+
+
+@dataclass(frozen=True)
+class Columns:
+    """The column of each field, counted from 1."""
+
+    mapping: dict[str, int]
+    fallbacks: dict[str, int]
+    missing: list[str]
+    """Required fields without a column."""
+    ambiguous: list[str]
+    """Fields for which two columns have the same header; `mapping` has the first."""
+    invalid: list[str]
+    """Fields of the user's mapping that are unknown, share a column or are outside the table."""
+
+    def check(self) -> None:
+        """Raise NoTable unless the import can go on with these columns."""
+        if self.invalid:
+            raise NoTable("mapping", fields=self.invalid)
+        if self.missing:
+            raise NoTable("columns", missing=self.missing)
+        if self.ambiguous:
+            raise NoTable("ambiguous", fields=self.ambiguous)
+
+    def values(self, row: Sequence[str]) -> dict[str, str]:
+        """Return the row's non-empty cells by field."""
+        return {
+            field: row[number - 1]
+            for columns in (self.fallbacks, self.mapping)
+            for field, number in columns.items()
+            if number <= len(row) and row[number - 1]
+        }
+
+
+def match_columns(header: Sequence[str], spec: ColumnSpec, chosen: Mapping[str, int]) -> Columns:
+    """Give each field the column that the user chose, or else the one with the best header."""
+    uses = Counter(chosen.values())
+    invalid = [
+        field
+        for field, number in chosen.items()
+        if field not in spec.headers or number > len(header) or (number and uses[number] > 1)
+    ]
+    mapping, fallbacks, ambiguous = {}, {}, []
+    for field, words in spec.headers.items():
+        ranked = [each for each in _candidates(header, words) if each[-1] not in uses]
+        if field in chosen:
+            number = chosen[field] if chosen[field] <= len(header) else 0
+        else:
+            *rank, number = ranked.pop(0) if ranked else (0,)
+            if ranked and list(ranked[0][:-1]) == rank:
+                ambiguous.append(field)
+        if number:
+            mapping[field] = number
+        if number and ranked and field in spec.with_fallback:
+            fallbacks[field] = ranked[0][-1]
+    missing = [field for field in spec.required if field not in mapping]
+    return Columns(mapping, fallbacks, missing, ambiguous, invalid)
+
+
+def _candidates(header: Sequence[str], words: Sequence[str]) -> list[tuple[int, str, int]]:
+    """Return rank, digits and number of matching columns; "Telefon 1" precedes "Telefon 2"."""
+    return sorted(
+        (words.index(word), "".join(filter(str.isdigit, cell)), number)
+        for number, cell in enumerate(header, start=1)
+        if (word := folded(cell)) in words
+    )
+
+
+def word_of(words: Mapping[str, Sequence[str]], written: str) -> str:
+    """Return the key whose words include the folded text, or an empty string."""
+    plain = folded(written)
+    return next((name for name, known in words.items() if plain in known), "")
+
+
+def folded(text: str) -> str:
+    """`Org.nr` -> `orgnr`, `Gårdsnummer` -> `gardsnummer`: letters alone, without accents."""
+    plain = unicodedata.normalize("NFKC", text).casefold().translate(_FOLD)
+    return "".join(letter for letter in plain if letter.isalpha())

@@ -1,0 +1,55 @@
+"""Read the sheets of a workbook in a child process.
+
+calamine allocates a sheet's whole rectangle, so one stray cell far from the table can take
+gigabytes. The child has a memory limit and a time limit.
+"""
+
+from __future__ import annotations
+
+import json
+import subprocess
+import sys
+from collections.abc import Iterator
+from pathlib import Path
+
+from services.chassis.tables.errors import NoTable
+
+SIGNATURES = (b"PK\x03\x04", b"\xd0\xcf\x11\xe0")
+"""ZIP (.xlsx, .ods), and OLE (.xls, and any password-protected workbook)."""
+TIMEOUT_SECONDS = 25
+_READER = Path(__file__).with_name("workbook_reader.py")
+
+
+def read_sheets(content: bytes) -> dict[str, list[bytes]]:
+    """Return the visible, non-empty sheets by name, for `sheet_rows`. Raises NoTable."""
+    try:
+        child = subprocess.run(
+            [sys.executable, "-I", "-B", str(_READER)],
+            input=content,
+            capture_output=True,
+            timeout=TIMEOUT_SECONDS,
+            env={},
+            check=False,
+        )
+    except subprocess.TimeoutExpired:
+        raise NoTable("too_large") from None
+    if child.returncode < 0:  # calamine aborts when it reaches the memory limit
+        raise NoTable("too_large")
+    if child.returncode:
+        why = child.stderr.decode(errors="replace").strip().rpartition("\n")[2]
+        raise NoTable(why if why in {"too_large", "password"} else "workbook")
+    sheets: dict[str, list[bytes]] = {}
+    rows: list[bytes] = []
+    for line in child.stdout.splitlines():
+        if line.startswith(b"["):
+            rows.append(line)
+        else:
+            rows = sheets[json.loads(line)] = []
+    return {name: rows for name, rows in sheets.items() if rows}
+
+
+def sheet_rows(sheet: list[bytes]) -> Iterator[tuple[int, list[str]]]:
+    """Yield each row with its number."""
+    for line in sheet:
+        number, *cells = json.loads(line)
+        yield number, cells

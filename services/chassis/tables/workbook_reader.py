@@ -1,0 +1,76 @@
+"""The child process of `workbook.py`: a workbook on standard input, JSON lines on standard output.
+
+Each sheet is a line with its name, then a line `[row number, cell, ...]` for each non-empty row.
+On failure, the last line on standard error is the reason. This imports nothing of the portal, so
+that it starts quickly.
+"""
+
+from __future__ import annotations
+
+import io
+import json
+import resource
+import sys
+import zipfile
+from collections.abc import Iterator
+
+from python_calamine import (
+    CalamineError,
+    CalamineWorkbook,
+    PasswordError,
+    SheetTypeEnum,
+    SheetVisibleEnum,
+)
+
+MAX_MEMORY = 1024 * 2**20
+MAX_UNPACKED = 256 * 2**20
+MAX_OUTPUT = 128 * 2**20
+
+
+def _lines(content: bytes) -> Iterator[str]:
+    book = CalamineWorkbook.from_filelike(io.BytesIO(content))
+    for sheet in book.sheets_metadata:
+        if sheet.visible != SheetVisibleEnum.Visible or sheet.typ != SheetTypeEnum.WorkSheet:
+            continue
+        yield json.dumps(sheet.name)
+        rows = book.get_sheet_by_name(sheet.name).to_python(skip_empty_area=False)
+        for number, row in enumerate(rows, start=1):
+            if any(cell != "" for cell in row):
+                yield json.dumps([number, *map(_text, row)])
+
+
+def _text(cell: object) -> str:
+    """Excel stores every number as a float with 15 significant digits. Dates become ISO 8601."""
+    return f"{cell:.15g}" if isinstance(cell, float) else str(cell)
+
+
+def _unpacked_size(content: bytes) -> int:
+    if not content.startswith(b"PK"):
+        return len(content)
+    with zipfile.ZipFile(io.BytesIO(content)) as archive:
+        return sum(part.file_size for part in archive.infolist())
+
+
+def main() -> str | None:
+    """Convert the workbook; return the reason if that fails."""
+    resource.setrlimit(resource.RLIMIT_AS, (MAX_MEMORY, MAX_MEMORY))
+    resource.setrlimit(resource.RLIMIT_CORE, (0, 0))
+    content, written = sys.stdin.buffer.read(), 0
+    if _unpacked_size(content) > MAX_UNPACKED:
+        return "too_large"
+    try:
+        for line in _lines(content):
+            written += sys.stdout.write(f"{line}\n")
+            if written > MAX_OUTPUT:
+                return "too_large"
+    except PasswordError:
+        return "password"
+    except CalamineError as error:
+        return "too_large" if "Cell limit exceeded" in str(error) else "workbook"
+    except MemoryError:
+        return "too_large"
+    return None
+
+
+if __name__ == "__main__":
+    sys.exit(main())

@@ -1,0 +1,34 @@
+"""The columns of the firm and user imports."""
+
+from __future__ import annotations
+
+from services.chassis.messages.tables import ColumnSpec
+
+_ORGNR = ["orgnr", "organisasjonsnummer", "orgnummer", "organisasjonsnr", "organisationnumber"]
+_EMAIL = ["epost", "epostadresse", "epostadressa", "email", "mail"]
+
+FIRM_COLUMNS = ColumnSpec(
+    headers={
+        "orgnr": _ORGNR,
+        "name": [
+            *("foretaksnavn", "foretaksnamn", "firmanavn", "foretak", "firma"),
+            *("navn", "namn", "name"),
+        ],
+        "municipality": ["kommune", "kommunenavn", "municipality", "poststed", "sted"],
+        "phone": ["telefon", "telefonnummer", "tlf", "phone", "mobil", "mobilnummer"],
+        "post": _EMAIL,
+        "professions": ["fagomrade", "fagomrader", "fagomrada", "professions", "fag"],
+    },
+    required=["orgnr", "name", "municipality", "phone", "post", "professions"],
+    with_fallback=["phone"],
+)
+USER_COLUMNS = ColumnSpec(
+    headers={
+        "email": _EMAIL,
+        "name": ["fulltnavn", "fulltnamn", "navn", "namn", "name"],
+        "orgnr": _ORGNR,
+        "roles": ["roller", "rolle", "roles", "role"],
+        "language": ["sprak", "malform", "language"],
+    },
+    required=["email", "name", "orgnr", "roles"],
+)

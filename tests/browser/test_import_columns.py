@@ -1,0 +1,65 @@
+"""Change how an import file is read, without JavaScript and without choosing the file again."""
+
+from __future__ import annotations
+
+from datetime import date
+from typing import Any
+
+import pytest
+from playwright.sync_api import expect
+
+from services.chassis.ids import new_id
+from tests.browser.conftest import Enter, Window
+from tests.journeys.conftest import STAFF
+from tests.support.workbooks import workbook
+
+pytestmark = [pytest.mark.system, pytest.mark.timeout(300)]
+
+
+def upload(enter: Enter, address: str, rows: list[list[Any]], button: str) -> Window:
+    window = enter("operator", java_script_enabled=False)
+    window.log_in(*STAFF["administrator"])
+    window.open(address)
+    content = workbook({"Les meg": [["Se neste ark"]], "Liste": [["Eksport 2026"], [], *rows]})
+    file = {"name": "liste.xlsx", "mimeType": "application/octet-stream", "buffer": content}
+    window.page.set_input_files("[name=file]", file)  # type: ignore[arg-type]  # an in-memory file
+    window.press(button)
+    return window
+
+
+def test_a_missing_column_is_named_and_chosen(enter: Enter) -> None:
+    email = f"{new_id()}@firma.example"
+    rows: list[list[Any]] = [
+        ["E-post", "Ansatt", "Orgnr", "Rolle"],
+        [email, "Pål Grøft", 311153056, "leser"],
+    ]
+    window = upload(enter, "/brukere/import", rows, "Prøv uten å lagre")
+    page = window.page
+    expect(page.locator(".summary")).to_contain_text("ingen kolonne for: Navn.")
+    page.get_by_label("Navn").select_option(label="2. Ansatt (Pål Grøft)")
+    window.press("Prøv med disse valgene")
+    expect(page.locator("tbody tr")).to_contain_text(["Ny bruker"])
+    window.press("Gjennomfør importen")
+    expect(page.locator("main")).to_contain_text("Importen er gjennomført.")
+    expect(page.locator("tbody")).to_contain_text(email)
+
+
+def test_another_column_for_the_case_number_replaces_the_staged_rows(enter: Enter) -> None:
+    wrong, right = new_id(), new_id()
+    rows: list[list[Any]] = [
+        ["Saksnr", "Journalnr", "Sakstype", "Status", "Mottatt", "Orgnr"],
+        [wrong, right, "RORM", "Avsluttet", date(2024, 3, 1), 311153056],
+    ]
+    window = upload(enter, "/import", rows, "Les filen")
+    page = window.page
+    expect(page.locator("main")).to_contain_text("Leses ikke: Journalnr")
+    page.get_by_label("Saksnummer").select_option("2")
+    window.press("Les på nytt med disse valgene")
+    expect(page.locator("main")).to_contain_text("Leses ikke: Saksnr")
+    window.open(f"/import/rader?q={wrong}")
+    expect(page.locator("main")).to_contain_text("Ingen rader")
+    window.open(f"/import/rader?q={right}")
+    expect(page.locator("main")).to_contain_text("Linje 4")
+    window.open("/import")
+    page.locator("summary", has_text="Forkast radene").click()
+    window.press("Forkast radene")

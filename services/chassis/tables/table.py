@@ -22,6 +22,7 @@ SEARCHED_CHARACTERS = 200_000
 MIN_WIDTH = 4
 """Every import has at least this many columns."""
 DETECT = TableOptions()
+_IDENTIFIER_AS_FLOAT = re.compile(r"(\d{8,11})[.,]00?")
 _NOT_A_LABEL = re.compile(r"[\d@]")
 
 
@@ -115,7 +116,9 @@ def _cleaned(rows: Iterable[Row]) -> Iterator[Row]:
 
 
 def _unwrapped(cell: str) -> str:
-    """Remove what exports add so that Excel keeps a cell as text: `="007"` and `'+47`."""
+    """Remove what exports add to identifiers: `="007"`, `'+47` and the decimal in `311153056.0`."""
+    if found := _IDENTIFIER_AS_FLOAT.fullmatch(cell):
+        return found[1]
     if cell.startswith('="') and cell.endswith('"'):
         return cell[2:-1]
     return cell[1:] if cell.startswith(("'+", "'-", "'=", "'@")) else cell

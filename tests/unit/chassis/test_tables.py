@@ -76,8 +76,8 @@ def test_blank_rows_and_repeated_headers_are_skipped_and_lines_still_count() -> 
 
 
 def test_cells_are_normalised_and_unwrapped() -> None:
-    text = 'Navn;Nr;Mobil\n Pa\u030al\u200b ;"=""00123""";\'+4791234567'
-    assert list(read_rows(text.encode()))[1] == ["Pål", "00123", "+4791234567"]
+    text = 'Navn;Nr;Mobil;Orgnr\n Pa\u030al\u200b ;"=""00123""";\'+4791234567;311153056.0'
+    assert list(read_rows(text.encode()))[1] == ["Pål", "00123", "+4791234567", "311153056"]
 
 
 @pytest.mark.parametrize(

@@ -63,8 +63,8 @@ def vocabulary(
     stands = {word: status for status, words in legacy_words().statuses.items() for word in words}
     for (column, word), means in explained.items():
         if column == "type" and means in allowed:
-            named[word] = means
+            named[plain(word)] = means
         for status in legacy_words().statuses:
             if column == "status" and status == means:
-                stands[word] = status
+                stands[plain(word)] = status
     return Vocabulary(types=named, statuses=stands, allowed=allowed, kommunenr=kommunenr)

@@ -54,7 +54,7 @@ def options_of(form: PostedForm) -> TableOptions:
     values: dict[str, Any] = {}
     for name in SOURCE:
         if form.text(name):
-            values[name] = form.data[name]  # untrimmed: a sheet name may end with a space
+            values[name] = form.text(name)
         if _differs(form, name):
             return validate(TableOptions, values)
     mapping = {name.removeprefix("column."): form.text(name) for name in _column_fields(form)}

@@ -24,11 +24,11 @@ MONTHS = {
     for number, month in enumerate(names.split(), start=1)
     for name in (month, month[:3], month[:4])
 }
-_WEEKDAY = re.compile(r"^[a-zø]{2,6}(?:dag|day),? (?:den )?")
+_WEEKDAY = re.compile(r"^(?:man|tirs|tys|ons|tors|fre|lør|laur|søn|sun)dag,? (?:den )?")
 _TIME = r"(?:,? ?(?:t|kl\.? ?| )\d{1,2}[:.]\d\d[\d:.,]{0,14}(?P<half> ?[ap]m)?)?\.?"
 _GAP = r"[-./, ]{1,3}"
 _DAY, _MONTH, _YEAR = r"(?P<day>\d{1,2})", r"(?P<month>\d{1,2})", r"(?P<year>\d{4}|\d\d)"
-_NAME = r"(?P<month>[a-z]{3,9})"
+_NAME = f"(?P<month>{'|'.join(MONTHS)})"
 _DAY_FIRST = re.compile(_DAY + _GAP + _MONTH + _GAP + _YEAR + _TIME)
 _FORMATS = (
     _DAY_FIRST,

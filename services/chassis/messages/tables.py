@@ -6,11 +6,13 @@ from typing import Annotated, Literal
 
 from pydantic import Field
 
+from services.chassis.messages.texts import OneLine
 from services.chassis.messages.wire import Message
 
 TableEncoding = Literal["utf-8", "utf-16", "cp1252", "cp850", "mac_roman"]
 ColumnMapping = Annotated[
-    dict[Annotated[str, Field(max_length=40)], Annotated[int, Field(ge=0)]], Field(max_length=50)
+    dict[Annotated[str, Field(max_length=40), OneLine], Annotated[int, Field(ge=0)]],
+    Field(max_length=50),
 ]
 """Field name to column number, counted from 1. 0 means that no column is read for the field."""
 
@@ -28,7 +30,7 @@ class ColumnSpec(Message):
 class TableOptions(Message):
     """Overrides for what is otherwise detected."""
 
-    sheet: str = Field(default="", max_length=100)
+    sheet: Annotated[str, Field(max_length=100), OneLine] = ""
     header_line: int | None = Field(default=None, ge=1, le=1000)
     encoding: TableEncoding | None = None
     mapping: ColumnMapping = {}

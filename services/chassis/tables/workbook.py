@@ -13,6 +13,7 @@ from collections.abc import Iterator
 from pathlib import Path
 
 from services.chassis.tables.errors import NoTable
+from services.chassis.text import clean_line
 
 SIGNATURES = (b"PK\x03\x04", b"\xd0\xcf\x11\xe0")
 """ZIP (.xlsx, .ods), and OLE (.xls, and any password-protected workbook)."""
@@ -44,7 +45,7 @@ def read_sheets(content: bytes) -> dict[str, list[bytes]]:
         if line.startswith(b"["):
             rows.append(line)
         else:
-            rows = sheets[json.loads(line)] = []
+            rows = sheets[clean_line(json.loads(line))] = []
     return {name: rows for name, rows in sheets.items() if rows}
 
 

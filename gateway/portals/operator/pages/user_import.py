@@ -61,7 +61,7 @@ async def _bring_in(
     except FAILURES as failure:
         problem = problem_for(caller, failure)
         layout = problem.facts.get("layout")
-        shown = {
+        shown: dict[str, Any] = {
             "problem": problem,
             "layout": layout,
             "kept": await carried(content) if layout else [],

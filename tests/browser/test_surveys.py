@@ -48,7 +48,7 @@ def test_what_is_wrong_is_read_by_line_and_corrected(enter: Enter, scripts: bool
     expect(page.locator("[role=status] h2")).to_have_text("Innmålingen har feil")
     told = page.locator("main .list li").all_inner_texts()
     assert [each.split("\n")[-1] for each in told] == ["Linje 3", "Linje 4"]
-    expect(page.locator("[role=status]")).to_contain_text("regnet om til EUREF89 UTM sone 32")
+    expect(page.locator("main [role=status]")).to_contain_text("regnet om til EUREF89 UTM sone 32")
 
     page.set_input_files("[name=file]", file(kof()))
     firm.press("Sjekk en fil til")
@@ -107,7 +107,9 @@ def test_the_answer_can_be_read_by_everybody(enter: Enter) -> None:
     firm.open("/sjekk-innmaling")
     firm.page.set_input_files("[name=file]", file(kof(system="")))
     firm.press("Sjekk filen")
-    expect(firm.page.locator("[role=status]")).to_contain_text("Vi har antatt EUREF89 UTM sone 32")
+    expect(firm.page.locator("main [role=status]")).to_contain_text(
+        "Vi har antatt EUREF89 UTM sone 32"
+    )
 
     assert beyond_the_edge(firm.page) == 0
     assert firm.page.evaluate("axe.run().then(r => r.violations.map(v => v.id))") == []

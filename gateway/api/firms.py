@@ -12,7 +12,7 @@ from gateway.api.catalogue import UtilityQuery
 from gateway.api.router import resource
 from gateway.session import Public
 from gateway.state import gateway_of
-from services.chassis.messages import Message
+from services.chassis.messages import Message, OneLine
 from services.chassis.norway import Orgnr
 from services.identity.contract.operations.firms import FindFirms, LookUpFirm
 from services.identity.contract.operations.trades import ListTrades
@@ -41,7 +41,7 @@ class FirmsFound(Message):
 async def find_firms(
     request: Request,
     caller: Public,
-    q: Annotated[str, Query(min_length=2, max_length=100)],
+    q: Annotated[str, Query(min_length=2, max_length=100), OneLine],
     utility: UtilityQuery = None,
 ) -> FirmsFound:
     portals = gateway_of(request).portals

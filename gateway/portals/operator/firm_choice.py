@@ -5,6 +5,7 @@ from __future__ import annotations
 from gateway.portals.shared.forms import PostedForm
 from gateway.session import Caller
 from services.chassis.messages import FieldError, InvalidRequest
+from services.chassis.text import clean_line
 from services.identity.contract.operations.firms import FindFirms
 from services.identity.contract.types.firms import FirmHit
 
@@ -30,6 +31,7 @@ async def named_firm(caller: Caller, form: PostedForm) -> str:
 
 async def find_firms(caller: Caller, name: str) -> list[FirmHit]:
     """Approved firms with such a name; none for a number, which says it all."""
+    name = clean_line(name)
     if len(name) < SHORTEST_NAME or _is_number(name):
         return []
     found = await caller.call(FindFirms(q=name[:100], utility=caller.utility))

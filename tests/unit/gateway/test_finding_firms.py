@@ -101,3 +101,9 @@ async def test_a_persons_number_is_not_searched_for_but_a_firms_is(
     assert 'value="018190' not in page.text
     await client.get("/finn-firma?q=311153056")
     assert [asked.request.q for asked in bus.of(FindFirms)] == ["311153056"]
+
+
+async def test_a_search_of_only_invisible_characters_is_too_short(client: AsyncClient) -> None:
+    answer = await client.get("/api/v1/firms", params={"q": "\u202a\u202c"})
+    assert answer.status_code == 422
+    assert answer.json()["errors"][0]["code"] == "string_too_short"

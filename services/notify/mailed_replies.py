@@ -16,7 +16,7 @@ from services.notify.domain.returned_mail import Answered
 from services.notify.messages.catalogue import word
 from services.notify.messages.rendering import email_of
 from services.notify.model import Contact, Delivery, Utility
-from services.notify.reply_addresses import reply_address
+from services.notify.reply_addresses import reply_address, without_reply_address
 
 ANSWERED_WITHIN = timedelta(days=30)
 """How long the reply address of a mail is valid."""
@@ -35,10 +35,11 @@ def publish(work: Work, mail: Delivery, reply: Answered, original: bytes) -> Non
     answer_id = hashlib.sha256(original).hexdigest()[:32]
     taken = [each for each in reply.files if each.content][:MOST_FILES]
     left_out = [each for each in reply.files if not any(each is file for file in taken)]
+    stored = without_reply_address(original, mail.id)
     files = {
         hashlib.sha256(f"{answer_id}.{number}".encode()).hexdigest()[:32]: file
         for number, file in enumerate(
-            [*taken, MailedFile(word("reply.original", mail.language), original)]
+            [*taken, MailedFile(word("reply.original", mail.language), stored)]
         )
     }
     sender = work.session.get(Contact, mail.person_id)

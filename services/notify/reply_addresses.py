@@ -36,6 +36,13 @@ def delivery_of(address: str) -> str:
     return delivery_id if same(token, _token(delivery_id)) else ""
 
 
+def without_reply_address(mail: bytes, delivery_id: str) -> bytes:
+    """Mask the secret part of the delivery's reply address, so that the mail can be shared."""
+    token = _token(delivery_id).encode()
+    mask = b"x" * len(token)
+    return mail.replace(token, mask).replace(token.upper(), mask)
+
+
 def _token(delivery_id: str) -> str:
     """In small letters, as some servers write all addresses so. A delivery is one person's, and of
     one case."""

@@ -103,15 +103,26 @@ def test_what_proves_nothing_reaches_no_case(known: Desk, address: str) -> None:
     assert known.emitted("mail_answered") == []
 
 
+def test_the_stored_original_does_not_reveal_the_reply_address(known: Desk, address: str) -> None:
+    """Other parties can download it, and could otherwise write in the sender's name."""
+    mail = answer(address.upper())
+    returned.handle(mail)
+
+    stored = b64decode(known.emitted("file_mailed")[-1]["content"])
+    secret = address.partition("@")[0].partition("+")[2].upper().encode()
+    assert stored == mail.replace(secret, b"x" * len(secret)) != mail
+
+
 def test_the_original_is_the_last_file_and_travels_in_parts(known: Desk, address: str) -> None:
     mail = answer(address, more=[bytes(PART_SIZE * 3 // 4)])
     returned.handle(mail)
+    masked = reply_addresses.without_reply_address(mail, delivery(address))
     original = known.emitted("mail_answered")[0]["document_ids"][-1]
     parts = [each for each in known.emitted("file_mailed") if each["document_id"] == original]
     assert [(each["filename"], each["part"], each["size"]) for each in parts] == [
         ("Opprinnelig e-post.eml", number, len(mail)) for number in (1, 2)
     ]
-    assert b"".join(b64decode(each["content"]) for each in parts) == mail
+    assert b"".join(b64decode(each["content"]) for each in parts) == masked
 
 
 def test_an_answer_inside_the_quote_of_our_real_mail_is_all_that_remains(

@@ -106,7 +106,7 @@ PROOFS = (
         "P12",
         "the release before is upgraded on its own data: it goes on working on the new tables, the "
         "new one goes on with its cases, and the backup taken first brings all of it back",
-        ("tests/proofs/test_p12_upgrade.py",),
+        ("tests/proofs/test_upgrade.py",),
         "requests while processes are exchanged one by one",
     ),
     Proof(

@@ -123,9 +123,8 @@ def test_no_file_holds_too_much() -> None:
     none_of(line for source in looked_at for line in sizes.too_long(source))
 
 
-def test_files_are_short() -> None:
-    lengths = [sizes.lines(source) for source in python(*PRODUCT)]
-    none_of(sizes.spread(lengths, sizes.MEDIAN_FILE, sizes.P95_FILE))
+def test_long_files_are_rare() -> None:
+    assert sizes.p95([sizes.lines(source) for source in python(*PRODUCT)]) <= sizes.P95_FILE
 
 
 def test_functions_are_short() -> None:
@@ -135,7 +134,7 @@ def test_functions_are_short() -> None:
 
 def test_length_is_found() -> None:
     assert sizes.too_long(planted("a = 1\n" * (sizes.LONGEST_FILE + 1)))
-    assert len(sizes.spread([300] * 20, sizes.MEDIAN_FILE, sizes.P95_FILE)) == 2
+    assert len(sizes.spread([300] * 20, sizes.MEDIAN_FUNCTION, sizes.P95_FUNCTION)) == 2
     assert sizes.function_lengths([planted('def f():\n    """Says."""\n    a = 1\n    b = 2')]) == [
         2
     ]

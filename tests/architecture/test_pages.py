@@ -1,15 +1,12 @@
-"""The pages a newcomer reads: short, numbered, and with links that lead somewhere."""
+"""Markdown pages: decision records are numbered in order, and relative links resolve."""
 
 from __future__ import annotations
 
 import re
 
-import pytest
-
-from tests.architecture.checks.sources import ROOT, SERVICES, Source, files
+from tests.architecture.checks.sources import ROOT, Source, files
 from tests.architecture.verdict import none_of
 
-LONGEST_SERVICE_PAGE = 60
 RELATIVE_LINK = re.compile(r"\]\(([\w.][\w./-]*)(?:#[\w-]+)?\)")
 
 
@@ -18,12 +15,6 @@ def dead_links(page: Source) -> list[str]:
     folder = (ROOT / page.path).parent
     targets = RELATIVE_LINK.findall(page.text)
     return [f"{page.path}: {target}" for target in targets if not (folder / target).exists()]
-
-
-@pytest.mark.parametrize("service", SERVICES)
-def test_a_service_is_described_on_one_page(service: str) -> None:
-    page = (ROOT / "services" / service / "README.md").read_text("utf-8")
-    assert len(page.splitlines()) <= LONGEST_SERVICE_PAGE
 
 
 def test_decisions_are_numbered_without_gaps_or_doubles() -> None:

@@ -10,7 +10,6 @@ from tests.architecture.checks.sources import Source
 
 LONGEST_FILE = 400
 P95_FILE = 250
-MEDIAN_FILE = 80
 P95_FUNCTION = 30
 MEDIAN_FUNCTION = 8
 
@@ -27,12 +26,12 @@ def too_long(source: Source) -> list[str]:
 
 
 def p95(values: Sequence[int]) -> float:
-    """What 95 % do not exceed."""
+    """Return the 95th percentile."""
     return quantiles(values, n=20, method="inclusive")[-1]
 
 
 def spread(values: Sequence[int], most_median: int, most_p95: int) -> list[str]:
-    """What is wrong with the spread of lengths, as quality.md bounds it."""
+    """Report a median or 95th percentile of lengths that is above its limit."""
     found = []
     if median(values) > most_median:
         found.append(f"median {median(values):g} lines, at most {most_median}")

@@ -55,6 +55,17 @@ class Phones:
         address = f"{self.sandbox_url}/api/messages/{mail['id']}/reply"
         httpx.post(address, content=eml, verify=NO_CERTIFICATES).raise_for_status()
 
+    @contextmanager
+    def refusing_mail_to(self, to: str) -> Iterator[None]:
+        """Make the mail server refuse the address permanently while the block runs."""
+        with httpx.Client(base_url=self.sandbox_url, verify=NO_CERTIFICATES) as sandbox:
+            fault = {"target": "smtp", "mode": "500", "to": to}
+            sandbox.post("/api/faults", json=fault).raise_for_status()
+            try:
+                yield
+            finally:
+                sandbox.post("/api/faults", json={"target": "smtp", "mode": "none"})
+
     def ids(self, to: str) -> set[str]:
         """Those that are there now."""
         return {str(message["id"]) for message in self.messages(to)}

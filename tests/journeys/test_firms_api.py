@@ -115,7 +115,7 @@ def _with_reason(case: Any, reason: str) -> Any:
 
 def test_a_firm_keeps_its_profile_right(admin: Visitor, enter: ENTER, phones: Phones) -> None:
     number = clock.now().microsecond
-    new, dead = f"ny{number}@nytt.example", f"dødpost{number}@nytt.example"
+    new, impossible = f"ny{number}@nytt.example", f"dødpost{number}@nytt.example"
     seen = phones.ids(new)
     change = {"professions": ["rorlegger", "bronnborer"], "emails": {"post": new}}
     profile = admin.did("PATCH", "/firm", json=change)
@@ -137,18 +137,20 @@ def test_a_firm_keeps_its_profile_right(admin: Visitor, enter: ENTER, phones: Ph
     wrong = {"utility": "fjordby", "token": "x"}
     confirming = f"/firm-confirmations/{asked['foretak']}"
     assert stranger.refused("POST", confirming, json=wrong) == (422, "LinkExpired")
-    admin.did("PATCH", "/firm", json={"emails": {"invoice": dead}})
+    refused = admin.ask("PATCH", "/firm", json={"emails": {"invoice": impossible}}).json()
+    assert [error["code"] for error in refused["errors"]] == ["email_not_ascii"]
 
 
 def test_mail_that_does_not_arrive_is_shown_to_the_firm(
     enter: ENTER, staff: Staff, phones: Phones, firm: NewFirm
 ) -> None:
     visitor = enter()
-    dead = f"postmottak.ø{firm.orgnr}@nytt.example"
-    register(visitor, firm, phones, post=dead)
-    approve(staff("registrar"), firm)
-    visitor.log_in(firm.email, firm.mobile)
-    marked = until(lambda: visitor.get("/firm")["undeliverable"], what="the address to be marked")
+    dead = f"postmottak.{firm.orgnr}@nytt.example"
+    with phones.refusing_mail_to(dead):
+        register(visitor, firm, phones, post=dead)
+        approve(staff("registrar"), firm)
+        visitor.log_in(firm.email, firm.mobile)
+        marked = until(lambda: visitor.get("/firm")["undeliverable"], what="the address's mark")
     assert [(each["purpose"], each["email"]) for each in marked] == [("post", dead)]
 
 

@@ -137,7 +137,7 @@ def test_existing_users_come_from_a_file(
     register(enter(), firm, phones)
     approve(staff("registrar"), firm)
     administrator = staff("administrator")
-    email = f"åse.{firm.orgnr}@nytt.example"
+    email = f"ase.{firm.orgnr}@nytt.example"
     content = csv(f"{email};Åse Ås;{firm.orgnr};søker+leser", "feil;X;123;sjef")
 
     tried = administrator.did("POST", "/operator/users/import?dry_run=true", content=content)

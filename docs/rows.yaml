@@ -48,7 +48,7 @@
   priority: 1
   tests:
     - tests/unit/chassis/norway/test_lead_time.py::test_an_order_arrives_before_ten_on_the_third_working_day_before
-    - tests/proofs/test_p13_deadlines.py::test_an_order_of_each_kind_is_in_time_by_its_own_rule
+    - tests/proofs/test_deadlines.py::test_an_order_of_each_kind_is_in_time_by_its_own_rule
     - tests/storage/cases/test_orders.py::test_ten_on_monday_is_the_last_minute_for_thursday
     - tests/storage/cases/test_orders.py::test_the_last_window_goes_to_one_and_the_other_is_offered_the_next
 - id: R06
@@ -485,7 +485,7 @@
     - tests/storage/cases/test_submit.py::test_a_firm_stopped_since_its_token_was_signed_cannot_submit
     - tests/storage/identity/test_api_keys.py::test_a_firm_that_waits_gets_no_key
     - tests/storage/identity/test_api_keys.py::test_a_key_of_a_firm_no_longer_approved_proves_nobody
-    - tests/proofs/test_p7_borders.py::test_nobody_passes_a_border_and_everybody_passes_their_own_doors
+    - tests/proofs/test_authorization.py::test_nobody_passes_a_border_and_everybody_passes_their_own_doors
 - id: R62
   says: Legacy cases are imported open or closed, with their status mapped.
   priority: 1

@@ -29,7 +29,7 @@ FIRST = ("tests/browser/", "tests/journeys/", "tests/wire/", "tests/proofs/")
 """The longest, which use a whole system."""
 BREAK_PARTS = (
     "tests/journeys/test_emergencies_parts_down.py",
-    "tests/proofs/test_p1_submissions.py",
+    "tests/proofs/test_submissions.py",
     "tests/journeys/test_parts_down.py",
 )
 """Those among them that stop or kill parts of the system, and bring them back. In this order

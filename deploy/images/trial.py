@@ -37,7 +37,7 @@ USER = 10001
 WRITTEN_TO = ("objects", "staging", "spool", "lifeline", "backups")
 READY_WITHIN = 120.0
 MAIN_JOB = ("-m", "pytest", "-q", "tests/journeys/test_main_job_api.py")
-SITE = ("-m", "pytest", "-q", "-rs", "tests/proofs/test_p19_documented.py")
+SITE = ("-m", "pytest", "-q", "-rs", "tests/proofs/test_documented_commands.py")
 
 
 def try_out() -> int:

@@ -1,58 +1,77 @@
-"""`make bench`: measure, print, and write `docs/bench.md` and the raw series beside it.
+"""`make bench`: measure, print, and store the results in `results/bench.json` in the data folder.
 
-`BENCH=S1,S7` measures a part. A miss is written as a miss; the exit status is 0 all the same, since
-a shared machine may be busy.
+`BENCH=rpc,start` selects benchmarks by name. A missed aim is reported, but the exit status stays 0
+because a shared machine may be busy.
 """
 
 from __future__ import annotations
 
-import os
 import sys
-from collections.abc import Callable
-from pathlib import Path
+from collections.abc import Callable, Iterator, Sequence
 
 from deploy.local.description import Description
 from tests.bench import (
+    bulk_mail,
+    cost,
+    files,
     growing,
-    s1_rpc,
-    s2_cost,
-    s4_files,
-    s6_bulk,
-    s7_start,
-    s9_logins,
-    s11_names,
-    s12_import,
+    legacy_import,
+    logins,
+    renames,
+    rpc,
+    start,
+    surveys,
 )
-from tests.bench.report import Result, write
+from tests.bench.report import Result, store
+from tests.support.runs import selected
 
-MEASUREMENTS: dict[str, Callable[[Description], list[Result]]] = {
-    "S1": s1_rpc.measure,
-    "S2C": s2_cost.measure,
-    "S4": s4_files.measure,
-    "S6": s6_bulk.measure,
-    "S7": s7_start.measure,
-    "S9": s9_logins.measure,
-    "S11": s11_names.measure,
-    "S12": s12_import.measure,
+ON_A_SYSTEM: dict[str, Callable[[Description], list[Result]]] = {
+    "rpc": rpc.measure,
+    "cost": cost.measure,
+    "files": files.measure,
+    "bulk-mail": bulk_mail.measure,
+    "start": start.measure,
+    "logins": logins.measure,
+    "renames": renames.measure,
+    "import": legacy_import.measure,
 }
-DOCS = Path(__file__).parents[2] / "docs"
+NAMES = ("surveys", *ON_A_SYSTEM, *growing.MEASURED)
+ALIASES = {
+    "S1": "rpc",
+    "S2": "submit",
+    "S2C": "cost",
+    "S3": "lists",
+    "S4": "files",
+    "S6": "bulk-mail",
+    "S7": "start",
+    "S9": "logins",
+    "S11": "renames",
+    "S12": "import",
+}
+"""Values of `BENCH` that earlier releases used; they keep working."""
+
+
+def chosen() -> list[str]:
+    """Return the benchmarks that `BENCH` selects."""
+    return selected("BENCH", NAMES, ALIASES)
+
+
+def _measure(wanted: Sequence[str]) -> Iterator[tuple[str, list[Result]]]:
+    if "surveys" in wanted:
+        yield "surveys", surveys.measure()
+    for name, measure in ON_A_SYSTEM.items():
+        if name in wanted:
+            yield name, measure(Description.read())
+    if grown := set(wanted) & set(growing.MEASURED):  # last, because it fills the databases
+        yield from growing.measure(Description.read(), grown).items()
 
 
 def main() -> None:
-    """Measure what was asked for, in order."""
-    bed = Description.read()
-    every = [*MEASUREMENTS, *growing.MEASURED]
-    wanted = [name for name in os.environ.get("BENCH", "").split(",") if name] or every
-    if unknown := set(wanted) - set(every):
-        sys.exit(f"There is no measurement called {', '.join(unknown)}; there are {every}.")
-    results = [
-        result for name in MEASUREMENTS if name in wanted for result in MEASUREMENTS[name](bed)
-    ]
-    if grown := set(wanted) & set(growing.MEASURED):  # last, since it fills the databases
-        results += growing.measure(bed, grown)
-    for result in results:
-        sys.stdout.write(f"{result.line()}\n")
-    write(DOCS, results)
+    """Run the selected benchmarks, storing each result as soon as it is known."""
+    for name, results in _measure(chosen()):
+        sys.stdout.writelines(f"{name} {result.line()}\n" for result in results)
+        file = store(name, results)
+    sys.stdout.write(f"Results: {file}\n")
 
 
 if __name__ == "__main__":

@@ -14,7 +14,7 @@ import psycopg2
 
 from deploy.local.description import Description
 from gateway.rpc.connection import connect, open_channel
-from tests.bench.s1_rpc import bare_echo
+from tests.bench.rpc import bare_echo
 
 Once = Callable[[], Awaitable[None]]
 SCRATCH = "CREATE TABLE IF NOT EXISTS bench_floor (id bigserial PRIMARY KEY, said text NOT NULL)"

@@ -1,4 +1,4 @@
-"""S2 and S3: the same questions to one utility at three sizes. BENCH_SIZES measures others."""
+"""Run `lists` and `submit` on one utility at three sizes; `BENCH_SIZES` sets other sizes."""
 
 from __future__ import annotations
 
@@ -7,25 +7,25 @@ from collections.abc import Collection
 from typing import Any
 
 from deploy.local.description import Description
-from tests.bench import s2_submit, s3_lists
+from tests.bench import lists, submit
 from tests.bench.many_cases import Crowd, copy_cases
 from tests.bench.people import logged_in
 from tests.bench.report import Result
 
 SIZES = [int(size) for size in os.environ.get("BENCH_SIZES", "10000,100000,1000000").split(",")]
 # Lists come first at each size: submitting adds cases of its own.
-MEASURED: dict[str, Any] = {"S3": s3_lists, "S2": s2_submit}
+MEASURED: dict[str, Any] = {"lists": lists, "submit": submit}
 
 
-def measure(bed: Description, wanted: Collection[str]) -> list[Result]:
-    """Grow the utility to each size, and measure there what is wanted of S2 and S3."""
+def measure(bed: Description, wanted: Collection[str]) -> dict[str, list[Result]]:
+    """Grow the utility to each size, and run the wanted benchmarks at each."""
     crowd = _crowd(bed)
     found: dict[str, dict[int, Any]] = {name: {} for name in MEASURED if name in wanted}
     for before, size in zip((0, *SIZES), SIZES, strict=False):
         copy_cases(bed.superuser_url, "cases", crowd, before, size)
         for name, by_size in found.items():
             by_size[size] = MEASURED[name].at(bed, size)
-    return [result for name, by_size in found.items() for result in MEASURED[name].results(by_size)]
+    return {name: MEASURED[name].results(by_size) for name, by_size in found.items()}
 
 
 def _crowd(bed: Description) -> Crowd:

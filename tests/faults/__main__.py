@@ -1,7 +1,7 @@
-"""Draw faults by lot, put each into a copy of the code, and run the tests that run its lines.
+"""Mutation testing: put random faults into a copy of the code, and run the tests that cover each.
 
-Those are unit and storage tests; a first run of them all notes which runs what. A fault that only
-a test of the whole system can notice is tried by its number, with that test named.
+A first run of the unit and storage tests records which test covers which line. To try a fault
+against a system test, give its number and the test. Results go to `results` in the data folder.
 """
 
 from __future__ import annotations
@@ -20,8 +20,8 @@ from deploy.local.speech import tell
 from deploy.local.testbed import Testbed
 from tests.faults import reach
 from tests.faults.kinds import Fault, draw, find_all
+from tests.support.runs import results_folder, store_results
 
-NOTES = ROOT / "var" / "reach"
 LINKED = (".venv", "node_modules")
 PYTEST = (sys.executable, "-m", "pytest", "-q", "-p", "no:cacheprovider")
 MOST_TESTS = 150
@@ -40,12 +40,12 @@ def _arguments() -> argparse.Namespace:
     return parser.parse_args()
 
 
-def take_notes(environment: dict[str, str]) -> None:
-    """Of what each test runs. A test that fails without a fault ends the run: it proves nothing."""
-    shutil.rmtree(NOTES, ignore_errors=True)
-    NOTES.mkdir(parents=True)
+def take_notes(notes: Path, environment: dict[str, str]) -> None:
+    """Record the lines that each test covers. Raises if a test fails without a fault."""
+    shutil.rmtree(notes, ignore_errors=True)
+    notes.mkdir(parents=True)
     command = [*PYTEST, "-p", reach.__name__, "-n", "2", "tests/unit", "tests/storage"]
-    subprocess.run(command, cwd=ROOT, env={**environment, reach.FOLDER: str(NOTES)}, check=True)
+    subprocess.run(command, cwd=ROOT, env={**environment, reach.FOLDER: str(notes)}, check=True)
 
 
 def noticed_by(fault: Fault, tests: list[str], copy: Path, environment: dict[str, str]) -> str:
@@ -79,19 +79,22 @@ def main() -> int:
     chosen = _arguments()
     drawn = dict(enumerate(draw(find_all(ROOT), chosen.seed, chosen.count), 1))
     faults = {number: drawn[number] for number in chosen.only or drawn}
+    notes = results_folder() / "reach"
     noticed: list[str] = []
     with Testbed(("postgres",)) as bed, tempfile.TemporaryDirectory() as folder:
         environment = {**bed.environment(), "PYTHONDONTWRITEBYTECODE": "1"}
         if chosen.tests:
             del environment[VARIABLE]
         elif not chosen.keep_notes:
-            take_notes(environment)
+            take_notes(notes, environment)
         Path(folder).chmod(OTHERS_MAY_PASS)
         _copy_code(copy := Path(folder, "code"))
         for number, fault in faults.items():
-            tests = chosen.tests or reach.find_tests(NOTES, fault)[:MOST_TESTS]
+            tests = chosen.tests or reach.find_tests(notes, fault)[:MOST_TESTS]
             test = noticed_by(fault, tests, copy, environment)
             noticed += [test] if test else []
+            result = {"fault": str(fault), "noticed_by": test or None}
+            store_results(f"faults-{chosen.seed}.json", {f"{number:03}": result})
             tell(f"{number:>2} {fault}\n   {test or f'NOT NOTICED by {len(tests)} tests'}")
         if again := sorted({test.partition("[")[0] for test in noticed if "::" in test}):
             tell("Those that noticed must pass without a fault:")

@@ -1,4 +1,4 @@
-"""Which claim is proven by which tests; the numbers are those of the quality page."""
+"""The guarantees that `make proofs` checks, and the tests that check each."""
 
 from __future__ import annotations
 
@@ -7,25 +7,24 @@ from dataclasses import dataclass
 
 @dataclass(frozen=True)
 class Proof:
-    """A claim and the pytest selections that prove it, and what of the claim they do not cover."""
+    """A claim and the test files that check it. docs/reliability.md lists what they leave out."""
 
-    id: str
+    name: str
     claim: str
     tests: tuple[str, ...]
-    not_covered: str = ""
 
 
 PROOFS = (
     Proof(
-        "P1",
-        "1,000 cases are sent in while processes, the broker and the database are killed at "
-        "random: each is there once, with one number, one receipt and its mail",
-        ("tests/proofs/test_p1_submissions.py",),
+        "submissions",
+        "1,000 cases are submitted while processes, the broker and the database are killed at "
+        "random; each is stored once, with one number, one receipt and its mail",
+        ("tests/proofs/test_submissions.py",),
     ),
     Proof(
-        "P2",
-        "named kill points: before and after COMMIT, between publish and mark, in the inspector, "
-        "between claim and send, between the provider's answer and the status write",
+        "kill-points",
+        "no work is lost or repeated when a process dies before or after a commit, between "
+        "publishing and marking an event, during an inspection, or during a delivery",
         (
             "tests/wire/test_events.py",
             "tests/journeys/test_parts_down.py",
@@ -34,33 +33,31 @@ PROOFS = (
         ),
     ),
     Proof(
-        "P3",
-        "an accepted emergency report reaches the duty phone with any one part stopped, 1,000 do "
-        "while parts die at random, and a call comes at once with 2,000 texts queued ahead",
-        (
-            "tests/journeys/test_emergencies_parts_down.py",
-            "tests/proofs/test_p3_emergencies.py",
-        ),
+        "emergencies",
+        "an accepted emergency report reaches the phone on call with any one part stopped, while "
+        "parts are killed at random, and with 2,000 SMS queued ahead of it",
+        ("tests/journeys/test_emergencies_parts_down.py", "tests/proofs/test_emergencies.py"),
     ),
     Proof(
-        "P4",
-        "a message whose fate nobody knows: an emergency is sent again after 15 s, an ordinary "
-        "text is asked for at the provider, a one-time code is never sent again by itself",
+        "uncertain-delivery",
+        "when the provider's answer is lost, an emergency message is resent after 15 s, an "
+        "ordinary SMS is looked up at the provider, and a one-time code is never resent "
+        "automatically",
         ("tests/storage/notify/test_ambiguity.py",),
     ),
     Proof(
-        "P5",
-        "parallel guesses: at most five are compared, and every one is counted; an app's code is "
-        "used once",
+        "guesses",
+        "of parallel guesses at most five are compared and all are counted; an authenticator code "
+        "works once",
         (
             "tests/storage/identity/test_parallel_guesses.py",
             "tests/storage/identity/test_totp.py",
-            "tests/proofs/test_p5_guesses.py",
+            "tests/proofs/test_guesses.py",
         ),
     ),
     Proof(
-        "P6",
-        "a stolen password enrols no phone, app or passkey and reaches no case",
+        "stolen-password",
+        "a stolen password enrols no phone, app or passkey and opens no case",
         (
             "tests/journeys/test_factors_api.py",
             "tests/storage/identity/test_stolen_password.py",
@@ -68,33 +65,31 @@ PROOFS = (
         ),
     ),
     Proof(
-        "P7",
-        "no firm, role, utility, stranger or machine passes a border: every route that wants a "
-        "session, asked by everybody, answers as classified",
-        ("tests/proofs/test_p7_borders.py", "tests/architecture/test_borders.py"),
+        "authorization",
+        "every route that needs a session answers each firm, role, utility, API key and anonymous "
+        "client as its access rule says",
+        ("tests/proofs/test_authorization.py", "tests/architecture/test_borders.py"),
     ),
     Proof(
-        "P8",
-        "nothing is served that the virus scanner has not called clean: the test file inside nine "
-        "containers, and twelve ways in which a scanner fails, for a firm, its reader, a "
-        "caseworker and a stranger",
+        "viruses",
+        "no file is served until the virus scanner has reported it clean: the test virus in nine "
+        "container formats, and twelve scanner failures",
         ("tests/storage/documents/test_viruses.py",),
     ),
     Proof(
-        "P9",
-        "broker killed again and again: calls, events and consumers are back within 15 s",
-        ("tests/proofs/test_p9_broker.py", "tests/wire/test_outages.py"),
-        "a connection reset or black-holed by a proxy; ten minutes of absence",
+        "broker",
+        "after each kill of the broker, calls, events and consumers recover within 15 s",
+        ("tests/proofs/test_broker.py", "tests/wire/test_outages.py"),
     ),
     Proof(
-        "P10",
-        "poison is parked, its neighbours go through, an operator replays it once; also as RPC",
+        "poison-messages",
+        "a message that always fails is parked, the others are processed, and an operator can "
+        "replay it once",
         ("tests/wire/test_events.py", "tests/wire/test_calls.py"),
-        "three in a thousand under load",
     ),
     Proof(
-        "P11",
-        "what is heard, in any order and repeated, ends as if told once",
+        "event-order",
+        "events that arrive repeatedly and in any order give the same state as one delivery each",
         (
             "tests/storage/test_any_arrival.py",
             "tests/storage/cases/test_any_order.py",
@@ -103,35 +98,33 @@ PROOFS = (
         ),
     ),
     Proof(
-        "P12",
-        "the release before is upgraded on its own data: it goes on working on the new tables, the "
-        "new one goes on with its cases, and the backup taken first brings all of it back",
+        "upgrade",
+        "data written by an earlier release opens after an upgrade, and the backup taken before "
+        "the upgrade restores it",
         ("tests/proofs/test_upgrade.py",),
-        "requests while processes are exchanged one by one",
     ),
     Proof(
-        "P13",
-        "deadlines, lead times and freezes are right for every hour 2023-2030 in Oslo, against "
-        "an oracle of whole numbers",
-        ("tests/proofs/test_p13_deadlines.py",),
+        "deadlines",
+        "deadlines, lead times and freezes agree with an independent calculation for every hour "
+        "of 2023 to 2030 in Oslo",
+        ("tests/proofs/test_deadlines.py",),
     ),
     Proof(
-        "P14",
-        "a portal is saved at work, its machine is gone, and another goes on from the backup: each "
-        "row, file and report is back, the store has what the journal names, and what was on its "
-        "way arrives",
-        ("tests/proofs/test_p14_backup.py",),
+        "backup",
+        "a backup taken under load restores every row, file and emergency report in a new folder, "
+        "and pending events are still delivered",
+        ("tests/proofs/test_backup.py",),
     ),
     Proof(
-        "P15",
-        "10,000 callbacks of the telephone provider, forged, altered, repeated and in any order: "
-        "each text ends as the provider told, and no forged one is listened to",
-        ("tests/proofs/test_p15_callbacks.py", "tests/unit/notify/test_callback_words.py"),
+        "callbacks",
+        "of 10,000 forged, altered, repeated and reordered SMS provider callbacks, only the "
+        "genuine ones change a delivery's status",
+        ("tests/proofs/test_callbacks.py", "tests/unit/notify/test_callback_words.py"),
     ),
     Proof(
-        "P16",
-        "hostile files take their sender's place in the inspection and nobody else's: each gets "
-        "its verdict, and no honest file beside them waits for more than 5 s",
+        "hostile-files",
+        "every hostile file gets a verdict, and no other firm's file waits more than 5 s for its "
+        "inspection",
         (
             "tests/unit/documents/test_hostile_files.py",
             "tests/unit/documents/test_hostile_surveys.py",
@@ -141,34 +134,51 @@ PROOFS = (
         ),
     ),
     Proof(
-        "P17",
-        "one caller costs one caller's share: beside ten minutes of floods, heavy bodies, guesses "
-        "and false emergencies from 50 addresses, a firm and a caseworker wait at most twice as "
-        "long, and a real emergency is heard within 5 s by a phone that rings 6 times a minute",
-        ("tests/proofs/test_p17_attack.py", "tests/unit/gateway/test_served.py"),
-        "hostile files are P16's; attackers who ask more often than every 1.5 s",
+        "floods",
+        "during ten minutes of floods, large bodies, guesses and false emergencies from 50 "
+        "addresses, users wait at most twice as long, a real emergency rings within 5 s, and the "
+        "phone rings at most 6 times a minute",
+        ("tests/proofs/test_floods.py", "tests/unit/gateway/test_served.py"),
     ),
     Proof(
-        "P18",
-        "nothing typed is lost and nothing is sent twice: 200 forms of both portals, each cut off "
-        "twice by a reload, a dropped tab, a lost line or an ended session, some by a colleague "
-        "who was first, and sent impatiently, without a line or into a line that breaks",
+        "interruptions",
+        "nothing typed is lost and nothing is sent twice in 200 forms, each interrupted twice by "
+        "a reload, a closed tab, a lost connection or an expired session",
         ("tests/browser/test_interruptions.py", "tests/browser/test_typed_text.py"),
-        "files chosen but not yet uploaded",
     ),
     Proof(
-        "P19",
-        "every command of deploy/README.md does what it says, typed as it stands there",
-        ("tests/proofs/test_p19_documented.py",),
-        "those for containers: `make images` types them",
+        "documented-commands",
+        "every command of the deployment guide works as written",
+        ("tests/proofs/test_documented_commands.py",),
     ),
     Proof(
-        "P20",
-        "200 hostile PDFs, pictures and Office files are looked at page by page: each is shown or "
-        "given up within its limits, links lead nowhere, and the next file is shown",
-        (
-            "tests/unit/documents/test_page_pictures.py",
-            "tests/unit/documents/test_office_pages.py",
-        ),
+        "previews",
+        "each of 200 hostile PDF, image and Office files is previewed or given up within its "
+        "limits, external links are not followed, and the next file is previewed",
+        ("tests/unit/documents/test_page_pictures.py", "tests/unit/documents/test_office_pages.py"),
     ),
 )
+
+ALIASES = {
+    "P1": "submissions",
+    "P2": "kill-points",
+    "P3": "emergencies",
+    "P4": "uncertain-delivery",
+    "P5": "guesses",
+    "P6": "stolen-password",
+    "P7": "authorization",
+    "P8": "viruses",
+    "P9": "broker",
+    "P10": "poison-messages",
+    "P11": "event-order",
+    "P12": "upgrade",
+    "P13": "deadlines",
+    "P14": "backup",
+    "P15": "callbacks",
+    "P16": "hostile-files",
+    "P17": "floods",
+    "P18": "interruptions",
+    "P19": "documented-commands",
+    "P20": "previews",
+}
+"""Values of `PROOFS` that earlier releases used; they keep working."""

@@ -16,7 +16,7 @@ import pytest
 from deploy.local.paths import PYTHON, ROOT, DataFolder
 from deploy.local.processes import PROCESSES
 from deploy.local.testbed import Testbed
-from tests.proofs.test_p14_backup import all_read, logged_in, make, received
+from tests.proofs.test_backup import all_read, logged_in, make, received
 
 pytestmark = [
     pytest.mark.system,

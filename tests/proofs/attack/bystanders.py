@@ -13,7 +13,7 @@ from services.cases.catalogue.files import read_types
 from services.chassis.ids import new_id
 from tests.bench.people import Person
 from tests.bench.plain_http import PlainHttp
-from tests.bench.s2_submit import BUSY, TYPE
+from tests.bench.submit import BUSY, TYPE
 from tests.journeys.phones import Phones
 from tests.proofs.attack.attackers import emergency
 from tests.support.case_forms import complete

@@ -1,4 +1,4 @@
-"""S12: an earlier system's cases are brought in, brought in again, and reconciled, while a firm
+"""An earlier system's cases are brought in, brought in again, and reconciled, while a firm
 reads its list.
 
 `BENCH_CASES` is how many there are (100,000).
@@ -119,7 +119,6 @@ def measure(bed: Description) -> list[Result]:
     p95 = quantile(alone, 0.95), quantile(meanwhile, 0.95)
     return [
         Result(
-            "S12",
             f"{CASES:,} legacy cases brought in, in again, and reconciled",
             f"<= {MINUTES} min, none twice, none missing, each firm its own",
             f"{first:.0f} s, again {again:.0f} s; {report['done']:,} made, "

@@ -1,4 +1,4 @@
-"""S4: a gigabyte up and down, against copying the same bytes over loopback HTTP, in turns.
+"""A gigabyte up and down, against copying the same bytes over loopback HTTP, in turns.
 
 The copy has the same client, the same parts and a server of the same make (`copy_server`). It is
 done with the folder store, and with S3 where Debian's Ceph is installed.
@@ -190,7 +190,6 @@ def _results(store: str, rates: Rates) -> list[Result]:
         share = statistics.median(ours) / statistics.median(copied)
         results.append(
             Result(
-                "S4",
                 f"1 GB {way}, {store}",
                 f">= {AIM_SHARE:.0%} of the rate of copying the same bytes over loopback HTTP",
                 f"{statistics.median(ours):.0f} MB/s, {share:.0%} of the copy's "
@@ -203,7 +202,6 @@ def _results(store: str, rates: Rates) -> list[Result]:
     most = {name: max(grown) for name, grown in rates.grown.items()}
     results.append(
         Result(
-            "S4",
             f"memory added by it, {store}",
             f"<= {AIM_GROWTH_MB} MB per process",
             "; ".join(f"{name} {grown:.0f} MB" for name, grown in most.items()),

@@ -18,7 +18,7 @@ from deploy.local.description import Description
 from deploy.local.paths import OTHERS_MAY_PASS, ROOT, DataFolder
 from deploy.local.ports import assign
 from tests.journeys.cases import sent_in
-from tests.proofs.test_p14_backup import logged_in
+from tests.proofs.test_backup import logged_in
 from tests.proofs.typed import Typed, commands
 from tests.support.waiting import until
 

@@ -1,4 +1,4 @@
-"""S1: a no-op operation through the gateway's client, against a bare pika echo, interleaved."""
+"""A no-op operation through the gateway's client, against a bare pika echo, interleaved."""
 
 from __future__ import annotations
 
@@ -90,7 +90,6 @@ def measure(bed: Description) -> list[Result]:
     ratio = statistics.median(ours) / statistics.median(floor)
     return [
         Result(
-            "S1",
             "RPC to a no-op operation over a bare pika echo",
             f"median <= {AIM:.1f}x",
             f"{ratio:.2f}x",

@@ -1,4 +1,4 @@
-"""S2: what a registered case costs, with all that follows: events, receipt, mail and audit.
+"""What a registered case costs, with all that follows: events, receipt, mail and audit.
 
 A water-meter notice (VMAL) is created, filled in and submitted over the API. `REFERENCE` names
 another checkout of this repository: its instance is started beside this one and takes turns with
@@ -25,11 +25,11 @@ from deploy.local.paths import OTHERS_MAY_PASS, DataFolder
 from deploy.local.ports import assign
 from services.cases.catalogue.case_type import CaseType
 from services.cases.catalogue.files import read_types
-from tests.bench import s2_submit
+from tests.bench import submit
 from tests.bench.people import IGNORED
 from tests.bench.processor_time import by_process
 from tests.bench.report import Result
-from tests.bench.s2_submit import DRAIN_SECONDS, TYPE, waiting_work
+from tests.bench.submit import DRAIN_SECONDS, TYPE, waiting_work
 from tests.journeys.conftest import FIRM_ADMIN
 from tests.journeys.visitor import Visitor
 from tests.support.case_forms import complete
@@ -115,19 +115,18 @@ def _round(bed: Description, idle: Cost) -> Cost:
 def _rate(bed: Description) -> float:
     """Submissions a second in a burst; what follows them is done before the next one begins."""
     with Visitor(bed, cookies=_session(bed), compares=False) as firm:
-        drafts = s2_submit.copy_case(bed, s2_submit.write_draft(firm), DRAFTS)
+        drafts = submit.copy_case(bed, submit.write_draft(firm), DRAFTS)
         headers = {name: value for name, value in firm.headers().items() if name not in IGNORED}
-    answers = asyncio.run(s2_submit.burst(bed, headers, drafts))
-    s2_submit.drop_unsent(bed, drafts)
+    answers = asyncio.run(submit.burst(bed, headers, drafts))
+    submit.drop_unsent(bed, drafts)
     until(lambda: waiting_work(bed) == 0, within=DRAIN_SECONDS, what="followers")
-    return sum(took is not None for took in answers) / s2_submit.BURST_SECONDS
+    return sum(took is not None for took in answers) / submit.BURST_SECONDS
 
 
 def _speed_up(rates: dict[str, list[float]]) -> Result:
     ours, reference = (statistics.median(rates[name]) for name in ("ours", "reference"))
     return Result(
-        "S2",
-        f"submissions a second beside the reference, {s2_submit.AT_ONCE} at once",
+        f"submissions a second beside the reference, {submit.AT_ONCE} at once",
         f">= {SPEED_UP}x",
         f"{ours:.1f}/s, {ours / reference:.2f}x the reference's {reference:.1f}/s",
         ours >= SPEED_UP * reference,
@@ -179,7 +178,6 @@ def _results(
     }
     return [
         Result(
-            "S2",
             "processor time of a registered case with all that follows",
             f"<= {SHARE:.0%} of the reference",
             said,
@@ -187,7 +185,6 @@ def _results(
             by_process_name,
         ),
         Result(
-            "S2",
             "processor time of the idle portal",
             f"<= {IDLE_SHARE:.0%} of a core",
             " / ".join(f"{name} {value:.1%}" for name, value in idling.items()),

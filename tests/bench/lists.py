@@ -1,8 +1,8 @@
-"""S3: lists, filters, search and a case page over HTTP, at each size of the utility (`growing`).
+"""Lists, filters, search and a case page over HTTP, at each size of the utility (`growing`).
 
 A firm with 5 % of all cases (50,000 of the million) and the utility's own people are measured
 apart: the gap between them is what the border costs. `echo` is the public notices at each size, to
-tell the machine's mood from the lists' growth.
+separate baseline latency from the lists' growth.
 """
 
 from __future__ import annotations
@@ -126,9 +126,8 @@ def _result(who: str, kind: str, by_size: dict[int, Found]) -> Result:
     met = max(p95) <= MOST_MS and growth <= MOST_GROWTH
     said = " / ".join(f"{value:.1f}" for value in p95)
     return Result(
-        "S3",
         f"{kind}, {who}",
-        AIM if kind != "echo" else "none: the machine's mood, to read the others by",
+        AIM if kind != "echo" else "none: baseline latency",
         f"p95 {said} ms at {' / '.join(series)} cases, growth {growth:.2f}x",
         met or kind == "echo",
         series,

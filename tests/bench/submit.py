@@ -1,6 +1,6 @@
-"""S2: submitting a case over HTTP, against one echo and one durable commit; then a burst.
+"""Submitting a case over HTTP, against one echo and one durable commit; then a burst.
 
-Done at each size of the utility (`growing`), as S3 is.
+Runs at each size of the utility (`growing`).
 
 The drafts are complete water-meter notices (VMAL), copied in the database from one that was written
 over the API: what is measured begins with the session and ends with the commit.
@@ -213,7 +213,6 @@ def results(by_size: dict[int, Submitted]) -> list[Result]:
     )
     return [
         Result(
-            "S2",
             "submit a case over HTTP, over one echo and one durable commit",
             f"p50 <= {RATIO:.0f}x",
             f"{' / '.join(f'{one.ratio:.2f}x' for one in found)} ({medians}) {said}",
@@ -225,16 +224,14 @@ def results(by_size: dict[int, Submitted]) -> list[Result]:
             },
         ),
         Result(
-            "S2",
             f"submissions over {BURST_SECONDS:.0f} s, {AT_ONCE} at once",
             f">= {RATE:.0f}/s",
-            f"{' / '.join(f'{one.rate:.0f}/s' for one in found)} {said}, told to come again: "
+            f"{' / '.join(f'{one.rate:.0f}/s' for one in found)} {said}, answered 503: "
             + " / ".join(str(one.turned_away) for one in found),
             min(one.rate for one in found) >= RATE,
             {size: one.burst for size, one in zip(sizes, found, strict=True)},
         ),
         Result(
-            "S2",
             "followers have done what the burst asked for (events, receipts, mails)",
             f"<= {DRAIN_SECONDS:.0f} s",
             f"{' / '.join(f'{one.drained:.0f} s' for one in found)} {said}",

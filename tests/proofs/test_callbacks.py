@@ -26,7 +26,7 @@ from deploy.local.description import Description
 from services.chassis import clock
 from services.chassis.ids import new_id
 from services.notify.model import Attempt, Delivery
-from tests.proofs.test_p3_emergencies import text_to
+from tests.proofs.test_emergencies import text_to
 
 pytestmark = [pytest.mark.system, pytest.mark.timeout(900)]
 CALLBACKS = int(os.environ.get("CALLBACKS", "300"))

@@ -1,4 +1,4 @@
-"""S11: a firm with many running cases, and its person, are renamed and merged while it submits.
+"""A firm with many running cases, and its person, are renamed and merged while it submits.
 
 `BENCH_CASES` is how many run. The measurement ends when every case has followed, or after
 `BENCH_SECONDS`; what had followed by then is said.
@@ -18,7 +18,7 @@ from deploy.local.description import Description
 from tests.bench.people import IGNORED
 from tests.bench.plain_http import PlainHttp
 from tests.bench.report import Result, quantile
-from tests.bench.s2_submit import copy_case, database, write_draft
+from tests.bench.submit import copy_case, database, write_draft
 from tests.journeys.conftest import STAFF, NewFirm
 from tests.journeys.phones import Phones
 from tests.journeys.test_main_job_api import approve, register
@@ -156,7 +156,6 @@ def _result(series: dict[str, list[float]], followed: list[str], answers: Counte
     times = " / ".join(f"{name} {value:.0f} ms" for name, value in p95.items())
     statuses = ", ".join(f"{count} x {status}" for status, count in sorted(answers.items()))
     return Result(
-        "S11",
         f"submitting while person and firm are renamed {TIMES} times and the firm is merged",
         f"p95 <= {MOST}x of before, no 5xx",
         f"{ratio:.2f}x (p95 {times}); {statuses}; {'; '.join(followed)}",

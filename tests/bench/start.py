@@ -1,4 +1,4 @@
-"""S7: `make up` warm to ready, and the memory of all processes together."""
+"""`make up` warm to ready, and the memory of all processes together."""
 
 from __future__ import annotations
 
@@ -76,7 +76,6 @@ def measure(bed: Description) -> list[Result]:
     total = sum(memory.values())
     return [
         Result(
-            "S7",
             "warm start to ready",
             f"<= {READY_SECONDS:.0f} s",
             f"median {statistics.median(starts):.1f} s",
@@ -85,7 +84,6 @@ def measure(bed: Description) -> list[Result]:
             unit="s",
         ),
         Result(
-            "S7",
             "memory of all processes (PSS)",
             f"<= {MEMORY_MB:.0f} MB",
             f"{total:.0f} MB",

@@ -1,4 +1,4 @@
-"""S9: two hundred parallel logins beside somebody at work: the work's times, and memory.
+"""Two hundred parallel logins beside somebody at work: the work's times, and memory.
 
 Each round is a rush of 200 first factors (Argon2id, two at a time) while one visitor asks one thing
 after the other; the rounds without a rush are the same work alone, in the same run.
@@ -54,7 +54,6 @@ def _times(alone: list[float], rushed: list[float], said: Counter[int]) -> Resul
     honest = set(said) <= {201, 429, 503} and said.total() == PEOPLE * ROUNDS
     answers = ", ".join(f"{count} x {status}" for status, count in sorted(said.items()))
     return Result(
-        "S9",
         f"other requests during {PEOPLE} parallel logins, {ROUNDS} times",
         f"p95 < {AIM_SECONDS:.0f} s, every login answered 201, 429 or 503",
         f"p95 {p95:.0f} ms (alone {quantile(alone, 0.95):.0f} ms); {answers}",
@@ -67,7 +66,6 @@ def _memory(memory: list[dict[str, float]]) -> Result:
     """From after the first rush, when what is needed once has been taken, to after the last."""
     growth = {name: memory[-1][name] - memory[0][name] for name in WATCHED}
     return Result(
-        "S9",
         "memory over the rushes",
         f"grows <= {AIM_GROWTH_MB:.0f} MB from the first to the last",
         "; ".join(f"{name} {grown:+.1f} MB" for name, grown in growth.items()),

@@ -1,4 +1,4 @@
-"""S6: a news post is mailed to a hundred thousand readers, while emergencies ring.
+"""A news post is mailed to a hundred thousand readers, while emergencies ring.
 
 `BENCH_READERS` is how many there are (100,000). The mail server takes everything at once: what is
 measured is how fast the portal hands over.
@@ -22,7 +22,7 @@ from deploy.local.ports import assign
 from tests.bench.report import Result, quantile
 from tests.journeys.conftest import STAFF
 from tests.journeys.visitor import Visitor
-from tests.proofs.test_p3_emergencies import ON_CALL, ring
+from tests.proofs.test_emergencies import ON_CALL, ring
 from tests.support.waiting import until
 
 READERS = int(os.environ.get("BENCH_READERS", "100000"))
@@ -122,7 +122,6 @@ def measure(bed: Description) -> list[Result]:
 def _result(seconds: float, addresses: int, alone: list[float], meanwhile: list[float]) -> Result:
     rate, longest = READERS / seconds, quantile(meanwhile, 0.95)
     return Result(
-        "S6",
         f"a post mailed to {READERS:,} readers, while emergencies ring",
         f">= {AIM_RATE}/s handed over, each once, and a phone rings within {AIM_RING_SECONDS} s",
         f"{rate:.0f}/s in {seconds:.0f} s, to {addresses:,} addresses; "

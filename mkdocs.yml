@@ -1,0 +1,53 @@
+# Built by `make docs`, which first copies docs/ and the files it links to into docs_dir.
+site_name: Entreprenørportalen
+site_description: A self-hosted contractor portal for Norwegian water utilities
+docs_dir: var/site-source
+site_dir: var/site
+use_directory_urls: false
+
+theme:
+  name: material
+  font: false  # The default loads fonts from Google.
+  features: [content.code.copy, navigation.sections, navigation.footer]
+
+markdown_extensions:
+  - tables
+  - pymdownx.highlight
+  - pymdownx.superfences
+  - toc:
+      permalink: true
+
+validation:
+  links:
+    not_found: warn
+    anchors: warn
+    absolute_links: warn
+    unrecognized_links: warn
+  nav:
+    omitted_files: warn
+
+not_in_nav: |
+  /repository/
+
+nav:
+  - Overview:
+      - index.md
+      - Limits: limits.md
+  - Install:
+      - Deployment: deployment.md
+  - Configure:
+      - Settings: configuration.md
+      - Case types: case-types.md
+  - Administer:
+      - Runbook: repository/deploy/runbook/README.md
+      - Lifetimes and retention: periods.md
+      - Changelog: repository/CHANGELOG.md
+      - Security: repository/SECURITY.md
+  - API:
+      - HTTP API: api.md
+  - Develop:
+      - Architecture: architecture.md
+      - Contributing: repository/CONTRIBUTING.md
+      - Services: repository/services/README.md
+      - Gateway: repository/gateway/README.md
+      - Decision records: repository/services/decisions/index.md

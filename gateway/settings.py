@@ -27,9 +27,9 @@ class TileService(BaseModel, frozen=True, extra="forbid"):
     """The background of maps: 256 px pictures in Web Mercator, fetched by people's browsers."""
 
     url: str = Field(default="", pattern=r"^(https?://[^\s/;,'\"]+/[^\s;,'\"]+)?$")
-    """Has `{z}`, `{x}` and `{y}` in it; without one, maps have a plain grid."""
+    """Tile URL with `{z}`, `{x}` and `{y}`. If empty, maps show a plain grid."""
     credit: str = Field(default="", max_length=100)
-    """Whose map it is, shown below it."""
+    """Attribution shown below the map."""
 
     @model_validator(mode="after")
     def names_a_tile(self) -> Self:
@@ -45,9 +45,10 @@ class TileService(BaseModel, frozen=True, extra="forbid"):
 
 
 class Watcher(BaseModel, frozen=True, extra="forbid"):
-    """Somebody outside who alarms when this address is no longer asked for."""
+    """An external monitor that raises an alarm when its URL is no longer requested."""
 
     url: str = Field(default="", pattern=r"^(https?://\S+)?$")
+    """URL to request. If empty, no heartbeat is sent."""
 
 
 class VonageSignature(BaseModel, frozen=True, extra="ignore"):
@@ -60,62 +61,76 @@ class GatewaySettings(ProcessSettings):
     """Where the gateway listens, how the world reaches it, and the keys it signs with."""
 
     port: int = 8000
+    """HTTP port of both portals and the API."""
     bind: str = "127.0.0.1"
+    """Address that the HTTP port binds to."""
     public_url: str = "http://localhost:8000"
+    """URL of the first utility's contractor portal. Links and provider callbacks are built from it.
+    """
     operator_url: str = "http://operator.localhost:8000"
+    """URL of the first utility's operator portal."""
     utility: str = "fjordby"
-    """The utility at `public_url` and `operator_url`; of others identity knows the addresses."""
+    """Code (a-z) of the utility served at `PUBLIC_URL` and `OPERATOR_URL`. Further utilities are
+    added with `set-up`.
+    """
     trusted_proxies: Annotated[str, AfterValidator(_networks)] = ""
-    """Comma-separated addresses or networks of the proxies in front: what they state of a caller
-    (`X-Forwarded-For`, `-Proto`) is believed. Required in production, where without it everybody
-    would be one caller and share one caller's limits.
+    """Comma-separated addresses or networks of the proxies whose `X-Forwarded-For` and
+    `X-Forwarded-Proto` are trusted. Required in production, where all clients would otherwise share
+    one rate limit.
     """
     build: str = ""
-    """Identifies the release to browsers; derived from the code when empty."""
+    """Release identifier sent to browsers. If empty, it is a hash of the gateway's files."""
     upload_key: str = ""
+    """Secret key that signs the URLs of upload parts."""
     object_store: str = ""
     staging_dir: str = ""
     spool_dir: str = ""
+    """Folder where emergency reports are stored until notify has them; shared with the lifeline."""
     lifeline_dir: str = ""
     lifeline_phones: str = ""
-    """Rung when the lifeline has been told of nobody."""
     duty_phone_shown: str = ""
+    """Duty centre number shown on pages when the utility's own number is not available."""
     heartbeat: Watcher = Watcher()
-    """JSON: `{"url": "https://..."}`, the address of a dead man's switch; `{}` for none."""
+    """External dead man's switch, requested every 30 s while no emergency report is a minute late.
+    """
     twilio_account_sid: str = ""
     twilio_auth_token: str = ""
     twilio_base_url: str = ""
-    """Of a stand-in; empty for Twilio itself."""
     vonage: VonageSignature = VonageSignature()
-    """JSON, as notify reads it; `{}` when there is no second telephone provider."""
     addresses_url: str = "https://ws.geonorge.no/adresser/v1"
+    """Base URL of Kartverket's address API."""
     addresses_seconds: float = Field(default=3.0, gt=0, le=3.0)
-    """How long somebody who fills in a form waits for an address."""
+    """Timeout of an address search, in seconds; at most 3."""
     map_tiles: TileService = TileService()
-    """JSON: `{"url": "https://.../{z}/{y}/{x}.png", "credit": "..."}`; `{}` for a plain grid."""
+    """Background map: 256 px Web Mercator tiles, fetched by users' browsers."""
     strangers_reads_at_once: int = Field(default=120, gt=0)
-    """Pages and answers one address may fetch without a session, before `a_minute` holds."""
+    """Burst of anonymous read requests allowed per client address."""
     strangers_reads_a_minute: int = Field(default=30, gt=0)
+    """Sustained anonymous read requests per minute and client address."""
     strangers_writes_at_once: int = Field(default=60, gt=0)
-    """Logins, registrations and the like one address may send; emergencies have no limit."""
+    """Burst of anonymous write requests (logins, registrations) per client address. Emergency
+    reports are not limited.
+    """
     strangers_writes_a_minute: int = Field(default=20, gt=0)
+    """Sustained anonymous write requests per minute and client address."""
     firm_searches_a_minute: int = Field(default=30, gt=0)
-    """Searches for firms from one address."""
+    """Firm searches per minute and client address."""
     wrong_secrets_a_minute: int = Field(default=30, gt=0)
-    """Sessions or keys that are none, tried from one address."""
+    """Requests with an invalid session or API key per minute and client address."""
     refusals_at_once: int = Field(default=20, gt=0)
-    """Refusals a stranger's address is told without delay; further ones take four seconds."""
+    """Burst of refusals that an anonymous client gets at once; further ones are delayed by 4 s."""
     refusals_a_minute: int = Field(default=5, gt=0)
+    """Sustained undelayed refusals per minute and client address."""
     person_requests_a_minute: int = Field(default=600, gt=0)
-    """Pages and answers for one person in all their sessions."""
+    """Requests per minute and user, over all sessions."""
     firm_requests_a_minute: int = Field(default=3000, gt=0)
-    """The same for all people of a firm together."""
+    """Requests per minute for all users of a firm together."""
     key_requests_a_minute: int = Field(default=120, gt=0)
-    """What one key of a firm's software may ask in the long run."""
+    """Sustained requests per minute and API key."""
     key_burst: int = Field(default=60, gt=0)
-    """What it may ask at once."""
+    """Burst of requests allowed per API key."""
     drain_seconds: int = 25
-    """How long requests under way may go on after SIGTERM."""
+    """Seconds that running requests get to finish after SIGTERM."""
 
     @model_validator(mode="after")
     def knows_its_proxy(self) -> Self:

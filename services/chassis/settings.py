@@ -20,26 +20,37 @@ class ProcessSettings(BaseSettings):
     model_config = SettingsConfigDict(frozen=True, extra="ignore", hide_input_in_errors=True)
 
     environment: Literal["sandbox", "production"] = "production"
+    """`production` or `sandbox`. Demo data, `CLOCK_OFFSET` and `FAULT_POINT` work only in
+    `sandbox`.
+    """
     service: str = ""
+    """Name of the service, used in logs, audit entries and database sessions."""
     amqp_uri: str = ""
+    """RabbitMQ URL with this process's own broker user."""
     database_url: str = ""
+    """SQLAlchemy URL of the service's own PostgreSQL database."""
     metrics_port: int = 0
+    """Port of `/metrics`, `/healthz` and `/readyz`; 0 serves none."""
     metrics_host: str = "127.0.0.1"
-    """Where the metrics are served; in a container, to the others of its network."""
+    """Address that the metrics port binds to."""
     log_format: Literal["json", "pretty"] = "json"
+    """`json` or `pretty`."""
     token_public_keys: str = ""
+    """Path of the file with the public keys that verify service tokens."""
     seal_public_key: str = ""
+    """Path of the public key that encrypts codes and links in events for notify."""
     hash_key: str = ""
+    """Secret HMAC key for stored hashes of codes and tokens; each service has its own."""
     workers: int = 16
-    """RPC calls one process works on at a time."""
+    """RPC calls that one service process handles concurrently."""
     handlers: int = 4
-    """Inbox events one process handles at a time."""
+    """Events that one service process handles concurrently."""
     inbox_attempts: int = 6
-    """Tries before an event is parked for an operator."""
+    """Attempts before a failing event is parked for an administrator to replay."""
     inbox_first_delay: float = 0.5
-    """Seconds before the second try; each further wait is four times the one before, up to 120."""
+    """Seconds before an event's first retry. Each further delay is four times longer, up to 120."""
     fault_point: str = ""
-    """Kill point for the proofs; honoured in the sandbox only."""
+    """Named point at which the process kills itself, for crash tests."""
 
 
 @lru_cache(maxsize=1)

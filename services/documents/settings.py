@@ -10,20 +10,24 @@ from pydantic_settings import BaseSettings, SettingsConfigDict
 
 
 class DocumentsSettings(BaseSettings):
-    """Where the bytes are, and who looks into them."""
+    """File storage and inspection."""
 
     model_config = SettingsConfigDict(frozen=True, extra="ignore", hide_input_in_errors=True)
 
     object_store: str
-    """`folder:/path` or `s3://ACCESS:SECRET@host:port/bucket`; `NEW then OLD` moves the files."""
+    """`folder:/path` or `s3://ACCESS:SECRET@host:port/bucket`. `NEW then OLD` moves the files
+    between two stores. In `site.env`, `own` is the bundled S3 server.
+    """
     staging_dir: Path
-    """A folder of this machine where the inspector works on one file at a time."""
+    """Local folder for temporary copies of the files being inspected."""
     virus_scanner: str
-    """`host:port` of ClamAV's daemon."""
+    """`host:port` of the ClamAV daemon."""
     inspectors: int = Field(default=3, ge=2)
-    """Files one inspector process looks at at a time; one firm's are never all of them."""
+    """Files that one inspector process inspects concurrently; at least 2. One firm never gets all
+    slots.
+    """
     nights_to_read_all: int = Field(default=30, ge=1)
-    """Each night a share of all files is read and hashed again, and after so many nights all."""
+    """Number of nights over which the integrity check reads and hashes every stored file."""
 
 
 @lru_cache(maxsize=1)

@@ -14,48 +14,56 @@ from services.identity.domain.login_provider import LoginProvider
 
 
 class IdentitySettings(BaseSettings):
-    """Keys, the register's address, and the limits on messages sent; no limit can be off."""
+    """Keys, external services and message limits. No limit can be turned off."""
 
     model_config = SettingsConfigDict(frozen=True, extra="ignore", hide_input_in_errors=True)
 
     utility: str = "fjordby"
-    """The utility at `public_url` and `operator_url`; others have addresses of their own."""
     token_private_keys: str = ""
+    """Path of the file with the private keys that sign service tokens."""
     factor_keys: Annotated[tuple[str, ...], NoDecode] = ()
-    """Keys of 64 hex digits, comma-separated: the first encrypts the keys of authenticator apps,
-    all of them decrypt, so that one can take another's place."""
+    """Comma-separated keys of 64 hex digits for stored TOTP secrets. The first encrypts and all
+    decrypt, which allows rotation.
+    """
     issuer: str = "Entreprenørportalen"
-    """What apps and authenticators call the portal."""
+    """The portal's name in authenticator apps and passkey prompts."""
     public_url: str = "http://localhost:8000"
     operator_url: str = "http://operator.localhost:8000"
     oidc_providers: tuple[LoginProvider, ...] = ()
-    """The utilities' own logins, at most one each."""
+    """JSON list of OpenID Connect providers for staff login, at most one per utility."""
     oidc_client_secrets: dict[str, SecretStr] = {}
-    """What the portal proves itself with at each of them, by utility."""
+    """JSON object that maps a utility's code to its OpenID Connect client secret."""
     registry_url: str = "https://data.brreg.no/enhetsregisteret/api"
+    """Base URL of Enhetsregisteret, the national register of firms."""
     registry_seconds: float = Field(default=3.0, gt=0, le=3.0)
+    """Timeout of a register lookup, in seconds; at most 3."""
 
     resend_seconds: int = Field(default=60, gt=0)
-    """Between a code and the next one asked for."""
+    """Seconds before a user may request another code."""
     sends_per_number_ten_minutes: int = Field(default=3, gt=0)
+    """Codes sent to one mobile number in ten minutes."""
     sends_per_number_day: int = Field(default=10, gt=0)
+    """Codes sent to one mobile number in a day."""
     sends_per_address_hour: int = Field(default=20, gt=0)
-    """Messages one network address may cause before a right password."""
+    """Messages that one client address may trigger in an hour without a correct password."""
     sends_day: int = Field(default=5000, gt=0)
-    """Daily budget of the installation for codes to people with a right password; reaching it
-    refuses and warns. Numbers they only name are counted apart, against as many."""
+    """Codes that the installation sends in a day after a correct password. Codes to unverified
+    numbers have a separate budget of the same size.
+    """
     sends_day_before_password: int = Field(default=2000, gt=0)
-    """The same for what strangers cause."""
+    """Messages that anonymous clients may trigger in a day, in the whole installation."""
     invitations_day: int = Field(default=50, gt=0)
-    """A firm, or a utility for its staff, sends at most so many."""
+    """Invitations that one firm or utility may send in a day."""
     inactive_warn_days: int = Field(default=548, ge=90)
-    """Without a login so long, the owner of an account is warned."""
+    """Days without a login before the account's owner is warned. A utility can override this and
+    the next two in the portal.
+    """
     inactive_rest_days: int = Field(default=30, ge=14)
-    """From the warning until the account is locked."""
+    """Days from the warning until the account is deactivated."""
     inactive_erase_days: int = Field(default=365, ge=30)
-    """From then until it is erased."""
+    """Days from deactivation until the account is erased."""
     sms_prefixes: tuple[str, ...] = ("+47",)
-    """Country codes an SMS may go to."""
+    """JSON list of the country codes that login codes may be sent to."""
 
     @field_validator("factor_keys", mode="before")
     @classmethod

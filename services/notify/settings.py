@@ -26,23 +26,28 @@ class TwilioSettings(BaseSettings):
     model_config = SettingsConfigDict(frozen=True, extra="ignore", hide_input_in_errors=True)
 
     twilio_base_url: str = ""
+    """URL of a Twilio stand-in. If empty, Twilio itself is used."""
     twilio_account_sid: str = ""
+    """Twilio account SID."""
     twilio_auth_token: SecretStr = SecretStr("")
+    """Twilio auth token; also verifies Twilio's webhooks."""
     twilio_from: str = ""
+    """Twilio number that SMS and calls come from."""
 
 
 class VonageAccount(BaseModel, frozen=True, extra="forbid", hide_input_in_errors=True):
     """The application at the second telephone provider, as its dashboard shows it."""
 
     url: str = "https://api.nexmo.com"
+    """Base URL of the Vonage API."""
     application_id: str = ""
-    """Empty: there is no second provider."""
+    """Application id. If empty, there is no second provider."""
     private_key: SecretStr = SecretStr("")
-    """PEM; proves us there."""
+    """The application's private key as PEM, with `\\n` for line breaks."""
     signature_secret: SecretStr = SecretStr("")
-    """Proves its callbacks here."""
+    """Verifies Vonage's signed webhooks."""
     number: str = ""
-    """Whom people see calling and writing."""
+    """Vonage number that SMS and calls come from."""
 
 
 class SecondTelephone(BaseSettings):
@@ -51,6 +56,7 @@ class SecondTelephone(BaseSettings):
     model_config = SettingsConfigDict(frozen=True, extra="ignore", hide_input_in_errors=True)
 
     vonage: VonageAccount = VonageAccount()
+    """Second telephone provider, used when Twilio does not accept an SMS or a call."""
 
 
 class MailSettings(BaseSettings):
@@ -60,24 +66,35 @@ class MailSettings(BaseSettings):
 
     environment: Literal["sandbox", "production"] = "production"
     smtp_host: str = "127.0.0.1"
+    """Outgoing mail server. STARTTLS is required in production."""
     smtp_port: int = 25
+    """Port of the mail server."""
     smtp_user: str = ""
+    """SMTP user; empty if the server needs no login."""
     smtp_password: SecretStr = SecretStr("")
+    """SMTP password; empty if the server needs no login."""
     mail_from: str = ""
+    """Sender address of all mail."""
 
 
 class MailboxAccount(BaseModel, frozen=True, extra="forbid", hide_input_in_errors=True):
     """Where mail to `MAIL_FROM` arrives."""
 
     host: str = ""
-    """Empty: nobody reads it."""
+    """IMAP server. If empty, no mailbox is read."""
     port: int = 993
+    """IMAP port."""
     user: str = ""
+    """IMAP user."""
     password: SecretStr = SecretStr("")
+    """IMAP password. OAuth is not supported."""
     encrypted: bool = True
+    """Whether to connect with TLS."""
     subaddresses: bool = False
-    """Mail to `name+anything@` arrives there too (RFC 5233): answers come onto their case."""
+    """Whether the mailbox also receives `name+anything@` (RFC 5233). Required for replies by mail.
+    """
     poll_seconds: float = Field(60, ge=1, le=3600)
+    """Seconds between checks of the mailbox."""
 
 
 class Mailbox(BaseSettings):
@@ -86,6 +103,9 @@ class Mailbox(BaseSettings):
     model_config = SettingsConfigDict(frozen=True, extra="ignore", hide_input_in_errors=True)
 
     inbox: MailboxAccount = MailboxAccount()
+    """IMAP mailbox of `MAIL_FROM`, read for bounces and replies. Processed mail is deleted, and
+    mail that fails is flagged.
+    """
 
 
 class TextHours(BaseSettings):
@@ -94,36 +114,40 @@ class TextHours(BaseSettings):
     model_config = SettingsConfigDict(frozen=True, extra="ignore", hide_input_in_errors=True)
 
     texts_from_hour: int = Field(7, ge=0, le=23)
+    """Hour (Oslo time) from which non-urgent SMS are sent."""
     texts_until_hour: int = Field(21, ge=1, le=24)
+    """Hour (Oslo time) from which non-urgent SMS wait until morning."""
 
 
 class TextPrice(BaseSettings):
-    """What a text costs, in øre; shown to those who look at messages. 0: it is not known."""
+    """The price of an SMS."""
 
     model_config = SettingsConfigDict(frozen=True, extra="ignore", hide_input_in_errors=True)
 
     text_price_ore: int = Field(0, ge=0)
+    """Price of one SMS in øre, shown to staff; 0 if unknown."""
 
 
 class WeeklyTests(BaseSettings):
-    """When each utility's alarm is tried, by its code: `{"fjordby": {"weekday": 2, "hour": 10}}`.
-
-    1 is Monday; the hour is Oslo's.
-    """
+    """The weekly test of the emergency alarm."""
 
     model_config = SettingsConfigDict(frozen=True, extra="ignore", hide_input_in_errors=True)
 
     test_alarms: dict[str, WeeklyTest] = {}
+    """Time of each utility's weekly test alarm, as JSON: `{"fjordby": {"weekday": 2, "hour": 10}}`.
+    Monday is 1, and hours are Oslo time.
+    """
 
 
 class NoticeLists(BaseSettings):
-    """Where each utility's own lists take public notices, by its code: a mailing list, or a service
-    that turns mail into texts. `{"fjordby": ["driftsvarsel@lister.example"]}`
-    """
+    """External recipients of public notices."""
 
     model_config = SettingsConfigDict(frozen=True, extra="ignore", hide_input_in_errors=True)
 
     notice_lists: dict[str, list[str]] = {}
+    """Mailing lists or mail-to-SMS services that receive each utility's public notices, as JSON:
+    `{"fjordby": ["driftsvarsel@lister.example"]}`.
+    """
 
 
 class SealSettings(BaseSettings):
@@ -132,6 +156,7 @@ class SealSettings(BaseSettings):
     model_config = SettingsConfigDict(frozen=True, extra="ignore", hide_input_in_errors=True)
 
     seal_private_key: str = ""
+    """Path of the private key that decrypts codes and links in events."""
 
 
 @lru_cache(maxsize=1)

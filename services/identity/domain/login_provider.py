@@ -23,22 +23,27 @@ class LoginProvider(BaseModel):
     model_config = ConfigDict(frozen=True, extra="forbid")
 
     utility: str
+    """Code of the utility whose staff use this provider."""
     name: str
-    """On the button: "Logg inn med {name}"."""
+    """Shown on the button: "Logg inn med {name}"."""
     issuer: str
+    """Issuer URL (HTTPS), which serves `/.well-known/openid-configuration`."""
     client_id: str
+    """The portal's client id at the provider."""
     scopes: str = "openid profile email"
+    """Space-separated scopes to request."""
     roles_claim: str = "roles"
-    """A claim that holds a list of texts."""
+    """Name of the claim that lists the user's groups or roles."""
     roles: dict[str, tuple[StaffRole, ...]] = {}
-    """Which roles each text gives."""
+    """Maps each value of that claim to a list of portal roles."""
     required_role: str = ""
-    """A text the list must hold, whatever else it holds; empty: none."""
+    """A value that the claim must contain, if not empty."""
     trusted_amr: frozenset[str] = frozenset()
+    """`amr` values (RFC 8176) that replace the portal's own second factor."""
     trusted_acr: frozenset[str] = frozenset()
-    """Ways of proving oneself there that spare our own second factor (RFC 8176)."""
+    """`acr` values that replace the portal's own second factor."""
     verified_email: bool = True
-    """False: the provider's addresses are believed although it does not say they are verified."""
+    """If false, e-mail addresses are accepted without the `email_verified` claim."""
 
     @field_validator("issuer")
     @classmethod

@@ -18,7 +18,9 @@ class LifelineSettings(BaseSettings):
 
     spool_dir: Path
     lifeline_dir: Path
+    """Folder for the lifeline's copy of the on-call roster and for Twilio's fallback documents."""
     lifeline_phones: Annotated[tuple[Phone, ...], NoDecode] = ()
+    """Comma-separated phone numbers to call until the lifeline has received a roster."""
     amqp_uri: str = ""
     metrics_port: int = 0
 

@@ -1,4 +1,4 @@
-# A whole site in containers, on one host; README.md beside it says how. First write the files it reads:
+# A whole site in containers, on one host; see docs/deployment.md. First write the files it reads:
 #   python3 -m deploy.images site.env /etc/entreprenorportalen
 #   SITE=/etc/entreprenorportalen docker compose -f deploy/compose.yaml up --build --detach
 #

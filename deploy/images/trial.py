@@ -1,6 +1,6 @@
 """`make images`: every image is built and run, and the main job is done with the containers.
 
-Then compose.yaml's whole site is run by the commands of deploy/README.md.
+Then compose.yaml's whole site is run by the commands of docs/deployment.md.
 
 Each container has what `compose.yaml` gives it: a read-only root, no rights, and the keys and
 folders of its own settings. PostgreSQL, RabbitMQ and the virus scanner are this machine's own.

@@ -1,4 +1,4 @@
-"""A new installation without demo data, by the steps of deploy/README.md, to its first decision."""
+"""An empty installation, set up as docs/deployment.md describes, reaches its first decision."""
 
 from __future__ import annotations
 

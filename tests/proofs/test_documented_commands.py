@@ -1,4 +1,4 @@
-"""P19: every command of deploy/README.md does what it says there."""
+"""Every command in docs/deployment.md works as written."""
 
 from __future__ import annotations
 
@@ -24,12 +24,12 @@ from tests.support.waiting import until
 
 pytestmark = [pytest.mark.system, pytest.mark.timeout(1200)]
 ELSEWHERE = {
-    "make test": "the suite itself",
-    "make bench": "measured by itself: it takes many minutes",
     "make images": "it builds what is run here, and runs the second half of this file",
-    "git checkout v0.1.0": "P12 goes back to a release",
-    "git checkout v0.2.0": "P12 upgrades to one",
+    "git rev-parse HEAD": "the upgrade proof changes releases",
+    "git pull --ff-only": "the upgrade proof changes releases",
+    "git checkout COMMIT": "the upgrade proof changes releases",
 }
+INSTALLED = ("python3 -m venv", ". ", "pip ", "entreprenorportalen ", "BACKUPS=")
 CONTAINERS = ("docker ", "python3 -m deploy.images", "export ", "cd ")
 
 
@@ -49,6 +49,7 @@ def test_on_one_machine() -> None:
             with logged_in(Description.read_from(data.description)) as firm:
                 case = sent_in(firm, "RORM")
             typed.own["VA-2026-000001"] = case["number"]
+            assert "gateway" in typed.run("make status")
             assert "case_submitted" in typed.run("make follow")
             typed.run("make backup")
             typed.run("make down")
@@ -57,7 +58,7 @@ def test_on_one_machine() -> None:
             until(data.ready.exists, within=240, what="the portal that was restored")
             assert firm_sees(data, case["case_id"]) == case["number"]
             typed.run("make down")
-    others = {each for each in commands() if not each.startswith(CONTAINERS)}
+    others = {each for each in commands() if not each.startswith((*CONTAINERS, *INSTALLED))}
     assert others - typed.tried == set(ELSEWHERE)
 
 

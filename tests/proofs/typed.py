@@ -1,4 +1,4 @@
-"""The commands of deploy/README.md, run as a reader types them."""
+"""The commands of docs/deployment.md, run as a reader types them."""
 
 from __future__ import annotations
 
@@ -11,17 +11,17 @@ from contextlib import contextmanager, suppress
 
 from deploy.local.paths import ROOT
 from deploy.local.running import LONGEST_STOP
+from tests.support.documentation import examples
 
-README = ROOT / "deploy" / "README.md"
-IN_A_SENTENCE = re.compile(r"`((?:make|git|docker) [^`]+)`")
+PAGE = "deployment.md"
+INLINE = re.compile(r"`((?:make|git|docker|entreprenorportalen|BACKUPS=\S{1,40}) [^`]+)`")
 
 
 def commands() -> list[str]:
-    """Each once: the lines of its blocks, and those that stand in a sentence."""
-    text = README.read_text(encoding="utf-8")
-    lines = re.findall(r"^ {4,}(\S.*)$", re.sub(r" *\\\n *", " ", text), re.M)
-    said = (" ".join(found.split()) for found in IN_A_SENTENCE.findall(text))
-    return list(dict.fromkeys([*lines, *said]))
+    """Return each command once: the lines of the page's shell blocks, then the inline ones."""
+    lines = "".join(examples(PAGE, "sh")).replace("\\\n", " ").splitlines()
+    inline = INLINE.findall((ROOT / "docs" / PAGE).read_text(encoding="utf-8"))
+    return list(dict.fromkeys(" ".join(command.split()) for command in [*lines, *inline]))
 
 
 class Typed:
@@ -38,7 +38,7 @@ class Typed:
         self._before = ["set -e"]
 
     def run(self, beginning: str) -> str:
-        """What it says; fails when the README has no such command, or it does not work."""
+        """What it says; fails when the page has no such command, or it does not work."""
         status, said = self.ask(beginning)
         assert status == 0, f"{beginning}: {said}"
         return said
@@ -79,7 +79,7 @@ class Typed:
 
     def _find(self, beginning: str) -> str:
         found = [each for each in commands() if each.startswith(beginning)]
-        assert found, f"deploy/README.md does not say `{beginning}`"
+        assert found, f"docs/deployment.md does not say `{beginning}`"
         command = beginning if beginning in found else found[0]
         self.tried.add(command)
         for example, own in self.own.items():

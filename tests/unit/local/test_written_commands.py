@@ -1,4 +1,4 @@
-"""The commands on the page about running a site are commands that exist."""
+"""The containers and `make` targets that docs/deployment.md names exist."""
 
 from __future__ import annotations
 
@@ -11,9 +11,9 @@ import yaml
 
 from deploy.local.paths import ROOT
 
-PAGE = (ROOT / "deploy" / "README.md").read_text().replace("\\\n", " ")
+PAGE = (ROOT / "docs" / "deployment.md").read_text().replace("\\\n", " ")
 COMPOSE: dict[str, Any] = yaml.safe_load((ROOT / "deploy" / "compose.yaml").read_text())
-COMMANDS = re.findall(r"^ {4,}docker compose (?:-f \S+ )?(.+)$", PAGE, re.M)
+COMMANDS = re.findall(r"^docker compose (?:-f \S+ )?(.+)$", PAGE, re.M)
 TAKES_A_VALUE = ("-v", "--env", "-e")
 
 

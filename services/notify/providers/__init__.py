@@ -1,1 +1,1 @@
-"""The outside world: text messages and calls by Twilio, e-mail by SMTP. Edges that translate."""
+"""Adapters for external providers: Twilio and Vonage (SMS and calls), SMTP and IMAP (mail)."""

@@ -10,8 +10,9 @@ import time
 from dataclasses import dataclass, field
 from typing import Any
 
-from joserfc import jwt
-from joserfc.jwk import KeySet, RSAKey
+import jwt
+from cryptography.hazmat.primitives.asymmetric import rsa
+from jwt.algorithms import RSAAlgorithm
 
 from .faults import Mode
 from .oidc_people import Person
@@ -38,19 +39,25 @@ class _Issued:
     until: float
 
 
+def _new_key() -> rsa.RSAPrivateKey:
+    return rsa.generate_private_key(public_exponent=65537, key_size=2048)
+
+
 @dataclass
 class Tokens:
     """One signing key, codes that are worth something once, and refresh tokens."""
 
-    key: RSAKey = field(
-        default_factory=lambda: RSAKey.generate_key(2048, {"use": "sig"}, auto_kid=True)
-    )
+    key: rsa.RSAPrivateKey = field(default_factory=_new_key)
+    kid: str = field(default_factory=secrets.token_urlsafe)
     _codes: dict[str, _Issued] = field(default_factory=dict)
     _refresh: dict[str, tuple[str, str]] = field(default_factory=dict)
 
     def jwks(self) -> dict[str, Any]:
         """The public half."""
-        return dict(KeySet([self.key]).as_dict(private=False))
+        public = RSAAlgorithm.to_jwk(self.key.public_key(), as_dict=True)
+        return {
+            "keys": [{"use": "sig", "kid": self.kid, **{n: public[n] for n in ("kty", "n", "e")}}]
+        }
 
     def code_for(self, asked: Asked, sub: str) -> str:
         """A code somebody brings back to the portal."""
@@ -103,9 +110,9 @@ class Tokens:
         claims |= bent.get(wrong or "", {})
         if wrong == "alg-none":
             return _unsigned(claims)
-        stranger = RSAKey.generate_key(2048) if wrong in ("unknown-kid", "wrong-key") else self.key
-        kid = "unknown" if wrong == "unknown-kid" else self.key.kid
-        return jwt.encode({"alg": "RS256", "kid": kid}, claims, stranger)
+        key = _new_key() if wrong in ("unknown-kid", "wrong-key") else self.key
+        kid = "unknown" if wrong == "unknown-kid" else self.kid
+        return jwt.encode(claims, key, algorithm="RS256", headers={"kid": kid})
 
 
 def _unsigned(claims: dict[str, Any]) -> str:

@@ -6,20 +6,17 @@ set that `kid` names; issuer, audience, authorized party, nonce, times and `at_h
 
 from __future__ import annotations
 
+import base64
+import hashlib
 import threading
 from collections.abc import Iterator
 from contextlib import contextmanager
 from dataclasses import dataclass, field
-from functools import partial
-from typing import Any, cast
+from typing import Any
+from urllib.parse import urlencode
 
+import jwt
 import requests
-from authlib.integrations.base_client import OAuthError
-from authlib.integrations.requests_client import OAuth2Session
-from authlib.oidc.core import CodeIDToken
-from joserfc import jwt
-from joserfc.errors import JoseError
-from joserfc.jwk import KeySet
 
 from services.chassis import clock
 from services.chassis.logging import logger
@@ -59,7 +56,7 @@ class _Known:
 
     description: dict[str, Any] = field(default_factory=dict)
     described_at: float = float("-inf")
-    keys: dict[str, Any] = field(default_factory=dict)
+    keys: dict[str, dict[str, Any]] = field(default_factory=dict)
     keys_at: float = float("-inf")
     paused_until: float = float("-inf")
 
@@ -67,40 +64,45 @@ class _Known:
 _known: dict[str, _Known] = {}
 
 
+class _ProviderError(Exception):
+    """The token endpoint's error code (RFC 6749, 5.2)."""
+
+
 def address(provider: LoginProvider, proofs: Proofs) -> str:
-    """Where to send the browser. Raises ProviderUnavailable."""
+    """Return the authorization URL, with PKCE. Raises ProviderUnavailable."""
     with _asking(provider):
-        url, _ = _client(provider).create_authorization_url(
-            _description(provider)["authorization_endpoint"],
-            state=proofs.state,
-            code_verifier=proofs.verifier,
-            nonce=proofs.nonce,
-        )
-        return str(url)
+        endpoint = str(_description(provider)["authorization_endpoint"])
+    query = {
+        "response_type": "code",
+        "client_id": provider.client_id,
+        "redirect_uri": _redirect_uri(),
+        "scope": provider.scopes,
+        "state": proofs.state,
+        "nonce": proofs.nonce,
+        "code_challenge": _base64url(hashlib.sha256(proofs.verifier.encode()).digest()),
+        "code_challenge_method": "S256",
+    }
+    return f"{endpoint}{'&' if '?' in endpoint else '?'}{urlencode(query)}"
 
 
 def redeem(provider: LoginProvider, code: str, proofs: Proofs) -> Vouched:
-    """Who brought the code back. Raises ProviderDenied, ProviderUnavailable."""
+    """Exchange an authorization code. Raises ProviderDenied, ProviderUnavailable."""
     with _asking(provider):
-        answer = _client(provider).fetch_token(
-            _description(provider)["token_endpoint"],
+        answer = _request_tokens(
+            provider,
             grant_type="authorization_code",
             code=code,
             code_verifier=proofs.verifier,
-            timeout=TIMEOUT,
-            allow_redirects=False,
+            redirect_uri=_redirect_uri(),
         )
         return _vouched(provider, answer, proofs.nonce)
 
 
 def ask_again(provider: LoginProvider, refresh_token: str) -> Vouched:
-    """The same person as they are there now. Raises ProviderDenied, ProviderUnavailable."""
+    """Fetch the person's current claims. Raises ProviderDenied, ProviderUnavailable."""
     with _asking(provider):
-        answer = _client(provider).refresh_token(
-            _description(provider)["token_endpoint"],
-            refresh_token=refresh_token,
-            timeout=TIMEOUT,
-            allow_redirects=False,
+        answer = _request_tokens(
+            provider, grant_type="refresh_token", refresh_token=refresh_token, scope=provider.scopes
         )
         return _vouched(provider, {"refresh_token": refresh_token, **answer}, "")
 
@@ -118,9 +120,9 @@ def _asking(provider: LoginProvider) -> Iterator[None]:
         raise ProviderUnavailable(retry_after=int(PAUSE_SECONDS))
     try:
         yield
-    except OAuthError as problem:
-        log.warning("provider_refused", error=problem.error)
-        if problem.error not in ABOUT_THE_PERSON:
+    except _ProviderError as problem:
+        log.warning("provider_refused", error=str(problem))
+        if str(problem) not in ABOUT_THE_PERSON:
             known.paused_until = clock.monotonic() + PAUSE_SECONDS
             raise ProviderUnavailable(retry_after=int(PAUSE_SECONDS)) from None
         raise ProviderDenied from None
@@ -132,16 +134,31 @@ def _asking(provider: LoginProvider) -> Iterator[None]:
         _seats.release()
 
 
-def _client(provider: LoginProvider) -> OAuth2Session:
+def _redirect_uri() -> str:
+    return identity_settings().operator_url.rstrip("/") + _PATH
+
+
+def _base64url(content: bytes) -> str:
+    return base64.urlsafe_b64encode(content).rstrip(b"=").decode()
+
+
+def _request_tokens(provider: LoginProvider, **grant: str) -> dict[str, Any]:
+    """Call the token endpoint with `client_secret_basic`."""
     secret = identity_settings().oidc_client_secrets[provider.utility]
-    return OAuth2Session(
-        provider.client_id,
-        secret.get_secret_value(),
-        token_endpoint_auth_method="client_secret_basic",  # noqa: S106 - the name of a method
-        scope=provider.scopes,
-        redirect_uri=identity_settings().operator_url.rstrip("/") + _PATH,
-        code_challenge_method="S256",
+    response = requests.post(
+        _description(provider)["token_endpoint"],
+        data=grant,
+        auth=(provider.client_id, secret.get_secret_value()),
+        headers={"Accept": "application/json"},
+        timeout=TIMEOUT,
+        allow_redirects=False,
     )
+    if response.status_code >= requests.codes.internal_server_error:
+        response.raise_for_status()
+    answer = dict(response.json())
+    if "error" in answer:
+        raise _ProviderError(answer["error"])
+    return answer
 
 
 def _description(provider: LoginProvider) -> dict[str, Any]:
@@ -171,7 +188,7 @@ def _get(url: str) -> dict[str, Any]:
 def _vouched(provider: LoginProvider, answer: dict[str, Any], nonce: str) -> Vouched:
     try:
         claims = _believed(provider, str(answer["id_token"]), nonce, answer.get("access_token"))
-    except (JoseError, ProviderDenied) as problem:
+    except (jwt.PyJWTError, ProviderDenied) as problem:
         log.warning("id_token_refused", reason=type(problem).__name__)
         raise ProviderDenied from None
     return Vouched(claims, str(answer.get("refresh_token") or ""))
@@ -180,33 +197,64 @@ def _vouched(provider: LoginProvider, answer: dict[str, Any], nonce: str) -> Vou
 def _believed(
     provider: LoginProvider, id_token: str, nonce: str, access_token: str | None
 ) -> dict[str, Any]:
-    """Its claims, when every check passes."""
-    key = partial(_key_for, provider)
-    token = jwt.decode(id_token, key, algorithms=ALGORITHMS)
-    claims = CodeIDToken(
-        token.claims,
-        token.header,
-        options={
-            "iss": {"essential": True, "value": provider.issuer},
-            "aud": {"essential": True, "value": provider.client_id},
-        },
-        params={"client_id": provider.client_id, "nonce": nonce, "access_token": access_token},
-    )
-    now = int(clock.now().timestamp())
-    claims.validate(now=now, leeway=SKEW_SECONDS)
-    if now - int(claims["iat"]) > OLDEST_SECONDS or not isinstance(claims["sub"], str):
+    """Return the ID token's claims. Raises PyJWTError or ProviderDenied when a check fails."""
+    header = jwt.get_unverified_header(id_token)
+    algorithm = header.get("alg")
+    key = _key_for(provider, str(header.get("kid", "")))
+    if algorithm not in ALGORITHMS or key.get("alg", algorithm) != algorithm:
         raise ProviderDenied
-    return dict(claims)
+    claims: dict[str, Any] = jwt.decode(
+        id_token,
+        jwt.PyJWK(key, algorithm),
+        algorithms=ALGORITHMS,
+        audience=provider.client_id,
+        issuer=provider.issuer,
+        options={
+            "require": ["iss", "aud", "sub", "iat", "exp"],
+            "verify_exp": False,  # `_is_fresh` uses our own clock
+            "verify_iat": False,
+            "verify_nbf": False,
+        },
+    )
+    is_ours_alone = claims["aud"] in (provider.client_id, [provider.client_id])
+    party = claims.get("azp", provider.client_id if is_ours_alone else None)
+    if (
+        party != provider.client_id
+        or not _is_fresh(claims)
+        or (nonce and claims.get("nonce") != nonce)
+        or not isinstance(claims.get("amr", []), list)
+        or not _matches_access_token(claims, access_token)
+    ):
+        raise ProviderDenied
+    return claims
 
 
-def _key_for(provider: LoginProvider, token: Any) -> Any:
-    """The key the header names, from the provider's own set; reread seldom for an unknown one."""
-    kid = str(token.headers().get("kid", ""))
+def _is_fresh(claims: dict[str, Any]) -> bool:
+    times = claims["iat"], claims["exp"], claims.get("nbf", 0)
+    if not all(isinstance(each, int | float) for each in times):
+        return False
+    issued, expires, not_before = times
+    now = clock.now().timestamp()
+    has_begun = max(issued, not_before) <= now + SKEW_SECONDS
+    return bool(has_begun and expires >= now - SKEW_SECONDS and now - issued <= OLDEST_SECONDS)
+
+
+def _matches_access_token(claims: dict[str, Any], access_token: str | None) -> bool:
+    """`at_hash` is the left half of the token's hash; all of `ALGORITHMS` use SHA-256."""
+    if not access_token or "at_hash" not in claims:
+        return True
+    return bool(
+        claims["at_hash"] == _base64url(hashlib.sha256(access_token.encode()).digest()[:16])
+    )
+
+
+def _key_for(provider: LoginProvider, kid: str) -> dict[str, Any]:
+    """The signing key from the provider's own set, which is seldom reread for an unknown `kid`."""
     known = _known[provider.issuer]
     if kid not in known.keys and clock.monotonic() - known.keys_at > PAUSE_SECONDS:
         known.keys_at = clock.monotonic()
-        found = KeySet.import_key_set(cast(Any, _get(_description(provider)["jwks_uri"])))
-        known.keys = {str(key.kid): key for key in found.keys}
+        found = map(dict, _get(_description(provider)["jwks_uri"])["keys"])
+        known.keys = {str(key.get("kid")): key for key in found if key.get("use", "sig") == "sig"}
     if kid not in known.keys:
         raise ProviderDenied
     return known.keys[kid]

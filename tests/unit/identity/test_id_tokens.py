@@ -1,0 +1,74 @@
+"""The checks of an ID token (OpenID Connect Core 3.1.3.7), beyond the sandbox's faults."""
+
+from __future__ import annotations
+
+import jwt
+import pytest
+from cryptography.hazmat.primitives.asymmetric import ec
+from jwt.algorithms import ECAlgorithm
+
+from services.chassis import clock
+from services.identity.contract.errors import ProviderDenied
+from services.identity.domain.login_provider import LoginProvider
+from services.identity.store import login_provider
+
+KEY = ec.generate_private_key(ec.SECP256R1())
+PROVIDER = LoginProvider.model_construct(issuer="https://login.example", client_id="portal")
+ACCESS_TOKEN, ITS_HASH = "jHkWEdUXMU1BwAsC4vtUsZwnNvTIxEl0z9K3vx5KF0Y", "77QmUPtjPfzWtF2AnpK9RQ"
+"""The example in appendix A.3 of the specification."""
+
+
+@pytest.fixture(autouse=True)
+def _known_key(monkeypatch: pytest.MonkeyPatch) -> None:
+    keys = {"1": ECAlgorithm.to_jwk(KEY.public_key(), as_dict=True)}
+    monkeypatch.setitem(login_provider._known, PROVIDER.issuer, login_provider._Known(keys=keys))
+
+
+def verified(changes: dict[str, object]) -> dict[str, object]:
+    """Times in `changes` are seconds from now."""
+    now = int(clock.now().timestamp())
+    claims = {
+        "iss": PROVIDER.issuer,
+        "aud": "portal",
+        "sub": "kari",
+        "iat": 0,
+        "exp": 600,
+    } | changes
+    claims |= {name: now + claims[name] for name in ("iat", "exp", "nbf") if name in claims}
+    token = jwt.encode(claims, KEY, algorithm="ES256", headers={"kid": "1"})
+    answer = {"id_token": token, "access_token": ACCESS_TOKEN}
+    return login_provider._vouched(PROVIDER, answer, "").claims
+
+
+@pytest.mark.parametrize(
+    "changes",
+    [
+        {"aud": ["portal"]},
+        {"aud": ["portal", "api"], "azp": "portal"},
+        {"at_hash": ITS_HASH},
+        {"iat": 20},
+    ],
+    ids=str,
+)
+def test_accepted(changes: dict[str, object]) -> None:
+    assert verified(changes)["sub"] == "kari"
+
+
+@pytest.mark.parametrize(
+    "changes",
+    [
+        {"aud": ["portal", "api"]},
+        {"azp": "another"},
+        {"at_hash": "another"},
+        {"iat": 300},
+        {"iat": -900},
+        {"nbf": 300},
+        {"exp": -300},
+        {"sub": 7},
+        {"amr": "mfa"},
+    ],
+    ids=str,
+)
+def test_refused(changes: dict[str, object]) -> None:
+    with pytest.raises(ProviderDenied):
+        verified(changes)

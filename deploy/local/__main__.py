@@ -1,60 +1,95 @@
-"""The commands behind the Makefile.
+"""The `entreprenorportalen` command, which the Makefile runs as `python3 -m deploy.local`.
 
-Start-up is standard library only, because `.venv` may not exist yet.
+Only the standard library is imported at first: in a checkout, `.venv` may not exist yet.
 """
 
 import argparse
 import os
 import sys
+import tomllib
 from collections.abc import Callable
 from dataclasses import replace
 from functools import partial
+from importlib import metadata
 
 from deploy.local.failure import CannotStart
-from deploy.local.paths import DataFolder
-from deploy.local.setup import prepare
+from deploy.local.paths import IN_CHECKOUT, ROOT, DataFolder
+from deploy.local.setup import Needs, prepare
 from deploy.local.speech import tell
 
+NAME = "entreprenorportalen"
 DEFAULT_PORT = 8000
 SANDBOX_DISTANCE = 25
-TAKE_OPTIONS = {
-    "test": "pytest",
-    "bench": "the measurements",
-    "proofs": "the proofs",
-    "fuzz": "generated requests",
-    "faults": "the tests with faults put into the code",
-    "manual-pictures": "the camera",
+ENVIRONMENT = f"""environment:
+  PORT          port of the portals (default {DEFAULT_PORT})
+  SANDBOX_PORT  port of the demo's phones and mailboxes (default PORT+{SANDBOX_DISTANCE})
+  DATA          data folder (default var)
+  BACKUPS       folder of backups, for backup and restore"""
+TEST_COMMANDS = {
+    "test": "run the unit, storage and architecture tests and the main job; or those named",
+    "test-system": "run the other tests, against whole instances and a browser",
+    "bench": "run the benchmarks",
+    "proofs": "run the reliability checks",
+    "fuzz": "send generated requests to the API",
+    "faults": "run mutation tests",
+    "manual-pictures": "retake the screenshots of the user manual",
 }
+"""Only in a checkout. Further arguments are passed on."""
+TOOL_COMMANDS = {
+    "check": "run the linters, the type checker and the import contracts",
+    "docs": "build the documentation site",
+    "audit": "look up published advisories for the locked packages",
+    "images": "build the container images and test them",
+}
+"""Only in a checkout."""
+
+
+def version() -> str:
+    """The version of this checkout or installed package."""
+    if IN_CHECKOUT:
+        return str(tomllib.loads((ROOT / "pyproject.toml").read_text())["project"]["version"])
+    return metadata.version(NAME)
 
 
 def arguments() -> argparse.ArgumentParser:
-    """The commands. PORT, SANDBOX_PORT, DATA and ONLY come from the environment."""
+    """The command line."""
     parser = argparse.ArgumentParser(
-        prog="python3 -m deploy.local", description="Run the portal on this machine."
+        prog="python3 -m deploy.local" if IN_CHECKOUT else NAME,
+        description="Run Entreprenørportalen on this machine.",
+        epilog=ENVIRONMENT,
+        formatter_class=argparse.RawDescriptionHelpFormatter,
     )
-    commands = parser.add_subparsers(dest="command", required=True)
-    up = commands.add_parser("up", help="run everything until Ctrl-C")
+    parser.add_argument("--version", action="version", version=f"{NAME} {version()}")
+    commands = parser.add_subparsers(dest="command", required=True, metavar="COMMAND")
+    up = commands.add_parser("up", help="run the portal, with demo data, until Ctrl-C")
     up.add_argument(
         "--only", default=os.environ.get("ONLY", ""), help="names of processes, separated by commas"
     )
     up.add_argument("--silent", action="store_true", help="print nothing; logs go to files as JSON")
     up.add_argument("--no-seed", action="store_true", help="without demo data")
-    commands.add_parser("down", help="stop the portal that runs in DATA")
+    commands.add_parser("down", help="stop the portal")
+    commands.add_parser("status", help="list the portal's processes")
     commands.add_parser(
-        "set-up", help="make a utility in what runs in DATA (--help says more)", add_help=False
+        "set-up", help="create a utility and its first administrator", add_help=False
     )
-    commands.add_parser("status", help="list the processes of the portal that runs in DATA")
-    follow = commands.add_parser("follow", help="tell the way of one case")
-    follow.add_argument("number", help="as in VA-2026-000001")
-    commands.add_parser("backup", help="save what runs in DATA to the folder BACKUPS")
-    restore = commands.add_parser("restore", help="bring a backup back to DATA")
-    restore.add_argument("name", nargs="?", default="", help="which one; the newest otherwise")
-    for name, meaning in TAKE_OPTIONS.items():
-        commands.add_parser(name, help=f"run {meaning} against a fresh instance, with any options")
-    commands.add_parser("audit", help="ask for published advisories for the locked packages")
-    commands.add_parser("images", help="build the images and try them out")
-    commands.add_parser("check", help="style, types, import rules and architecture tests")
+    follow = commands.add_parser("follow", help="trace a case from HTTP request to SMS")
+    follow.add_argument("number", help="a case number, such as VA-2026-000001")
+    commands.add_parser("backup", help="back up the running portal to the folder BACKUPS")
+    restore = commands.add_parser("restore", help="restore a backup; the portal must be stopped")
+    restore.add_argument("name", nargs="?", default="", help="the backup's name (default: newest)")
+    if IN_CHECKOUT:
+        for name, purpose in (TEST_COMMANDS | TOOL_COMMANDS).items():
+            commands.add_parser(name, help=purpose)
     return parser
+
+
+def needs_of(command: str, rest: list[str]) -> Needs:
+    """What must be installed for the command. Named tests may be of any kind."""
+    if command == "test" and not rest:
+        return "tests"
+    if command in (*TEST_COMMANDS, "images"):
+        return "system tests"
+    return "tools" if command == "check" else "run"
 
 
 def port_setting(name: str, default: int) -> int:
@@ -80,7 +115,11 @@ def run(chosen: argparse.Namespace, rest: list[str], data: DataFolder) -> int:
         from deploy.local.audit import audit
 
         return audit()
-    prepare(for_tests=chosen.command in (*TAKE_OPTIONS, "check", "images"))
+    if chosen.command == "docs":
+        from deploy.local.docs import build
+
+        return build()
+    prepare(needs_of(chosen.command, rest))
     return go_on(chosen, rest, data)
 
 
@@ -114,7 +153,7 @@ def main() -> int:
     try:
         parser = arguments()
         chosen, rest = parser.parse_known_args()
-        if rest and chosen.command not in (*TAKE_OPTIONS, "set-up"):
+        if rest and chosen.command not in (*TEST_COMMANDS, "set-up"):
             parser.error(f"unknown: {' '.join(rest)}")
         return run(chosen, rest, DataFolder.at(os.environ.get("DATA") or "var"))
     except CannotStart as obstacle:

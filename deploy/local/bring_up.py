@@ -4,8 +4,6 @@ is there.
 
 import asyncio
 import contextlib
-import os
-import sys
 from collections.abc import Coroutine
 from typing import Any
 
@@ -52,6 +50,7 @@ class BringUp:
         for process in self.processes:
             work[process.name] = self._process(process)
         self._done = {name: asyncio.Event() for name in work}
+        self.console.say(f"starting {len(work)} servers and processes")
         async with asyncio.TaskGroup() as group:
             for name, task in work.items():
                 group.create_task(self._mark(name, task))
@@ -61,6 +60,8 @@ class BringUp:
     async def _mark(self, name: str, work: Coroutine[Any, Any, None]) -> None:
         await work
         self._done[name].set()
+        done = sum(each.is_set() for each in self._done.values())
+        self.console.say(f"[{done}/{len(self._done)}] {name} is ready")
 
     async def _postgres(self) -> None:
         server = PostgresServer(
@@ -142,10 +143,3 @@ def plain_failures() -> Any:
         yield
     except BaseExceptionGroup as group:
         raise first_reason(group) from group
-
-
-def interpreter_is_ours() -> bool:
-    """True inside `.venv`; comparing folders, because the interpreter itself is a link to the
-    machine's.
-    """
-    return os.path.realpath(sys.prefix) == os.path.realpath(PYTHON.parents[1])

@@ -4,6 +4,7 @@ import ctypes.util
 import os
 import shutil
 import subprocess
+import sys
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from dataclasses import dataclass
@@ -11,8 +12,9 @@ from importlib.util import find_spec
 from pathlib import Path
 
 from deploy.local.failure import CannotStart
+from deploy.local.paths import ROOT
 from deploy.local.server_files import CLAMD, FONTS, LIBREOFFICE, RABBITMQ_SERVER, postgres_contrib
-from deploy.local.speech import tell
+from deploy.local.speech import long_step, tell
 
 STARTS_SERVICES = Path("/usr/sbin/policy-rc.d")
 DO_NOT_START = "#!/bin/sh\nexit 101\n"
@@ -96,36 +98,65 @@ def missing(packages: tuple[Package, ...]) -> list[str]:
     return [package.name for package in packages if not package.present()]
 
 
-def ensure(*, for_tests: bool) -> None:
-    """Install what is missing when we may; otherwise say in one sentence what it is."""
-    install(TO_RUN + (TO_TEST if for_tests else ()))
-    _try_to_install(OFFICE, "text documents and spreadsheets are downloaded, and not seen")
-    _try_to_install(LETTER_FONTS, "letters show a square for Arabic, Chinese and other scripts")
-    if for_tests:
+def ensure_for_tests(*, system: bool) -> None:
+    """Install what the tests use besides `TO_RUN`; `system` adds a browser and more servers."""
+    _install_optional()
+    if system:
+        install(TO_TEST)
         _try_to_install(S3_SERVER, "tests against a real S3 server are skipped")
         _try_to_install(PROMTOOL, "tests of alarms are skipped")
         _try_to_install(PROXY, "the test of the proxy is skipped")
+
+
+def install_optional_in_background(log: Path) -> None:
+    """Install LibreOffice and the letter fonts while the portal is already in use.
+
+    The installer has its own session, so Ctrl-C cannot leave dpkg half way.
+    """
+    if not missing(OFFICE + LETTER_FONTS):
+        return
+    if not _may_install():
+        _install_optional()  # only prints what is missing
+        return
+    tell(f"Installing LibreOffice and fonts in the background (optional); see {log}")
+    with log.open("ab") as output:
+        subprocess.Popen(
+            [sys.executable, "-m", __name__],
+            cwd=ROOT,
+            stdin=subprocess.DEVNULL,
+            stdout=output,
+            stderr=output,
+            start_new_session=True,
+        )
+
+
+def _install_optional() -> None:
+    _try_to_install(OFFICE, "text documents and spreadsheets have no preview")
+    _try_to_install(LETTER_FONTS, "letters show a square for Arabic, Chinese and other scripts")
 
 
 def _try_to_install(packages: tuple[Package, ...], until_then: str) -> None:
     try:
         install(packages)
     except CannotStart as problem:
-        tell(f"{problem} Until then {until_then}.")
+        tell(f"Optional: {problem}\n  Until then {until_then}.")
+
+
+def _may_install() -> bool:
+    return os.geteuid() == 0 and shutil.which("apt-get") is not None
 
 
 def install(packages: tuple[Package, ...]) -> None:
-    """Those that are missing. Raises CannotStart where we may not."""
+    """Install those that are missing. Without root, raises CannotStart with the command."""
     absent = missing(packages)
     if not absent:
         return
     command = f"apt-get update && apt-get install -y {' '.join(absent)}"
-    if os.geteuid() != 0 or shutil.which("apt-get") is None:
+    if not _may_install():
         raise CannotStart(
             f"These Debian packages are missing: {', '.join(absent)}. As root: {command}"
         )
-    tell(f"Installing from Debian: {', '.join(absent)}")
-    with _system_services_off():
+    with long_step(f"Installing from Debian: {', '.join(absent)}"), _system_services_off():
         _apt("update")
         _apt("install", "-y", "--no-install-recommends", *absent)
     still = missing(packages)
@@ -137,7 +168,7 @@ def install(packages: tuple[Package, ...]) -> None:
 
 def _apt(*arguments: str) -> None:
     done = subprocess.run(
-        ["apt-get", "-q", *arguments],
+        ["apt-get", "-q", "-o", "DPkg::Lock::Timeout=600", *arguments],
         env={**os.environ, "DEBIAN_FRONTEND": "noninteractive"},
         capture_output=True,
         text=True,
@@ -162,3 +193,7 @@ def _system_services_off() -> Iterator[None]:
         yield
     finally:
         STARTS_SERVICES.unlink(missing_ok=True)
+
+
+if __name__ == "__main__":
+    _install_optional()

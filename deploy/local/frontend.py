@@ -12,7 +12,7 @@ from pathlib import Path
 
 from deploy.local.failure import CannotStart
 from deploy.local.paths import ROOT
-from deploy.local.speech import tell
+from deploy.local.speech import long_step
 
 SHARED = ROOT / "gateway/portals/shared"
 PACKAGES = (ROOT / "package.json", ROOT / "package-lock.json")
@@ -35,8 +35,8 @@ def _ensure_made(name: str, sources: Sequence[Path], step: Sequence[str], doing:
         fcntl.flock(lock, fcntl.LOCK_EX)
         if not stamp.exists() or stamp.read_text() != mark:
             stamp.unlink(missing_ok=True)
-            tell(doing)
-            _run(step)
+            with long_step(doing):
+                _run(step)
             stamp.write_text(mark)
 
 

@@ -20,18 +20,21 @@ class Console:
 
     def __init__(self, *, silent: bool = False, colour: bool | None = None) -> None:
         self.silent = silent
+        self.is_starting = False
+        """While true, only progress is printed; the processes' lines go to their log files."""
         self.colour = (
             sys.stdout.isatty() and "NO_COLOR" not in os.environ if colour is None else colour
         )
 
     def line(self, name: str, text: str) -> None:
-        """One line that a process wrote."""
-        if not self.silent:
+        """Print a line that a process wrote, unless the instance is still starting."""
+        if not self.silent and not self.is_starting:
             tell(f"{self._prefix(name)} {text}")
 
     def say(self, text: str) -> None:
-        """One line of our own."""
-        self.line(OURS, text)
+        """Print a line of the supervisor's own."""
+        if not self.silent:
+            tell(f"{self._prefix(OURS)} {text}")
 
     def block(self, text: str) -> None:
         """Several lines without a prefix, so that addresses can be clicked and copied."""

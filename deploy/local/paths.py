@@ -1,12 +1,17 @@
-"""Where things are: the source tree and the folder of one running instance."""
+"""Paths: the source tree or installed package, and the data folder of one instance."""
 
 import os
+import sys
 from dataclasses import dataclass
 from pathlib import Path
 
 ROOT = Path(__file__).resolve().parents[2]
+"""The checkout, or `site-packages` when installed from a wheel."""
+IN_CHECKOUT = (ROOT / "requirements.lock").exists()
+COMMAND = "make" if IN_CHECKOUT else "entreprenorportalen"
+"""What the user types before `up` and `down`, for messages."""
 VENV = ROOT / ".venv"
-PYTHON = VENV / "bin" / "python"
+PYTHON = VENV / "bin" / "python" if IN_CHECKOUT else Path(sys.executable)
 
 OTHERS_MAY_PASS = 0o711
 OURS_ALONE = 0o700
@@ -23,10 +28,8 @@ class DataFolder:
 
     @classmethod
     def at(cls, place: str | Path) -> "DataFolder":
-        """The folder at `place`; a relative place counts from the source tree, wherever the command
-        was typed.
-        """
-        return cls(Path(os.path.normpath(ROOT / place)))
+        """A relative place counts from the checkout, or else from the current directory."""
+        return cls(Path(os.path.normpath((ROOT if IN_CHECKOUT else Path.cwd()) / place)))
 
     @property
     def logs(self) -> Path:

@@ -10,7 +10,7 @@ from collections.abc import Iterator
 from pathlib import Path
 
 from deploy.local.failure import CannotStart
-from deploy.local.paths import DataFolder, write_private
+from deploy.local.paths import COMMAND, DataFolder, write_private
 
 LONGEST_STOP = 90.0
 
@@ -22,7 +22,7 @@ def only_one(data: DataFolder) -> Iterator[None]:
     try:
         if not _lock(descriptor):
             raise CannotStart(
-                f"The portal is already running in {data.root}: `make down` stops it,"
+                f"The portal is already running in {data.root}: `{COMMAND} down` stops it,"
                 " DATA=<folder> starts another."
             )
         write_private(data.supervisor, json.dumps({"pid": os.getpid(), "born": _born(os.getpid())}))

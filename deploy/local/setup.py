@@ -2,21 +2,28 @@
 
 import os
 import sys
+from typing import Literal
 
 from deploy.local import debian, frontend, venv
-from deploy.local.paths import PYTHON, ROOT, VENV
+from deploy.local.paths import IN_CHECKOUT, PYTHON, ROOT, VENV
+
+Needs = Literal["run", "tools", "tests", "system tests"]
+"""Each includes those before it. `tools` are the linters and other development packages."""
 
 
-def prepare(*, for_tests: bool) -> None:
-    """Install what is missing; instant when nothing is.
+def prepare(needs: Needs) -> None:
+    """Install what is missing. In a checkout, continue in `.venv`.
 
-    Ends by going on in `.venv` if we are not there yet.
+    An installed package already has its Python packages and its front end.
     """
-    debian.ensure(for_tests=for_tests)
-    venv.ensure(for_tests=for_tests)
-    frontend.ensure()
-    os.chdir(ROOT)
-    go_on_as("deploy.local")
+    debian.install(debian.TO_RUN)
+    if needs in ("tests", "system tests"):
+        debian.ensure_for_tests(system=needs == "system tests")
+    if IN_CHECKOUT:
+        venv.ensure(for_tests=needs != "run")
+        frontend.ensure()
+        os.chdir(ROOT)
+        go_on_as("deploy.local")
 
 
 def go_on_as(module: str) -> None:

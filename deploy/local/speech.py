@@ -1,6 +1,31 @@
-"""Words for the person at the keyboard. The one place that prints."""
+"""Terminal output of the commands. The only module that prints."""
+
+import threading
+import time
+from collections.abc import Iterator
+from contextlib import contextmanager
+
+REPORT_SECONDS = 15.0
 
 
 def tell(text: str) -> None:
-    """Print at once, also into a pipe."""
+    """Print and flush, also into a pipe."""
     print(text, flush=True)  # noqa: T201 - this is a command; its output is for people
+
+
+@contextmanager
+def long_step(title: str) -> Iterator[None]:
+    """Print the title, and the elapsed time at intervals until the block ends."""
+    began, ended = time.monotonic(), threading.Event()
+
+    def report() -> None:
+        while not ended.wait(REPORT_SECONDS):
+            tell(f"  still working ({time.monotonic() - began:.0f} s)")
+
+    tell(title)
+    threading.Thread(target=report, daemon=True).start()
+    try:
+        yield
+    finally:
+        ended.set()
+    tell(f"  done ({time.monotonic() - began:.0f} s)")

@@ -1,16 +1,24 @@
 """All processes of one instance: who they are, how they do, and the order in which they end."""
 
 import asyncio
+import time
+from collections.abc import Awaitable
 from dataclasses import asdict, dataclass
 from pathlib import Path
+from typing import TypeVar
 
 from deploy.local.child import Child, Launch
 from deploy.local.failure import CannotStart
 from deploy.local.logs import Console, last_lines
 from deploy.local.probes import Probe
+from deploy.local.progress import is_working
+from deploy.local.speech import REPORT_SECONDS
 
 LOOK_AGAIN = 0.1
 FRUITLESS_STARTS = 4
+LONGEST_WAIT = 30 * 60.0
+"""Seconds after which a process that is busy but never ready counts as stuck."""
+T = TypeVar("T")
 
 
 @dataclass(frozen=True)
@@ -43,31 +51,36 @@ class Supervisor:
         return child
 
     async def run_ready(self, launch: Launch, within: float) -> None:
-        """Start a process and wait until its probe says yes.
+        """Start a process and wait until its probe succeeds.
 
-        Refuses with the end of its log when it keeps dying or takes longer than `within` seconds.
+        Raises CannotStart, with the end of its log, when it keeps dying or the start stalls.
         """
         child = await self.run(launch)
-        if launch.ready is None:
-            return
-        try:
-            async with asyncio.timeout(within):
-                await self._until(launch.ready, child)
-        except TimeoutError:
-            raise CannotStart(
-                self._complaint(child, f"was not ready within {within:.0f} s")
-            ) from None
+        if launch.ready is not None:
+            await self._wait(self._until(launch.ready, child), child, within, "was not ready")
 
     async def run_task(self, launch: Launch, within: float) -> None:
-        """Run a process that does one thing and ends; anything but status 0 refuses."""
+        """Run a process to its end. Raises CannotStart when it fails or stalls."""
         task = Child(launch, self.logs, self.console)
-        try:
-            async with asyncio.timeout(within):
-                status = await task.run_once()
-        except TimeoutError:
-            raise CannotStart(self._complaint(task, f"did not end within {within:.0f} s")) from None
+        status = await self._wait(task.run_once(), task, within, "did not end")
         if status != 0:
             raise CannotStart(self._complaint(task, f"failed (status {status})"))
+
+    async def _wait(self, work: Awaitable[T], child: Child, within: float, problem: str) -> T:
+        """Wait `within` seconds, and after that for as long as the instance is working."""
+        began, task = time.monotonic(), asyncio.ensure_future(work)
+        try:
+            while not (await asyncio.wait([task], timeout=min(within, REPORT_SECONDS)))[0]:
+                waited = time.monotonic() - began
+                if waited >= within and (waited > LONGEST_WAIT or not await is_working()):
+                    if task.done():
+                        break
+                    raise CannotStart(self._complaint(child, f"{problem} within {waited:.0f} s"))
+                self.console.say(f"waiting for {child.name} ({waited:.0f} s)")
+        finally:
+            task.cancel()
+            await asyncio.wait([task])
+        return task.result()
 
     def status(self) -> list[ChildStatus]:
         """Every process, in the order of start."""

@@ -23,7 +23,6 @@ from deploy.local.homes import remove_moved
 from deploy.local.paths import OTHERS_MAY_PASS, PYTHON, ROOT, DataFolder
 from deploy.local.ports import assign
 
-LONGEST_START = 240.0
 LONGEST_STOP = 90.0
 LOOK_AGAIN = 0.05
 
@@ -105,14 +104,11 @@ class Testbed:
             # Ctrl-C reaches only us; we stop it when the tests have ended.
             start_new_session=True,
         )
-        deadline = time.monotonic() + LONGEST_START
         while not self.data.ready.exists():
             if self._supervisor.poll() is not None:
                 raise CannotStart(
                     f"The test bed could not start. {(self._supervisor.communicate()[1]).strip()}"
                 )
-            if time.monotonic() > deadline:
-                raise CannotStart(f"The test bed was not ready within {LONGEST_START:.0f} s.")
             time.sleep(LOOK_AGAIN)
 
     def stop(self) -> None:

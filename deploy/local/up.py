@@ -9,6 +9,7 @@ from collections.abc import Coroutine
 from dataclasses import dataclass
 from typing import Any
 
+from deploy.local import debian
 from deploy.local.bring_up import BringUp, plain_failures
 from deploy.local.control_server import ControlServer
 from deploy.local.description import describe
@@ -88,12 +89,16 @@ async def _run(options: Options, console: Console) -> None:
     asked_to_stop = _on_signals(supervisor, console)
     ready = options.data.ready
     ready.unlink(missing_ok=True)
+    console.is_starting = True
     try:
         async with ControlServer(supervisor).listening(options.data):
             bring_up = BringUp(instance, supervisor, console, options.only)
             if await _unless(asked_to_stop, bring_up.everything(seed=options.seed)):
                 write_private(ready, f"{time.monotonic() - began:.1f}\n")
                 console.block(ready_block(instance, bring_up.processes, time.monotonic() - began))
+                console.is_starting = False
+                if not options.silent:
+                    debian.install_optional_in_background(options.data.logs / "apt.log")
                 await asked_to_stop.wait()
     finally:
         ready.unlink(missing_ok=True)

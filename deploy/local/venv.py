@@ -12,7 +12,7 @@ from pathlib import Path
 
 from deploy.local.failure import CannotStart
 from deploy.local.paths import PYTHON, ROOT, VENV
-from deploy.local.speech import tell
+from deploy.local.speech import long_step, tell
 
 LOCK_TO_RUN = ROOT / "requirements.lock"
 LOCK_TO_TEST = ROOT / "requirements-dev.lock"
@@ -61,7 +61,7 @@ def _install(lock: Path) -> None:
             "The virtual environment could not be made",
         )
     STAMP.unlink(missing_ok=True)
-    tell(f"Installing Python packages from {lock.name}")
+    mark = digest(lock)
     pip = [
         str(PYTHON),
         "-m",
@@ -71,8 +71,9 @@ def _install(lock: Path) -> None:
         "--disable-pip-version-check",
         "--no-input",
     ]
-    _run([*pip, "--require-hashes", "-r", str(lock)], "The Python packages could not be installed")
-    STAMP.write_text(json.dumps({lock.name: digest(lock)}))
+    with long_step(f"Installing Python packages from {lock.name}"):
+        _run([*pip, "--require-hashes", "-r", str(lock)], "Python packages could not be installed")
+    STAMP.write_text(json.dumps({lock.name: mark}))
 
 
 def _run(command: list[str], obstacle: str) -> None:

@@ -4,11 +4,14 @@ The names are looked up when first used: `transport.run` must patch the standard
 anything of nameko is imported, and importing a module imports its package first.
 """
 
+import warnings
 from typing import TYPE_CHECKING, Any
 
 if TYPE_CHECKING:
     from services.chassis.transport.entrypoints import expose, listen, pump, sweep
     from services.chassis.transport.unit_of_work import UnitOfWork
+
+warnings.filterwarnings("ignore", message=r"\s*Eventlet is deprecated")  # decision 0001
 
 __all__ = ["UnitOfWork", "expose", "listen", "pump", "sweep"]
 

@@ -14,7 +14,8 @@ from services.chassis.transport.specs import ListenerSpec
 
 log = logger(__name__)
 
-CONNECTION_ATTEMPTS, SECONDS_BETWEEN_ATTEMPTS = 300, 0.3
+CONNECTION_ATTEMPTS, SECONDS_BETWEEN_ATTEMPTS = 6000, 0.3
+"""Half an hour: the broker starts at the same time, and slowly on a busy machine."""
 UNHEARD = "unheard"
 """Keeps nothing. What only gateways hear has a way here, as a relay does not get past an event that
 has none, and no gateway may be there."""

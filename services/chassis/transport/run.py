@@ -2,11 +2,7 @@
 
 from __future__ import annotations
 
-import warnings
-
-warnings.filterwarnings("ignore", message=r"\s*Eventlet is deprecated")  # decision 0001
-
-import eventlet  # noqa: E402 - the filter comes first
+import eventlet
 
 eventlet.monkey_patch()
 

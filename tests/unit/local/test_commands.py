@@ -6,8 +6,8 @@ from pathlib import Path
 
 import pytest
 
-from deploy.local import debian, venv
-from deploy.local.__main__ import port_setting
+from deploy.local import debian, setup, venv
+from deploy.local.__main__ import needs_of, port_setting
 from deploy.local.failure import CannotStart
 from deploy.local.homes import others_may_pass
 from deploy.local.paths import DataFolder
@@ -23,35 +23,50 @@ def test_a_missing_package_is_named_to_whom_may_not_install_it(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
     monkeypatch.setattr(os, "geteuid", lambda: 1000)
-    monkeypatch.setattr(
-        debian,
-        "TO_RUN",
-        (debian.Package("there", lambda: True), debian.Package("gone", lambda: False)),
-    )
+    packages = (debian.Package("there", lambda: True), debian.Package("gone", lambda: False))
     with pytest.raises(CannotStart, match=r"missing: gone\. As root: apt-get update"):
-        debian.ensure(for_tests=False)
+        debian.install(packages)
 
 
-def test_nothing_is_said_when_all_packages_are_there(monkeypatch: pytest.MonkeyPatch) -> None:
-    for packages in ("TO_RUN", "OFFICE", "LETTER_FONTS"):
-        monkeypatch.setattr(debian, packages, (debian.Package("there", lambda: True),))
-    debian.ensure(for_tests=False)
+@pytest.fixture
+def installed(monkeypatch: pytest.MonkeyPatch) -> list[debian.Package]:
+    """The Debian packages that preparing a command asks for."""
+    asked: list[debian.Package] = []
+    monkeypatch.setattr(debian, "install", asked.extend)
+    monkeypatch.setattr(setup, "IN_CHECKOUT", False)
+    return asked
 
 
-def test_tests_go_on_without_an_s3_server_and_say_so(
-    monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
+@pytest.mark.parametrize(
+    ("command", "rest", "office", "browser"),
+    [
+        ("up", [], False, False),
+        ("test", [], True, False),
+        ("test", ["tests/browser"], True, True),
+        ("test-system", [], True, True),
+    ],
+)
+def test_a_command_waits_only_for_the_packages_it_needs(
+    installed: list[debian.Package], command: str, rest: list[str], office: bool, browser: bool
+) -> None:
+    setup.prepare(needs_of(command, rest))
+
+    assert set(debian.TO_RUN) <= set(installed)
+    assert (debian.OFFICE[0] in installed) == office
+    assert (debian.TO_TEST[0] in installed) == (debian.S3_SERVER[0] in installed) == browser
+
+
+def test_without_root_a_missing_optional_package_is_only_reported(
+    monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str], tmp_path: Path
 ) -> None:
     monkeypatch.setattr(os, "geteuid", lambda: 1000)
-    for packages in ("TO_RUN", "TO_TEST"):
-        monkeypatch.setattr(debian, packages, ())
     monkeypatch.setattr(debian, "OFFICE", (debian.Package("soffice", lambda: False),))
-    monkeypatch.setattr(debian, "S3_SERVER", (debian.Package("radosgw", lambda: False),))
-    debian.ensure(for_tests=True)
+
+    debian.install_optional_in_background(tmp_path / "apt.log")
+
     said = capsys.readouterr().out
     assert "missing: soffice" in said
-    assert "Until then text documents and spreadsheets are downloaded" in said
-    assert "missing: radosgw" in said
-    assert "tests against a real S3 server are skipped" in said
+    assert "Until then text documents and spreadsheets have no preview" in said
 
 
 @pytest.fixture

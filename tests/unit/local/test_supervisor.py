@@ -183,6 +183,21 @@ def test_a_failed_task_tells_its_last_words(supervise: Callable[[Story], None]) 
     supervise(story)
 
 
+def test_a_process_that_is_working_gets_more_time(
+    supervise: Callable[[Story], None], tmp_path: Path
+) -> None:
+    """It spins until the file exists, which is after the supervisor has first looked at it."""
+    go_on = tmp_path / "go-on"
+    spinning = launch(f"import os\nwhile not os.path.exists({str(go_on)!r}): pass")
+
+    async def story(supervisor: Supervisor) -> None:
+        supervisor.console.say = lambda _waiting: go_on.touch()
+        await supervisor.run_task(spinning, within=0.1)
+
+    supervise(story)
+    assert go_on.exists()
+
+
 def test_an_unknown_process_is_refused(
     supervise: Callable[[Story], None], data: DataFolder
 ) -> None:

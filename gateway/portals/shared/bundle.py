@@ -8,7 +8,9 @@ from pathlib import Path
 Sources = Mapping[str, bytes]
 
 ROOT = Path(__file__).resolve().parents[3]
-PACKAGES = ROOT / "node_modules"
+VENDOR = Path(__file__).parent / "vendor"
+"""The part of `node_modules` that a wheel or sdist carries (`deploy/build_hook.py`)."""
+PACKAGES = VENDOR if VENDOR.exists() else ROOT / "node_modules"
 OWN = Path(__file__).parent / "static"
 THEME = "@digdir/designsystemet-theme/brand/digdir.css"
 COMPONENTS = "@digdir/designsystemet-css/dist/src"

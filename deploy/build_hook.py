@@ -1,0 +1,45 @@
+"""Hatch build hook: put the built front end into the wheel and the sdist.
+
+Building from a checkout needs Node.js; building from an sdist does not.
+"""
+
+import sys
+from pathlib import Path
+from typing import Any
+
+from hatchling.builders.hooks.plugin.interface import BuildHookInterface
+
+VENDOR = "gateway/portals/shared/vendor"
+SERVED = (
+    ".bundled/*",
+    "htmx.org/dist/htmx.min.js",
+    "@digdir/designsystemet-css/dist/src/*.css",
+    "@digdir/designsystemet-theme/brand/digdir.css",
+    "@fontsource-variable/inter/files/inter-latin*-wght-normal.woff2",
+    "@navikt/aksel-icons/dist/svg/*.svg",
+)
+"""What `gateway/portals/shared/bundle.py` reads from `node_modules`."""
+SHIPPED_PACKAGES = (
+    *("htmx.org", "@digdir/*", "@fontsource-variable/*", "@navikt/*", "ol", "rbush", "quickselect"),
+    *("prosemirror-*", "orderedmap", "rope-sequence", "w3c-keyname"),
+    *("markdown-it", "entities", "linkify-it", "mdurl", "punycode.js", "uc.micro"),
+)
+"""Served or bundled, so their licences are included."""
+
+
+class FrontEndHook(BuildHookInterface[Any]):
+    """Hatch finds this class through `pyproject.toml`."""
+
+    def initialize(self, version: str, build_data: dict[str, Any]) -> None:
+        """Build the front end unless it is there, and include it."""
+        root = Path(self.root)
+        if (root / VENDOR).exists() or version == "editable":
+            return
+        sys.path.insert(0, self.root)
+        from deploy.local import frontend
+
+        frontend.ensure()
+        packages = root / "node_modules"
+        for pattern in (*SERVED, *(f"{name}/LICEN[CS]E*" for name in SHIPPED_PACKAGES)):
+            for file in packages.glob(pattern):
+                build_data["force_include"][str(file)] = f"{VENDOR}/{file.relative_to(packages)}"

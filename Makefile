@@ -1,44 +1,50 @@
-# The commands of the portal. `make up` and `make test` set up all they need.
-# Settings from the environment: PORT, SANDBOX_PORT, DATA (folder of an instance), ONLY (names of processes), AMQP_URI, BACKUPS.
+# The commands of a checkout. Each installs what it needs.
+# Environment: PORT, SANDBOX_PORT, DATA (data folder), ONLY (names of processes), AMQP_URI, BACKUPS.
 
 LOCAL = python3 -m deploy.local
 
-.PHONY: up down set-up status follow backup restore test check audit bench proofs fuzz faults browsers images manual-pictures
+.PHONY: up down set-up status follow backup restore test test-system check docs audit bench proofs fuzz faults browsers images manual-pictures
 
 up:  ## run everything with demo data until Ctrl-C; ARGS=--no-seed for an empty portal
 	@exec $(LOCAL) up $(ARGS)
 
-down:  ## stop what runs in DATA
+down:  ## stop the portal that runs in DATA
 	@$(LOCAL) down
 
-set-up:  ## a utility in what runs in DATA, and its first administrator; ARGS=--help
+set-up:  ## create a utility and its first administrator; ARGS=--help
 	@$(LOCAL) set-up $(ARGS)
 
-status:  ## list the processes of what runs in DATA
+status:  ## list the portal's processes
 	@$(LOCAL) status
 
-follow:  ## the way of one case, from each request to the SMS; CASE=VA-2026-000001
+follow:  ## trace a case from HTTP request to SMS; CASE=VA-2026-000001
 	@$(LOCAL) follow $(CASE)
 
-backup:  ## save what runs in DATA to the folder BACKUPS
+backup:  ## back up the running portal to the folder BACKUPS
 	@$(LOCAL) backup
 
-restore:  ## bring it back to DATA, where nothing may run; ARGS=2026-12-23T010000 for an older one
+restore:  ## restore the newest backup while the portal is stopped; ARGS=2026-12-23T010000 for an older one
 	@$(LOCAL) restore $(ARGS)
 
-test:  ## the whole suite against a fresh instance; ARGS="tests/unit -k x" for a part
+test:  ## unit, storage and architecture tests, and the main job over the API; ARGS="tests/browser -k x" runs any test
 	@$(LOCAL) test $(ARGS)
 
-check:  ## style, types, import rules, architecture tests
+test-system:  ## the other tests: whole instances, a browser, outside servers
+	@$(LOCAL) test-system $(ARGS)
+
+check:  ## ruff, mypy, the JavaScript linter, import contracts, architecture tests
 	@$(LOCAL) check
+
+docs:  ## build the documentation site in var/site
+	@$(LOCAL) docs
 
 audit:  ## published advisories for the locked packages
 	@$(LOCAL) audit
 
-bench:  ## measure, and write the results
+bench:  ## run the benchmarks
 	@$(LOCAL) bench $(ARGS)
 
-proofs:  ## break things on purpose and compare the ledgers
+proofs:  ## run the reliability checks
 	@$(LOCAL) proofs $(ARGS)
 
 manual-pictures:  ## take the manual's pictures of screens anew, from a demo of its own

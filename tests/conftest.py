@@ -25,6 +25,8 @@ settings.load_profile("any machine")
 """How long a generated case takes says how busy the machine is, and nothing of the code."""
 ONE_S3_SERVER = ("tests/unit/chassis/objects/", "tests/storage/documents/test_moving_files.py")
 """Tests that share a server, which takes some seconds to start."""
+SYSTEM_FIXTURES = frozenset({"bed", "browser", "s3_server"})
+"""A test that uses one of these is a system test, marked or not."""
 FIRST = ("tests/browser/", "tests/journeys/", "tests/wire/", "tests/proofs/")
 """The longest, which use a whole system."""
 BREAK_PARTS = (
@@ -46,6 +48,16 @@ def bed() -> Iterator[Description]:
         yield Description.read()
         return
     with Testbed() as system:
+        yield system.here
+
+
+@pytest.fixture(scope="session")
+def database_server() -> Iterator[Description]:
+    """An instance of which only PostgreSQL runs, or the one that TESTBED names."""
+    if VARIABLE in os.environ:
+        yield Description.read()
+        return
+    with Testbed(only=("postgres",)) as system:
         yield system.here
 
 
@@ -91,6 +103,7 @@ def pytest_collection_finish() -> None:
     garbage.freeze_what_is_loaded()
 
 
+@pytest.hookimpl(tryfirst=True)  # before `-m` selects by marker
 def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
     """The longest first, so that nobody waits for them in the end; what breaks parts after those
     that want the system whole.
@@ -101,4 +114,7 @@ def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
         broken = BREAK_PARTS.index(file) + 1 if file in BREAK_PARTS else 0
         return not file.startswith(FIRST), broken
 
+    for item in items:
+        if SYSTEM_FIXTURES.intersection(getattr(item, "fixturenames", ())):
+            item.add_marker(pytest.mark.system)
     items.sort(key=place)

@@ -1,6 +1,4 @@
-"""`make test`, `make bench`, `make proofs`, `make fuzz`, `make faults`, `make check`, `make set-up`
-and the status list.
-"""
+"""The test and check commands, `set-up` and `status`."""
 
 import json
 import os
@@ -10,24 +8,26 @@ from pathlib import Path
 from deploy.local.control import Control
 from deploy.local.description import VARIABLE
 from deploy.local.failure import CannotStart
-from deploy.local.paths import PYTHON, ROOT, DataFolder
+from deploy.local.paths import COMMAND, PYTHON, ROOT, DataFolder
 from deploy.local.speech import tell
 from deploy.local.testbed import Testbed
 
 PYTEST = ("-m", "pytest", "-p", "no:pytest_nameko")
 COMMANDS = {
     "test": PYTEST,
+    "test-system": PYTEST,
     "proofs": ("-m", "tests.proofs"),
     "manual-pictures": (*PYTEST, "tests/browser/manual_pictures.py"),
     "bench": ("-m", "tests.bench"),
     "fuzz": ("-m", "tests.fuzz"),
     "faults": ("-m", "tests.faults"),
 }
+TIERS = {"test": "not system or main_job", "test-system": "system and not main_job"}
+"""Marker expressions; every test is in exactly one. `make test` with arguments selects from all."""
 NEED_A_SYSTEM = ("bench", "fuzz")
 """The others run tests, and each process of tests starts a system when one asks for it."""
-SIDE_BY_SIDE = ("-n", "2", "--dist", "loadscope", "--no-loadscope-reorder", "--durations", "40")
-"""The whole suite in two processes, each with a system of its own; tests/conftest.py says who takes
-what. It ends with the slowest tests, so that they are seen before the suite has become slow."""
+SIDE_BY_SIDE = ("-n", "2", "--dist", "loadscope", "--no-loadscope-reorder", "--durations", "15")
+"""Two processes, each with its own instance; tests/conftest.py distributes the files."""
 
 PROGRAMS = PYTHON.parent
 CHECKS: tuple[tuple[str | Path, ...], ...] = (
@@ -35,6 +35,7 @@ CHECKS: tuple[tuple[str | Path, ...], ...] = (
     (PROGRAMS / "ruff", "format", "--check", "."),
     (PROGRAMS / "mypy", "--strict", "services", "gateway", "deploy"),
     (PROGRAMS / "lint-imports",),
+    ("npm", "run", "--silent", "lint"),
     (PROGRAMS / "pytest", "-p", "no:pytest_nameko", "-q", "tests/architecture"),
 )
 
@@ -42,8 +43,8 @@ CHECKS: tuple[tuple[str | Path, ...], ...] = (
 def run_tests(command: str, rest: list[str]) -> int:
     """Run against fresh instances; gives back the command's own exit status."""
     arguments = [str(PYTHON), *COMMANDS[command], *rest]
-    if command == "test" and not rest:
-        arguments += SIDE_BY_SIDE
+    if command == "test-system" or (command == "test" and not rest):
+        arguments += ["-m", TIERS[command], *(() if rest else SIDE_BY_SIDE)]
     # Both processes must collect the same tests in the same order, sets included.
     environment = {**os.environ, "PYTHONHASHSEED": "0"}
     environment.pop(VARIABLE, None)
@@ -65,7 +66,7 @@ def check() -> int:
 def set_up(data: DataFolder, rest: list[str]) -> int:
     """Make a utility in what runs in the folder, as a site does in identity's container."""
     if not data.environment.exists():
-        raise CannotStart(f"Nothing was ever started in {data.root}: run `make up` first.")
+        raise CannotStart(f"Nothing was ever started in {data.root}: run `{COMMAND} up` first.")
     environment = json.loads(data.environment.read_text())["identity"]
     command = [str(PYTHON), "-m", "services.identity.set_up", *rest]
     return subprocess.run(command, cwd=ROOT, env=environment, check=False).returncode

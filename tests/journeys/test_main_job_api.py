@@ -18,7 +18,7 @@ from tests.journeys.visitor import PASSWORD, Visitor
 from tests.support.inputs import INPUTS
 from tests.support.waiting import until
 
-pytestmark = pytest.mark.system
+pytestmark = [pytest.mark.system, pytest.mark.main_job]
 Staff = Callable[[str], Visitor]
 
 

@@ -80,10 +80,10 @@ def forget_settings(url: str = "") -> None:
 
 
 @pytest.fixture(scope="session")
-def databases(bed: Description) -> Iterator[Databases]:
+def databases(database_server: Description) -> Iterator[Databases]:
     """Dropped when the test process ends."""
     with ExitStack() as stack:
-        yield Databases(bed, stack)
+        yield Databases(database_server, stack)
 
 
 @pytest.fixture

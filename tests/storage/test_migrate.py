@@ -19,9 +19,9 @@ from tests.support.databases import fresh_database
     ],
 )
 def test_it_is_current_at_the_last_step_of_both_branches_alone(
-    bed: Description, change: str
+    database_server: Description, change: str
 ) -> None:
-    with fresh_database(bed.superuser_url, "notify", "storage_migrate") as url:
+    with fresh_database(database_server.superuser_url, "notify", "storage_migrate") as url:
         assert is_current("notify", url)
         engine = create_engine(url)
         with engine.begin() as connection:

@@ -121,6 +121,7 @@ def checked(name: str, case: Case) -> dict[str, Any]:
     }
 
 
+@pytest.mark.system
 def test_every_alarm_sounds_in_time_and_not_before(tmp_path: Path) -> None:
     if shutil.which("promtool") is None:
         pytest.skip("Debian's prometheus is not installed")

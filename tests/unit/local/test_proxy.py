@@ -16,7 +16,10 @@ from deploy.local.ports import assign
 from services.notify.lifeline.fallback import fallback_document
 from tests.support.waiting import until
 
-pytestmark = pytest.mark.skipif(not shutil.which("caddy"), reason="Debian's caddy is missing")
+pytestmark = [
+    pytest.mark.system,
+    pytest.mark.skipif(not shutil.which("caddy"), reason="Debian's caddy is missing"),
+]
 DIALS = fallback_document(["+4799900001"])
 
 

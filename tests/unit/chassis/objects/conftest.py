@@ -11,7 +11,7 @@ from services.chassis.objects import ObjectStore, store_from
 from tests.support.s3_server import S3Server
 
 
-@pytest.fixture(params=["folder", "s3", "moving"])
+@pytest.fixture(params=["folder", pytest.param("s3", marks=pytest.mark.system), "moving"])
 def store(request: pytest.FixtureRequest, tmp_path: Path) -> ObjectStore:
     """A store that is empty under `prefix`."""
     if request.param == "s3":

@@ -20,9 +20,10 @@ from services.chassis import garbage
 from tests.support.logs import trouble_since
 from tests.support.s3_server import S3Server
 
-settings.register_profile("any machine", deadline=None)
-settings.load_profile("any machine")
-"""How long a generated case takes says how busy the machine is, and nothing of the code."""
+settings.register_profile("suite", deadline=None, derandomize=True)
+settings.register_profile("proofs", deadline=None, derandomize=False)  # obeys --hypothesis-seed
+settings.load_profile("suite")
+"""Every run tries the same examples. No deadline, because it would measure the machine's load."""
 ONE_S3_SERVER = ("tests/unit/chassis/objects/", "tests/storage/documents/test_moving_files.py")
 """Tests that share a server, which takes some seconds to start."""
 SYSTEM_FIXTURES = frozenset({"bed", "browser", "s3_server"})

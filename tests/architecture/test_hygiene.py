@@ -18,6 +18,8 @@ LOCKS = ("requirements.lock", "requirements-dev.lock", "package-lock.json", ".np
 OWN_CLOCKS = ("services/chassis/clock.py",)
 """deploy/ is not looked at: the sandbox is the outside world with its own clock, and the supervisor
 waits in real time. tests/ neither: they compare with the world's."""
+MAY_BE_RANDOM = ("tests/bench", "tests/support/s3_server.py")
+"""Queue names and row ids in benchmarks, and the credentials of a real server."""
 HOLDS_VIOLATIONS = "tests/architecture/test_hygiene.py"
 
 
@@ -66,6 +68,27 @@ def test_a_clock_read_is_found(code: str) -> None:
 def test_the_house_clock_is_none() -> None:
     code = "from services.chassis import clock\nat = clock.now()\nday = clock.today()"
     assert hygiene.clock_reads(planted(code)) == []
+
+
+def test_test_data_is_seeded() -> None:
+    own = [source for source in python("tests") if not source.under(*MAY_BE_RANDOM)]
+    none_of(line for source in own for line in hygiene.unseeded(source))
+
+
+@pytest.mark.parametrize(
+    "code",
+    [
+        "from uuid import UUID, uuid4",
+        "import uuid\nkey = uuid.uuid4()",
+        "from secrets import token_hex",
+        "from services.chassis.ids import new_id",
+        "import random",
+        "from random import choice",
+        "from random import Random\nseeded, unseeded = Random(1), Random()",
+    ],
+)
+def test_an_unseeded_value_is_found(code: str) -> None:
+    assert len(hygiene.unseeded(planted(code))) == 1
 
 
 def test_exemptions_say_from_what_and_why() -> None:

@@ -3,14 +3,16 @@
 from __future__ import annotations
 
 import re
-from uuid import uuid4
+from datetime import timedelta
 
 import pytest
 from playwright.sync_api import Locator, Page, expect
 
+from services.chassis import clock
 from tests.browser import notice
 from tests.browser.conftest import Enter, Window
 from tests.journeys.conftest import FIRM_ADMIN, STAFF
+from tests.support import seeded
 
 pytestmark = [pytest.mark.system, pytest.mark.timeout(300)]
 PHONE = {"width": 390, "height": 844}
@@ -61,12 +63,13 @@ def test_a_form_with_rows_is_filled_in(enter: Enter, scripts: bool) -> None:
     notice.choose(page, "clamp_removed", "yes")
     notice.choose(page, "stop_fees", "no")
     notice.choose(page, "is_urgent", "no")
-    page.fill("[name=planned_start]", "2027-03-02")
-    page.fill("[name=planned_end]", "2027-03-01")
+    start, day = clock.today() + timedelta(days=60), timedelta(days=1)
+    page.fill("[name=planned_start]", start.isoformat())
+    page.fill("[name=planned_end]", (start - day).isoformat())
     firm.press("Lagre og gå videre")
     _says_what_is_wrong(firm)
     page.fill('[name="plugs.1.point"]', "3 m fra stolpe")
-    page.fill("[name=planned_end]", "2027-03-03")
+    page.fill("[name=planned_end]", (start + day).isoformat())
     notice.go_on(firm, "parties")
     firm.open(page.url.replace("/skjema/parties", "/oppsummering").removeprefix(firm.url))
     row = page.locator("ol.rows > li").nth(1)
@@ -116,7 +119,7 @@ def test_an_administrator_checks_a_version_and_sees_what_is_wrong(enter: Enter) 
 def test_an_outdated_draft_is_taken_over_before_it_is_sent_in(enter: Enter) -> None:
     """A type of this story's own is replaced while somebody fills in the form."""
     desk, firm = enter("operator", java_script_enabled=False), enter(java_script_enabled=False)
-    code = "UTGAVE-" + "".join(chr(65 + int(digit, 16)) for digit in uuid4().hex[:8])
+    code = f"UTGAVE-{seeded.word().upper()}"
     desk.log_in(*STAFF["administrator"])
     desk.open("/katalog/DISP/ny")
     taken = desk.page.input_value("[name=source]").replace("code: DISP", f"code: {code}")

@@ -5,9 +5,9 @@ from __future__ import annotations
 import pytest
 from playwright.sync_api import Page, expect
 
-from services.chassis.ids import new_id
 from tests.browser.conftest import Enter, Window
 from tests.journeys.conftest import FIRM_ADMIN, STAFF
+from tests.support import seeded
 from tests.support.waiting import until
 
 pytestmark = [pytest.mark.system, pytest.mark.timeout(300)]
@@ -39,7 +39,7 @@ def test_an_editor_changes_a_number_and_everybody_reads_it(enter: Enter) -> None
     stranger.open("/kontakt")
     firm.log_in(*FIRM_ADMIN)
     firm.open("/foretaket")
-    name = f"Gebyrkontoret {new_id()[-6:]}"
+    name = f"Gebyrkontoret {seeded.word(6)}"
 
     editor.open("/kontaktpunkter")
     expect(editor.page.locator("a[href='/kontaktpunkter/emergency']")).to_have_count(0)

@@ -5,11 +5,11 @@ from __future__ import annotations
 import pytest
 from playwright.sync_api import Locator, Page, ViewportSize, expect
 
-from services.chassis.ids import new_id
 from tests.browser import notice
 from tests.browser.conftest import Enter
 from tests.browser.maps import SIZES, look
 from tests.journeys.conftest import FIRM_ADMIN, STAFF
+from tests.support import seeded
 from tests.support.waiting import until
 
 pytestmark = [pytest.mark.system, pytest.mark.timeout(300)]
@@ -55,7 +55,7 @@ def test_an_administrator_draws_a_zone_moves_a_corner_and_deletes_one(
     form.locator("[data-tool=cut]").click()
     canvas.click(position={"x": 230, "y": 230})
     until(lambda: len(written()) == len(SQUARE) - 1, what="the corner gone")
-    code = f"z{new_id()[-8:]}"
+    code = f"z{seeded.word()}"
     form.locator("[name=code]").fill(code)
     form.locator("[name=name]").fill(f"Tegnet {code}")
     form.locator("[type=submit]").click()

@@ -11,11 +11,11 @@ from deploy.local.description import Description
 from services.chassis import clock
 from services.chassis.clock import OSLO
 from services.chassis.i18n import show_datetime
-from services.chassis.ids import new_id
 from tests.browser.conftest import Enter, Window
 from tests.browser.maps import look
 from tests.journeys.cases import received
 from tests.journeys.conftest import FIRM_ADMIN, STAFF
+from tests.support import seeded
 from tests.support.waiting import until
 
 pytestmark = [pytest.mark.system, pytest.mark.timeout(300)]
@@ -26,7 +26,7 @@ def test_one_freeze_in_every_place(enter: Enter, bed: Description) -> None:
     firm = enter(viewport={"width": 390, "height": 844})
     firm.log_in(*FIRM_ADMIN)
     case_id = received(bed, "RORM")
-    reason = f"Flytting {new_id()[-8:]}"
+    reason = f"Flytting {seeded.word()}"
     administrator = enter("operator", java_script_enabled=False)
     administrator.log_in(*STAFF["administrator"])
     stranger = enter()

@@ -7,10 +7,10 @@ from collections.abc import Callable
 import pytest
 from playwright.sync_api import expect
 
-from services.chassis import clock
 from tests.browser.conftest import Enter, Window
 from tests.browser.maps import SIZES, look
 from tests.journeys.conftest import FIRM_ADMIN, STAFF
+from tests.support import seeded
 from tests.support.waiting import until
 
 pytestmark = [pytest.mark.system, pytest.mark.timeout(300)]
@@ -18,7 +18,7 @@ HEADER = "Saksnummer;Sakstype;Status;Tittel;Mottatt;Orgnr;Foretak;Gnr;Bnr"
 
 
 def test_old_cases_come_in_and_their_firm_finds_them_by_their_number(enter: Enter) -> None:
-    number = f"2019/{int(clock.now().timestamp()) % 10**8}"
+    number = f"2019/{seeded.generator().randrange(10**7, 10**8)}"
     rest = "12.03.2019;311 153 056;Fjordby Rør AS"
     lines = [
         HEADER,

@@ -8,9 +8,9 @@ from typing import Any
 import pytest
 from playwright.sync_api import expect
 
-from services.chassis.ids import new_id
 from tests.browser.conftest import Enter, Window
 from tests.journeys.conftest import STAFF
+from tests.support import seeded
 from tests.support.workbooks import workbook
 
 pytestmark = [pytest.mark.system, pytest.mark.timeout(300)]
@@ -28,7 +28,7 @@ def upload(enter: Enter, address: str, rows: list[list[Any]], button: str) -> Wi
 
 
 def test_a_missing_column_is_named_and_chosen(enter: Enter) -> None:
-    email = f"{new_id()}@firma.example"
+    email = f"{seeded.word(12)}@firma.example"
     rows: list[list[Any]] = [
         ["E-post", "Ansatt", "Orgnr", "Rolle"],
         [email, "Pål Grøft", 311153056, "leser"],
@@ -45,7 +45,7 @@ def test_a_missing_column_is_named_and_chosen(enter: Enter) -> None:
 
 
 def test_another_column_for_the_case_number_replaces_the_staged_rows(enter: Enter) -> None:
-    wrong, right = new_id(), new_id()
+    wrong, right = seeded.word(12), seeded.word(12)
     rows: list[list[Any]] = [
         ["Saksnr", "Journalnr", "Sakstype", "Status", "Mottatt", "Orgnr"],
         [wrong, right, "RORM", "Avsluttet", date(2024, 3, 1), 311153056],

@@ -6,13 +6,13 @@ import pytest
 from playwright.sync_api import Response, expect
 
 from deploy.local.description import Description
-from services.chassis.ids import new_id
 from tests.browser.conftest import Enter
 from tests.browser.maps import SIZES, look
 from tests.journeys.conftest import STAFF
 from tests.journeys.phones import Phones
 from tests.journeys.test_emergency_api import ON_CALL
 from tests.journeys.visitor import Visitor
+from tests.support import seeded
 
 pytestmark = [pytest.mark.system, pytest.mark.timeout(300)]
 
@@ -40,7 +40,7 @@ def is_the_list(response: Response) -> bool:
 def test_a_note_being_written_outlives_new_reports_and_closes_the_flood(
     enter: Enter, bed: Description
 ) -> None:
-    words = f"Falsk {new_id()}"
+    words = f"Falsk {seeded.word(12)}"
     flood = [report(bed, "127.0.44.1", f"{words} {number}") for number in range(2)]
     duty = enter("operator")
     duty.log_in(*STAFF["duty"])
@@ -75,7 +75,7 @@ def test_what_somebody_says_on_the_phone_is_written_down_and_rings_nobody(
     look(page, f"telefonmelding-{size}")
     duty.press("Lagre hendelsen")
     expect(page.get_by_role("alert").first).to_contain_text("Skriv hvor det er")
-    where = f"Sykehjemsveien {new_id()[-6:]}"
+    where = f"Sykehjemsveien {seeded.word(6)}"
     page.get_by_label("Hvor er det?").fill(where)
     page.get_by_label("Hva skjer?").fill("Vannet renner inn i kjelleren")
     page.get_by_label("Strøm").check()

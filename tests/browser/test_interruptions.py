@@ -6,18 +6,18 @@
 from __future__ import annotations
 
 import os
-import random
 from collections.abc import Iterator
+from random import Random
 
 import pytest
 from playwright.sync_api import expect
 
 from deploy.local.description import Description
-from services.chassis.ids import new_id
 from tests.browser.conftest import Enter
 from tests.browser.interruptions import FORMS, INTERRUPTIONS, SENDING, Desk, Form, Town
 from tests.journeys.conftest import FIRM_ADMIN, STAFF
 from tests.journeys.visitor import Visitor
+from tests.support import seeded
 from tests.support.waiting import until
 
 INTERRUPTED = int(os.environ.get("INTERRUPTED", len(FORMS)))
@@ -48,20 +48,20 @@ def sit_down(enter: Enter, portal: str) -> Desk:
 
 def test_nothing_typed_is_lost_and_nothing_is_sent_twice(enter: Enter, town: Town) -> None:
     desks = {portal: sit_down(enter, portal) for portal in WHO}
-    chance = random.Random(SEED)
+    chance = Random(SEED)
     for number in range(INTERRUPTED):
         form = FORMS[number % len(FORMS)]
         fill_in(desks[form.portal], form, town, chance)
 
 
-def fill_in(desk: Desk, form: Form, town: Town, chance: random.Random) -> None:
+def fill_in(desk: Desk, form: Form, town: Town, chance: Random) -> None:
     """One form, interrupted twice, and sent in one of the ways it may go."""
     town.begin(draft=form.action == "work", asked=form.action == "svar")
     desk.path = form.page.format(case=town.case)
     desk.window.open(desk.path)
     if form.folded:
         desk.window.page.click(f"details:has({form.selector}) > summary")
-    words = f"Skrevet {new_id()}"
+    words = f"Skrevet {seeded.word(12)}"
     for interrupt in chance.sample(INTERRUPTIONS, 2):
         words += f", så {interrupt.__name__}"
         desk.window.page.fill(form.field, words)

@@ -8,11 +8,11 @@ from pathlib import Path
 import pytest
 from playwright.sync_api import expect
 
-from services.chassis.ids import new_id
 from tests.browser.conftest import Enter
 from tests.browser.maps import SIZES, look
 from tests.journeys.conftest import STAFF
 from tests.journeys.phones import Phones
+from tests.support import seeded
 
 pytestmark = [pytest.mark.system, pytest.mark.timeout(300)]
 
@@ -20,7 +20,7 @@ pytestmark = [pytest.mark.system, pytest.mark.timeout(300)]
 def test_a_fault_is_reported_without_a_login_and_mended(
     enter: Enter, inputs: dict[str, Path], phones: Phones
 ) -> None:
-    mark = new_id()[-8:]
+    mark = seeded.word()
     email, seen = f"ola-{mark}@hage.example", phones.ids(f"ola-{mark}@hage.example")
     visitor = enter(viewport=SIZES[0], java_script_enabled=False)
     page = visitor.page

@@ -8,11 +8,11 @@ import pytest
 from playwright.sync_api import expect
 
 from deploy.local.description import Description
-from services.chassis.ids import new_id
 from tests.browser.conftest import Enter
 from tests.browser.maps import SIZES, look
 from tests.journeys.accounts import new_account
 from tests.journeys.conftest import STAFF
+from tests.support import seeded
 
 pytestmark = [pytest.mark.system, pytest.mark.timeout(300)]
 WRITING = ".ProseMirror"
@@ -45,7 +45,7 @@ def test_a_new_person_is_introduced_once_by_keyboard(enter: Enter, bed: Descript
 
 def test_a_question_finds_its_answer_or_gets_one(enter: Enter) -> None:
     reader, editor = enter(viewport=SIZES[0]), enter("operator", viewport=SIZES[1])
-    page, word = reader.page, f"gebyr{new_id()[-6:]}"
+    page, word = reader.page, f"gebyr{seeded.word(6)}"
     reader.open("/hjelp")
     page.fill("[name=q]", "hvordan bestiller jeg vannstenging")
     page.keyboard.press("Enter")

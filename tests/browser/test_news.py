@@ -8,10 +8,10 @@ from pathlib import Path
 import pytest
 from playwright.sync_api import expect
 
-from services.chassis.ids import new_id
 from tests.browser.conftest import Enter, Window
 from tests.browser.maps import SIZES, look
 from tests.journeys.conftest import STAFF
+from tests.support import seeded
 
 pytestmark = [pytest.mark.system, pytest.mark.timeout(300)]
 PHOTO, PAPER = "grøft med posisjon.jpg", "fdv oljeutskiller.pdf"
@@ -95,7 +95,7 @@ def place_picture(editor: Window) -> None:
 def test_a_post_is_written_as_it_will_look(enter: Enter, inputs: dict[str, Path]) -> None:
     editor, reader = enter("operator", viewport=SIZES[1]), enter(viewport=SIZES[0])
     editor.log_in(*STAFF["editor"])
-    page, title = editor.page, f"📢 Fagdag {new_id()[-6:]}"
+    page, title = editor.page, f"📢 Fagdag {seeded.word(6)}"
     write(editor, title)
     add_files(editor, inputs)
     leave_words(editor)

@@ -8,7 +8,6 @@ import pytest
 from playwright.sync_api import Page, Route, expect
 
 from deploy.local.description import Description
-from services.chassis.ids import new_id
 from tests.browser import notice
 from tests.browser.conftest import Enter
 from tests.browser.maps import SIZES, look
@@ -16,6 +15,7 @@ from tests.browser.test_incidents import report
 from tests.browser.test_provider import choose
 from tests.journeys.conftest import FIRM_ADMIN, OTHER_FIRM, STAFF
 from tests.journeys.visitor import Visitor
+from tests.support import seeded
 from tests.support.waiting import until
 
 pytestmark = [pytest.mark.system, pytest.mark.timeout(300)]
@@ -78,7 +78,7 @@ def test_an_emergency_without_coverage_outlives_its_tab_and_goes_from_any_page(
     context = visitor.page.context
     context.set_offline(True)
     visitor.open("/akutt")
-    words = f"Vannet spruter opp av veien {new_id()}"
+    words = f"Vannet spruter opp av veien {seeded.word(12)}"
     describe_leak(visitor.page, words)
     visitor.page.get_by_role("button", name="Send og varsle vakten").click()
     expect(visitor.page.get_by_role("alert")).to_contain_text("Meldingen er ikke sendt")
@@ -208,7 +208,7 @@ def test_a_photo_there_is_no_room_for_is_not_said_to_be_received(
 
 
 def test_a_closing_by_mistake_is_undone(enter: Enter, bed: Description) -> None:
-    words = f"Vannet river med seg veien {new_id()}"
+    words = f"Vannet river med seg veien {seeded.word(12)}"
     reference = report(bed, "127.0.45.1", words)
     duty = enter("operator")
     duty.log_in(*STAFF["duty"])

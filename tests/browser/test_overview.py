@@ -6,11 +6,11 @@ import pytest
 from playwright.sync_api import expect
 
 from deploy.local.description import Description
-from services.chassis.ids import new_id
 from tests.browser import notice
 from tests.browser.conftest import Enter
 from tests.journeys.cases import received
 from tests.journeys.conftest import FIRM_ADMIN, STAFF
+from tests.support import seeded
 
 pytestmark = [pytest.mark.system, pytest.mark.timeout(300)]
 
@@ -29,7 +29,7 @@ def test_a_firm_narrows_its_list_saves_that_and_takes_it_out(enter: Enter, scrip
     firm.press("Vis")
     assert "status=draft" in page.url
     assert page.locator(".list.cases > li").count() >= 1
-    name = f"Utkast {new_id()[-6:]}"
+    name = f"Utkast {seeded.word(6)}"
     page.fill("[name=name]", name)
     firm.press("Lagre utvalget")
     firm.open("/saker")

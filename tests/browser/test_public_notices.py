@@ -5,16 +5,16 @@ from __future__ import annotations
 import pytest
 from playwright.sync_api import expect
 
-from services.chassis.ids import new_id
 from tests.browser.conftest import Enter
 from tests.browser.maps import SIZES, look
 from tests.journeys.conftest import STAFF
+from tests.support import seeded
 
 pytestmark = [pytest.mark.system, pytest.mark.timeout(300)]
 
 
 def test_a_boil_water_notice_from_its_template_to_its_lifting(enter: Enter) -> None:
-    street = f"Prøvegata {new_id()[-6:]}"
+    street = f"Prøvegata {seeded.word(6)}"
     duty = enter("operator", viewport=SIZES[0])
     duty.log_in(*STAFF["duty"])
     duty.open("/driftsmeldinger/ny")

@@ -9,7 +9,6 @@ import pytest
 from playwright.sync_api import expect
 
 from deploy.local.description import Description
-from services.chassis.ids import new_id
 from tests.browser.conftest import Enter, Window
 from tests.browser.test_incidents import report
 from tests.journeys.accounts import new_account
@@ -17,6 +16,7 @@ from tests.journeys.cases import sent_in
 from tests.journeys.conftest import FIRM_ADMIN, STAFF
 from tests.journeys.phones import Phones
 from tests.journeys.visitor import Visitor
+from tests.support import seeded
 
 SIRI, GEIR = STAFF["caseworker"][0], STAFF["approver"][0]
 PROPOSAL = {"outcome": "approved", "conditions": [], "text": "Arbeidet er i orden."}
@@ -165,7 +165,7 @@ def published(bed: Description, title: str) -> str:
 
 
 def test_an_editor_takes_a_post_down(enter: Enter, bed: Description) -> None:
-    title = f"Spyling av nettet {new_id()[-6:]}"
+    title = f"Spyling av nettet {seeded.word(6)}"
     address = published(bed, title)
     editor, public = enter("operator"), enter()
     editor.log_in(*STAFF["editor"])
@@ -178,7 +178,7 @@ def test_an_editor_takes_a_post_down(enter: Enter, bed: Description) -> None:
     public.open(address)
     expect(public.page.locator("main")).to_contain_text("Vi finner ikke")
     editor.open(address)
-    lead = f"Skrevet like før {new_id()[-6:]}"
+    lead = f"Skrevet like før {seeded.word(6)}"
     editor.page.fill("[name='lead.nb']", lead)
     editor.press("Publiser …")
     editor.press("Publiser")

@@ -12,18 +12,18 @@ import pytest
 from playwright.sync_api import expect
 
 from services.chassis import clock
-from services.chassis.ids import new_id
 from tests.browser.conftest import Enter, Window
 from tests.browser.maps import SIZES, look
 from tests.journeys.conftest import FIRM_ADMIN, OTHER_FIRM, STAFF
 from tests.journeys.phones import Phones
+from tests.support import seeded
 
 pytestmark = [pytest.mark.system, pytest.mark.timeout(300)]
 PROGRAMME = "08:00; Velkommen; Geir Godkjenner\n08:30; Portalen i teori og praksis"
 
 
 def test_a_seminar_from_its_invitation_to_its_last_answer(enter: Enter, phones: Phones) -> None:
-    title = f"Fagdag {new_id()[-6:]}"
+    title = f"Fagdag {seeded.word(6)}"
     editor = enter("operator", viewport=SIZES[1])
     editor.log_in(*STAFF["editor"])
     slug = plan(editor, title)

@@ -2,14 +2,18 @@
 
 from __future__ import annotations
 
+from datetime import timedelta
+
 import pytest
 from playwright.sync_api import expect
 
+from services.chassis import clock
 from tests.browser import notice
 from tests.browser.conftest import Enter, Window
 from tests.journeys.conftest import FIRM_ADMIN
 
 pytestmark = [pytest.mark.system, pytest.mark.timeout(300)]
+FUTURE_DAY = (clock.today() + timedelta(days=400)).isoformat()
 COLLEAGUE = ("montor@rorlegger.example", "+4790000002")
 FIELD = "[name=description]"
 
@@ -33,7 +37,7 @@ def test_two_colleagues_choose_field_by_field_whose_answer_stands(
     mons.log_in(*COLLEAGUE)
     _at(mons, case_id)
     mons.page.fill(FIELD, "Montørens beskrivelse")
-    mons.page.fill("[name=planned_end]", "2031-05-02")
+    mons.page.fill("[name=planned_end]", FUTURE_DAY)
     mons.press("Fortsett senere")
 
     ada.page.fill(FIELD, "Lederens beskrivelse")
@@ -49,7 +53,7 @@ def test_two_colleagues_choose_field_by_field_whose_answer_stands(
     ada.page.check('[name="keep.description"][value=mine]')
     ada.press("Lagre det valgte")
     expect(ada.page.locator(FIELD)).to_have_value("Lederens beskrivelse")
-    expect(ada.page.locator("[name=planned_end]")).to_have_value("2031-05-02")
+    expect(ada.page.locator("[name=planned_end]")).to_have_value(FUTURE_DAY)
 
     ada.open(f"/saker/{case_id}/utkastversjoner")
     ada.page.locator("li:has-text('Mons Montør') button").click()

@@ -8,9 +8,9 @@ import pytest
 from playwright.sync_api import Page, expect
 
 from services.chassis import clock
-from services.chassis.ids import new_id
 from tests.browser.conftest import Enter
 from tests.journeys.conftest import STAFF
+from tests.support import seeded
 from tests.support.waiting import until
 
 pytestmark = [pytest.mark.system, pytest.mark.timeout(300)]
@@ -45,7 +45,7 @@ def test_the_day_and_the_words_are_told_and_open_no_way_round(enter: Enter) -> N
     page.click("a[href='/oppsett/to-trinn']")
     before = {name: page.input_value(f"{FORM} [name='{name}']") for name in FIELDS}
     ahead = (clock.today() + timedelta(days=400)).isoformat()
-    words = f"Vannet er alles {new_id()[-6:]}."
+    words = f"Vannet er alles {seeded.word(6)}."
     stranger, visitor = enter(), enter("operator")
     stranger.open("/logg-inn")
     visitor.open("/logg-inn")

@@ -19,6 +19,7 @@ from tests.journeys.conftest import FIRM_ADMIN, STAFF
 from tests.journeys.visitor import Visitor
 
 pytestmark = [pytest.mark.system, pytest.mark.timeout(300)]
+FUTURE_DAY = (clock.today() + timedelta(days=400)).isoformat()
 MESSAGE = "[name=message_text]"
 WORDS = "Ledningen går under trappa, så vi må grave fra baksiden."
 REASON = 'form[action$="/avslutt"] [name=reason]'
@@ -204,12 +205,12 @@ def test_an_answer_to_a_letter_comes_back_with_its_date_and_files(
     firm.log_in(*FIRM_ADMIN)
     firm.open(f"/saker/{case}")
     item = firm.page.locator("#mangler .item")
-    item.nth(0).locator("[type=date]").fill("2031-05-02")
+    item.nth(0).locator("[type=date]").fill(FUTURE_DAY)
     item.nth(1).locator("textarea").fill(WORDS)
     item.nth(1).locator("input[type=file]").set_input_files(inputs["situasjonsplan.pdf"])
     expect(item.nth(1).locator("[data-kept] .file")).to_have_count(1, timeout=30_000)
     firm.page.reload()
-    expect(item.nth(0).locator("[type=date]")).to_have_value("2031-05-02")
+    expect(item.nth(0).locator("[type=date]")).to_have_value(FUTURE_DAY)
     expect(item.nth(1).locator("textarea")).to_have_value(WORDS)
     expect(item.nth(1).locator("[data-kept] .file")).to_have_count(1)
     expect(item.nth(1).locator("[data-kept] .file")).to_contain_text("situasjonsplan.pdf")

@@ -7,11 +7,11 @@ from pathlib import Path
 import pytest
 from playwright.sync_api import expect
 
-from services.chassis import clock
 from tests.browser.conftest import PASSWORD, Enter, Window
 from tests.browser.test_people import ensure_whole
 from tests.journeys.conftest import FIRM_ADMIN, OTHER_FIRM, STAFF
 from tests.journeys.phones import Phones
+from tests.support import seeded
 from tests.support.waiting import until
 
 pytestmark = [pytest.mark.system, pytest.mark.timeout(300)]
@@ -19,7 +19,7 @@ pytestmark = [pytest.mark.system, pytest.mark.timeout(300)]
 
 def made_up() -> tuple[str, str]:
     """An address and a mobile nobody has used."""
-    number = int(clock.now().timestamp() * 1000) % 10_000_000
+    number = int(seeded.digits(7))
     return f"tone{number}@nytt.example", f"+474{number:07d}"
 
 

@@ -10,13 +10,13 @@ import pytest
 from playwright.sync_api import Page, expect
 
 from deploy.local.description import Description
-from services.chassis.ids import new_id
 from tests.browser.conftest import Enter
 from tests.browser.maps import SIZES, canvas, has_mark, look
 from tests.journeys.conftest import STAFF
 from tests.journeys.phones import Phones
 from tests.journeys.test_emergency_api import ON_CALL
 from tests.journeys.visitor import Visitor
+from tests.support import seeded
 from tests.support.waiting import until
 
 pytestmark = [pytest.mark.system, pytest.mark.timeout(300)]
@@ -69,7 +69,7 @@ def burst(bed: Description, where: str, address: str) -> str:
 def test_a_night_from_the_text_to_the_note_for_the_next_shift(
     enter: Enter, bed: Description, phones: Phones
 ) -> None:
-    where, seen = f"Nattveien {new_id()[-6:]}", phones.ids(ON_CALL)
+    where, seen = f"Nattveien {seeded.word(6)}", phones.ids(ON_CALL)
     reference = burst(bed, where, "127.0.47.1")
     text = str(phones.next_to(ON_CALL, seen, holding=f"/hendelser/{reference}")["body"])
     link = next(word for word in text.split() if word.endswith(reference))
@@ -115,7 +115,7 @@ def test_a_night_from_the_text_to_the_note_for_the_next_shift(
 def test_each_step_pressed_without_coverage_arrives_in_its_order(
     enter: Enter, bed: Description
 ) -> None:
-    reference = burst(bed, f"Grøfteveien {new_id()[-6:]}", "127.0.47.2")
+    reference = burst(bed, f"Grøfteveien {seeded.word(6)}", "127.0.47.2")
     duty = enter("operator", **PHONE)
     duty.log_in(*STAFF["duty"])
     page = duty.page
@@ -147,7 +147,7 @@ def test_each_step_pressed_without_coverage_arrives_in_its_order(
 def test_what_a_caller_said_when_nobody_answered_is_played_on_the_page(
     enter: Enter, bed: Description
 ) -> None:
-    caller = f"+479{int(new_id()[-6:], 16) % 10**7:07d}"
+    caller = seeded.mobile()
     with httpx.Client(base_url=bed.sandbox_url, timeout=20) as outside:
 
         def is_recorded() -> bool:
@@ -197,7 +197,7 @@ def test_the_board_shows_the_worst_first_and_how_old_it_is_without_a_line(
     page.reload()
     page.keyboard.press("a")
     expect(page.get_by_role("button", name="Lyden er på")).to_be_visible()
-    where = f"Tavleveien {new_id()[-6:]}"
+    where = f"Tavleveien {seeded.word(6)}"
     burst(bed, where, f"127.0.48.{size + 1}")
     first = page.locator("#tavle li").first
     expect(first).to_contain_text(where, timeout=20_000)
@@ -217,7 +217,7 @@ def test_a_board_whose_session_has_ended_keeps_what_it_had(enter: Enter, bed: De
     window = enter("operator", viewport=SIZES[1])
     window.log_in(*STAFF["duty"])
     page = window.page
-    where = f"Tavleveien {new_id()[-6:]}"
+    where = f"Tavleveien {seeded.word(6)}"
     burst(bed, where, "127.0.48.3")
     page.clock.install()
     window.open("/tavle")
@@ -237,7 +237,7 @@ def test_the_board_is_heard_again_and_again_until_somebody_has_taken_it(
     window.log_in(*STAFF["duty"])
     page = window.page
     page.add_init_script(EAR)
-    reference = burst(bed, f"Tavleveien {new_id()[-6:]}", "127.0.48.4")
+    reference = burst(bed, f"Tavleveien {seeded.word(6)}", "127.0.48.4")
     page.clock.install()
     window.open("/tavle")
     page.get_by_role("button", name="Slå på lyd").click()
@@ -269,7 +269,7 @@ def test_a_screen_nobody_is_logged_in_on_shows_the_board_until_it_is_ended(
     desk = enter("operator", viewport=SIZES[1])
     desk.log_in(*STAFF["duty"])
     desk.open("/skjermer")
-    name = f"Vaktrommet {new_id()[-6:]}"
+    name = f"Vaktrommet {seeded.word(6)}"
     desk.page.get_by_label("Hvor henger skjermen?").fill(name)
     desk.press("Lag adresse til en skjerm")
     address = desk.page.get_by_label("Adressen til tavlen").input_value()
@@ -278,7 +278,7 @@ def test_a_screen_nobody_is_logged_in_on_shows_the_board_until_it_is_ended(
     wall.clock.install()
     wall.goto(address)
     for _ in range(2):
-        where = f"Veggveien {new_id()[-6:]}"
+        where = f"Veggveien {seeded.word(6)}"
         burst(bed, where, "127.0.48.5")
         until(partial(shows_in_a_while, wall, where), what=f"{where} on the wall")
     expect(wall.locator(".board a")).to_have_count(0)

@@ -8,12 +8,12 @@ import pytest
 from playwright.sync_api import expect
 
 from deploy.local.description import Description
-from services.chassis.ids import new_id
 from services.chassis.norway.utm import to_utm32
 from tests.browser import notice
 from tests.browser.conftest import Enter, Window
 from tests.journeys.cases import received
 from tests.journeys.conftest import FIRM_ADMIN, STAFF
+from tests.support import seeded
 
 pytestmark = [pytest.mark.system, pytest.mark.timeout(300)]
 PLACE = "Kumlokkvegen 10"
@@ -46,7 +46,7 @@ def test_a_looked_up_property_goes_to_the_zone_whose_polygon_holds_it(
     found = firm.page.request.get(f"{firm.url}/api/v1/addresses", params={"q": PLACE}).json()
     east, north = to_utm32(found["items"][0]["lat"], found["items"][0]["lon"])
     around = [(-5, -5), (5, -5), (5, 5), (-5, 5)]
-    code = f"z{new_id()[-8:]}"
+    code = f"z{seeded.word()}"
     administrator = enter("operator", java_script_enabled=False)
     administrator.log_in(*STAFF["administrator"])
     administrator.open("/soner")
@@ -66,7 +66,7 @@ def test_a_zone_is_made_and_a_case_sent_to_it(enter: Enter, bed: Description) ->
     firm = enter()
     firm.log_in(*FIRM_ADMIN)
     case_id = received(bed, "RORM")
-    code = f"z{new_id()[-8:]}"
+    code = f"z{seeded.word()}"
     administrator = enter("operator", java_script_enabled=False)
     administrator.log_in(*STAFF["administrator"])
     administrator.open("/soner")

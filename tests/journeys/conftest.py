@@ -10,10 +10,10 @@ import pytest
 
 from deploy.local.description import Description
 from gateway.settings import Portal
-from services.chassis import clock
 from services.chassis.norway import parse_orgnr
 from tests.journeys.phones import Phones
 from tests.journeys.visitor import Visitor
+from tests.support import seeded
 
 ENTER = Callable[..., Visitor]
 
@@ -41,12 +41,12 @@ class NewFirm:
     @classmethod
     def made_up(cls) -> NewFirm:
         """Another one each time, so that a suite can run twice against one system."""
-        number = int(clock.now().timestamp() * 1000) % 10_000_000
+        number = int(seeded.digits(7))
         while True:
             try:
                 orgnr = parse_orgnr(f"3{number:07d}{_check_digit(f'3{number:07d}')}")
             except ValueError:
-                number += 1
+                number = (number + 1) % 10_000_000
             else:
                 return cls(orgnr, f"+479{number:07d}", f"leder{number}@nytt.example")
 

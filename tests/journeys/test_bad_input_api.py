@@ -11,11 +11,11 @@ import httpx
 import pytest
 
 from services.chassis import clock
-from services.chassis.ids import new_id
 from tests.journeys.conftest import ENTER, FIRM_ADMIN, NewFirm
 from tests.journeys.forms import plumbing_notice
 from tests.journeys.phones import Phones
 from tests.journeys.visitor import PASSWORD, Visitor
+from tests.support import seeded
 from tests.support.infected import INFECTED
 from tests.support.inputs import INPUTS
 from tests.support.waiting import until
@@ -194,7 +194,7 @@ def test_a_submitted_form_is_closed(firm_admin: Visitor) -> None:
 
 
 def test_the_same_key_has_one_effect(firm_admin: Visitor) -> None:
-    headers = {"Idempotency-Key": new_id()}
+    headers = {"Idempotency-Key": seeded.identifier()}
     first = firm_admin.post("/cases", {"type": "RORM"}, headers=headers)
     second = firm_admin.post("/cases", {"type": "RORM"}, headers=headers)
     assert first["case_id"] == second["case_id"]
@@ -233,7 +233,7 @@ def test_a_wrong_password_and_an_unknown_address_look_alike(enter: ENTER) -> Non
     visitor = enter()
     answers = [
         visitor.ask("POST", "/sessions", json={"email": email, "password": "feil passord 123"})
-        for email in (FIRM_ADMIN[0], f"{new_id()}@ukjent.example")
+        for email in (FIRM_ADMIN[0], f"{seeded.word(12)}@ukjent.example")
     ]
     first, second = (
         {**answer.json(), "request_id": "", "status": answer.status_code} for answer in answers

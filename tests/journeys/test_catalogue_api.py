@@ -2,27 +2,21 @@
 
 from __future__ import annotations
 
-import string
 from collections.abc import Callable
 from typing import Any
 
 import pytest
 
-from services.chassis import clock
 from tests.journeys.conftest import ENTER
 from tests.journeys.visitor import Visitor
+from tests.support import seeded
 
 pytestmark = [pytest.mark.system, pytest.mark.timeout(180)]
 
 
 def _code() -> str:
     """Another one each time: a published version stays."""
-    number = int(clock.now().timestamp())
-    letters = ""
-    while number:
-        number, at = divmod(number, 26)
-        letters += string.ascii_uppercase[at]
-    return f"T-{letters}"
+    return f"T-{seeded.word(7).upper()}"
 
 
 def _next(text: str, version: int) -> str:

@@ -6,9 +6,9 @@ from collections.abc import Callable
 
 import pytest
 
-from services.chassis.ids import new_id
 from tests.journeys.conftest import ENTER
 from tests.journeys.visitor import Visitor
+from tests.support import seeded
 from tests.support.waiting import until
 
 pytestmark = pytest.mark.system
@@ -19,7 +19,7 @@ def test_an_editor_sets_a_contact_point_and_anybody_reads_it(
     enter: ENTER, staff: Staff, firm_admin: Visitor
 ) -> None:
     editor, stranger = staff("editor"), enter()
-    name = f"Fakturahjelp {new_id()[-6:]}"
+    name = f"Fakturahjelp {seeded.word(6)}"
     address = "/operator/contacts/invoice"
 
     def listed() -> list[str]:

@@ -9,9 +9,9 @@ import httpx
 import pytest
 
 from deploy.local.description import Description
-from services.chassis.ids import new_id
 from tests.journeys.conftest import ENTER
 from tests.journeys.visitor import Visitor
+from tests.support import seeded
 from tests.support.waiting import until
 
 pytestmark = pytest.mark.system
@@ -33,8 +33,8 @@ def report(where: str) -> dict[str, Any]:
 def test_a_report_rings_the_person_on_call_who_takes_it_by_a_key(
     enter: ENTER, staff: Callable[[str], Visitor], bed: Description
 ) -> None:
-    where = f"Eksempelgaten {new_id()[-6:]}"
-    headers = {"Idempotency-Key": new_id()}
+    where = f"Eksempelgaten {seeded.word(6)}"
+    headers = {"Idempotency-Key": seeded.identifier()}
     passer_by = enter(address="127.0.33.1")
     taken = passer_by.post("/emergencies", report(where), headers=headers)
     again = passer_by.post("/emergencies", report(where), headers=headers)

@@ -15,6 +15,7 @@ from tests.journeys.conftest import ENTER, NewFirm
 from tests.journeys.phones import Phones
 from tests.journeys.test_main_job_api import approve, register
 from tests.journeys.visitor import Visitor
+from tests.support import seeded
 from tests.support.inputs import INPUTS
 from tests.support.waiting import until
 
@@ -114,7 +115,7 @@ def _with_reason(case: Any, reason: str) -> Any:
 
 
 def test_a_firm_keeps_its_profile_right(admin: Visitor, enter: ENTER, phones: Phones) -> None:
-    number = clock.now().microsecond
+    number = seeded.digits(6)
     new, impossible = f"ny{number}@nytt.example", f"dødpost{number}@nytt.example"
     seen = phones.ids(new)
     change = {"professions": ["rorlegger", "bronnborer"], "emails": {"post": new}}

@@ -9,8 +9,8 @@ import httpx
 import pytest
 
 from deploy.local.description import Description
-from services.chassis.ids import new_id
 from tests.journeys.visitor import Visitor
+from tests.support import seeded
 from tests.support.waiting import until
 
 pytestmark = pytest.mark.system
@@ -20,7 +20,7 @@ FIRST, SECOND = "+4799900001", "+4799900002"
 def test_the_second_answers_when_the_first_does_not(
     staff: Callable[[str], Visitor], bed: Description
 ) -> None:
-    caller = f"+479{int(new_id()[-6:], 16) % 10**7:07d}"
+    caller = seeded.mobile()
     with httpx.Client(base_url=bed.sandbox_url, timeout=20) as outside:
 
         def ringing(person: str) -> Any:

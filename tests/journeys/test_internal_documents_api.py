@@ -9,7 +9,6 @@ from typing import Any
 import httpx
 import pytest
 
-from services.chassis.ids import new_id
 from tests.journeys.conftest import ENTER, FIRM_ADMIN, NewFirm
 from tests.journeys.live import Live
 from tests.journeys.phones import Phones
@@ -23,6 +22,7 @@ from tests.journeys.test_main_job_api import (
     the_letter,
 )
 from tests.journeys.visitor import Visitor
+from tests.support import seeded
 from tests.support.inputs import INPUTS
 from tests.support.waiting import until
 
@@ -110,7 +110,7 @@ def reaches(visitor: Visitor, document_id: str) -> set[int]:
 def test_firms_read_the_journal_less_what_is_internal_and_shielded(
     firm_admin: Visitor, other_firm: Visitor, staff: Staff, phones: Phones
 ) -> None:
-    caseworker, word = staff("caseworker"), f"merke{new_id()}"
+    caseworker, word = staff("caseworker"), f"merke{seeded.word(12)}"
     case_id = draft(firm_admin)
     attach_and_submit(firm_admin, case_id)
     until(lambda: in_status(firm_admin, case_id, "received"), what="received")

@@ -8,10 +8,10 @@ from urllib.parse import urlsplit
 import httpx
 import pytest
 
-from services.chassis.ids import new_id
 from tests.journeys.conftest import ENTER
 from tests.journeys.phones import Phones
 from tests.journeys.visitor import Visitor
+from tests.support import seeded
 
 pytestmark = pytest.mark.system
 
@@ -29,7 +29,7 @@ def publish(editor: Visitor, title: str) -> str:
 def test_somebody_subscribes_reads_and_ends_it_from_the_mail_program(
     enter: ENTER, staff: Callable[[str], Visitor], phones: Phones
 ) -> None:
-    address = f"leser-{new_id()[-10:]}@hage.example"
+    address = f"leser-{seeded.word(10)}@hage.example"
     stranger, editor = enter(), staff("editor")
     stranger.did("POST", "/news-subscriptions", json={"email": address})
     secret = phones.link_to(address, set()).rpartition("/")[2]

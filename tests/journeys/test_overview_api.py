@@ -6,8 +6,8 @@ from collections.abc import Callable
 
 import pytest
 
-from services.chassis.ids import new_id
 from tests.journeys.visitor import Visitor
+from tests.support import seeded
 
 pytestmark = pytest.mark.system
 Staff = Callable[[str], Visitor]
@@ -16,7 +16,7 @@ Staff = Callable[[str], Visitor]
 def test_a_firm_finds_its_cases_again_and_nobody_elses(
     firm_admin: Visitor, other_firm: Visitor, staff: Staff
 ) -> None:
-    mark = f"Merke{new_id()[-8:]}"
+    mark = f"Merke{seeded.word()}"
     case = firm_admin.post("/cases", {"type": "RORM", "title": mark})
     for q in (mark, mark.lower(), mark[:9]):
         found = firm_admin.get("/cases", params={"q": q, "status": "draft", "sort": "-updated"})
@@ -37,7 +37,7 @@ def test_a_firm_finds_its_cases_again_and_nobody_elses(
 def test_a_saved_view_is_found_again_and_is_ones_own(
     firm_admin: Visitor, other_firm: Visitor
 ) -> None:
-    name = f"Utkast {new_id()[-6:]}"
+    name = f"Utkast {seeded.word(6)}"
     filters = {"status": ["draft"], "sort": "due"}
     kept = firm_admin.post("/saved-views", {"name": name, "filters": filters})
     assert name in [view["name"] for view in firm_admin.get("/saved-views")["items"]]

@@ -7,13 +7,13 @@ from typing import Any
 
 import pytest
 
-from services.chassis.ids import new_id
 from tests.journeys.conftest import ENTER, NewFirm
 from tests.journeys.forms import plumbing_notice
 from tests.journeys.phones import Phones
 from tests.journeys.test_main_job_api import approve, attach_and_submit, in_status, register
 from tests.journeys.test_people_api import invite, join
 from tests.journeys.visitor import PASSWORD, Visitor
+from tests.support import seeded
 from tests.support.waiting import until
 
 pytestmark = pytest.mark.system
@@ -75,7 +75,7 @@ def test_what_one_did_everywhere_is_taken_out_listed_and_in_the_trail(
     firm_admin: Visitor, staff: Callable[[str], Visitor], enter: ENTER
 ) -> None:
     """One case with a message and a file; who did it, in every part, and nobody else."""
-    word = f"Merkeord{new_id()}"
+    word = f"Merkeord{seeded.word(12)}"
     case = firm_admin.post("/cases", {"type": "RORM", "title": word})
     case_id = str(case["case_id"])
     fields = {"version": case["version"], "values": plumbing_notice()}

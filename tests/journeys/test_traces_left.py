@@ -18,7 +18,6 @@ from sqlalchemy.orm import Session
 from deploy.local.description import Description
 from services.chassis import clock
 from services.chassis.db.audit import breaks
-from services.chassis.ids import new_id
 from services.chassis.transport import topology
 from tests.journeys.conftest import ENTER, FIRM_ADMIN
 from tests.journeys.forms import plumbing_notice
@@ -30,6 +29,7 @@ from tests.journeys.test_main_job_api import (
     the_letter,
 )
 from tests.journeys.visitor import Visitor
+from tests.support import seeded
 from tests.support.inputs import INPUTS
 from tests.support.waiting import until
 
@@ -215,7 +215,7 @@ def dead_letters_with(bed: Description, word: str) -> set[str]:
 def test_what_is_typed_stands_only_where_it_belongs(
     bed: Description, firm_admin: Visitor, staff: Staff, enter: ENTER
 ) -> None:
-    markers = {field: f"merke{field}{new_id()}" for field in BELONGS}
+    markers = {field: f"merke{field}{seeded.word(12)}" for field in BELONGS}
     case_id = whole_case(firm_admin, staff, lambda field: markers[field])
     shielded_note(staff("caseworker"), case_id, markers["document"], markers["ground"])
     firm_admin.get("/cases", params={"q": markers["search"][:90]})

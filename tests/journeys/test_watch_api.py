@@ -7,10 +7,10 @@ from typing import Any
 
 import pytest
 
-from services.chassis.ids import new_id
 from tests.journeys.conftest import ENTER
 from tests.journeys.test_emergency_api import report
 from tests.journeys.visitor import Visitor
+from tests.support import seeded
 from tests.support.waiting import until
 
 pytestmark = pytest.mark.system
@@ -19,7 +19,7 @@ pytestmark = pytest.mark.system
 def test_a_firm_that_repaired_a_leak_finds_its_notice(
     enter: ENTER, staff: Callable[[str], Visitor], firm_admin: Visitor
 ) -> None:
-    where, duty = f"Vaktveien {new_id()[-6:]}", staff("duty")
+    where, duty = f"Vaktveien {seeded.word(6)}", staff("duty")
     reference = enter(address="127.0.49.1").post("/emergencies", report(where))["reference"]
     address = f"/operator/incidents/{reference}"
     until(lambda: known(duty, reference), what="the report at the duty centre")

@@ -13,9 +13,9 @@ import httpx
 
 from deploy.local.description import Description
 from gateway.settings import Portal
-from services.chassis.ids import new_id
 from tests.journeys import sessions
 from tests.journeys.phones import NO_CERTIFICATES, Phones
+from tests.support import seeded
 from tests.support.described import Described
 
 API = "/api/v1"
@@ -129,7 +129,7 @@ class Visitor:
         return {
             "Host": self._host,
             "Accept-Language": self.language,
-            "Idempotency-Key": new_id(),
+            "Idempotency-Key": seeded.identifier(),
             "Cookie": "; ".join(f"{name}={value}" for name, value in self.cookies.items()),
             "X-CSRF-Token": self.cookies.get("__Host-csrf", ""),
         }

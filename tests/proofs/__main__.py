@@ -41,8 +41,9 @@ MEASURED = "measured: "
 
 def run(proof: Proof) -> tuple[bool, str]:
     """Return whether the proof holds, and pytest's summary line with the measurements."""
+    hypothesis = ("--hypothesis-profile=proofs", f"--hypothesis-seed={SEED}")
     done = subprocess.run(
-        [sys.executable, "-m", "pytest", "-q", f"--hypothesis-seed={SEED}", *proof.tests],
+        [sys.executable, "-m", "pytest", "-q", *hypothesis, *proof.tests],
         cwd=ROOT,
         env={**FULL_SIZE, "SEED": SEED, **os.environ},
         capture_output=True,

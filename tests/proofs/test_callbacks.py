@@ -24,9 +24,9 @@ from twilio.request_validator import RequestValidator
 
 from deploy.local.description import Description
 from services.chassis import clock
-from services.chassis.ids import new_id
 from services.notify.model import Attempt, Delivery
 from tests.proofs.test_emergencies import text_to
+from tests.support import seeded
 
 pytestmark = [pytest.mark.system, pytest.mark.timeout(900)]
 CALLBACKS = int(os.environ.get("CALLBACKS", "300"))
@@ -71,7 +71,7 @@ class Callback:
 def texts(bed: Description) -> Iterator[list[Text]]:
     """As many as a tenth of the callbacks, on their way."""
     made = [
-        Text(new_id(), f"SM{new_id()}", WAYS[number % len(WAYS)])
+        Text(seeded.identifier(), f"SM{seeded.identifier()}", WAYS[number % len(WAYS)])
         for number in range(max(len(WAYS), CALLBACKS // 10))
     ]
     engine = create_engine(bed.database_urls["notify"])

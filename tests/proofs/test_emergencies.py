@@ -24,13 +24,13 @@ from sqlalchemy import create_engine, func, insert, select
 from deploy.local.description import Description
 from deploy.local.testbed import Testbed
 from services.chassis import clock
-from services.chassis.ids import new_id
 from services.notify.domain.paging import A_MINUTE, MOST_CALLS, MOST_TEXTS
 from services.notify.model import Delivery
 from tests.bench.report import quantile
 from tests.journeys.breaking import dying
 from tests.journeys.phones import NO_CERTIFICATES, Phones
 from tests.proofs.attack.attackers import emergency
+from tests.support import seeded
 from tests.support.waiting import until
 
 pytestmark = [pytest.mark.system, pytest.mark.timeout(2400)]
@@ -64,7 +64,10 @@ def bed() -> Iterator[Description]:
 
 def report(system: Description, utility: str, marker: str, number: int) -> datetime:
     """When the report was accepted. Who sends it tries again until it is, as the page does."""
-    key, address = new_id(), f"127.{55 + number // 60000}.{number // 250 % 250}.{number % 250 + 1}"
+    key, address = (
+        seeded.identifier(),
+        f"127.{55 + number // 60000}.{number // 250 % 250}.{number % 250 + 1}",
+    )
     transport = httpx.HTTPTransport(NO_CERTIFICATES, local_address=address)
     with httpx.Client(transport=transport, timeout=10) as stranger:
 
@@ -117,8 +120,8 @@ def text_to(number: int) -> dict[str, Any]:
     """Somebody is told that the mobile number was changed."""
     now = clock.now()
     return {
-        "id": new_id(),
-        "dedup_key": new_id(),
+        "id": seeded.identifier(),
+        "dedup_key": seeded.identifier(),
         "cause": "proof",
         "utility": "fjordby",
         "channel": "sms",

@@ -23,11 +23,11 @@ from sqlalchemy import create_engine, text
 from deploy.local.description import Description
 from services.cases.catalogue.case_type import CaseType
 from services.cases.catalogue.files import read_types
-from services.chassis.ids import new_id
 from tests.journeys.breaking import dying
 from tests.journeys.conftest import FIRM_ADMIN
 from tests.journeys.phones import Phones
 from tests.journeys.visitor import Visitor
+from tests.support import seeded
 from tests.support.case_forms import complete
 from tests.support.waiting import until
 
@@ -51,7 +51,7 @@ WHERE message = 'case_received' AND channel = 'email' GROUP BY case_id
 
 def insist(firm: Visitor, method: str, path: str, body: dict[str, Any]) -> dict[str, Any]:
     """The answer to one request, however often it has to be made."""
-    key = new_id()
+    key = seeded.identifier()
 
     def answered() -> httpx.Response | None:
         try:

@@ -5,13 +5,14 @@ from __future__ import annotations
 import base64
 import hashlib
 import json
-import secrets
 from dataclasses import dataclass, field
 from typing import Any
 
 import cbor2
 from cryptography.hazmat.primitives import hashes
 from cryptography.hazmat.primitives.asymmetric import ec
+
+from tests.support import seeded
 
 PRESENT, VERIFIED, WITH_KEY = 0x01, 0x04, 0x40
 
@@ -27,7 +28,7 @@ class Authenticator:
     origin: str
     rp_id: str
     counter: int = 0
-    credential_id: bytes = field(default_factory=lambda: secrets.token_bytes(32))
+    credential_id: bytes = field(default_factory=lambda: seeded.generator().randbytes(32))
 
     def __post_init__(self) -> None:
         self._key = ec.generate_private_key(ec.SECP256R1())

@@ -10,6 +10,7 @@ from services.cases.catalogue.form_check import Values, holds, required
 from services.cases.contract.types.catalogue import FieldView, FormRule
 
 DAY = "2026-12-01"
+"""In the past on purpose: some dates must have passed, and no form requires a future one."""
 PLACE = {"kommunenr": "4601", "gnr": 164, "bnr": 123, "fnr": 0, "snr": 0, "address": "Storgata 1"}
 CORNERS = [{"lat": 60.3925, "lon": lon} for lon in (5.3221, 5.3224, 5.3226)]
 CASE_NUMBER = "VA-2026-000001"

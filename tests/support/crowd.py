@@ -7,7 +7,6 @@ import json
 from dataclasses import dataclass
 from pathlib import Path
 from typing import Any
-from uuid import uuid4
 
 import httpx
 
@@ -18,6 +17,7 @@ from services.chassis.messages import Actor
 from services.chassis.tokens import TokenSigner
 from services.identity.contract.operations.people import ImportPerson
 from tests.journeys.visitor import PASSWORD, Visitor
+from tests.support import seeded
 
 FIRM = "311153056"
 LONGEST_SECONDS = 60.0
@@ -43,8 +43,7 @@ async def _brought_in(bed: Description, number: int) -> list[str]:
     token = TokenSigner(every["identity"]["TOKEN_PRIVATE_KEYS"]).sign(
         Actor(audience="system", user_id="crowd", name="Crowd")
     )
-    run = uuid4().hex[:8]
-    first = int(run, 16) % 9_000_000
+    run, first = seeded.word(), int(seeded.digits(7))
     services = Services(bed.amqp_uris["gateway"])
     await services.start()
     turns = asyncio.Semaphore(4)

@@ -11,7 +11,6 @@ from collections.abc import Iterator
 from contextlib import contextmanager
 from pathlib import Path
 from typing import Any, TypeVar
-from uuid import uuid4
 
 import pika
 import pytest
@@ -26,6 +25,7 @@ from services.chassis.messages import Actor, Request
 from services.chassis.tokens import TokenSigner
 from services.chassis.transport import declare, topology
 from services.chassis.transport.specs import ListenerSpec, declared
+from tests.support import seeded
 from tests.support.databases import fresh_database
 from tests.support.waiting import until
 from tests.wire.services.probe.operations import TABLES
@@ -115,7 +115,7 @@ class Probe:
             services = Services(self.bed.amqp_admin)
             await services.start()
             try:
-                used = uuid4().hex if key is None else key
+                used = seeded.identifier() if key is None else key
                 return await services.call(request, token=token, key=used, trace="wire")
             finally:
                 await services.stop()

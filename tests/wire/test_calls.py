@@ -5,13 +5,13 @@ from __future__ import annotations
 import json
 from collections.abc import Iterator
 from contextlib import contextmanager
-from uuid import uuid4
 
 import pika
 import pytest
 from pika.adapters.blocking_connection import BlockingChannel
 
 from gateway.rpc import CallTimedOut, RemoteRefusal
+from tests.support import seeded
 from tests.support.waiting import until
 from tests.wire.conftest import Probe
 from tests.wire.services.probe.contract.operations import (
@@ -58,35 +58,35 @@ def test_an_operation_that_fails_after_emit_writes_and_tells_nothing(
 
 
 def test_the_same_key_and_body_has_one_effect_and_one_answer(probe: Probe) -> None:
-    key = uuid4().hex
+    key = seeded.identifier()
     first = probe.call(WriteNote(text="twice"), key=key)
     assert probe.call(WriteNote(text="twice"), key=key) == first
     assert probe.call(CountNotes(text="twice")).count == 1
 
 
 def test_the_same_key_with_another_body_is_refused(probe: Probe) -> None:
-    key = uuid4().hex
+    key = seeded.identifier()
     probe.call(WriteNote(text="this"), key=key)
     assert refused(probe, WriteNote(text="that"), key=key).code == "KeyReused"
     assert probe.call(CountNotes(text="that")).count == 0
 
 
 def test_the_same_key_of_the_same_person_for_another_firm_is_another_command(probe: Probe) -> None:
-    key, note = uuid4().hex, WriteNote(text="for each firm")
+    key, note = seeded.identifier(), WriteNote(text="for each firm")
     for firm in ("muffe", "kum", "muffe"):
         probe.call(note, token=probe.token("contractor", firm_id=firm), key=key)
     assert probe.call(CountNotes(text="for each firm")).count == 2
 
 
 def test_a_reply_with_a_secret_is_given_once_and_not_kept(probe: Probe) -> None:
-    key = uuid4().hex
+    key = seeded.identifier()
     assert probe.call(IssueSecret(), key=key).text == "open sesame"
     assert refused(probe, IssueSecret(), key=key).code == "AlreadyDone"
     assert probe.sql("SELECT 1 FROM idempotency WHERE reply::text LIKE '%sesame%'") == []
 
 
 def test_a_refusal_without_effect_does_not_use_the_key_up(probe: Probe) -> None:
-    key = uuid4().hex
+    key = seeded.identifier()
     refused(probe, WriteNote(text="again", then="refuse"), key=key)
     assert refused(probe, WriteNote(text="again", then="refuse"), key=key).code == "ForgottenGuess"
     assert probe.call(WriteNote(text="again"), key=key).text == "again"
@@ -129,7 +129,7 @@ def raw_channel(probe: Probe) -> Iterator[BlockingChannel]:
         yield connection.channel()
 
 
-GOOD_REPLY_TO = f"reply.gateway.{uuid4().hex}"
+GOOD_REPLY_TO = "reply.gateway." + "a1" * 16
 
 
 @pytest.mark.parametrize(
@@ -158,7 +158,7 @@ def test_a_malformed_message_is_dropped_and_the_service_goes_on(
 
 def test_a_body_that_is_not_json_is_refused_without_repeating_it(probe: Probe) -> None:
     with raw_channel(probe) as channel:
-        name = f"reply.gateway.{uuid4().hex}"
+        name = f"reply.gateway.{seeded.identifier()}"
         channel.queue_declare(name, exclusive=True)
         channel.queue_bind(name, "nameko-rpc", name)
         channel.basic_publish(

@@ -13,10 +13,10 @@ from sqlalchemy.orm import Session
 from services.chassis.clock import now
 from services.chassis.db.audit import breaks
 from services.chassis.db.tidying import tidy
-from services.chassis.ids import new_id
 from services.chassis.messages import Envelope
 from services.chassis.messages.housekeeping import ParkedEvent
 from services.chassis.transport import topology
+from tests.support import seeded
 from tests.support.waiting import until
 from tests.wire.conftest import Probe
 from tests.wire.services.probe.contract.events import BellRung
@@ -92,7 +92,7 @@ def ring(probe: Probe, text: str) -> None:
     """Tell it as the probe's relay would."""
     bell = BellRung(text=text)
     envelope = Envelope(
-        id=new_id(),
+        id=seeded.identifier(),
         type=bell.type_name(),
         source="probe",
         utility="",

@@ -7,9 +7,9 @@ from datetime import UTC, datetime
 import pika
 import pytest
 
-from services.chassis.ids import new_id
 from services.chassis.messages import Envelope
 from services.chassis.transport import topology
+from tests.support import seeded
 from tests.support.waiting import until
 from tests.wire.conftest import Probe
 from tests.wire.services.probe.contract.operations import CountEffects, WriteNote
@@ -21,7 +21,7 @@ BOUND_KEY = "document_uploaded.v1"
 def forged(text: str, source: str) -> Envelope:
     """A note that the probe never wrote."""
     return Envelope(
-        id=new_id(),
+        id=seeded.identifier(),
         type="note_written.v1",
         source=source,
         utility="fjordby",

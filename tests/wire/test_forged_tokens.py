@@ -8,7 +8,6 @@ from collections.abc import Iterator
 from contextlib import contextmanager
 from pathlib import Path
 from typing import Any
-from uuid import uuid4
 
 import pytest
 
@@ -19,6 +18,7 @@ from services.chassis.messages import Actor
 from services.chassis.tokens import TokenSigner
 from tests.journeys.conftest import STAFF as DESK
 from tests.journeys.visitor import Visitor
+from tests.support import seeded
 from tests.support.forgeries import FORGERIES, STAFF, Mint, new_key, public_half
 from tests.support.waiting import until
 
@@ -81,7 +81,7 @@ async def _at_each(services: Services, token: str) -> dict[str, str]:
 
 async def _at(services: Services, request: Any, token: str) -> str:
     try:
-        await services.call(request, token=token, key=uuid4().hex)
+        await services.call(request, token=token, key=seeded.identifier())
     except RemoteRefusal as refusal:
         return refusal.code
     return OK
@@ -128,7 +128,7 @@ def test_keys_are_changed_while_everything_runs(doors: Doors, bed: Description) 
     old_keys, old_token = doors.mint.keys, doors.mint.right()
     with Visitor(bed, "operator") as caseworker:
         caseworker.log_in(*DESK["administrator"])
-        with doors.keys([new_key(uuid4().hex), *old_keys]):
+        with doors.keys([new_key(seeded.identifier()), *old_keys]):
             new_token = doors.mint.right()
             until(lambda: doors.answers(new_token) == {OK}, within=5, what="the new key known")
             assert doors.answers(old_token) == {OK}

@@ -16,8 +16,8 @@ from gateway.limits.shared_rates import SharedRates
 from gateway.refusals import TooManyRequests
 from gateway.rpc import Services
 from gateway.settings import GatewaySettings
-from services.chassis.ids import new_id
 from services.chassis.messages import Envelope
+from tests.support import seeded
 
 pytestmark = pytest.mark.system
 LONGEST_WAIT = 10.0
@@ -68,7 +68,7 @@ def test_a_gateway_believes_no_event_of_another_than_its_publisher(bed: Descript
 
     def told(event: str, source: str) -> Envelope:
         return Envelope(
-            id=new_id(),
+            id=seeded.identifier(),
             type=event,
             source=source,
             utility="fjordby",

@@ -21,6 +21,7 @@ CLOCKS = frozenset(
         "time.time_ns",
     }
 )
+UNSEEDED = frozenset({"secrets", "uuid.uuid1", "uuid.uuid4", "services.chassis.ids.new_id"})
 EMPTY_NAMES = frozenset({"utils", "helpers", "common", "manager", "data", "info"})
 _EXEMPTION = re.compile(r"#\s*(?P<what>noqa|type:\s*ignore)(?P<rest>.*)")
 _CODES = re.compile(r"(?::\s*[A-Z]+[0-9]+(?:\s*,\s*[A-Z]+[0-9]+)*|\[[a-z0-9, -]+\])")
@@ -48,6 +49,30 @@ def clock_reads(source: Source) -> list[str]:
             name = ".".join([known.get(head, head), *rest])
             if name in CLOCKS or name.removeprefix("datetime.") in CLOCKS:
                 found.append(f"{source.path}:{node.lineno}: reads the time with {name}")
+    return found
+
+
+def unseeded(source: Source) -> list[str]:
+    """Report sources of values that differ from run to run."""
+    found = []
+    for node in source.nodes:
+        if isinstance(node, ast.Import):
+            names = [alias.name for alias in node.names]
+        elif isinstance(node, ast.ImportFrom):
+            names = [f"{node.module}.{alias.name}" for alias in node.names]
+        elif isinstance(node, ast.Call) and dotted(node.func) in {"Random", "random.Random"}:
+            names = [] if node.args else ["random.Random()"]
+        elif isinstance(node, ast.Call) and dotted(node.func).startswith("uuid."):
+            names = [dotted(node.func)]
+        else:
+            continue
+        found += [
+            f"{source.path}:{node.lineno}: {name}; use tests.support.seeded"
+            for name in names
+            if name in UNSEEDED
+            or (name.startswith(("secrets.", "random.")) and name != "random.Random")
+            or name == "random"
+        ]
     return found
 
 

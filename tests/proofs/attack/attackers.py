@@ -7,12 +7,12 @@ import json
 import os
 from collections import Counter
 from dataclasses import dataclass, field
-from random import Random, choice, expovariate
+from random import Random
 from typing import Any
 
-from services.chassis.ids import new_id
 from tests.bench.people import Person
 from tests.bench.plain_http import Answered, PlainHttp
+from tests.support import seeded
 from tests.support.hostile_files import HostileFiles, progressive_jpeg
 from tests.support.inputs import jpeg_trench_photo, pdf_fdv_separator
 
@@ -36,19 +36,19 @@ async def _flood_pages(http: PlainHttp) -> Answered:
 
 async def _search_firms(http: PlainHttp) -> Answered:
     """The register, letter by letter."""
-    return await http.ask("GET", f"/api/v1/firms?q=r{new_id()[-3:]}")
+    return await http.ask("GET", f"/api/v1/firms?q=r{seeded.word(3)}")
 
 
 async def _guess_passwords(http: PlainHttp) -> Answered:
     """Of somebody who is known to have an account, and of whoever may have one."""
-    local_part = choice(("montor", f"post{new_id()[-4:]}"))
-    body = {"email": f"{local_part}@rorlegger.example", "password": f"wrong-{new_id()}"}
+    local_part = seeded.generator().choice(("montor", f"post{seeded.word(4)}"))
+    body = {"email": f"{local_part}@rorlegger.example", "password": f"wrong-{seeded.word(12)}"}
     return await http.ask("POST", "/api/v1/sessions", _json(body))
 
 
 async def _guess_sessions(http: PlainHttp) -> Answered:
     """A cookie that is none."""
-    return await http.ask("GET", "/api/v1/me", Authorization=f"Bearer {new_id()}")
+    return await http.ask("GET", "/api/v1/me", Authorization=f"Bearer {seeded.identifier()}")
 
 
 async def _send_heavy_body(http: PlainHttp) -> Answered:
@@ -59,8 +59,10 @@ async def _send_heavy_body(http: PlainHttp) -> Answered:
 
 async def _report_falsely(http: PlainHttp) -> Answered:
     """An emergency that is none."""
-    body = emergency(f"falsk {new_id()[-6:]}")
-    return await http.ask("POST", "/api/v1/emergencies", _json(body), Idempotency_Key=new_id())
+    body = emergency(f"falsk {seeded.word(6)}")
+    return await http.ask(
+        "POST", "/api/v1/emergencies", _json(body), Idempotency_Key=seeded.identifier()
+    )
 
 
 WAYS = (
@@ -123,7 +125,7 @@ class Attack:
                 done = "sent"
                 await _ask(http, f"/api/v1/uploads/{upload['upload_id']}/complete", {})
             self.answers[f"hostile file {done}"] += 1
-            await asyncio.sleep(expovariate(1 / PAUSE_SECONDS))
+            await asyncio.sleep(seeded.generator().expovariate(1 / PAUSE_SECONDS))
         await http.close()
 
     async def _from(self, number: int, stop: asyncio.Event) -> None:
@@ -138,7 +140,7 @@ class Attack:
                 self.answers[f"{way.__name__.strip('_')} hung up"] += 1
                 await http.close()
                 http = PlainHttp(self.port, headers)
-            await asyncio.sleep(expovariate(1 / PAUSE_SECONDS))
+            await asyncio.sleep(seeded.generator().expovariate(1 / PAUSE_SECONDS))
         await http.close()
 
 
@@ -164,5 +166,5 @@ def _from_address(number: int) -> dict[str, str]:
 
 async def _ask(http: PlainHttp, path: str, body: object) -> dict[str, Any]:
     """What was made; nothing when it was refused."""
-    answer = await http.ask("POST", path, _json(body), Idempotency_Key=new_id())
+    answer = await http.ask("POST", path, _json(body), Idempotency_Key=seeded.identifier())
     return dict(json.loads(answer.body)) if answer.status < 400 else {}

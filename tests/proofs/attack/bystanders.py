@@ -10,12 +10,12 @@ from dataclasses import dataclass, field
 from deploy.local.description import Description
 from services.cases.catalogue.case_type import CaseType
 from services.cases.catalogue.files import read_types
-from services.chassis.ids import new_id
 from tests.bench.people import Person
 from tests.bench.plain_http import PlainHttp
 from tests.bench.submit import BUSY, TYPE
 from tests.journeys.phones import Phones
 from tests.proofs.attack.attackers import emergency
+from tests.support import seeded
 from tests.support.case_forms import complete
 
 ON_CALL = "+4799900001"
@@ -67,14 +67,16 @@ class Bystanders:
         phones, number = Phones(self.bed.sandbox_url), 0
         while not stop.is_set():
             number += 1
-            marker = f"ekte-{new_id()[-8:]}"
+            marker = f"ekte-{seeded.word()}"
             http = PlainHttp(
                 self.bed.port,
                 {"Host": self.firm.headers["Host"], "X-Forwarded-For": f"203.0.113.{100 + number}"},
             )
             started = time.perf_counter()
             body = json.dumps(emergency(marker)).encode()
-            answer = await http.ask("POST", "/api/v1/emergencies", body, Idempotency_Key=new_id())
+            answer = await http.ask(
+                "POST", "/api/v1/emergencies", body, Idempotency_Key=seeded.identifier()
+            )
             await http.close()
             if answer.status != 201:
                 self.refused.append(f"emergency {answer.status}")
@@ -92,7 +94,7 @@ class Bystanders:
         self, http: PlainHttp, method: str, path: str, body: object = None
     ) -> dict[str, object]:
         """The answer; one who is asked to come again does, and that is waiting too."""
-        started, key = time.perf_counter(), new_id()
+        started, key = time.perf_counter(), seeded.identifier()
         sent = b"" if body is None else json.dumps(body).encode()
         answer = await http.ask(method, f"/api/v1{path}", sent, Idempotency_Key=key)
         while answer.status in BUSY and time.perf_counter() - started < LONGEST_WAIT:

@@ -378,11 +378,11 @@
   404: [blind, neighbour]
   routes:
     POST /api/v1/cases/{case_id}/actions/request_information:
-      body: {missing: [{code: clarify, text: "Hvor dypt?"}], due_on: "2031-01-15"}
+      body: {missing: [{code: clarify, text: "Hvor dypt?"}], due_on: "$FUTURE_YEAR-01-15"}
     POST /api/v1/cases/{case_id}/actions/prepare: {body: {}}
     POST /api/v1/cases/{case_id}/actions/send:
     POST /api/v1/cases/{case_id}/actions/waive_items: {body: {item_ids: ["1"], reason: Ikke nødvendig}}
-    POST /api/v1/cases/{case_id}/actions/set_answer_date: {body: {due_on: "2031-01-15"}}
+    POST /api/v1/cases/{case_id}/actions/set_answer_date: {body: {due_on: "$FUTURE_YEAR-01-15"}}
     POST /api/v1/cases/{case_id}/actions/accept_supplement:
     POST /api/v1/cases/{case_id}/actions/propose_decision: {body: {outcome: approved, text: Ja takk til alt dette.}}
     POST /api/v1/cases/{case_id}/actions/take_back_proposal:
@@ -408,7 +408,7 @@
   404: [blind, neighbour]
   else: 403
   routes:
-    POST /api/v1/cases/{case_id}/actions/extend: {body: {reason: Vi venter på måling., until: "2031-01-15"}}
+    POST /api/v1/cases/{case_id}/actions/extend: {body: {reason: Vi venter på måling., until: "$FUTURE_YEAR-01-15"}}
 
 - rule: A case changes firm by a caseworker's or an approver's hand
   of: operator
@@ -609,7 +609,7 @@
     POST /fravar/{person_id}/avslutt: {form: {}}
     GET /api/v1/operator/absences:
     POST /api/v1/operator/absences:
-      body: {person_id: none, stand_in_id: none, starts_on: "2031-01-15", ends_on: "2031-01-16"}
+      body: {person_id: none, stand_in_id: none, starts_on: "$FUTURE_YEAR-01-15", ends_on: "$FUTURE_YEAR-01-16"}
     DELETE /api/v1/operator/absences/{person_id}:
 
 - rule: The utility's firms are read by those who answer for them
@@ -740,8 +740,8 @@
     POST /api/v1/operator/staff/invitations: {body: {email: tre.til@grense.example, roles: [editor]}}
     POST /api/v1/operator/freeze-windows:
       body:
-        starts_at: "2031-01-01T08:00:00Z"
-        ends_at: "2031-01-02T08:00:00Z"
+        starts_at: "$FUTURE_YEAR-01-01T08:00:00Z"
+        ends_at: "$FUTURE_YEAR-01-02T08:00:00Z"
         blocks: [supplements]
         reason: {nb: a, nn: a, en: a}
     GET /api/v1/operator/deliveries:
@@ -815,8 +815,8 @@
       body: {checked: Viste legitimasjon}
       with: {person_id: spare_staff}
     DELETE /api/v1/operator/staff/{person_id}: {with: {person_id: spare_staff}, last: true}
-    PATCH /api/v1/operator/freeze-windows/{freeze_id}: {body: {ends_at: "2031-01-02T08:00:00Z"}}
-    POST /nedetid/{freeze_id}: {form: {seen: "", ends_at: "2031-01-02T08:00"}}
+    PATCH /api/v1/operator/freeze-windows/{freeze_id}: {body: {ends_at: "$FUTURE_YEAR-01-02T08:00:00Z"}}
+    POST /nedetid/{freeze_id}: {form: {seen: "", ends_at: "$FUTURE_YEAR-01-02T08:00"}}
     GET /nedetid/{freeze_id}:
     GET /ansatte/{person_id}: {with: {person_id: spare_staff}}
     GET /feilmeldinger/{reference}: {with: {reference: issue}}
@@ -1003,8 +1003,8 @@
         title: {nb: a}
         about: {nb: a}
         venue: {name: Kaien}
-        day: "2031-05-06"
-        answer_by: "2031-05-01"
+        day: "$FUTURE_YEAR-05-06"
+        answer_by: "$FUTURE_YEAR-05-01"
         slots: [{starts: "08:00", ends: "11:00", capacity: 10}]
     POST /api/v1/operator/seminars/{slug}/publish: {with: {slug: seminar}}
     POST /api/v1/operator/seminars/{slug}/call-off: {with: {slug: spare_seminar}, last: true}
@@ -1022,8 +1022,8 @@
         title.nb: a
         about.nb: a
         venue.name: Kaien
-        day: "2031-05-06"
-        answer_by: "2031-05-01"
+        day: "$FUTURE_YEAR-05-06"
+        answer_by: "$FUTURE_YEAR-05-01"
         slots.0.starts: "08:00"
         slots.0.ends: "11:00"
         slots.0.capacity: "10"
@@ -1245,7 +1245,7 @@
   of: contractor
   404: [firm, foreign, key]
   routes:
-    POST /api/v1/orders/{order_id}/actions/change: {body: {wanted: {date: "2031-01-15"}}}
+    POST /api/v1/orders/{order_id}/actions/change: {body: {wanted: {date: "$FUTURE_YEAR-01-15"}}}
     POST /api/v1/orders/{order_id}/actions/cancel:
     POST /api/v1/orders/{order_id}/actions/report_told:
 
@@ -1254,7 +1254,7 @@
   404: [staff, neighbour]
   routes:
     POST /api/v1/orders/{order_id}/actions/accept:
-    POST /api/v1/orders/{order_id}/actions/move: {body: {wanted: {date: "2031-01-15"}}}
+    POST /api/v1/orders/{order_id}/actions/move: {body: {wanted: {date: "$FUTURE_YEAR-01-15"}}}
     POST /api/v1/orders/{order_id}/actions/reject: {body: {reason: Nei takk}}
     POST /api/v1/orders/{order_id}/actions/start:
     POST /api/v1/orders/{order_id}/actions/complete:

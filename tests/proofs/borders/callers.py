@@ -11,7 +11,6 @@ from contextlib import ExitStack, contextmanager
 from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Any, get_args
-from uuid import uuid4
 
 from deploy.local.description import Description
 from gateway.rpc import Services
@@ -26,6 +25,7 @@ from services.identity.contract.types.firms import FirmEmails
 from services.identity.contract.types.firms import NewFirm as FirmFacts
 from tests.journeys.conftest import NewFirm
 from tests.journeys.visitor import PASSWORD, Visitor
+from tests.support import seeded
 
 HOME, AWAY = "fjordby", "ovingsvann"
 FOREIGN = ("other", "waiting", "suspended")
@@ -120,7 +120,7 @@ class _Founder:
         self._bed = bed
         every = json.loads(Path(bed.environment_file).read_text())
         self._signer = TokenSigner(every["identity"]["TOKEN_PRIVATE_KEYS"])
-        self._run = uuid4().hex[:8]
+        self._run = seeded.word()
         self._orgnrs: dict[str, str] = {}
         self._numbers = itertools.count(int(self._run, 16) % 9_000_000)
 
@@ -156,7 +156,9 @@ class _Founder:
 
     async def _ask(self, services: Services, request: Request[Any]) -> Any:
         token = self._signer.sign(Actor(audience="system", user_id="proof", name="Proof"))
-        return await services.call(request, token=token, key=uuid4().hex, trace="p7")
+        return await services.call(
+            request, token=token, key=seeded.identifier(), trace="authorization"
+        )
 
     def _firm(self, name: str) -> ImportFirm:
         self._orgnrs[name] = NewFirm.made_up().orgnr

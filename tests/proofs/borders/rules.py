@@ -12,6 +12,7 @@ import yaml
 
 from gateway.settings import Portal
 from services.cases.contract.types.moves import StaffMove
+from services.chassis import clock
 from services.chassis.messages.contracts import declared_in
 from services.identity.contract.types.enums import FirmRole, StaffRole
 from tests.proofs.borders.asking import Door
@@ -52,7 +53,8 @@ class Rule:
 @lru_cache(maxsize=1)
 def rules() -> tuple[Rule, ...]:
     """All of them. Raises ValueError, saying what is missing or said twice."""
-    written = yaml.safe_load(FILE.read_text("utf-8"))
+    future_year = str(clock.today().year + 5)
+    written = yaml.safe_load(FILE.read_text("utf-8").replace("$FUTURE_YEAR", future_year))
     named = {route for rule in written for route in rule["routes"]}
     for rule in written:
         if asked := rule["routes"].pop(f"{MOVES}*", None):

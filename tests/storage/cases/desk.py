@@ -22,12 +22,12 @@ from services.cases.service import CasesService
 from services.chassis import clock
 from services.chassis.db.tables import Audit, Outbox
 from services.chassis.db.transaction import begin
-from services.chassis.ids import new_id
 from services.chassis.messages import Actor, Event, Refusal, Request
 from services.chassis.transport.specs import ListenerSpec, OperationSpec, SweepSpec, declared
 from services.documents.contract.events import DocumentRejected, DocumentUploaded
 from tests.storage.cases.complete_forms import COMPLETE
 from tests.storage.cases.people import APPROVER, CASEWORKER, FIRM, SYSTEM
+from tests.support import seeded
 
 Reply = TypeVar("Reply", bound=BaseModel)
 ATTACHED = (".pdf", ".jpg")
@@ -119,7 +119,7 @@ class Desk:
 
     def uploaded(self, case: CaseView, filename: str = "kart.pdf", kind: str = "ANNET") -> str:
         """The id of a new file of the case, not yet inspected."""
-        document_id = new_id()
+        document_id = seeded.identifier()
         self.hear(
             DocumentUploaded(
                 case_id=case.case_id,

@@ -7,13 +7,13 @@ from pathlib import Path
 from sqlalchemy import insert, inspect, select
 
 from services.chassis.db.transaction import begin
-from services.chassis.ids import new_id
 from services.chassis.objects import ObjectStore, content_key
 from services.documents.inspector.inspect_files import inspect_next_file
 from services.documents.model import Document
 from services.documents.store.files import store_content
 from services.documents.sweeps import clear_staging
 from tests.storage.documents.stories import SYSTEM, created, hear, send_in, submitted, uploaded
+from tests.support import seeded
 from tests.support.inputs import oversized
 
 
@@ -29,7 +29,7 @@ def keep(store: ObjectStore, *contents: bytes) -> list[str]:
         same = {each.key: getattr(row, each.key) for each in inspect(Document).column_attrs}
         hashes = [store_content(content) for content in contents]
         for content, sha256 in zip(contents, hashes, strict=True):
-            own = {"id": new_id(), "upload_id": None, "journal_number": None}
+            own = {"id": seeded.identifier(), "upload_id": None, "journal_number": None}
             values = {**same, **own, "sha256": sha256, "size": len(content), "title": sha256[:8]}
             work.session.execute(insert(Document).values(values))
     return hashes

@@ -11,7 +11,6 @@ from pypdf import PdfReader
 
 from services.chassis import clock
 from services.chassis.db.transaction import begin
-from services.chassis.ids import new_id
 from services.chassis.messages import Actor, Envelope, Event, RoleMissing
 from services.chassis.objects import ObjectStore
 from services.documents.contract.operations import (
@@ -46,6 +45,7 @@ from tests.storage.documents.stories import (
     told,
 )
 from tests.storage.documents.test_letters import utility
+from tests.support import seeded
 
 REGISTRAR = SIRI.model_copy(update={"roles": frozenset({"firm_registrar"})})
 READER = KARI.model_copy(update={"roles": frozenset({"reader"})})
@@ -63,7 +63,7 @@ def decided(event: Event, *, audience: str = "operator") -> None:
     """Identity has told it, with the name of whoever decided."""
     told_by = {"audience": audience, "name": "Frida Forvalter"}
     envelope = Envelope(
-        id=new_id(),
+        id=seeded.identifier(),
         type=event.type_name(),
         source="identity",
         utility=UTILITY,

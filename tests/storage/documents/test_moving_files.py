@@ -12,7 +12,6 @@ from random import Random
 
 import pytest
 
-from services.chassis.ids import new_id
 from services.chassis.objects import MovingStore, ObjectStore, content_key, measure, store_from
 from services.documents.contract.operations import GetStoredFiles
 from services.documents.inspector import move_files
@@ -31,6 +30,7 @@ from tests.storage.documents.stories import (
     journal,
     send,
 )
+from tests.support import seeded
 from tests.support.inputs import oversized
 from tests.support.s3_server import S3Server
 
@@ -63,7 +63,7 @@ def use(store: ObjectStore, monkeypatch: pytest.MonkeyPatch) -> Use:
 def addresses(store: ObjectStore, tmp_path: Path, s3_server: S3Server) -> tuple[str, str]:
     """The folder that holds everything, and an empty bucket."""
     del store
-    return f"folder:{tmp_path / 'objects'}", s3_server.bucket(f"moved-{new_id()}".lower())
+    return f"folder:{tmp_path / 'objects'}", s3_server.bucket(f"moved-{seeded.word(12)}".lower())
 
 
 def kill_after(files: int, seconds: float, moving: subprocess.Popen[bytes]) -> None:

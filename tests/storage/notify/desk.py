@@ -6,7 +6,6 @@ from collections.abc import Sequence
 from dataclasses import dataclass, field
 from datetime import datetime, timedelta
 from typing import Any, TypeVar
-from uuid import uuid4
 
 import pytest
 from pydantic import BaseModel
@@ -27,6 +26,7 @@ from services.notify.domain.outcome import Accepted, Found, NeverSeen, Outcome
 from services.notify.messages.rendering import Mail
 from services.notify.model import Attempt, Delivery
 from services.notify.service import NotifyService
+from tests.support import seeded
 
 Reply = TypeVar("Reply", bound=BaseModel)
 UTILITY, OTHER_UTILITY = "eksempel", "ovingsvann"
@@ -106,7 +106,7 @@ class Telephone:
         return NeverSeen()
 
     def _answer(self, kind: str) -> Outcome:
-        return self.planned.pop(0) if self.planned else Accepted(f"{kind}{uuid4().hex}")
+        return self.planned.pop(0) if self.planned else Accepted(f"{kind}{seeded.identifier()}")
 
 
 @dataclass
@@ -154,7 +154,7 @@ class Desk:
         """The event as it travels."""
         self.sequence += 1
         return Envelope(
-            id=uuid4().hex,
+            id=seeded.identifier(),
             type=event.type_name(),
             source=event.publisher(),
             utility=utility,
@@ -162,7 +162,7 @@ class Desk:
             sequence=self.sequence,
             at=clock.now(),
             actor={},
-            trace=uuid4().hex,
+            trace=seeded.identifier(),
             data=event.model_dump(mode="json"),
         )
 

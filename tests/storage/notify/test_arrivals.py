@@ -7,10 +7,10 @@ from datetime import timedelta
 
 from services.chassis.db import inbox
 from services.chassis.db.transaction import begin
-from services.chassis.ids import new_id
 from services.chassis.messages import Actor, Envelope
 from services.chassis.transport.specs import ListenerSpec, declared
 from services.notify.service import NotifyService
+from tests.support import seeded
 from tests.support.waiting import until
 
 SYSTEM = Actor.system("notify")
@@ -20,8 +20,8 @@ def told(aggregate: str, sequence: int) -> Envelope:
     """Something that happened to it."""
     with begin(SYSTEM) as work:
         return Envelope(
-            id=new_id(), type="case_received.v1", source="cases", utility="", aggregate=aggregate,
-            sequence=sequence, at=work.now, actor={}, trace="", data={},
+            id=seeded.identifier(), type="case_received.v1", source="cases", utility="",
+            aggregate=aggregate, sequence=sequence, at=work.now, actor={}, trace="", data={},
         )  # fmt: skip
 
 

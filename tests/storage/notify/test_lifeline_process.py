@@ -11,7 +11,6 @@ from collections.abc import Iterator
 from dataclasses import dataclass
 from datetime import datetime, timedelta
 from pathlib import Path
-from uuid import uuid4
 
 import pytest
 
@@ -21,6 +20,7 @@ from services.notify.domain.paging import MOST_CALLS
 from services.notify.lifeline.disk import write_whole
 from services.notify.lifeline.policy import GRACE_GATHERED
 from tests.storage.notify.outside import Outside
+from tests.support import seeded
 from tests.support.ports import free_port
 from tests.support.waiting import until
 
@@ -73,7 +73,7 @@ class Lifeline:
     def report(self, reported_at: datetime | None = None, source_count: int = 1) -> str:
         """The gateway spools a report; `source_count` is how many its source has sent."""
         report = EmergencyReport(
-            reference=f"A-{uuid4().hex[:6].upper()}",
+            reference=f"A-{seeded.word(6).upper()}",
             utility="eksempel",
             reported_at=reported_at or clock.now(),
             place=Place(address="Storgata 1"),
@@ -100,7 +100,7 @@ class Lifeline:
 @pytest.fixture
 def lifeline(healed: Outside, tmp_path: Path) -> Iterator[Lifeline]:
     """Two phones of its own, not yet running."""
-    phones = (f"+479{uuid4().int % 10**7:07d}", f"+474{uuid4().int % 10**7:07d}")
+    phones = (seeded.mobile(), f"+474{seeded.digits(7)}")
     made = Lifeline(tmp_path, healed, phones)
     made.spool.mkdir()
     yield made

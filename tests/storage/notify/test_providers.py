@@ -8,7 +8,6 @@ from dataclasses import replace
 from pathlib import Path
 from smtplib import SMTP
 from typing import Any
-from uuid import uuid4
 
 import pytest
 from pydantic import SecretStr
@@ -21,6 +20,7 @@ from services.notify.providers.twilio import Twilio
 from services.notify.providers.vonage import Vonage
 from services.notify.settings import MailSettings, TwilioSettings, VonageAccount
 from tests.storage.notify.outside import ACCOUNT, FROM, TOKEN, Outside
+from tests.support import seeded
 from tests.support.ports import free_port
 from tests.support.waiting import until
 
@@ -72,7 +72,7 @@ def post_office(port: int, *, production: bool = False) -> PostOffice:
 @pytest.fixture
 def number() -> str:
     """A phone nobody else uses."""
-    return f"+479{uuid4().int % 10**7:07d}"
+    return seeded.mobile()
 
 
 def test_a_text_arrives_and_has_a_name(healed: Outside, number: str) -> None:

@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
-import random
 import struct
+from random import Random
 
 _BLOCK = 64 * 1024
 
@@ -46,5 +46,5 @@ def _padded(padding: int) -> bytes:
 
 
 def _noise(size: int) -> bytes:
-    block = random.Random(size).randbytes(min(size, _BLOCK))
+    block = Random(size).randbytes(min(size, _BLOCK))
     return (block * (size // _BLOCK + 1))[:size]

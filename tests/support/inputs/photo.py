@@ -2,9 +2,9 @@
 
 from __future__ import annotations
 
-import random
 from io import BytesIO
 from pathlib import Path
+from random import Random
 
 from PIL import ExifTags, Image, ImageChops, ImageDraw, ImageFilter
 
@@ -86,7 +86,7 @@ def _measuring_rod(draw: ImageDraw.ImageDraw) -> None:
 def _stones(
     draw: ImageDraw.ImageDraw, within: tuple[int, int, int, int], count: int, colour: _Colour
 ) -> None:
-    chance = random.Random(_SEED + count)
+    chance = Random(_SEED + count)
     left, top, right, bottom = within
     for _ in range(count):
         y = chance.randint(top, bottom)
@@ -101,7 +101,7 @@ def _stones(
 
 def _with_grain(image: Image.Image) -> Image.Image:
     """Coarse light and fine noise, from a fixed seed."""
-    chance = random.Random(_SEED)
+    chance = Random(_SEED)
     fine = Image.frombytes("L", (400, 300), chance.randbytes(400 * 300)).resize(image.size)
     coarse = Image.frombytes("L", (16, 12), chance.randbytes(16 * 12))
     coarse = coarse.resize(image.size, Image.Resampling.BICUBIC)

@@ -3,8 +3,8 @@
 from __future__ import annotations
 
 import itertools
-import random
 from io import BytesIO
+from random import Random
 
 from PIL import Image, ImageDraw, ImageFont
 
@@ -43,7 +43,7 @@ class _Hand:
 
     def __init__(self, draw: ImageDraw.ImageDraw) -> None:
         self._draw = draw
-        self._chance = random.Random(164123)
+        self._chance = Random(164123)
 
     def squared_paper(self) -> None:
         for x in range(0, _SIZE[0], 31):

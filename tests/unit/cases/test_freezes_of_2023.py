@@ -1,5 +1,4 @@
-"""The freeze of the source text: told in three posts as "weeks 9 and 10", "Friday 24 February" and
-"until Monday 13 March". One interval of instants; weeks are only what people call it."""
+"""A freeze from Friday 24 February until Monday 13 March 2023, announced in three news posts."""
 
 from __future__ import annotations
 
@@ -42,10 +41,15 @@ def test_every_post_tells_of_the_same_interval(at: datetime, state: FreezeState)
     assert set(frozen_until([WINDOW], at)) == (set(WINDOW.blocks) if state == "active" else set())
 
 
-def test_it_begins_on_the_friday_before_week_nine_and_ends_with_week_ten() -> None:
-    assert STARTS.date().isocalendar()[:2] == (2023, 8)
-    assert (STARTS.weekday(), ENDS.weekday()) == (4, 0)
-    assert (ENDS - MOMENT).date().isocalendar()[:2] == (2023, 10)
+def test_weeks_nine_and_ten_are_frozen_with_the_weekend_before_them() -> None:
+    days = [date(2023, 2, 13) + timedelta(days=number) for number in range(42)]
+    frozen = [
+        day.isocalendar()[1:]
+        for day in days
+        if frozen_until([WINDOW], datetime(day.year, day.month, day.day, 23, 59, tzinfo=OSLO))
+    ]
+    whole_weeks = [(week, weekday) for week in (9, 10) for weekday in range(1, 8)]
+    assert frozen == [(8, 5), (8, 6), (8, 7), *whole_weeks]
 
 
 @pytest.mark.parametrize(

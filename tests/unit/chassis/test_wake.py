@@ -2,17 +2,18 @@
 
 from __future__ import annotations
 
-from uuid import uuid4
+import os
 
 import pytest
 
 from services.chassis.wake import on_wake, wake, wake_later
+from tests.support import seeded
 from tests.support.waiting import Worker
 
 
 def registered(*workers: Worker) -> str:
     """The name they are woken by."""
-    name = uuid4().hex
+    name = f"{os.getpid()}-{seeded.word()}"
     for worker in workers:
         on_wake(name, worker)
     return name

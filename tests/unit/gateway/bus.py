@@ -10,12 +10,12 @@ from typing import Any
 from gateway.rpc import RemoteRefusal, ServiceUnavailable
 from gateway.settings import Portal
 from services.chassis import clock
-from services.chassis.ids import new_id
 from services.chassis.messages import Actor, Envelope, Event, Request
 from services.identity.contract.operations.api_keys import CheckApiKey
 from services.identity.contract.operations.sessions import CheckSession
 from services.identity.contract.types.api_keys import ApiScope
 from services.identity.contract.types.login import CheckedSession
+from tests.support import seeded
 
 
 @dataclass(frozen=True)
@@ -74,7 +74,7 @@ class Bus:
     def tell(self, event: Event, utility: str = "fjordby", sequence: int = 1) -> None:
         """As a service would."""
         envelope = Envelope(
-            id=new_id(),
+            id=seeded.identifier(),
             type=event.type_name(),
             source=event.publisher(),
             utility=utility,

@@ -10,9 +10,10 @@ from gateway.settings import TileService
 from gateway.texts import texts
 from services.cases.catalogue.case_type import CaseType
 from services.cases.catalogue.files import read_types
+from services.cases.catalogue.form_check import holds
 from services.chassis import clock
 from services.chassis.i18n import LANGUAGES, Language
-from tests.support.case_forms import complete
+from tests.support.case_forms import Choose, complete, first
 
 TYPES = [CaseType(source) for source in read_types()]
 FORM = environment().from_string(
@@ -55,17 +56,22 @@ def test_each_field_is_on_the_page_with_its_words(kind: CaseType, language: Lang
             assert f'name="{name}.0.{column.name}"' in page
 
 
+@pytest.mark.parametrize("choose", [first, lambda _, options: options[-1]], ids=["first", "last"])
 @pytest.mark.parametrize("kind", TYPES, ids=lambda kind: kind.definition.code)
-def test_a_step_knows_what_other_steps_answered_that_its_questions_depend_on(
-    kind: CaseType,
+def test_a_step_gives_its_script_enough_to_agree_with_the_server(
+    kind: CaseType, choose: Choose
 ) -> None:
-    """Else the page's scripts would hide a question the server demands."""
-    values = {**complete(kind), "nothing": "x"}
+    """The script sees only the step's own answers and `known_elsewhere`.
+
+    If they lead to another result than the whole form, it hides a question the server requires.
+    """
+    values = complete(kind, choose, more=lambda _: True)
     for step in kind.view(clock.now()).steps:
-        own = {field.name for field in step.fields}
-        asked = {name for f in step.fields for c in (f.shown_when, f.required_when) for name in c}
-        known = known_elsewhere(step, values)
-        assert set(known) == {name for name in asked - own if name in values}
+        own = {field.name: values[field.name] for field in step.fields if field.name in values}
+        in_the_page = {**known_elsewhere(step, values), **own}
+        for field in step.fields:
+            for condition in (field.shown_when, field.required_when):
+                assert holds(condition, in_the_page) == holds(condition, values), field.name
 
 
 def test_the_kind_of_work_decides_what_is_asked_of_the_parties() -> None:

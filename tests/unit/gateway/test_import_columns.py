@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
-import random
 import re
+from random import Random
 
 import pytest
 from httpx import AsyncClient
@@ -79,7 +79,7 @@ async def test_a_changed_choice_gets_a_new_dry_run(
 async def test_the_form_carries_a_file_of_the_largest_size(
     staff_client: AsyncClient, bus: Bus
 ) -> None:
-    noise = random.Random(1)
+    noise = Random(1)
     content = FILE + b"".join(noise.randbytes(500).hex().encode() + b"\n" for _ in range(1040))
     headers = by_cookie("staff")
     page = await staff_client.post(

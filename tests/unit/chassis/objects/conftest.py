@@ -6,8 +6,8 @@ from pathlib import Path
 
 import pytest
 
-from services.chassis.ids import new_id
 from services.chassis.objects import ObjectStore, store_from
+from tests.support import seeded
 from tests.support.s3_server import S3Server
 
 
@@ -25,4 +25,4 @@ def store(request: pytest.FixtureRequest, tmp_path: Path) -> ObjectStore:
 @pytest.fixture
 def prefix() -> str:
     """A part of the key space no other test uses."""
-    return f"test/{new_id()}"
+    return f"test/{seeded.word(12)}"

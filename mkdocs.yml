@@ -32,6 +32,9 @@ not_in_nav: |
 nav:
   - Overview:
       - index.md
+      - Features: features.md
+      - Performance: performance.md
+      - Reliability: reliability.md
       - Limits: limits.md
   - Install:
       - Deployment: deployment.md
@@ -47,6 +50,7 @@ nav:
       - HTTP API: api.md
   - Develop:
       - Architecture: architecture.md
+      - Testing: testing.md
       - Contributing: repository/CONTRIBUTING.md
       - Services: repository/services/README.md
       - Gateway: repository/gateway/README.md

@@ -61,7 +61,7 @@ def announce_freezes(work: Work) -> int:
 
 
 def remind_before_freezes(work: Work) -> int:
-    """Remind firms with an unanswered letter before supplements are stopped for a while (R67).
+    """Remind firms with an unanswered letter before supplements are stopped for a while.
 
     Once for each letter and freeze.
     """

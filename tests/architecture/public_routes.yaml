@@ -29,7 +29,7 @@
 - why: Nobody sits at a screen on a wall; the secret in the address is the proof, and opens the board alone
   routes:
     - GET /tavle/{secret}
-- why: An emergency never depends on a login (R72)
+- why: An emergency never depends on a login
   routes:
     - POST /api/v1/emergencies
     - GET /akutt
@@ -38,7 +38,7 @@
     - GET /api/v1/emergencies/{reference}/{secret}
     - POST /akutt/{reference}/{secret}/bilder
     - POST /api/v1/emergencies/{reference}/{secret}/photos
-- why: What the portal is for, and who is behind it, is public (R40, R53, R64, R78, R82)
+- why: What the portal is for, and who is behind it, is public
   routes:
     - GET /api/v1/catalogue
     - GET /api/v1/catalogue/{code}
@@ -88,7 +88,7 @@
     - GET /static/{name}
     - GET /varsler
     - POST /sprak
-- why: Whether the portal works, and that it does not, is asked and told by those who cannot log in (R20, R39)
+- why: Whether the portal works, and that it does not, is asked and told by those who cannot log in
   routes:
     - GET /api/v1/status
     - POST /api/v1/issues
@@ -100,7 +100,7 @@
     - POST /meld-feil
     - GET /meld-feil/{reference}/{secret}
     - POST /meld-feil/{reference}/{secret}/bilder
-- why: A firm finds itself or registers before it has users (R15, R17, R74)
+- why: A firm finds itself or registers before it has users
   routes:
     - GET /api/v1/firms
     - GET /api/v1/registry/{orgnr}
@@ -116,7 +116,7 @@
     - POST /registrer/{registration_id}
     - GET /registrer/{registration_id}/epost
     - POST /registrer/{registration_id}/epost
-- why: The way to a session (R26 to R29)
+- why: The way to a session
   routes:
     - POST /api/v1/sessions
     - POST /api/v1/sessions/current/factor
@@ -139,7 +139,7 @@
     - POST /logg-inn/kode
     - GET /logg-inn/mobil
     - POST /logg-inn/mobil
-- why: Whoever is invited has no account yet; the token in the mail is the proof of the address (R34)
+- why: Whoever is invited has no account yet; the token in the mail is the proof of the address
   routes:
     - GET /api/v1/invitations/{token}
     - POST /api/v1/invitations/{token}
@@ -148,7 +148,7 @@
     - POST /invitasjon/{token}
     - GET /invitasjon/{token}/kode
     - POST /invitasjon/{token}/kode
-- why: A link e-mailed to a firm's address; its token is the proof, and opening it does nothing (R76)
+- why: A link e-mailed to a firm's address; its token is the proof, and opening it does nothing
   routes:
     - POST /api/v1/firm-addresses/{firm_id}
     - POST /api/v1/firm-confirmations/{firm_id}
@@ -156,7 +156,7 @@
     - POST /foretak/epost
     - GET /foretak/bekreft
     - POST /foretak/bekreft
-- why: A link in a mail about news, or the mail program's own button; its secret is the proof (R78)
+- why: A link in a mail about news, or the mail program's own button; its secret is the proof
   routes:
     - POST /api/v1/news-subscriptions/{secret}/confirm
     - DELETE /api/v1/news-subscriptions/{secret}
@@ -164,7 +164,7 @@
     - POST /nyheter/bekreft/{secret}
     - GET /nyheter/avslutt/{secret}
     - POST /nyheter/avslutt/{secret}
-- why: A link in an invitation to a seminar, or the mail program's own button; its secret is the proof (R49)
+- why: A link in an invitation to a seminar, or the mail program's own button; its secret is the proof
   routes:
     - DELETE /api/v1/seminar-invitations/{secret}
     - GET /fagdager/invitasjoner/avslutt/{secret}

@@ -55,7 +55,7 @@ def test_nothing_is_classified_that_is_gone(gateway: FastAPI) -> None:
 
 
 def test_what_a_firms_software_shall_reach_has_a_scope() -> None:
-    """In the suite P7 asks only some routes with a key."""
+    """Outside `make proofs`, only some routes are requested with an API key."""
     open_to_keys = (rule for rule in borders.rules() if rule.said.get("key", 403) != 403)
     closed = {door.route for rule in open_to_keys for door in rule.doors} - SCOPE_OF.keys()
     none_of(sorted(f"{route}: has no scope in gateway/session/scopes.py" for route in closed))

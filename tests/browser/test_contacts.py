@@ -1,4 +1,4 @@
-"""An editor says whom one turns to, and everybody reads it where it belongs (R40, R77, R84)."""
+"""An editor says whom one turns to, and everybody reads it where it belongs."""
 
 from __future__ import annotations
 

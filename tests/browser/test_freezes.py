@@ -1,4 +1,4 @@
-"""One freeze shown everywhere: move its end once, and every place says the new date (R83, R82)."""
+"""One freeze shown everywhere: move its end once, and every place says the new date."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""P18: whatever comes in between, nothing typed is lost and nothing is sent twice.
+"""Whatever comes in between, nothing typed is lost and nothing is sent twice.
 
 `INTERRUPTED` sets how many forms are filled in, `SEED` which.
 """

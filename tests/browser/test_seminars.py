@@ -1,4 +1,4 @@
-"""The seminar of the source text: invited to, signed up for, held, thanked for and followed up.
+"""A seminar from invitation and sign-up to thanks and feedback.
 
 08:00-11:00 for plumbers and contractors, 12:30-15:30 for consultants, 150 seats, an answer by the
 Friday before.

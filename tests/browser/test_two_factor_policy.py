@@ -1,4 +1,4 @@
-"""An administrator says from when and why two factors; whoever logs in reads it (R26, R31)."""
+"""An administrator says from when and why two factors; whoever logs in reads it."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""The seminar of the source text: a morning and an afternoon for different professions."""
+"""A seminar with a morning and an afternoon slot for different professions."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Firm and caseworker exchange messages on a case over HTTP, pushed live to both (R01)."""
+"""Firm and caseworker exchange messages on a case over HTTP, pushed live to both."""
 
 from __future__ import annotations
 

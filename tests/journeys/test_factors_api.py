@@ -179,7 +179,7 @@ def test_known_and_unknown_are_answered_alike(nora: Account, enter: ENTER, what:
 def test_of_many_guesses_over_many_connections_five_are_compared(
     nora: Account, bed: Description, enter: ENTER
 ) -> None:
-    """The small one of P5; the long one is in `tests/proofs`."""
+    """A small version of the `guesses` proof in `tests/proofs`."""
     visitor = enter()
     with_password(visitor, nora)
     with ThreadPoolExecutor(10) as pool:
@@ -199,7 +199,7 @@ def guess(bed: Description, visitor: Visitor, number: int) -> str:
 def test_a_stolen_password_enrols_nothing_and_reaches_no_case(
     nora: Account, enter: ENTER, bed: Description
 ) -> None:
-    """P6: every path of the API a thief with the password alone could try."""
+    """Every path of the API a thief with the password alone could try."""
     thief = enter()
     assert with_password(thief, nora) == ["sms"]
     attempt = dict(thief.cookies)

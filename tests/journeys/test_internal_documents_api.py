@@ -1,4 +1,4 @@
-"""The utility's own documents: what goes out, what stays inside, what is shielded (R13)."""
+"""The utility's own documents: what goes out, what stays inside, what is shielded."""
 
 from __future__ import annotations
 

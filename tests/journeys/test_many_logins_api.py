@@ -21,7 +21,7 @@ def test_two_hundred_logins_are_let_on_or_told_to_come_back(
     logins, work = Scene(bed, firm_admin).rush(emails * TIMES, seconds=3)
     said = Counter(answer.status for answer in logins)
     assert len(logins) == PEOPLE * TIMES
-    assert said.keys() <= {201, 429, 503, 504}, said  # that none is late, S9 measures
+    assert said.keys() <= {201, 429, 503, 504}, said  # `BENCH=logins` measures the latency
     assert said[201], "a slow machine lets fewer on, but not nobody"
     assert all(answer.retry_after > 0 for answer in logins if answer.status in (429, 503))
     assert {answer.status for answer in work} == {200}

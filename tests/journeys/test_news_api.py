@@ -1,4 +1,4 @@
-"""News by mail, from the wish to the mail program's own button (R78)."""
+"""News by mail, from the wish to the mail program's own button."""
 
 from __future__ import annotations
 

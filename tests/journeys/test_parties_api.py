@@ -1,4 +1,4 @@
-"""Two firms on one case, then a change of firm; documents and open streams follow (R69)."""
+"""Two firms on one case, then a change of firm; documents and open streams follow."""
 
 from __future__ import annotations
 

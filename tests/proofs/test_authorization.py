@@ -1,4 +1,4 @@
-"""P7: every route x everybody, as classified in `borders/borders.yaml`.
+"""Every route x everybody, as classified in `borders/borders.yaml`.
 
 In the suite each rule's callers who are answered alike take turns, so that every route meets one of
 each; `EVERYBODY=1` (as in `make proofs`) asks every route as everybody.

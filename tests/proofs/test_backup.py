@@ -1,4 +1,4 @@
-"""P14: a portal at work is saved, its machine is gone, and another goes on from the backup."""
+"""A portal at work is saved, its machine is gone, and another goes on from the backup."""
 
 from __future__ import annotations
 
@@ -52,7 +52,7 @@ def test_another_machine_goes_on_from_the_backup(
             for part in ("documents", "documents-inspector", "notify"):
                 first.here.control.stop(part)
             letter_is_ordered(first.here, caseworker, asked)
-            report = firm.post("/emergencies", emergency("P14"))["reference"]
+            report = firm.post("/emergencies", emergency("Lagerveien"))["reference"]
         database(first.here, "documents", COMPARE_FILES_NOW)
         nobody_tells_while_looked_at(first.here, monkeypatch)
         assert make("backup", first.data, tmp_path).startswith("Saved")

@@ -1,4 +1,4 @@
-"""P9: the broker is killed, round after round, and everybody is back within 15 seconds.
+"""The broker is killed, round after round, and everybody is back within 15 seconds.
 
 `ROUNDS` says how often (default 2 in the suite, 10 in `make proofs`).
 """

@@ -1,4 +1,4 @@
-"""P15: forged, altered, replayed and reordered callbacks of the telephone provider change nothing
+"""Forged, altered, replayed and reordered callbacks of the telephone provider change nothing
 they should not.
 
 `CALLBACKS` says how many are sent; `make proofs` asks for 10,000.

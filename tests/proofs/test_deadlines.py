@@ -1,4 +1,4 @@
-"""P13: deadlines, lead times and freezes are right for every hour of 2023 to 2030 in Oslo.
+"""Deadlines, lead times and freezes are right for every hour of 2023 to 2030 in Oslo.
 
 `EVERY_HOURS` says how many hours lie between two checked (default 29 in the suite, so that every
 hour of the day has its turn; 1 in `make proofs`).

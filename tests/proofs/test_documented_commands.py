@@ -33,7 +33,7 @@ INSTALLED = ("python3 -m venv", ". ", "pip ", "entreprenorportalen ", "BACKUPS="
 CONTAINERS = ("docker ", "python3 -m deploy.images", "export ", "cd ")
 
 
-@pytest.mark.skipif("UPGRADE" not in os.environ, reason="`PROOFS=P19 make proofs` tries it")
+@pytest.mark.skipif("UPGRADE" not in os.environ, reason="`make proofs` runs it")
 def test_on_one_machine() -> None:
     with folder() as place:
         data, ports = DataFolder(place / "data"), assign(("PORT", "SANDBOX_PORT"), {}, ())

@@ -1,4 +1,4 @@
-"""P3: each accepted emergency report is heard by the phone on call, at once and whatever dies.
+"""Each accepted emergency report is heard by the phone on call, at once and whatever dies.
 
 `RINGS` says how many calls are timed behind 2,000 ordinary texts, `REPORTS` how many reports are
 sent while parts die at random; `make proofs` asks for 60 and 1,000. In the suite there are a few of

@@ -1,4 +1,4 @@
-"""P17: one caller costs one caller's share.
+"""One caller costs one caller's share.
 
 `ATTACK_SECONDS` sets how long it lasts: ten minutes in `make proofs`, a few seconds in the suite,
 where the times are printed and not judged.

@@ -1,4 +1,4 @@
-"""P5 over HTTP: 500 guesses over 50 connections, 200 uses of one app code, as fast as they go.
+"""Over HTTP: 500 guesses over 50 connections, 200 uses of one app code, as fast as they go.
 
 What was compared is read off identity's own counter, not off the answers.
 """

@@ -1,4 +1,4 @@
-"""P1: cases are sent in while processes, the broker and the database are killed at random: none is
+"""Cases are sent in while processes, the broker and the database are killed at random: none is
 lost, and each has its effects once.
 
 `SUBMISSIONS` says how many; `make proofs` asks for 1,000. Who sends one in tries again under the

@@ -1,4 +1,4 @@
-"""P11 over the handler registry: every reaction, each message 1-5 times, in any order.
+"""Every registered reaction, each message 1-5 times, in any order.
 
 The registry is read from the services' tables of contents, so a new reaction is in the next run.
 `ARRIVALS` says how many orders are tried for each service (default 3 in the suite; 60 in

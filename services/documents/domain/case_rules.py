@@ -18,7 +18,7 @@ STAFF_ROLES = ("caseworker", "approver", "zone_operator", "archivist")
 
 
 def takes_files(status: Status, waiting_on: WaitingOn, *, duties_open: bool = False) -> bool:
-    """True at any open stage, and whenever the firm has something to do (R07)."""
+    """True at any open stage, and whenever the firm has something to do."""
     return waiting_on == "firm" or duties_open or status not in CLOSED
 
 

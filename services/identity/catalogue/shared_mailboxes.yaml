@@ -1,5 +1,5 @@
 # Addresses a whole office tends to read: what stands before the @, or begins it before a dot,
-# hyphen, underscore or digit. An account behind one is hardly one person's (R33).
+# hyphen, underscore or digit. An account behind one is hardly one person's.
 - administrasjon
 - bestilling
 - booking

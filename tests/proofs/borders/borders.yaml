@@ -1,4 +1,4 @@
-# P7: what each route answers to everybody who might ask, about an object of one firm at one utility.
+# What each route answers to everybody who might ask, about an object of one firm at one utility.
 #
 # A route that is not here fails tests/architecture/test_borders.py. Put it under the rule that says
 # what it shall answer (not what it happens to), or write a new rule:

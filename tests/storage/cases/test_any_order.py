@@ -1,4 +1,4 @@
-"""What other services tell, in any order and any number of times, ends as if told once (P11)."""
+"""What other services tell, in any order and any number of times, ends as if told once."""
 
 from __future__ import annotations
 

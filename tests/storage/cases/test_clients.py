@@ -1,4 +1,4 @@
-"""The business or owner is a party of the case; a professional firm is its applicant (R59)."""
+"""The business or owner is a party of the case; a professional firm is its applicant."""
 
 from __future__ import annotations
 

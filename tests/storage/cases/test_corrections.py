@@ -1,4 +1,4 @@
-"""Staff put right who acts for a firm on a case, and what the other firms are there (R70)."""
+"""Staff put right who acts for a firm on a case, and what the other firms are there."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Firm and caseworker write to each other about a case (R01)."""
+"""Firm and caseworker write to each other about a case."""
 
 from __future__ import annotations
 

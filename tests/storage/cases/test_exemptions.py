@@ -1,6 +1,6 @@
-"""A freeze lets single firms and cases through (R52), and firms are reminded before it (R67).
+"""A freeze lets single firms and cases through, and firms are reminded before it.
 
-The dates are the source text's: Friday 24 February 2023 until Monday 13 March 2023.
+The freeze lasts from Friday 24 February 2023 until Monday 13 March 2023.
 """
 
 from __future__ import annotations

@@ -1,4 +1,4 @@
-"""Freeze windows at both edges, with the dates of the source text: Friday 24 February 2023 until
+"""Both edges of a freeze that lasts from Friday 24 February 2023 until
 Monday 13 March 2023, whatever week numbers a headline says."""
 
 from __future__ import annotations

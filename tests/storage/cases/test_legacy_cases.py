@@ -1,4 +1,4 @@
-"""Cases of an earlier system: read, mended, brought over, and again (R62, R68, R71)."""
+"""Cases of an earlier system: read, mended, brought over, and again."""
 
 from __future__ import annotations
 

@@ -133,7 +133,7 @@ def test_pages_hold_every_case_once(desk: Desk, sort: str) -> None:
 
 
 def test_the_firms_list_is_what_the_database_holds(desk: Desk) -> None:
-    """R11: every case of the firm in any state, with whose turn it is and its dates; no other's."""
+    """Every case of the firm in any state, with whose turn it is and its dates; no other's."""
     desk.draft()
     desk.ask(WithdrawCase(case_id=desk.submitted().case_id), FIRM)
     desk.assigned()

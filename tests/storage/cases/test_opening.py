@@ -1,5 +1,4 @@
-"""Go-live: the portal takes applications in from a set instant on (R38, R63), as in the source
-text: opened Monday 13 March 2023, drafts before that."""
+"""Go-live: the portal accepts applications from Monday 13 March 2023, and drafts before that."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Each case reaches the zone that has its place, and somebody by name (R02, R52)."""
+"""Each case reaches the zone that has its place, and somebody by name."""
 
 from __future__ import annotations
 

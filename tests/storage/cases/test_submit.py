@@ -152,7 +152,7 @@ def test_without_a_zone_somebody_distributes_by_hand(desk: Desk) -> None:
 
 
 def test_writing_and_sending_in_cost_a_bounded_number_of_statements(desk: Desk) -> None:
-    """Each is a round trip while the case is locked: see S2 in docs/bench.md."""
+    """Each is a round trip while the case is locked; `BENCH=submit` measures the cost."""
     with counted() as creating:
         desk.ask(CreateCase(type="FORH"), FIRM)
     draft = desk.draft("FORH")

@@ -1,4 +1,4 @@
-"""A case changes firm, by both policies; what each firm sees after; new names (R69, R70)."""
+"""A case changes firm, by both policies; what each firm sees after; new names."""
 
 from __future__ import annotations
 

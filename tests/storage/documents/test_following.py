@@ -1,4 +1,4 @@
-"""Any arrival, any number of times, ends as if each event had come once and in order (P11)."""
+"""Any arrival, any number of times, ends as if each event had come once and in order."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""P16: honest files of one firm beside the hostile ones of another, with all the inspector does.
+"""Honest files of one firm beside the hostile ones of another, with all the inspector does.
 
 `BESIDE` says how many are hostile (default 100 in the suite; 1,000 in `make proofs`, with bombs).
 """

@@ -1,4 +1,4 @@
-"""The journal: what the utility puts in it itself, and what of it firms see (R13)."""
+"""The journal: what the utility puts in it itself, and what of it firms see."""
 
 from __future__ import annotations
 

@@ -184,7 +184,7 @@ def test_a_contractor_invited_as_staff_enters_the_operator_portal_to_accept(
 
 
 def test_a_stolen_password_gains_nothing_by_an_invitation(desk: Desk, nora: Actor) -> None:
-    """P6, the invitation paths: neither the password nor the link alone opens or enrols."""
+    """On the invitation paths: neither the password nor the link alone opens or enrols."""
     per = desk.person(PER, mobile=PERS_MOBILE, firm_roles=("reader",), name="Per Pump")
     desk.ask(RemoveUser(person_id=per), nora)
     invited(desk, nora)

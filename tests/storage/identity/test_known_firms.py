@@ -1,4 +1,4 @@
-"""Firms a utility knows from before: let in from a file, and corrected afterwards (R70)."""
+"""Firms a utility knows from before: let in from a file, and corrected afterwards."""
 
 from __future__ import annotations
 

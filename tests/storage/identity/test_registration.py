@@ -272,7 +272,7 @@ def test_a_network_address_causes_twenty_registrations_an_hour(desk: Desk) -> No
 
 
 def test_a_shared_mailbox_and_a_mobile_in_use_are_warned_of(desk: Desk) -> None:
-    """Not refused, and whose the mobile is, is not told (R33)."""
+    """Not refused, and whose the mobile is, is not told."""
     assert desk.register().warnings == []
     desk.firm("312124718")
     desk.person("per@kum.example", mobile="+4799900002", orgnr="312124718")

@@ -1,4 +1,4 @@
-"""P6: somebody else knows the password; each path, and the check that closes it taken out."""
+"""Somebody else knows the password; each path, and the check that closes it taken out."""
 
 from __future__ import annotations
 

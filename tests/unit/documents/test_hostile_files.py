@@ -1,4 +1,4 @@
-"""P16: every hostile file gets a verdict, and none of them ends its reader.
+"""Every hostile file gets a verdict, and none of them ends its reader.
 
 `HOSTILE_FILES` says how many (default 300 in the suite; 10,000 in `make proofs`), `SEED` which.
 """

@@ -249,7 +249,7 @@ def test_the_decision_names_the_appeal_body() -> None:
 
 
 def test_the_decision_names_whom_it_is_for_with_its_number() -> None:
-    """The virksomhet is the party; the letter goes to the firm that applied for it (R59)."""
+    """The virksomhet is the party; the letter goes to the firm that applied for it."""
     client = {"kind": "business", "name": "Fisk og Frityr AS", "orgnr": "312124718"}
     for language, words in (
         ("nb", "Fjell & Fjord Rør AS har søkt på vegne av Fisk og Frityr AS."),

@@ -1,4 +1,4 @@
-"""The banner follows the freeze: before with a countdown, during, and then gone (R82)."""
+"""The banner follows the freeze: before with a countdown, during, and then gone."""
 
 from __future__ import annotations
 
@@ -21,7 +21,7 @@ ENDS = datetime(2023, 3, 13, tzinfo=OSLO)
 
 
 def freeze(state: Any) -> FreezeWindows:
-    """The source text's freeze."""
+    """A freeze in February and March 2023."""
     view = FreezeView(
         freeze_id="f",
         utility="fjordby",

@@ -1,4 +1,4 @@
-"""A case closed for want of an answer offers a new application based on it (R55)."""
+"""A case closed for want of an answer offers a new application based on it."""
 
 from __future__ import annotations
 

@@ -18,7 +18,8 @@ from tests.storage.cases.people import CASEWORKER, COLLEAGUE, FIRM, STRANGER
 
 def test_a_copy_takes_the_answers_along_but_no_files_and_no_past_days(desk: Desk) -> None:
     gone = (clock.today() - timedelta(days=1)).isoformat()
-    source = desk.submitted(planned_start=gone)
+    certified = (clock.today() - timedelta(days=700)).isoformat()
+    source = desk.submitted(planned_start=gone, adk1_date=certified)
     copy = desk.ask(CreateCase(type="RORM", copy_of=source.case_id), FIRM)
     assert (copy.status, copy.title, copy.place) == ("draft", "Storgata", "Storgata 1")
     assert copy.values["description"] == source.values["description"]

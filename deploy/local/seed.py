@@ -1,8 +1,7 @@
-"""`python -m deploy.local.seed`: fill a new instance with the demo world, through the services.
+"""`python -m deploy.local.seed`: load the small demo through the running services.
 
-Every row is made by the operation a person or an administrator would use, with a token this
-program may sign because it holds the sandbox's keys. Each call has its own key, so a seed that
-was cut short is simply run again. Production settings are refused.
+It has accounts, news and seminars, and no cases. Every call has its own idempotency key, so an
+interrupted run can be repeated. Production settings are refused.
 """
 
 from __future__ import annotations
@@ -10,50 +9,30 @@ from __future__ import annotations
 import asyncio
 import os
 import sys
-from collections.abc import Iterator
-from datetime import date, time, timedelta
 from pathlib import Path
 from typing import Any, get_args
 
-import yaml
-
-from deploy.local.demo.utilities import utilities, views
+from deploy.local.demo.world import (
+    UTILITY,
+    read_world,
+    roster_steps,
+    seminar_plan,
+    seminar_steps,
+    staff_steps,
+    system_steps,
+    write_accounts,
+)
 from gateway.rpc import CallFailed, RemoteRefusal, Services
-from services.cases.contract.operations.catalogue import ConfigureCatalogue
-from services.cases.contract.operations.handling import ConfigureZone
-from services.cases.contract.operations.order_rules import SetOrderRules
-from services.cases.contract.operations.rules import SetRules
-from services.cases.contract.types.orders import Crew
 from services.chassis import clock
 from services.chassis.messages import Actor, Request
 from services.chassis.tokens import TokenSigner
-from services.identity.contract.operations.firms import ImportFirm
 from services.identity.contract.operations.people import ImportPerson
-from services.identity.contract.operations.utilities import ConfigureUtility
 from services.identity.contract.types.enums import StaffRole
-from services.identity.contract.types.firms import FirmEmails, NewFirm
-from services.identity.contract.types.utilities import UtilityView
-from services.notify.contract.operations.contacts import ConfigureContact
-from services.notify.contract.operations.news import PublishNews, WriteNews
-from services.notify.contract.operations.on_call import SetOnCall
-from services.notify.contract.operations.roster import SetRotation
-from services.notify.contract.operations.seminars import (
-    PublishSeminar,
-    ThankForSeminar,
-    WriteSeminar,
-)
-from services.notify.contract.operations.sign_ups import RecordAttendance
-from services.notify.contract.types.contacts import NewContactPoint
-from services.notify.contract.types.on_call import OnCall
 
-WORLD = Path(__file__).parent / "demo" / "world.yaml"
 LONGEST_WAIT_SECONDS = 60.0
-HAND_OVER = time(8)
 ALREADY_THERE = {"AlreadyDone", "SlugTaken", "FirmKnown"}
 NOT_HEARD_OF_YET = {"NotADutyOfficer"}
 """One service has not been told yet what another was asked to keep."""
-
-Step = tuple[str, Request[Any]]
 
 
 class Seed:
@@ -95,125 +74,12 @@ class Seed:
             await asyncio.sleep(0.3)
 
 
-def system_steps(world: dict[str, Any]) -> Iterator[Step]:
-    """Everything the system itself sets up."""
-    yield from utility_steps()
-    for item in world["zones"]:
-        yield f"zone:{item['utility']}:{item['code']}", ConfigureZone(**item)
-    for item in world["catalogues"]:
-        yield f"catalogue:{item['utility']}", ConfigureCatalogue(**item)
-    for item in world["firms"]:
-        for utility in item["at"]:
-            yield f"firm:{utility}:{item['orgnr']}", import_firm(utility, item)
-    for item in (*world["people"], *world["staff"]):
-        for utility in (item.get("utility", "fjordby"), *item.get("also_at", [])):
-            key = f"person:{item['email']}:{utility}"
-            yield key, import_person(item, world["password"], utility)
-
-
-def utility_steps() -> Iterator[Step]:
-    """The utilities with whom they ring and where they are reached."""
-    for view in views(os.environ["PORT"]):
-        yield view["utility"], ConfigureUtility(view=UtilityView(**view))
-    for item in utilities():
-        utility = item["utility"]
-        if "opens_at" in item:
-            yield f"rules:{utility}", SetRules(utility=utility, opens_at=item["opens_at"])
-        if item["on_call"]:
-            on_call = OnCall(phones=item["on_call"])
-            yield f"oncall:{utility}", SetOnCall(utility=utility, on_call=on_call)
-        for contact in item["contacts"]:
-            point = NewContactPoint(**contact)
-            key = f"contact:{utility}:{point.purpose}"
-            yield key, ConfigureContact(utility=utility, contact=point)
-
-
-def import_firm(utility: str, item: dict[str, Any]) -> ImportFirm:
-    """A firm as a utility knows it."""
-    return ImportFirm(
-        utility=utility,
-        orgnr=item["orgnr"],
-        firm=NewFirm(
-            name=item["name"],
-            municipality=item["municipality"],
-            phone=item["phone"],
-            emails=FirmEmails(post=item["post"]),
-        ),
-        professions=item["professions"],
-    )
-
-
-def import_person(item: dict[str, Any], password: str, utility: str) -> ImportPerson:
-    """A person of a firm, or of the utility."""
-    return ImportPerson(
-        utility=utility,
-        name=item["name"],
-        email=item["email"],
-        mobile=item.get("mobile"),
-        password=password,
-        firm_orgnr=item.get("firm"),
-        firm_roles=item["roles"] if "firm" in item else [],
-        staff_roles=[] if "firm" in item else item["roles"],
-    )
-
-
-def staff_steps(world: dict[str, Any]) -> Iterator[Step]:
-    """What the first utility's own people set up."""
-    yield "crews", SetOrderRules(crews=[Crew(**item) for item in world["crews"]])
-    yield from news_steps(world)
-
-
-def roster_steps(world: dict[str, Any], people: dict[str, str]) -> Iterator[Step]:
-    """Who is on call, since yesterday; `people` has the ids by address."""
-    begins_on = clock.today() - timedelta(days=1)
-    for line, addresses in world["roster"].items():
-        turns = [people[address] for address in addresses]
-        rotation = SetRotation(
-            line=line, begins_on=begins_on, hand_over=HAND_OVER, days=7, people=turns
-        )
-        yield f"roster:{line}:{begins_on}", rotation
-
-
-def news_steps(world: dict[str, Any]) -> Iterator[Step]:
-    """Posts, oldest first."""
-    for item in world["news"]:
-        slug, published_at = item["slug"], item["published_at"]
-        texts = {part: item[part] for part in ("title", "lead", "body")}
-        yield f"news:{slug}", WriteNews(slug=slug, **texts)
-        yield f"publish:{slug}", PublishNews(slug=slug, published_at=published_at)
-
-
-def seminar_day(month: int, tuesday: int, *, held: bool) -> date:
-    """So many Tuesdays into the month: the next time it comes, or the last time it was."""
-    today, tuesdays = clock.today(), []
-    for year in (today.year - 1, today.year, today.year + 1):
-        first = date(year, month, 1)
-        tuesdays.append(first + timedelta(days=(1 - first.weekday()) % 7 + 7 * (tuesday - 1)))
-    if held:
-        return max(day for day in tuesdays if day < today)
-    return min(day for day in tuesdays if day > today + timedelta(days=7))
-
-
 async def plan_seminars(seed: Seed, world: dict[str, Any]) -> None:
-    """Each with the Friday before to answer; what was held is thanked for."""
+    """Create and publish each seminar."""
     for item in world["seminars"]:
-        day = seminar_day(**item["when"])
-        plan = WriteSeminar(day=day, answer_by=day - timedelta(days=4), **item["plan"])
-        planned = await seed.send(f"seminar:{day}", plan, "fjordby", "operator")
-        slug = planned.slug
-        steps: list[Request[Any]] = [PublishSeminar(slug=slug)]
-        if "thanks" in item:
-            steps.append(RecordAttendance(slug=slug, slot=1, came=item["came"]))
-            steps.append(ThankForSeminar(slug=slug, thanks=item["thanks"]))
-        for step in steps:
-            await seed.send(f"{step.operation()}:{slug}", step, "fjordby", "operator")
-
-
-def account_lines(world: dict[str, Any]) -> list[str]:
-    """What the ready block tells a newcomer."""
-    accounts = [*world["people"], *world["staff"]]
-    lines = [f"{item['email']:<32} {', '.join(item['roles'])}" for item in accounts]
-    return [*lines, f"password of all: {world['password']}; codes arrive in the sandbox"]
+        planned = await seed.send(*seminar_plan(item), UTILITY, "operator")
+        for key, request in seminar_steps(item, planned.slug):
+            await seed.send(key, request, UTILITY, "operator")
 
 
 async def run(world: dict[str, Any]) -> None:
@@ -229,20 +95,20 @@ async def run(world: dict[str, Any]) -> None:
             if isinstance(request, ImportPerson):
                 people[request.email] = answer.person_id
         for key, request in (*staff_steps(world), *roster_steps(world, people)):
-            await seed.send(key, request, "fjordby", "operator")
+            await seed.send(key, request, UTILITY, "operator")
         await plan_seminars(seed, world)
     finally:
         await services.stop()
 
 
 def main() -> None:
-    """Refuse outside the sandbox; fill; tell the accounts."""
+    """Refuse outside the sandbox; otherwise load the demo and list its accounts."""
     if os.environ.get("ENVIRONMENT") != "sandbox":
         sys.exit("Demo data is for the sandbox only.")
-    world = yaml.safe_load(WORLD.read_text(encoding="utf-8"))
+    world = read_world()
     asyncio.run(run(world))
     if accounts := os.environ.get("DEMO_ACCOUNTS"):
-        Path(accounts).write_text("\n".join(account_lines(world)) + "\n", encoding="utf-8")
+        write_accounts(Path(accounts), world)
 
 
 if __name__ == "__main__":

@@ -67,6 +67,12 @@ def arguments() -> argparse.ArgumentParser:
     )
     up.add_argument("--silent", action="store_true", help="print nothing; logs go to files as JSON")
     up.add_argument("--no-seed", action="store_true", help="without demo data")
+    up.add_argument(
+        "--small-demo",
+        action="store_true",
+        default=os.environ.get("DEMO") == "small",
+        help="demo accounts without cases (also DEMO=small)",
+    )
     commands.add_parser("down", help="stop the portal")
     commands.add_parser("status", help="list the portal's processes")
     commands.add_parser(
@@ -134,7 +140,15 @@ def go_on(chosen: argparse.Namespace, rest: list[str], data: DataFolder) -> int:
     options = Options(data, port, port_setting("SANDBOX_PORT", port + SANDBOX_DISTANCE))
     if chosen.command == "up":
         only = tuple(filter(None, chosen.only.split(",")))
-        up(replace(options, only=only, silent=chosen.silent, seed=not chosen.no_seed))
+        up(
+            replace(
+                options,
+                only=only,
+                silent=chosen.silent,
+                seed=not chosen.no_seed,
+                small_demo=chosen.small_demo,
+            )
+        )
         return 0
     commands: dict[str, Callable[[], int]] = {
         "status": lambda: suite.status(data),

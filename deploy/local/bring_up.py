@@ -10,10 +10,10 @@ from typing import Any
 from deploy.local.child import Launch
 from deploy.local.clamav_server import ClamavServer
 from deploy.local.logs import Console
-from deploy.local.paths import PYTHON, ROOT
+from deploy.local.paths import PYTHON
 from deploy.local.postgres_server import PostgresServer
 from deploy.local.probes import http_ok, listening
-from deploy.local.processes import PROCESSES, SEED, SERVERS, Process, selected
+from deploy.local.processes import HISTORY, PROCESSES, SEED, SERVERS, Process, selected
 from deploy.local.rabbitmq_server import RabbitmqServer
 from deploy.local.settings import Instance, environment
 from deploy.local.supervisor import Supervisor
@@ -21,7 +21,6 @@ from deploy.local.supervisor import Supervisor
 SERVER_READY_WITHIN = 90.0
 READY_WITHIN = 90.0
 SEEDED_WITHIN = 300.0
-SEED_MODULE = ROOT / "deploy" / "local" / "seed.py"
 
 
 class BringUp:
@@ -38,8 +37,9 @@ class BringUp:
         self.servers = {name for name in SERVERS if not only or name in only or name in needed}
         self._done: dict[str, asyncio.Event] = {}
 
-    async def everything(self, *, seed: bool) -> None:
-        """Back when all is ready, demo data included."""
+    async def everything(self, *, seed: bool, small_demo: bool = False) -> None:
+        """Return when everything is ready, demo data included."""
+        is_whole = len(self.processes) == len(PROCESSES)
         work: dict[str, Coroutine[Any, Any, None]] = {}
         if "postgres" in self.servers:
             work["postgres"] = self._postgres()
@@ -47,6 +47,8 @@ class BringUp:
             work["rabbitmq"] = self._rabbitmq()
         if "clamav" in self.servers:
             work["clamav"] = self._clamav()
+        if is_whole and self._needs_history(wanted=seed and not small_demo):
+            work[HISTORY.name] = self._history()
         for process in self.processes:
             work[process.name] = self._process(process)
         self._done = {name: asyncio.Event() for name in work}
@@ -54,7 +56,7 @@ class BringUp:
         async with asyncio.TaskGroup() as group:
             for name, task in work.items():
                 group.create_task(self._mark(name, task))
-        if seed and len(self.processes) == len(PROCESSES):
+        if seed and is_whole:
             await self._seed()
 
     async def _mark(self, name: str, work: Coroutine[Any, Any, None]) -> None:
@@ -92,19 +94,34 @@ class BringUp:
         if process.early:
             within += SERVER_READY_WITHIN
         else:
-            needs = (self._done[name].wait() for name in process.needs if name in self._done)
-            await asyncio.gather(*needs)
+            await self._wait_for(*process.needs)
+        if process.broker and not process.task:
+            await self._wait_for(HISTORY.name)
         launch = launch_of(process, self.instance)
         if process.task:
             await self.supervisor.run_task(launch, within)
         else:
             await self.supervisor.run_ready(launch, within)
 
+    async def _wait_for(self, *names: str) -> None:
+        await asyncio.gather(*(self._done[name].wait() for name in names if name in self._done))
+
+    def _needs_history(self, *, wanted: bool) -> bool:
+        """An interrupted history is always finished: running services would purge its keys."""
+        data = self.instance.data
+        return not data.seeded.exists() and (wanted or data.history_end.exists())
+
+    async def _history(self) -> None:
+        """Load the full demo. The services start afterwards, and so act on none of the past."""
+        await self._wait_for(*HISTORY.needs)
+        self.console.say("creating a year of demo cases (first start only, about a minute)")
+        await self.supervisor.run_task(launch_of(HISTORY, self.instance), SEEDED_WITHIN)
+
     async def _seed(self) -> None:
-        """Demo data, once per data folder."""
-        if not SEED_MODULE.exists() or self.instance.data.seeded.exists():
+        """Load the small demo, unless the data folder has demo data already."""
+        if self.instance.data.seeded.exists():
             return
-        self.console.say("filling in demo data (once)")
+        self.console.say("loading the demo accounts (first start only)")
         await self.supervisor.run_task(launch_of(SEED, self.instance), SEEDED_WITHIN)
         self.instance.data.seeded.touch()
 

@@ -68,6 +68,10 @@ class DataFolder:
         return self.root / "seeded"
 
     @property
+    def history_end(self) -> Path:
+        return self.root / "demo-history-end"
+
+    @property
     def description(self) -> Path:
         return self.root / "description.json"
 

@@ -234,6 +234,16 @@ SEED = Process(
     needs=("gateway",),
 )
 
+# Runs before the services do. It reads their settings from the data folder.
+HISTORY = Process(
+    name="history",
+    module="deploy.local.demo.history",
+    service="history",
+    settings=("PORT", "DATA"),
+    task=True,
+    needs=(*(f"migrate-{service}" for service in SERVICES), "clamav"),
+)
+
 BACKUP = Process(
     name="backup",
     module="deploy.backup",

@@ -114,6 +114,7 @@ VALUES = {
     "PERSON_REQUESTS_A_MINUTE": "60000",
     "FIRM_REQUESTS_A_MINUTE": "60000",
     "INVITATIONS_DAY": "5000",
+    "DATA": "{data}",
     "DEMO_ACCOUNTS": "{data}/demo-accounts.txt",
     "DATABASE_URL": "{database_url}",
     "OWNER_DATABASE_URL": "{owner_database_url}",

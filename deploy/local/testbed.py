@@ -32,17 +32,24 @@ class Testbed:
     end.
 
     `only` names processes (default: what ONLY says, else all). `release` is another source tree
-    than this one. KEEP=1 in the environment leaves the folder for a look at its logs.
+    than this one. KEEP=1 in the environment leaves the folder for a look at its logs. The demo
+    data is the small set, unless `full_demo` is true.
     """
 
     # Not a class of tests, whatever its name suggests to pytest.
     __test__ = False
 
     def __init__(
-        self, only: tuple[str, ...] = (), *, seed: bool = True, release: Path = ROOT
+        self,
+        only: tuple[str, ...] = (),
+        *,
+        seed: bool = True,
+        release: Path = ROOT,
+        full_demo: bool = False,
     ) -> None:
         self._only = ",".join(only) or os.environ.get("ONLY", "")
         self._seed = seed
+        self._demo = "full" if full_demo else "small"
         self._release = release
         self.data = DataFolder(Path(tempfile.mkdtemp(prefix="entreprenorportalen-")))
         # The database's own user walks through it.
@@ -96,6 +103,8 @@ class Testbed:
                 "PORT": str(ports["port"]),
                 "SANDBOX_PORT": str(ports["sandbox"]),
                 "ONLY": self._only,
+                # Not `--small-demo`, which earlier releases would refuse.
+                "DEMO": self._demo,
             },
             stdin=subprocess.DEVNULL,
             stdout=subprocess.DEVNULL,

@@ -39,6 +39,7 @@ class Options:
     only: tuple[str, ...] = ()
     silent: bool = False
     seed: bool = True
+    small_demo: bool = False
 
     def check(self) -> None:
         """Refuse what cannot be meant."""
@@ -93,7 +94,8 @@ async def _run(options: Options, console: Console) -> None:
     try:
         async with ControlServer(supervisor).listening(options.data):
             bring_up = BringUp(instance, supervisor, console, options.only)
-            if await _unless(asked_to_stop, bring_up.everything(seed=options.seed)):
+            everything = bring_up.everything(seed=options.seed, small_demo=options.small_demo)
+            if await _unless(asked_to_stop, everything):
                 write_private(ready, f"{time.monotonic() - began:.1f}\n")
                 console.block(ready_block(instance, bring_up.processes, time.monotonic() - began))
                 console.is_starting = False

@@ -56,6 +56,7 @@ def _instance_of(checkout: Path) -> Iterator[Description]:
             env={
                 **os.environ,
                 "DATA": str(data.root),
+                "DEMO": "small",
                 "PORT": str(ports["port"]),
                 "SANDBOX_PORT": str(ports["sandbox"]),
             },

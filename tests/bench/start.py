@@ -50,6 +50,7 @@ def one_start(data: DataFolder, ports: dict[str, int]) -> float:
         env={
             **os.environ,
             "DATA": str(data.root),
+            "DEMO": "small",
             "PORT": str(ports["port"]),
             "SANDBOX_PORT": str(ports["sandbox"]),
         },

@@ -165,10 +165,9 @@ def test_a_closed_folder_is_noticed(tmp_path: Path) -> None:
     assert not others_may_pass(inner)
 
 
-def test_the_ready_lines_name_both_portals_and_the_accounts(instance: Instance) -> None:
-    instance.data.demo_accounts.write_text("kari@ror.example  a password\n")
+def test_the_ready_lines_name_both_portals_and_the_sandbox(instance: Instance) -> None:
     block = ready_block(instance, PROCESSES, 12.3)
-    for words in (instance.public_url, instance.operator_url, instance.sandbox_url, "kari@ror"):
+    for words in (instance.public_url, instance.operator_url, instance.sandbox_url):
         assert words in block
 
 

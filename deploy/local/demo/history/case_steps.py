@@ -1,0 +1,193 @@
+"""The steps that a case can take in `cases.yaml`; each is a method of `CaseSteps`."""
+
+from __future__ import annotations
+
+from typing import Any
+
+from deploy.local.demo.history import orders
+from deploy.local.demo.history.files import make_file
+from deploy.local.demo.history.forms import Form
+from deploy.local.demo.history.people import People
+from deploy.local.demo.history.timeline import Script, read_content
+from services.cases.contract.operations import (
+    appeals,
+    completion,
+    decisions,
+    deficiencies,
+    dialogue,
+    drafts,
+    endings,
+    handling,
+    overview,
+    sent_letters,
+)
+from services.cases.contract.types.case import CaseView
+from services.cases.contract.types.completion import ReturnedItem
+from services.cases.contract.types.deficiencies import Answer, MissingItem
+from services.cases.contract.types.enums import Outcome
+from services.chassis import clock
+from services.chassis.messages import Actor, Request
+from services.documents.contract.operations import CompleteUpload, StartUpload
+from services.documents.contract.surveys import SurveyCase, SurveyPlace
+
+TEXTS = read_content("texts")
+
+
+class CaseSteps:
+    """One case with its applicant and caseworker. `case` is the reply to its latest move."""
+
+    case: CaseView
+
+    def __init__(self, script: Script, people: People, form: Form, caseworker: Actor) -> None:
+        self.script = script
+        self.people = people
+        self.form = form
+        self.firm = form.applicant
+        self.caseworker = caseworker
+        self._lack = self._pick("deficiencies")
+        self._dialogue = self._pick("dialogues")
+
+    def draft(self) -> None:
+        """Fill in the form, without attachments."""
+        self._fill_in(with_files=False)
+
+    def submit(self) -> None:
+        """Fill in the form, upload its attachments and submit it."""
+        self._fill_in(with_files=True)
+        self._move(drafts.SubmitCase, self.firm)
+
+    def withdraw(self) -> None:
+        """The firm withdraws the case."""
+        self._move(drafts.WithdrawCase, self.firm, reason=self._pick("withdrawals"))
+
+    def assign(self) -> None:
+        """The caseworker takes the case."""
+        self._move(handling.AssignCase, self.caseworker)
+
+    def ask(self) -> None:
+        """Send a deficiency letter."""
+        item = MissingItem(code="clarify", reason=self._lack["reason"], text=self._lack["text"])
+        self._move(deficiencies.RequestInformation, self.caseworker, missing=[item])
+
+    def supplement(self) -> None:
+        """The firm answers the letter."""
+        items = self.case.deficiencies[-1].items
+        answers = [Answer(item_id=item.item_id, text=self._lack["answer"]) for item in items]
+        self._move(deficiencies.SupplementCase, self.firm, answers=answers)
+
+    def accept_supplement(self) -> None:
+        """The caseworker accepts the answer."""
+        self._move(sent_letters.AcceptSupplement, self.caseworker)
+
+    def close_unanswered(self) -> None:
+        """Close the case after the reminders."""
+        self._move(deficiencies.CloseUnanswered, self.caseworker, reason=TEXTS["unanswered"])
+
+    def propose(self, outcome: Outcome = "approved") -> None:
+        """Propose a decision."""
+        self._move(decisions.ProposeDecision, self.caseworker, outcome=outcome, **TEXTS[outcome])
+
+    def decide(self) -> None:
+        """An approver other than the caseworker decides as proposed."""
+        others = [each for each in self.people.staff("approver") if each != self.caseworker]
+        self._move(decisions.DecideCase, self.script.dice.choice(others))
+
+    def accept_notice(self) -> None:
+        """Take note of a notice."""
+        self._move(endings.AcceptNotice, self.caseworker)
+
+    def statement(self) -> None:
+        """Give a preliminary statement."""
+        self._move(decisions.AnswerStatement, self.caseworker, **TEXTS["statement"])
+
+    def appeal(self) -> None:
+        """The firm appeals the decision."""
+        self._move(appeals.AppealDecision, self.firm, text=TEXTS["appeal"])
+
+    def order(self) -> None:
+        """Order work from the zone; the order goes on as a story of its own."""
+        self.script.timeline.add(orders.story(self.script, self.people, self.case, self.firm))
+
+    def start(self) -> None:
+        """The firm reports that work has begun."""
+        self._move(endings.ReportStart, self.firm)
+
+    def complete(self) -> None:
+        """The firm reports completion; it owes the parts that it has not delivered."""
+        self._move(completion.DeliverCompletion, self.firm, orders="keep")
+
+    def document(self) -> None:
+        """The firm delivers every required part of the documentation and reports completion."""
+        for item in self.case.checklist.items:
+            if item.required and item.kind:
+                file = self._upload(item.kind, item.label["nb"])
+                self._send(completion.DeliverItem, self.firm, item=item.item, document_ids=[file])
+            elif item.required:
+                self._send(completion.DeliverItem, self.firm, item=item.item, text=TEXTS["met"])
+        self.complete()
+
+    def return_documentation(self) -> None:
+        """Return the first part of the documentation."""
+        first = next(item for item in self.case.checklist.items if item.status == "delivered")
+        returned = [ReturnedItem(item=first.item, reason=TEXTS["returned"])]
+        self._move(completion.ReturnDocumentation, self.caseworker, returned=returned)
+
+    def approve_documentation(self) -> None:
+        """Approve the documentation, which closes the case."""
+        self._move(completion.ApproveDocumentation, self.caseworker)
+
+    def close(self) -> None:
+        """Close the case."""
+        self._move(endings.CloseCase, self.caseworker)
+
+    def question(self) -> None:
+        """The firm asks the caseworker a question."""
+        text = self._dialogue["question"]
+        self._send(dialogue.SendMessage, self.firm, kind="question", text=text)
+
+    def answer(self) -> None:
+        """The caseworker answers it."""
+        text = self._dialogue["answer"]
+        self._send(dialogue.SendMessage, self.caseworker, kind="answer", text=text)
+
+    def note(self) -> None:
+        """The caseworker writes an internal note."""
+        text = self._pick("notes")
+        self._send(dialogue.SendMessage, self.caseworker, kind="internal_note", text=text)
+
+    def mark_seen(self) -> None:
+        """The applicant opens the case, so that it is no longer marked as news."""
+        self._send(overview.MarkCaseSeen, self.firm)
+
+    def _fill_in(self, *, with_files: bool) -> None:
+        create = drafts.CreateCase(type=self.form.kind.definition.code, title=self.form.title)
+        self.case = self.script.call(create, self.firm)
+        values = self.form.values(clock.today(), self._upload if with_files else None)
+        self._move(drafts.SaveForm, self.firm, version=self.case.version, values=values)
+
+    def _upload(self, kind: str, label: str) -> str:
+        file, site = make_file(kind, label, self.form), self.form.site
+        survey = SurveyCase(type=self.case.type, places=[SurveyPlace(lat=site.lat, lon=site.lon)])
+        upload = self._send(
+            StartUpload,
+            self.firm,
+            filename=file.name,
+            size=len(file.content),
+            kind=kind,
+            survey_case=survey if kind == "INNMALING" else None,
+        )
+        cluster = self.script.timeline.cluster
+        cluster.submit("documents", "store_part", upload.upload_id, file.content)
+        document = self.script.call(CompleteUpload(upload_id=upload.upload_id), self.firm)
+        cluster.submit("documents", "inspect")
+        return document.document_id
+
+    def _move(self, operation: type[Request[CaseView]], actor: Actor, **fields: Any) -> None:
+        self.case = self._send(operation, actor, **fields)
+
+    def _send(self, operation: type[Request[Any]], actor: Actor, **fields: Any) -> Any:
+        request = operation.model_validate({"case_id": self.case.case_id, **fields})
+        return self.script.call(request, actor)
+
+    def _pick(self, name: str) -> Any:
+        return self.script.dice.choice(TEXTS[name])

@@ -1,0 +1,67 @@
+# The cases of the full demo. All times are in working days.
+
+# An address that is listed several times gets more of the cases.
+applicants: [admin@rorlegger.example, montor@rorlegger.example, montor@rorlegger.example, leder@entreprenor.example,
+             leder@entreprenor.example, plan@konsulent.example, plan@konsulent.example, ingvild@stikkledning.example,
+             jonas@muffeogkran.example, marit@kumlokket.example, amir@fallogflom.example, tomasz@trykksone.example]
+caseworkers: [saksbehandler@vann.example, saksbehandler@vann.example, saksbehandler@vann.example, saksbehandler2@vann.example,
+              saksbehandler2@vann.example, godkjenner@vann.example, godkjenner2@vann.example]
+
+# The shortest and the longest wait before a step.
+waits:
+  otherwise: [1, 3]
+  propose: [2, 8]
+  statement: [4, 12]
+  supplement: [2, 7]
+  close_unanswered: [42, 46]
+  start: [8, 12]
+  complete: [4, 10]
+  document: [5, 14]
+
+# steps: methods of CaseSteps, with an argument after a space.
+# last_step: how long ago the group's oldest and newest case took its last step.
+# types: used in turn.
+groups:
+  lapsed: {count: 1, last_step: [825, 825], types: [RORM], steps: [submit, assign, accept_notice],
+           applicants: [oddvar@stikkledning.example], caseworkers: [tidligere@vann.example]}
+
+  # Finished during the year
+  noted: {count: 32, last_step: [228, 4], types: [VMAL, VAKART, VMAL, VAKART, PALEGG, VMAL, VAKART, VMAL], steps: [submit, assign, close]}
+  built: {count: 5, last_step: [190, 12], types: [RORM, RORM, PLUG, RORM, SLAM],
+          steps: [submit, assign, accept_notice, order, start, document, approve_documentation]}
+  connected: {count: 2, last_step: [140, 30], types: [SAN],
+              steps: [submit, assign, ask, supplement, accept_supplement, propose approved_with_conditions, decide, order, start, document, approve_documentation]}
+  metered: {count: 6, last_step: [205, 8], types: [VMAL], steps: [submit, assign, question, answer, accept_notice, document, approve_documentation]}
+  permitted: {count: 8, last_step: [220, 3], types: [VANNPOST, MIDL, VANNPOST, PASL-OLJE, VANNPOST, UTSL, VANNPOST, SPRI], steps: [submit, assign, propose, decide]}
+  conditional: {count: 3, last_step: [90, 2], types: [PASL-FETT, HOVED, MIDL], steps: [submit, assign, note, propose approved_with_conditions, decide]}
+  advised: {count: 8, last_step: [215, 2], types: [FORH, FORH-DEL, FORH-BRUK], steps: [submit, assign, statement]}
+  refused: {count: 3, last_step: [170, 9], types: [MIDL, VANNPOST], steps: [submit, assign, propose refused, decide]}
+  dismissed: {count: 2, last_step: [150, 25], types: [VANNPOST, MIDL], steps: [submit, assign, propose dismissed, decide]}
+  withdrawn: {count: 4, last_step: [200, 15], types: [VMAL, FORH-DEL, VANNPOST, VAKART], steps: [submit, assign, withdraw]}
+  unanswered: {count: 2, last_step: [120, 20], types: [FORH-BRUK, VMAL], steps: [submit, assign, ask, close_unanswered]}
+
+  # After the approval
+  ordered: {count: 16, last_step: [9, 1], types: [RORM, VMAL], steps: [submit, assign, accept_notice, order]}
+  building: {count: 3, last_step: [22, 2], types: [RORM, SLAM], steps: [submit, assign, accept_notice, order, start]}
+  owing: {count: 2, last_step: [28, 4], types: [RORM, VMAL], steps: [submit, assign, accept_notice, start, complete]}
+  to_check: {count: 4, last_step: [6, 1], types: [RORM, VMAL], steps: [submit, assign, accept_notice, document]}
+  returned: {count: 2, last_step: [7, 2], types: [VMAL, RORM], steps: [submit, assign, accept_notice, document, return_documentation],
+             applicants: [montor@rorlegger.example, jonas@muffeogkran.example]}
+  appealed: {count: 2, last_step: [12, 3], types: [MIDL, VANNPOST], steps: [submit, assign, propose refused, decide, appeal]}
+
+  # Waiting for the firm
+  drafts: {count: 4, last_step: [8, 1], types: [RORM, SAN, VMAL], steps: [draft], applicants: [admin@rorlegger.example, montor@rorlegger.example]}
+  asked: {count: 5, last_step: [19, 1], types: [RORM, FORH, VMAL, MIDL], steps: [submit, assign, ask]}
+  asked_at_fjordby_ror: {count: 2, last_step: [6, 2], types: [RORM, SAN], steps: [submit, assign, ask], applicants: [montor@rorlegger.example]}
+
+  # Waiting for the utility
+  overdue: {count: 4, last_step: [27, 17], types: [FORH, RORM, FORH-DEL, MIDL], steps: [submit, assign, note]}
+  handled: {count: 9, last_step: [8, 1], types: [RORM, VMAL, FORH-BRUK, HOVED, VMAL, PLUG, SPRI, VANNPOST, PASL-OLJE], steps: [submit, assign]}
+  questioned: {count: 3, last_step: [3, 1], types: [RORM, FORH, MIDL], steps: [submit, assign, question]}
+  supplemented: {count: 4, last_step: [4, 0], types: [RORM, VMAL, FORH, MIDL], steps: [submit, assign, ask, supplement]}
+  proposed: {count: 3, last_step: [3, 1], types: [VANNPOST, MIDL, UTSL], steps: [submit, assign, propose],
+             caseworkers: [saksbehandler@vann.example, saksbehandler2@vann.example]}
+  proposed_with_conditions: {count: 3, last_step: [2, 0], types: [SAN, PASL-FETT, MIDL], steps: [submit, assign, question, answer, propose approved_with_conditions],
+                             caseworkers: [saksbehandler@vann.example, saksbehandler2@vann.example]}
+  received: {count: 10, last_step: [4, 1], types: [VMAL, RORM, VAKART, FORH, VMAL, SLAM, VANNPOST, PALEGG], steps: [submit]}
+  received_today: {count: 4, last_step: [0, 0], types: [RORM, VMAL, SAN, VAKART], steps: [submit]}

@@ -1,0 +1,98 @@
+"""Runs many stories interleaved, in chronological order.
+
+A story is a generator that yields the time of its next step. Times are counted in working days
+before today, so the same steps are possible whatever today's weekday is.
+"""
+
+from __future__ import annotations
+
+import heapq
+from collections.abc import Iterator
+from concurrent.futures import Future
+from datetime import date, datetime, time, timedelta
+from itertools import count
+from pathlib import Path
+from random import Random
+from typing import Any
+
+import yaml
+
+from deploy.local.demo.history.cluster import Cluster, Reply
+from deploy.local.demo.history.jobs import set_clock
+from services.chassis.clock import OSLO
+from services.chassis.messages import Actor, Request
+from services.chassis.norway import add_working_days, at_local_time, start_of_day
+
+Story = Iterator[datetime]
+OFFICE_HOURS = (7.5, 15.5)
+RECENTLY = timedelta(hours=3)
+
+
+def read_content(name: str) -> dict[str, Any]:
+    """Return the YAML file of that name in this package."""
+    text = Path(__file__).with_name(f"{name}.yaml").read_text(encoding="utf-8")
+    content: dict[str, Any] = yaml.safe_load(text)
+    return content
+
+
+class Timeline:
+    """The stories that have steps left. No step is later than `end`, the present."""
+
+    def __init__(self, cluster: Cluster, end: datetime) -> None:
+        self.cluster = cluster
+        self.end = end
+        self.today = end.astimezone(OSLO).date()
+        self._waiting: list[tuple[datetime, int, Story, Future[None]]] = []
+        self._order = count()
+
+    def day(self, ago: int) -> date:
+        """Return the date so many working days before today; a negative count is after it."""
+        return add_working_days(self.today, -ago)
+
+    def at(self, ago: int, hour: int) -> datetime:
+        """Return that hour of a working day."""
+        return at_local_time(self.day(ago), time(hour))
+
+    def during(self, ago: int, dice: Random) -> datetime:
+        """Return a time in that day's office hours; for today, in its last three hours."""
+        share = dice.random()
+        if ago == 0:
+            first = max(start_of_day(self.today), self.end - RECENTLY)
+            return first + (self.end - first) * share
+        opens, closes = OFFICE_HOURS
+        return start_of_day(self.day(ago)) + timedelta(hours=opens + (closes - opens) * share)
+
+    def add(self, story: Story) -> None:
+        """Run the story to its next `yield`; schedule the rest unless it is in the future."""
+        at = next(story, None)
+        if at is not None and at <= self.end:
+            # Its letters and inspections run alongside other stories, but before its next step.
+            documents_done = self.cluster.checkpoint("documents")
+            heapq.heappush(self._waiting, (at, next(self._order), story, documents_done))
+
+    def run(self) -> None:
+        """Run every step, with the clock set to its time."""
+        while self._waiting:
+            at, _, story, documents_done = heapq.heappop(self._waiting)
+            documents_done.result()
+            set_clock(at)
+            self.add(story)
+
+
+class Script:
+    """One story's calls and random choices: the same in every run, so a run can be resumed."""
+
+    def __init__(self, timeline: Timeline, name: str) -> None:
+        self.timeline = timeline
+        self.name = name
+        self.dice = Random(name)  # noqa: S311 - repeatable demo data, no secret
+        self._calls = count(1)
+
+    def call(self, request: Request[Reply], actor: Actor) -> Reply:
+        """Run an operation under the story's next idempotency key."""
+        key = f"history:{self.name}:{next(self._calls)}"
+        return self.timeline.cluster.call(request, actor, key)
+
+    def during(self, ago: int) -> datetime:
+        """Return a time on the working day so many days ago."""
+        return self.timeline.during(ago, self.dice)

@@ -1,0 +1,159 @@
+"""The demo that `up` creates by default shows real work at every desk, on any day and hour."""
+
+from __future__ import annotations
+
+import re
+from collections import Counter
+from collections.abc import Iterator
+from datetime import date, datetime, timedelta
+from pathlib import Path
+from typing import Any, get_args
+from urllib.parse import urlsplit
+
+import httpx
+import pytest
+from sqlalchemy import create_engine, select
+from sqlalchemy.orm import Session
+from sqlalchemy.pool import NullPool
+
+from deploy.local.demo.world import read_world
+from deploy.local.description import Description
+from deploy.local.paths import DataFolder
+from deploy.local.testbed import Testbed
+from services.cases.contract.types.enums import Status
+from services.chassis.clock import OSLO
+from services.chassis.db import audit, inbox
+from services.chassis.db.tables import AuditHead
+from services.identity.contract.types.enums import StaffRole
+from tests.journeys.visitor import Visitor
+
+pytestmark = [pytest.mark.system, pytest.mark.timeout(1800)]
+
+CASE = r"VA-\d{4}-\d{6}"
+WORK_BY_ROLE = {
+    "caseworker": CASE,
+    "approver": CASE,
+    "auditor": CASE,
+    "administrator": CASE,
+    "archivist": CASE,
+    "zone_operator": r'href="/bestillinger/[0-9a-f]{32}',
+    "duty_officer": "Sildrebakken 18",
+    "firm_registrar": "Djupgrøft Maskin AS",
+    "editor": "Sjekk innmålingen før dere leverer",
+}
+PROBLEM = re.compile(r'"level": "(error|critical)"|Traceback')
+
+
+@pytest.fixture(scope="module")
+def demo() -> Iterator[Description]:
+    with Testbed(full_demo=True) as system:
+        yield system.here
+
+
+@pytest.fixture(scope="module")
+def sent_at_start(demo: Description) -> list[dict[str, Any]]:
+    """What the sandbox had received before the first login."""
+    return list(httpx.get(f"{demo.sandbox_url}/api/messages").raise_for_status().json())
+
+
+@pytest.fixture(scope="module")
+def log_in(demo: Description, sent_at_start: object) -> Iterator[dict[str, Visitor]]:
+    """The first account of each role, logged in."""
+    world, visitors = read_world(), {}
+    for role in (*get_args(StaffRole), "firm_admin"):
+        account = next(each for each in world["staff"] + world["people"] if role in each["roles"])
+        visitors[role] = Visitor(demo, "contractor" if "firm" in account else "operator")
+        visitors[role].log_in(account["email"], account["mobile"])
+    yield visitors
+    for visitor in visitors.values():
+        visitor.__exit__()
+
+
+@pytest.fixture(scope="module")
+def now(demo: Description) -> datetime:
+    return datetime.fromisoformat(DataFolder(Path(demo.data_dir)).history_end.read_text())
+
+
+def page(visitor: Visitor, path: str) -> str:
+    with httpx.Client(base_url=f"http://127.0.0.1:{visitor.bed.port}", timeout=30) as client:
+        answer = client.get(path, headers=visitor.headers())
+        if answer.is_redirect:
+            target = urlsplit(answer.headers["location"]).path
+            answer = client.get(target, headers=visitor.headers())
+    return answer.raise_for_status().text
+
+
+def every(visitor: Visitor, path: str) -> list[dict[str, Any]]:
+    found = visitor.get(path)
+    items = list(found["items"])
+    while found.get("next"):
+        found = visitor.get(f"{path}{'&' if '?' in path else '?'}cursor={found['next']}")
+        items += found["items"]
+    return items
+
+
+@pytest.mark.parametrize("role", get_args(StaffRole))
+def test_each_start_page_shows_work(log_in: dict[str, Visitor], role: str) -> None:
+    assert re.search(WORK_BY_ROLE[role], page(log_in[role], "/start"))
+
+
+def test_a_firm_has_cases_and_drafts(log_in: dict[str, Visitor]) -> None:
+    firm = log_in["firm_admin"]
+    assert re.search(CASE, page(firm, "/saker"))
+    statuses = Counter(case["status"] for case in every(firm, "/cases"))
+    assert statuses.total() >= 20
+    assert {"draft", "information_requested", "closed"} <= statuses.keys()
+
+
+def test_a_year_of_cases_in_every_status(log_in: dict[str, Visitor], now: datetime) -> None:
+    cases = every(log_in["caseworker"], "/cases")
+    assert len(cases) >= 150
+    assert len({case["type"] for case in cases}) >= 15
+    assert len({case["firm"]["name"] for case in cases}) == 8
+    # A case is submitted and received in one transaction, and staff see no drafts.
+    assert {case["status"] for case in cases} == {*get_args(Status)} - {"draft", "submitted"}
+    ages = [now - datetime.fromisoformat(case["submitted_at"]) for case in cases]
+    assert {age.days // 30 for age in ages} >= {*range(11)}
+    assert min(ages) > -timedelta(minutes=5)
+    waiting = [case for case in cases if case["status"] == "in_progress"]
+    assert sum(datetime.fromisoformat(case["expected_by"]) < now for case in waiting) >= 3
+
+
+def test_a_finished_case_has_its_files_and_letters_from_that_time(
+    log_in: dict[str, Visitor], now: datetime
+) -> None:
+    staff = log_in["caseworker"]
+    case = every(staff, "/cases?status=closed&type=SAN")[0]
+    documents = every(staff, f"/cases/{case['case_id']}/documents")
+    assert {each["state"] for each in documents} == {"accepted"}
+    assert {"receipt", "deficiency", "decision"} <= {each["letter"] for each in documents}
+    assert {"pdf", "jpg"} <= {each["filename"].rpartition(".")[2] for each in documents}
+    newest = max(datetime.fromisoformat(each["created_at"]) for each in documents)
+    assert newest < now - timedelta(days=30)
+
+
+def test_this_week_has_orders(log_in: dict[str, Visitor], now: datetime) -> None:
+    orders = every(log_in["zone_operator"], "/orders")
+    weeks = {date.fromisoformat(each["window"]["date"]).isocalendar()[:2] for each in orders}
+    assert now.astimezone(OSLO).isocalendar()[:2] in weeks
+    assert {"sent", "accepted", "done"} <= {each["status"] for each in orders}
+
+
+def test_the_past_reaches_no_phone_or_mailbox(sent_at_start: list[dict[str, Any]]) -> None:
+    assert sent_at_start == []
+
+
+def test_no_event_is_left_and_every_audit_chain_is_whole(demo: Description) -> None:
+    for service, url in demo.database_urls.items():
+        with Session(create_engine(url, poolclass=NullPool)) as session:
+            assert inbox.count_unhandled(session).parked == 0, service
+            chains = session.scalars(select(AuditHead.chain)).all()
+            assert chains, service
+            assert [fault for chain in chains for fault in audit.breaks(session, chain)] == []
+
+
+def test_no_process_has_logged_an_error(demo: Description) -> None:
+    logs = DataFolder(Path(demo.data_dir)).logs.glob("*.log")
+    lines = [line for log in logs for line in log.read_text(errors="replace").splitlines()]
+    assert lines
+    assert [line for line in lines if PROBLEM.search(line)] == []

@@ -56,7 +56,7 @@ def sample(event: type[Event], revision: int) -> Event:
         values["revision"] = revision
     values |= APART.get(event.__name__, {})
     if "document_id" in values:
-        values["document_id"] = event.__name__  # no file is both accepted and rejected
+        values["document_id"] = event.__name__.lower()  # no file is both accepted and rejected
     if "status" in values:
         values["status"] = _first(event.model_fields["status"].annotation, SAID["status"])
     return event.model_validate(values)

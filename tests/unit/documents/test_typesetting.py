@@ -69,7 +69,7 @@ def test_long_words_wrap(word: str) -> None:
         "title": "Innhold",
         "apart": "egen fil",
         "columns": ["Nr.", "Dokument", "Dato", "Side"],
-        "rows": [{"number": "1", "name": word, "date": "14.01.2027", "pages": 1}],
+        "rows": [{"number": "1", "name": word, "mark": "", "date": "14.01.2027", "pages": 1}],
     }
     for pdf in (
         written("receipt", summary=[[label, word]]).pdf,

@@ -54,7 +54,8 @@ class PortalAddresses:
         """
         settings, utility = self._settings, utility_shown(utility)
         ours = settings.public_url if portal == "contractor" else settings.operator_url
-        return (self._told.get(utility, {}).get(portal) or ours).rstrip("/")
+        configured = settings.utility_hosts.get(utility, {}).get(portal)
+        return (self._told.get(utility, {}).get(portal) or configured or ours).rstrip("/")
 
     def is_for_training(self, utility: str) -> bool:
         """Only who practises is at its portals; known with identity away."""
@@ -68,7 +69,7 @@ class PortalAddresses:
     def place_of(self, host: str) -> tuple[Portal, str] | None:
         """The portal and the utility a `Host` header names; None for a stranger."""
         own = self._settings.utility
-        for utility in ("", *self._told):
+        for utility in ("", *self._told, *self._settings.utility_hosts):
             for portal in _PORTALS:
                 if host.lower() == urlsplit(self.url_of(portal, utility)).netloc.lower():
                     return portal, utility or own

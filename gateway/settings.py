@@ -73,6 +73,10 @@ class GatewaySettings(ProcessSettings):
     """Code (a-z) of the utility served at `PUBLIC_URL` and `OPERATOR_URL`. Further utilities are
     added with `set-up`.
     """
+    utility_hosts: dict[str, dict[Portal, str]] = {}
+    """Deprecated: set a utility's addresses with `set-up`. JSON, used for a utility that has none
+    stored: `{"vestvik": {"contractor": "https://...", "operator": "https://..."}}`.
+    """
     trusted_proxies: Annotated[str, AfterValidator(_networks)] = ""
     """Comma-separated addresses or networks of the proxies whose `X-Forwarded-For` and
     `X-Forwarded-Proto` are trusted. Required in production, where all clients would otherwise share

@@ -1,6 +1,7 @@
 """What a site's containers read: their settings, passwords and keys, made by `deploy.images`."""
 
 import json
+import runpy
 from collections.abc import Mapping
 from pathlib import Path
 from typing import Any
@@ -118,3 +119,7 @@ def write(site_file: Path, folder: DataFolder) -> None:
         path.parent.mkdir(exist_ok=True)
         path.write_text(text)
         path.chmod(READABLE_INSIDE)
+
+
+if __name__ == "__main__":  # deprecated: use `python -m deploy.images`
+    runpy.run_module("deploy.images", run_name="__main__")

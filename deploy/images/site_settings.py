@@ -46,6 +46,18 @@ SITE_SETTINGS = (
     "TEST_ALARMS",
 )
 
+# Only the first release's `site.env` has the deprecated UTILITY_HOSTS. Such a file gets that
+# release's behaviour for the settings added since, except those that have no safe default.
+FIRST_RELEASE_DEFAULTS = {
+    "UTILITY": "fjordby",
+    "SMTP_USER": "",
+    "SMTP_PASSWORD": "",
+    "TEXT_PRICE_ORE": "0",
+    **dict.fromkeys(
+        ("VONAGE", "INBOX", "MAP_TILES", "HEARTBEAT", "NOTICE_LISTS", "TEST_ALARMS"), "{}"
+    ),
+}
+
 # A mail server may ask for no login; its line says so by being empty.
 MAY_BE_EMPTY = ("SMTP_USER", "SMTP_PASSWORD")
 
@@ -81,6 +93,8 @@ def read_site(path: Path) -> dict[str, str]:
     lines = [line.strip() for line in path.read_text().splitlines()]
     pairs = [line.split("=", 1) for line in lines if "=" in line and not line.startswith("#")]
     site = {name.strip(): value.strip() for name, value in pairs}
+    if "UTILITY_HOSTS" in site:
+        site = FIRST_RELEASE_DEFAULTS | site
     missing = [
         name
         for name in SITE_SETTINGS
@@ -88,7 +102,7 @@ def read_site(path: Path) -> dict[str, str]:
     ]
     if missing:
         raise CannotStart(f"{path} lacks {', '.join(missing)}.")
-    unknown = sorted(set(site) - set(SITE_SETTINGS))
+    unknown = sorted(set(site) - {*SITE_SETTINGS, "UTILITY_HOSTS"})
     if unknown:
         raise CannotStart(f"{path} has unknown settings: {', '.join(unknown)}.")
     copied = [name for name, value in site.items() if any(each in value for each in EXAMPLES)]
@@ -114,6 +128,8 @@ def container_environment(
     }
     local = environment(process, instance, inherited=())
     settings = {name: moved.get(name, value) for name, value in local.items()}
+    if process.name == "gateway" and "UTILITY_HOSTS" in site:
+        settings["UTILITY_HOSTS"] = site["UTILITY_HOSTS"]
     for name, server in SERVERS.items():
         if name in settings:
             settings[name] = at_server(settings[name], server)

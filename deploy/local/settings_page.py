@@ -116,7 +116,7 @@ def _default(field: FieldInfo) -> str:
 
 
 def _source(variable: str) -> str:
-    if variable in SITE_SETTINGS:
+    if variable in (*SITE_SETTINGS, "UTILITY_HOSTS"):
         return "`site.env`"
     generated = variable in VALUES and variable not in (*DEMO_LIMITS, *STAND_INS)
     return "generated" if generated else "default"

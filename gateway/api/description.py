@@ -78,6 +78,9 @@ def _finish(app: FastAPI, document: dict[str, Any]) -> None:
             if scope := SCOPE_OF.get(f"{method.upper()} {path}"):
                 operation["x-key-scope"] = scope
                 operation["security"].append({"key": [scope]})
+            for parameter in operation.get("parameters", ()):
+                if parameter["schema"].get("deprecated"):
+                    parameter["deprecated"] = True
             if method == "post":
                 operation.setdefault("parameters", []).append(_KEY)
             for response in operation["responses"].values():

@@ -61,6 +61,7 @@ async def act_for(
     return person
 
 
+@router.get("/me/deeds", name="list_deeds", summary="Use `GET /me/activity`", deprecated=True)
 @router.get("/me/activity", summary="What oneself has done, newest first")
 async def list_activity(
     caller: SignedIn,

@@ -4,7 +4,12 @@ from __future__ import annotations
 
 from services.cases import starting, sweeps
 from services.cases.contract.operations.housekeeping import Canary, ListParked, ReplayParked
-from services.cases.contract.operations.privacy import ExportMine, ListActivity, ListTrail
+from services.cases.contract.operations.privacy import (
+    ExportMine,
+    ListActivity,
+    ListDeeds,
+    ListTrail,
+)
 from services.cases.operations import (
     absences,
     appeals,
@@ -60,6 +65,7 @@ class CasesService:
     replay_parked = expose(housekeeping.replay_parked, ReplayParked, open_to="staff")
     export_mine = expose(RECORDS.export_mine, ExportMine, open_to=("firm", "staff"))
     list_activity = expose(RECORDS.list_activity, ListActivity, open_to=("firm", "staff"))
+    list_deeds = expose(RECORDS.list_deeds, ListDeeds, open_to=("firm", "staff"))  # deprecated
     list_trail = expose(RECORDS.list_trail, ListTrail, open_to="staff")
 
     list_case_types = expose(catalogue.list_case_types, open_to="public")
@@ -196,6 +202,7 @@ class CasesService:
 
     plan_freeze = expose(freezes.plan_freeze, open_to="staff")
     change_freeze = expose(freezes.change_freeze, open_to="staff")
+    move_freeze = expose(freezes.move_freeze, open_to="staff")  # deprecated
     grant_exemption = expose(exemptions.grant_exemption, open_to="staff")
     revoke_exemption = expose(exemptions.revoke_exemption, open_to="staff")
     list_freezes = expose(freezes.list_freezes, open_to="staff")

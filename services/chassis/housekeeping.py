@@ -65,6 +65,10 @@ class Records:
         """What the caller has done in the service, newest first."""
         return trail.list_activity(work.session, work.actor, request, self.chain_names)
 
+    def list_deeds(self, request: ListActivityRequest, work: Work) -> TrailPage:
+        """Deprecated name of `list_activity`."""
+        return self.list_activity(request, work)
+
     def list_trail(self, request: ListTrailRequest, work: Work) -> TrailPage:
         """The utility's part of the trail, newest first. Raises RoleMissing."""
         _ensure_role(work, "administrator", "auditor")

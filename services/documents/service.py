@@ -51,6 +51,7 @@ from services.documents.contract.operations import (
     Canary,
     ExportMine,
     ListActivity,
+    ListDeeds,
     ListParked,
     ListTrail,
     ReplayParked,
@@ -112,6 +113,7 @@ class DocumentsService:
     replay_parked = expose(housekeeping.replay_parked, ReplayParked, open_to="staff")
     export_mine = expose(RECORDS.export_mine, ExportMine, open_to=("firm", "staff"))
     list_activity = expose(RECORDS.list_activity, ListActivity, open_to=("firm", "staff"))
+    list_deeds = expose(RECORDS.list_deeds, ListDeeds, open_to=("firm", "staff"))  # deprecated
     list_trail = expose(RECORDS.list_trail, ListTrail, open_to="staff")
 
     follow_case = listen(

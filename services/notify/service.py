@@ -9,6 +9,7 @@ from services.notify.contract.operations.housekeeping import (
     Canary,
     ExportMine,
     ListActivity,
+    ListDeeds,
     ListParked,
     ListTrail,
     ReplayParked,
@@ -68,6 +69,7 @@ class NotifyService:
     replay_parked = expose(housekeeping.replay_parked, ReplayParked, open_to="staff")
     export_mine = expose(RECORDS.export_mine, ExportMine, open_to=("firm", "staff"))
     list_activity = expose(RECORDS.list_activity, ListActivity, open_to=("firm", "staff"))
+    list_deeds = expose(RECORDS.list_deeds, ListDeeds, open_to=("firm", "staff"))  # deprecated
     list_trail = expose(RECORDS.list_trail, ListTrail, open_to="staff")
 
     report_emergency = expose(reporting.report_emergency, open_to="public")

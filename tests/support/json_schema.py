@@ -19,7 +19,7 @@ TYPES: dict[str, tuple[type, ...]] = {
     "null": (type(None),),
 }
 SAYS_NOTHING = {
-    *("$schema", "title", "description", "default", "examples"),
+    *("$schema", "title", "description", "default", "examples", "deprecated", "readOnly"),
     *("x-rules", "then", "else", "format"),
 }
 

@@ -90,7 +90,9 @@ class Listing:
     @property
     def file(self) -> str:
         """Where the whole list is as a file."""
-        asked = self.filters.model_dump(mode="json", exclude_defaults=True, exclude_none=True)
+        asked = self.filters.model_dump(
+            mode="json", exclude={"ball"}, exclude_defaults=True, exclude_none=True
+        )
         return f"/api/v1/cases.csv?{urlencode(asked, doseq=True)}"
 
     def request(self, limit: int) -> ListCases:

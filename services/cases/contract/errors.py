@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from services.chassis.messages import Refusal
+from services.chassis.messages import Refusal, refusal
 
 
 class CaseNotFound(Refusal):
@@ -204,3 +204,7 @@ class CaseTypeInvalid(Refusal):
     """The case type makes no sense or its version is taken; facts: `faults`, each with its line."""
 
     kind = "invalid"
+
+
+RoleMissing = refusal.RoleMissing
+"""Deprecated import path. Use `services.chassis.messages`."""

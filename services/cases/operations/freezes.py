@@ -7,6 +7,7 @@ from services.cases.contract.operations.freezes import (
     ChangeFreeze,
     GetNotices,
     ListFreezes,
+    MoveFreeze,
     PlanFreeze,
 )
 from services.cases.contract.types.enums import Texts
@@ -73,6 +74,11 @@ def change_freeze(request: ChangeFreeze, work: Work) -> FreezeView:
         window.reason = request.reason
     _ensure_apart(work, window)
     return _publish(work, window)
+
+
+def move_freeze(request: MoveFreeze, work: Work) -> FreezeView:
+    """Deprecated name of `change_freeze`."""
+    return change_freeze(request, work)
 
 
 def _ensure_reason(reason: Texts) -> None:

@@ -101,3 +101,7 @@ class Busy(Refusal):
     """A lock or the database did not answer in time; nothing was changed."""
 
     kind = "unavailable"
+
+
+NotForYou = RoleMissing
+"""Deprecated name."""

@@ -79,3 +79,7 @@ class ListTrailRequest(Query[TrailPage]):
     until: datetime | None = None
     cursor: str = Field(default="", max_length=100)
     limit: int = Field(default=25, ge=1, le=100)
+
+
+ListDeedsRequest = ListActivityRequest
+"""Deprecated name."""

@@ -304,6 +304,12 @@ class ShieldDocument(Command[DocumentView], Shield):
     hides them all. They are shown again with it."""
     sure: bool = False
     """It is meant, though the document was sent to the firm, which cannot open it any more."""
+    with_letters: bool | None = Field(
+        default=None,
+        description="Deprecated: use `letters` and `sure`. False hides no letter, and either "
+        "value implies `sure`, which did not exist when this field was current.",
+        json_schema_extra={"deprecated": True},
+    )
 
 
 class LiftShielding(Command[DocumentView]):
@@ -329,6 +335,10 @@ class ExportMine(ExportMineRequest):
 
 class ListActivity(ListActivityRequest):
     """What oneself has done, newest first."""
+
+
+class ListDeeds(ListActivityRequest):
+    """Deprecated name of `ListActivity`."""
 
 
 class ListTrail(ListTrailRequest):

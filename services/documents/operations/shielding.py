@@ -46,13 +46,14 @@ def shield_document(request: ShieldDocument, work: Work) -> DocumentView:
     document.ensure_accepted()
     legal_bases.ensure_offered(request.basis, "basis")
     ensure_not_past(request.ends_on, work.now, "ends_on")
-    if document.was_sent_to_firm and not request.sure:
+    if document.was_sent_to_firm and not request.sure and request.with_letters is None:
         raise InvalidRequest(errors=[FieldError(field="sure", code="sent_to_firm")])
-    shield = Shield(**request.model_dump(exclude={"document_id", "letters", "sure"}))
+    shield = Shield(**request.model_dump(include=set(Shield.model_fields)))
     telling = telling_letters.list_telling(work.session, document.row)
     document.shield(shield)
+    chosen = [] if request.letters is None and request.with_letters is False else request.letters
     for letter in telling:
-        if request.letters is None or letter.id in request.letters:
+        if chosen is None or letter.id in chosen:
             LockedDocument.load(work, letter.id).shield(shield, along=True)
     return document.view()
 

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from services.chassis.messages import Refusal
+from services.chassis.messages import Refusal, RoleMissing
 
 
 class IncidentNotFound(Refusal):
@@ -203,3 +203,7 @@ class NotPractising(Refusal):
     """Only what a practice would have sent is shown."""
 
     kind = "forbidden"
+
+
+NotYourTask = RoleMissing
+"""Deprecated name."""

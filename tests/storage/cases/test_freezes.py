@@ -17,6 +17,7 @@ from services.cases.contract.operations.freezes import (
     ChangeFreeze,
     GetNotices,
     ListFreezes,
+    MoveFreeze,
     PlanFreeze,
 )
 from services.cases.contract.operations.sent_letters import AcceptSupplement
@@ -114,6 +115,12 @@ def test_a_firms_date_inside_moves_to_three_working_days_after(desk: Desk) -> No
     assert desk.look(later).due_at == end_of_day(date(2023, 3, 23)), "every date follows"
     desk.ask(ChangeFreeze(freeze_id=planned.freeze_id, cancel=True), ADMINISTRATOR)
     assert desk.look(later).due_at == end_of_day(date(2023, 3, 10))
+
+
+def test_the_deprecated_move_freeze_changes_a_freeze(desk: Desk) -> None:
+    later = datetime(2023, 3, 20, tzinfo=OSLO)
+    moved = desk.ask(MoveFreeze(freeze_id=_planned(desk).freeze_id, ends_at=later), ADMINISTRATOR)
+    assert moved.ends_at == later
 
 
 def test_the_public_is_told_when_it_is_announced_and_until_it_ends(desk: Desk) -> None:

@@ -13,7 +13,12 @@ from services.cases.contract.operations.duties import AnswerDuty
 from services.cases.contract.operations.endings import AcceptNotice
 from services.cases.contract.operations.orders import PlaceOrder
 from services.cases.contract.operations.overview import MarkCaseSeen, SaveView
-from services.cases.contract.operations.privacy import ExportMine, ListActivity, ListTrail
+from services.cases.contract.operations.privacy import (
+    ExportMine,
+    ListActivity,
+    ListDeeds,
+    ListTrail,
+)
 from services.cases.contract.types.case import CaseView
 from services.cases.contract.types.orders import OrderDetails
 from services.cases.store.chain_names import names, sent_cases_only
@@ -169,6 +174,7 @@ def test_what_one_did_is_listed_newest_first_without_facts(desk: Desk, case: Cas
     assert "case_assigned.v1" not in tags
     assert all(entry.facts == {} for entry in [*page.items, *rest.items])
     assert desk.ask(ListActivity(), STRANGER).items == []
+    assert desk.ask(ListDeeds(limit=2), FIRM) == page
 
 
 def test_auditor_and_administrator_read_the_trail_of_sent_cases(desk: Desk, case: CaseView) -> None:

@@ -7,7 +7,13 @@ import pytest
 from services.cases.contract.events.drafts import FilesRemoved
 from services.chassis.messages import RoleMissing
 from services.chassis.objects import ObjectStore
-from services.documents.contract.operations import ExportMine, ListActivity, ListTrail, OpenContent
+from services.documents.contract.operations import (
+    ExportMine,
+    ListActivity,
+    ListDeeds,
+    ListTrail,
+    OpenContent,
+)
 from services.documents.inspector.inspect_files import inspect_next_file
 from tests.storage.documents.entries import lift, shield
 from tests.storage.documents.stories import (
@@ -73,6 +79,7 @@ def test_what_is_shielded_is_not_taken_out_by_who_sent_it(document_id: str) -> N
 
 def test_one_sees_what_one_did(document_id: str) -> None:
     found = ask(ListActivity(), KARI)
+    assert ask(ListDeeds(), KARI) == found
     assert found.items[0].tag == "document_read"
     assert {chain.name for chain in found.chains} == {NUMBER}
     assert ask(ListActivity(), READER).items == []

@@ -3,7 +3,12 @@
 from __future__ import annotations
 
 from services.chassis.messages import Actor
-from services.notify.contract.operations.housekeeping import ExportMine, ListActivity, ListTrail
+from services.notify.contract.operations.housekeeping import (
+    ExportMine,
+    ListActivity,
+    ListDeeds,
+    ListTrail,
+)
 from services.notify.contract.operations.news import PublishNews, WriteNews
 from tests.storage.notify.desk import (
     CODE,
@@ -54,6 +59,7 @@ def test_what_another_utility_sent_is_taken_out_there(desk: Desk) -> None:
 def test_one_sees_what_one_did_and_takes_it_out(desk: Desk) -> None:
     publish(desk)
     found = desk.ask(ListActivity(), EDITOR)
+    assert desk.ask(ListDeeds(), EDITOR) == found
     assert [entry.tag for entry in found.items] == ["news_published.v1", "news_written"]
     assert {chain.name for chain in found.chains} == {SLUG}
     done = [e.details["tag"] for e in desk.ask(ExportMine(), EDITOR).items if e.what == "activity"]

@@ -32,3 +32,10 @@ def test_an_earlier_event_keeps_its_facts(kind: type[CaseEvent]) -> None:
     event = kind.model_validate(EARLIER)
     assert event.previous_firms == ["firm-0"]
     assert kind.model_validate(event.model_dump()) == event
+
+
+def test_an_event_of_the_first_release_is_read_and_published_with_its_names() -> None:
+    first = {name.replace("waiting_on", "ball"): value for name, value in EARLIER.items()}
+    event = DecisionProposed.model_validate(first)
+    assert event.waiting_on == "utility"
+    assert first.items() <= event.model_dump(mode="json").items()

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from pathlib import Path
+
 import pytest
 from httpx import ASGITransport, AsyncClient
 
@@ -125,6 +127,18 @@ async def test_a_utility_set_up_meanwhile_is_reached_and_remembered(
     after_a_restart = PortalAddresses(settings)
     assert after_a_restart.place_of(new["Host"]) == ("contractor", "sorvik")
     assert after_a_restart.url_of("contractor", "vestvik") == VESTVIK.contractor_url
+
+
+def test_the_deprecated_utility_hosts_setting_gives_a_utility_its_address(
+    monkeypatch: pytest.MonkeyPatch, tmp_path: Path
+) -> None:
+    monkeypatch.setenv("UTILITY_HOSTS", '{"vestvik": {"contractor": "https://gammel.example"}}')
+    addresses = PortalAddresses(GatewaySettings(environment="sandbox", lifeline_dir=str(tmp_path)))
+    assert addresses.place_of("gammel.example") == ("contractor", "vestvik")
+    addresses.learn(Utilities(items=[VESTVIK.model_copy(update={"contractor_url": ""})]))
+    assert addresses.url_of("contractor", "vestvik") == "https://gammel.example"
+    addresses.learn(Utilities(items=[VESTVIK]))
+    assert addresses.url_of("contractor", "vestvik") == VESTVIK.contractor_url
 
 
 async def test_another_utility_s_page_is_another_site(client: AsyncClient, bus: Bus) -> None:

@@ -13,6 +13,7 @@ from deploy.images.site_settings import at_server, deployed, read_site
 from deploy.local.failure import CannotStart
 from deploy.local.paths import ROOT, DataFolder
 from deploy.local.processes import TOOLS, Process
+from tests.releases.snapshot import recorded
 
 IMAGES = ROOT / "deploy" / "images"
 COMPOSE: dict[str, Any] = yaml.safe_load((ROOT / "deploy" / "compose.yaml").read_text())
@@ -180,6 +181,18 @@ def test_a_site_that_forgot_or_misspelt_a_setting_hears_of_it(filled_in: Path) -
     filled_in.write_text(whole + "TWILIO_FORM=1\n")
     with pytest.raises(CannotStart, match=r"unknown settings: TWILIO_FORM\."):
         read_site(filled_in)
+
+
+def test_the_first_releases_file_needs_only_the_settings_without_a_safe_default(
+    filled_in: Path, tmp_path: Path
+) -> None:
+    hosts = '{"vestvik":{"contractor":"https://vestvik.test"}}'
+    site = read_site(filled_in) | {"UTILITY_HOSTS": hosts}
+    keys = {*recorded("94db7612")["file site.env"], "TRUSTED_PROXIES", "ALARMS_TO"}
+    filled_in.write_text("".join(f"{key}={site[key]}\n" for key in keys))
+    write(filled_in, DataFolder(tmp_path / "site"))
+    gateway = (tmp_path / "site/env/gateway.env").read_text().splitlines()
+    assert {f"UTILITY_HOSTS={hosts}", "UTILITY=fjordby"} <= set(gateway)
 
 
 def test_what_was_only_copied_is_no_site(filled_in: Path) -> None:

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import ClassVar
 
-from pydantic import AliasChoices, Field
+from pydantic import AliasChoices, Field, computed_field
 
 from services.cases.contract.types.enums import Status, Texts, WaitingOn
 from services.cases.contract.types.parties import FirmRef, PartyRight, PersonRef
@@ -24,7 +24,7 @@ class CaseEvent(Event):
     type_title: Texts
     title: str
     status: Status
-    waiting_on: WaitingOn
+    waiting_on: WaitingOn = Field(validation_alias=AliasChoices("waiting_on", "ball"))
     firm: FirmRef
     contact: PersonRef | None
     """Who acts for the firm on this case."""
@@ -40,7 +40,19 @@ class CaseEvent(Event):
     previous_firms: list[str] = Field(
         default=[], validation_alias=AliasChoices("previous_firms", "formers")
     )
-    """Firms the case was taken from; `formers` in events from before it was called so."""
+    """Firms the case was taken from."""
+
+    @computed_field  # type: ignore[prop-decorator]  # as pydantic documents it
+    @property
+    def ball(self) -> WaitingOn:
+        """Deprecated name of `waiting_on`."""
+        return self.waiting_on
+
+    @computed_field  # type: ignore[prop-decorator]  # as pydantic documents it
+    @property
+    def formers(self) -> list[str]:
+        """Deprecated name of `previous_firms`."""
+        return self.previous_firms
 
 
 class SentWithFiles(CaseEvent):

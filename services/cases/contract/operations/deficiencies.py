@@ -8,6 +8,7 @@ from pydantic import Field
 
 from services.cases.contract.events.deficiencies import InformationRequested
 from services.cases.contract.events.endings import CaseClosedUnanswered
+from services.cases.contract.operations import sent_letters
 from services.cases.contract.types.deficiencies import (
     Answer,
     ClosingReport,
@@ -120,3 +121,7 @@ class GetDeficiencyStatistics(Query[DeficiencyStatistics]):
     """None: a year back."""
     until: Day | None = None
     type: str = Field(default="", max_length=40)
+
+
+AcceptSupplement = sent_letters.AcceptSupplement
+"""Deprecated import path."""

@@ -38,6 +38,10 @@ class ChangeFreeze(Edit[FreezeView]):
     cancel: bool = False
 
 
+class MoveFreeze(ChangeFreeze):
+    """Deprecated name of `ChangeFreeze`."""
+
+
 class ListFreezes(Query[FreezeWindows]):
     """Every freeze of the utility (staff)."""
 

@@ -14,5 +14,9 @@ class ListActivity(ListActivityRequest):
     """What oneself has done, newest first."""
 
 
+class ListDeeds(ListActivityRequest):
+    """Deprecated name of `ListActivity`."""
+
+
 class ListTrail(ListTrailRequest):
     """Cases' own trail. Refuses RoleMissing."""

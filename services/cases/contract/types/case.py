@@ -5,8 +5,12 @@ from __future__ import annotations
 from datetime import datetime
 from typing import Any
 
+from pydantic import AliasChoices, Field, computed_field, model_validator
+
 from services.cases.contract.types.absences import AbsenceView
-from services.cases.contract.types.actions import ActionView
+from services.cases.contract.types.actions import (
+    ActionView as ActionView,  # noqa: PLC0414 - its deprecated import path
+)
 from services.cases.contract.types.appeals import AppealView
 from services.cases.contract.types.completion import Checklist
 from services.cases.contract.types.decisions import DecisionView, ProposalView
@@ -39,7 +43,7 @@ class CaseRow(Message):
     type_title: Texts
     title: str
     status: Status
-    waiting_on: WaitingOn
+    waiting_on: WaitingOn = Field(validation_alias=AliasChoices("waiting_on", "ball"))
     firm: FirmRef
     place: str
     zone: str | None
@@ -63,6 +67,20 @@ class CaseRow(Message):
     """The other side has done something since one looked; in lists only."""
     found_in: str = ""
     """The words of the answers in which a search found the case; in lists only."""
+
+    @computed_field(json_schema_extra={"deprecated": True})  # type: ignore[prop-decorator]  # as pydantic documents it
+    @property
+    def ball(self) -> WaitingOn:
+        """Deprecated name of `waiting_on`."""
+        return self.waiting_on
+
+    @model_validator(mode="before")
+    @classmethod
+    def _drop_duplicate_ball(cls, data: Any) -> Any:
+        """A serialised row has both names, and the second would be refused as an extra field."""
+        if isinstance(data, dict) and "waiting_on" in data and "ball" in data:
+            return {name: value for name, value in data.items() if name != "ball"}
+        return data
 
 
 class CasePage(Message):

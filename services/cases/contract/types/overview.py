@@ -2,9 +2,9 @@
 
 from __future__ import annotations
 
-from typing import Annotated, Literal
+from typing import Annotated, Any, Literal, get_args
 
-from pydantic import Field
+from pydantic import ConfigDict, Field, model_validator
 
 from services.cases.contract.types.case import CaseRow
 from services.cases.contract.types.enums import Status, WaitingOn
@@ -31,16 +31,35 @@ class CaseFilters(Message):
     shared: bool = False
     """Instead of the firm's own cases, those of other firms it takes part in."""
     sort: Sort = "-updated"
+    ball: WaitingOn | None = Field(
+        default=None,
+        description="Deprecated name of `waiting_on`.",
+        json_schema_extra={"deprecated": True},
+    )
+
+    @model_validator(mode="before")
+    @classmethod
+    def _mirror_ball(cls, data: Any) -> Any:
+        """Set both names from either; `waiting_on` takes precedence."""
+        if not isinstance(data, dict):
+            return data
+        if data.get("waiting_on") in get_args(WaitingOn):
+            return {**data, "ball": data["waiting_on"]}
+        if data.get("waiting_on") is None and data.get("ball") in get_args(WaitingOn):
+            return {**data, "waiting_on": data["ball"]}
+        return data
 
 
 class Overview(Message):
     """Counts of a firm's people's first page; each stops at 100, so that none is ever slow."""
 
+    model_config = ConfigDict(json_schema_serialization_defaults_required=True)
+
     ours: int
     """Sent in, and it is the firm's turn."""
-    shared: int
+    shared: int = 0
     """The same in other firms' cases that the firm may answer for."""
-    invitations: int
+    invitations: int = 0
     """Asked onto another firm's case, and not answered yet."""
     theirs: int
     """It is the utility's turn."""

@@ -4,6 +4,8 @@ from __future__ import annotations
 
 from datetime import datetime
 
+from pydantic import ConfigDict
+
 from services.chassis.messages import Message
 
 
@@ -73,12 +75,14 @@ class ExportedEntry(Message):
 class PersonExport(Message):
     """Everything, less secrets: passwords and keys are kept as hashes nobody can read."""
 
+    model_config = ConfigDict(json_schema_serialization_defaults_required=True)
+
     made_at: datetime
     profile: ExportedProfile
     places: list[ExportedPlace]
     sessions: list[ExportedSession]
     invitations: list[ExportedInvitation]
-    calendars: list[ExportedCalendar]
+    calendars: list[ExportedCalendar] = []
     second_factors: list[str]
     trail: list[ExportedEntry]
     """Newest first, at most 1000."""

@@ -31,5 +31,9 @@ class ListActivity(ListActivityRequest):
     """What oneself has done, newest first."""
 
 
+class ListDeeds(ListActivityRequest):
+    """Deprecated name of `ListActivity`."""
+
+
 class ListTrail(ListTrailRequest):
     """Notify's own trail. Refuses RoleMissing."""

@@ -1,85 +1,143 @@
-"""P12: the release before is upgraded while people work, and its backup is the way back.
+"""Data written by a release opens, whole, in this version: in place and from a backup.
 
-`RELEASE` names its commit. Otherwise it is the one that last changed what is installed for us.
+The system tests upgrade the latest release. With `UPGRADE` set, as in `make proofs`, every release
+is upgraded, and the latest one is also rolled back to its backup.
 """
 
 from __future__ import annotations
 
 import json
 import os
-import shutil
 import subprocess
+from dataclasses import dataclass
 from pathlib import Path
+from typing import Any
 
 import pytest
 
+from deploy.local.description import Description
 from deploy.local.paths import PYTHON, ROOT, DataFolder
 from deploy.local.processes import PROCESSES
 from deploy.local.testbed import Testbed
-from tests.proofs.test_backup import all_read, logged_in, make, received
+from tests.journeys.visitor import Visitor
+from tests.proofs import upgrade_data as data
+from tests.proofs.test_backup import make
+from tests.releases.snapshot import Snapshot, recorded
+from tests.releases.source import RELEASES, runnable
 
-pytestmark = [
-    pytest.mark.system,
-    pytest.mark.timeout(900),
-    pytest.mark.skipif("UPGRADE" not in os.environ, reason="`PROOFS=P12 make proofs` tries it"),
-]
-PACKAGES = ("requirements.lock", "requirements-dev.lock", "package-lock.json")
+pytestmark = [pytest.mark.system, pytest.mark.timeout(900)]
+FULL_PROOF = "UPGRADE" in os.environ
 
 
-def test_the_release_before_is_upgraded_and_comes_back(tmp_path: Path) -> None:
-    before, backups = release_before(tmp_path / "before"), tmp_path / "backups"
+@dataclass(frozen=True)
+class Before:
+    """What the old release stored and returned."""
+
+    stored: data.Stored
+    responses: dict[str, Any]
+    audit_log: dict[str, Any]
+    cookies: data.Cookies
+
+
+@pytest.mark.parametrize("release", RELEASES if FULL_PROOF else RELEASES[-1:])
+def test_the_data_of_a_release_opens_whole(release: str, tmp_path: Path) -> None:
+    old, backups = runnable(release, tmp_path / release), tmp_path / "backups"
     backups.mkdir()
-    with Testbed(release=before) as bed:
-        with logged_in(bed.here) as firm:
-            case_id, _another = received(firm), received(firm)  # by then all has come of the first
-            seen = all_read(firm, case_id)
-            make("backup", bed.data, backups, release=before)
-            migrate(bed.data)
-            later = received(firm)
+    offers = recorded(release)
+    has_backups, is_latest = "make backup" in offers, release == RELEASES[-1]
+
+    with Testbed(release=old) as bed:
+        with data.users(bed.here) as clients:
+            before = write_and_read(clients, offers)
+            if has_backups:
+                make("backup", bed.data, backups, release=old)
+            if is_latest:
+                migrate(bed.data)
+            later = leave_an_event_unconsumed(bed.here, clients)
         bed.stop()
 
         bed.start()
-        with logged_in(bed.here) as firm:
-            now = all_read(firm, case_id)
-            assert now[3:] == seen[3:], "each file, byte by byte"
-            assert [now[0][part] for part in ("number", "status", "values")] == [
-                seen[0][part] for part in ("number", "status", "values")
-            ]
-            assert firm.get(f"/cases/{later}")["status"] == "received"
-            received(firm)
+        assert_opens_whole(bed.here, before)
+        with data.users(bed.here) as clients:
+            assert data.letter(clients["firm"], later, "deficiency").startswith(b"%PDF-")
+            assert_work_continues(clients, before.stored)
         bed.stop()
 
-        assert "0 differences" in make("restore", bed.data, backups, release=before)
-        bed.start(before)
-        with logged_in(bed.here) as firm:
-            now = all_read(firm, case_id)
-            assert {name: said for name, said in now[0].items() if said != seen[0][name]} == {}
-            assert now == seen
-            assert firm.refused("GET", f"/cases/{later}")[0] == 404
-            received(firm)
+        if has_backups:
+            assert_backup_restores(bed, backups, ROOT, before, later)
+        if is_latest and FULL_PROOF:
+            assert_backup_restores(bed, backups, old, before, later)
 
 
-def release_before(folder: Path) -> Path:
-    """Its source in the folder, with the packages it asks for."""
-    newest = ["git", "log", "-1", "--format=%H", "--", *PACKAGES]
-    commit = os.environ.get("RELEASE") or asked(*newest).decode().strip()
-    folder.mkdir()
-    source = asked("git", "archive", commit)
-    subprocess.run(["tar", "-x", "-C", str(folder)], input=source, check=True)
-    for packages in (".venv", "node_modules"):  # copies: it may want others, and installs them
-        shutil.copytree((ROOT / packages).resolve(), folder / packages, symlinks=True)
-    return folder
+def write_and_read(clients: data.Users, offers: Snapshot) -> Before:
+    """Fill the old release, and record what it returns."""
+    stored = data.write(clients, offers)
+    responses = data.read_back(clients, stored)
+    audit_log = data.audit_log(clients["administrator"])
+    assert {entry["service"] for entry in audit_log.values()} >= {"cases", "documents", "identity"}
+    cookies = {role: dict(client.cookies) for role, client in clients.items()}
+    return Before(stored, responses, audit_log, cookies)
 
 
-def asked(*command: str) -> bytes:
-    """What a program of this machine says of our source."""
-    return subprocess.run(command, cwd=ROOT, capture_output=True, check=True).stdout
-
-
-def migrate(data: DataFolder) -> None:
-    """What the new release does first, while the containers of the old one are still at work."""
-    settings = json.loads(data.environment.read_text())
+def migrate(folder: DataFolder) -> None:
+    """Apply this version's migrations while the old release runs, as a rolling upgrade does."""
+    settings = json.loads(folder.environment.read_text())
     for process in PROCESSES:
         if process.name.startswith("migrate-"):
             command = [str(PYTHON), *process.command]
             subprocess.run(command, cwd=ROOT, env=settings[process.name], check=True)
+
+
+def leave_an_event_unconsumed(system: Description, clients: data.Users) -> str:
+    """Order a letter that only the next version can write, and return the id of its case."""
+    case_id = data.received(clients["firm"])
+    for process in ("documents", "documents-inspector"):
+        system.control.stop(process)
+    data.request_information(clients["caseworker"], case_id)
+    return case_id
+
+
+def assert_opens_whole(system: Description, before: Before) -> None:
+    """Responses, files and audit entries are unchanged, read in the sessions opened before."""
+    with data.users(system, before.cookies) as clients:
+        responses = data.read_back(clients, before.stored)
+        assert list(data.differences(before.responses, responses)) == []
+        audit_log = data.audit_log(clients["administrator"])
+        assert list(data.differences(before.audit_log, audit_log)) == []
+        for path in before.stored.previews:
+            data.wait_for_preview(clients["firm"], path)
+    with Visitor(system, compares=False) as program:
+        headers = {"Authorization": f"Bearer {before.stored.api_key}"}
+        assert program.get(f"/cases/{before.stored.cases['decided']}", headers=headers)["decision"]
+
+
+def assert_work_continues(clients: data.Users, stored: data.Stored) -> None:
+    """Old cases can be changed and new ones submitted, and the audit chains grow intact."""
+    firm = clients["firm"]
+    draft = firm.get(f"/cases/{stored.cases['draft']}")
+    body = {"version": draft["version"], "values": {"description": "Bytte av vannmåler."}}
+    saved = firm.did("PATCH", f"/cases/{draft['case_id']}/form", json=body)
+    assert (draft["values"] | draft["unfinished"]).items() <= (
+        saved["values"] | saved["unfinished"]
+    ).items()
+    assert not firm.get(f"/cases/{draft['case_id']}/check")["complete"]
+
+    deficient = stored.cases["deficient"]
+    item = firm.get(f"/cases/{deficient}")["deficiencies"][-1]["items"][-1]
+    answers = [{"item_id": item["item_id"], "text": "PE 100."}]
+    assert firm.act(deficient, "supplement", answers=answers)["status"] == "supplemented"
+    data.received(firm)
+    data.audit_log(clients["administrator"])
+
+
+def assert_backup_restores(
+    bed: Testbed, backups: Path, release: Path, before: Before, later: str
+) -> None:
+    """`release` restores the old release's backup, which predates the case `later`."""
+    assert "0 differences" in make("restore", bed.data, backups, release=release)
+    bed.start(release)
+    assert_opens_whole(bed.here, before)
+    with data.users(bed.here, before.cookies) as clients:
+        assert clients["firm"].refused("GET", f"/cases/{later}")[0] == 404
+        data.received(clients["firm"])
+    bed.stop()

@@ -1,0 +1,202 @@
+"""The data of the upgrade test: written through a release's own API, and read back from any."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from contextlib import ExitStack, contextmanager
+from dataclasses import dataclass, field
+from datetime import timedelta
+from functools import partial
+from typing import Any
+
+from deploy.local.description import Description
+from services.chassis import clock
+from tests.journeys.cases import decided, sent_in
+from tests.journeys.conftest import FIRM_ADMIN, STAFF, NewFirm
+from tests.journeys.forms import plumbing_notice
+from tests.journeys.phones import Phones
+from tests.journeys.test_main_job_api import accepted, approve, read, register, the_letter
+from tests.journeys.test_parties_api import BOTH_SAID
+from tests.journeys.visitor import Visitor
+from tests.releases.snapshot import Snapshot
+from tests.support.surveys import EAST, NORTH, kof
+from tests.support.waiting import until
+
+ACCOUNTS = {
+    "firm": FIRM_ADMIN,
+    **{role: STAFF[role] for role in ("caseworker", "approver", "registrar", "administrator")},
+}
+INVALID_ADDRESS = "per@firma..example"
+INVALID_ANSWERS = {
+    "work_kind": "water_meter",
+    "meter_work": "replace",
+    "old_meter_reading": "1.200",
+    "planned_start": "0026-03-01",
+    "owner_email": INVALID_ADDRESS,
+}
+"""Accepted by the releases up to dbf6a527, and refused as new input since."""
+FIRM_PATHS = (
+    *("/me", "/firm", "/firm/users", "/firm/invitations", "/firm/api-keys"),
+    *("/saved-views", "/former-cases"),
+)
+NOT_STORED = ("actions", "newer")
+"""Fields of a case that depend on the running version: its actions and its latest case types."""
+Users = dict[str, Visitor]
+Cookies = dict[str, dict[str, str]]
+
+
+@dataclass
+class Stored:
+    """The identifiers of what was written."""
+
+    cases: dict[str, str] = field(default_factory=dict)
+    """Case ids by what each case is an example of."""
+    api_key: str = ""
+    previews: list[str] = field(default_factory=list)
+    """Paths of the page previews and maps that the release has served."""
+
+
+@contextmanager
+def users(system: Description, cookies: Cookies | None = None) -> Iterator[Users]:
+    """A client for each of `ACCOUNTS`: in the sessions of `cookies`, or else newly logged in."""
+    with ExitStack() as stack:
+        clients = {}
+        for role, account in ACCOUNTS.items():
+            portal = "contractor" if role == "firm" else "operator"
+            client = clients[role] = stack.enter_context(Visitor(system, portal, compares=False))
+            if cookies:
+                client.cookies = dict(cookies[role])
+            else:
+                client.log_in_anew(*account)
+        yield clients
+
+
+def write(clients: Users, offers: Snapshot) -> Stored:
+    """Store cases in several states, including values that later releases refuse or migrate."""
+    firm, caseworker = clients["firm"], clients["caseworker"]
+    stored = Stored()
+    key = {"name": "Fagsystem", "scopes": ["cases:read"]}
+    stored.api_key = firm.post("/firm/api-keys", key)["secret"]
+    firm.post("/firm/invitations", {"email": INVALID_ADDRESS, "roles": ["reader"]})
+    firm.did("PATCH", "/firm", json={"emails": {"invoice": INVALID_ADDRESS}})
+    side = "waiting_on" if "waiting_on" in offers["schema CaseFilters"] else "ball"
+    firm.post("/saved-views", {"name": "Hos oss", "filters": {side: "firm"}})
+
+    draft = firm.post("/cases", {"type": "RORM", "title": "Utkast på Bjørnås"})
+    values = {"properties": plumbing_notice()["properties"], **INVALID_ANSWERS}
+    body = {"version": draft["version"], "values": values}
+    firm.did("PATCH", f"/cases/{draft['case_id']}/form", json=body)
+    stored.cases["draft"] = draft["case_id"]
+
+    for name in ("decided", "deficient", "transferred"):
+        stored.cases[name] = received(firm, owner_email=INVALID_ADDRESS)
+    decided(caseworker, clients["approver"], stored.cases["decided"], "approved")
+    letter(firm, stored.cases["decided"], "decision")
+    firm.post(f"/cases/{stored.cases['decided']}/messages", {"text": "Når kan vi starte?"})
+    item = request_information(caseworker, stored.cases["deficient"])[0]
+    letter(firm, stored.cases["deficient"], "deficiency")
+    answer = {"item_id": item["item_id"], "text": "Grøften blir 1,8 m dyp."}
+    firm.act(stored.cases["deficient"], "supplement", answers=[answer])
+    _transfer(clients, stored.cases["transferred"])
+    if "route GET /api/v1/documents/{}/page" in offers:
+        stored.previews = _survey_and_previews(firm, stored)
+    return stored
+
+
+def received(firm: Visitor, **answers: Any) -> str:
+    """Submit a case with attachments, and wait for its receipt."""
+    case_id = str(sent_in(firm, "RORM", **answers)["case_id"])
+    letter(firm, case_id, "receipt")
+    return case_id
+
+
+def letter(firm: Visitor, case_id: str, kind: str) -> bytes:
+    """Wait for a letter and download it, which is when a receipt is rendered."""
+    return read(firm, until(partial(the_letter, firm, case_id, kind), within=60, what=kind))
+
+
+def request_information(caseworker: Visitor, case_id: str) -> list[Any]:
+    """Send a deficiency letter with two items, and return them."""
+    caseworker.act(case_id, "assign")
+    missing = [{"code": "clarify", "text": text} for text in ("Hvor dypt?", "Hvilket materiale?")]
+    due = (clock.today() + timedelta(days=21)).isoformat()
+    case = caseworker.act(case_id, "request_information", missing=missing, due_on=due)
+    return list(case["deficiencies"][-1]["items"])
+
+
+def _transfer(clients: Users, case_id: str) -> None:
+    """The previous firm's view of the case is stored as JSON, in the release's own field names."""
+    other, caseworker = NewFirm.made_up(), clients["caseworker"]
+    with Visitor(caseworker.bed, compares=False) as newcomer:
+        register(newcomer, other, Phones(caseworker.bed.sandbox_url))
+    approve(clients["registrar"], other)
+    caseworker.act(case_id, "assign")
+    body = {"orgnr": other.orgnr, "reason": "Ny utførende", "confirmations": BOTH_SAID}
+    until(
+        lambda: caseworker.ask("POST", f"/cases/{case_id}/transfer", json=body).is_success,
+        what="the transfer",
+    )
+
+
+def _survey_and_previews(firm: Visitor, stored: Stored) -> list[str]:
+    points = [("KUM", EAST, NORTH, 12.5), ("KUM", EAST + 4, NORTH, None)]
+    survey = firm.upload(stored.cases["draft"], "innmåling.kof", kof(points).encode(), "INNMALING")
+    until(partial(accepted, firm, survey), what="the survey's inspection")
+    assert firm.get(f"/documents/{survey}")["survey"]["faults"]
+    documents = firm.get(f"/cases/{stored.cases['decided']}/documents")["items"]
+    pages = [
+        f"/documents/{document['document_id']}/page?page=1&size=page"
+        for document in documents
+        if document["direction"] == "incoming"
+    ]
+    paths = [f"/documents/{survey}/geojson", *pages]
+    for path in paths:
+        wait_for_preview(firm, path)
+    return paths
+
+
+def wait_for_preview(firm: Visitor, path: str) -> None:
+    """A preview is drawn in the background after its first request."""
+    until(lambda: firm.ask("GET", path).status_code == 200, within=60, what=path)
+
+
+def read_back(clients: Users, stored: Stored) -> dict[str, Any]:
+    """The API's responses by user and path, and the bytes of every file."""
+    found = {f"firm {path}": clients["firm"].get(path) for path in FIRM_PATHS}
+    for name, case_id in stored.cases.items():
+        for role in ("firm",) if name == "draft" else ("firm", "caseworker"):
+            client = clients[role]
+            left_the_case = (name, role) == ("transferred", "firm")
+            if not left_the_case:
+                for document in client.get(f"/cases/{case_id}/documents")["items"]:
+                    found[f"{role} file {document['document_id']}"] = read(client, document)
+            for part in ("",) if left_the_case else ("", "/timeline", "/messages", "/documents"):
+                found[f"{role} {name}{part}"] = client.get(f"/cases/{case_id}{part}")
+    return found
+
+
+def audit_log(administrator: Visitor) -> dict[str, Any]:
+    """Every service's audit entries by id. Fails unless every hash chain verifies."""
+    entries, cursor = {}, ""
+    while cursor is not None:
+        page = administrator.get("/operator/audit", params={"limit": 100, "cursor": cursor})
+        assert page["missing"] == []
+        assert [chain for chain in page["chains"] if chain["state"] != "whole"] == []
+        entries |= {entry["entry_id"]: entry for entry in page["items"]}
+        cursor = page["next"]
+    return entries
+
+
+def differences(old: Any, new: Any, path: str = "") -> Iterator[str]:
+    """What `new` has lost or changed. Additional fields are not differences."""
+    if isinstance(old, dict) and isinstance(new, dict):
+        for name, value in old.items():
+            if name not in new:
+                yield f"{path}/{name}: missing"
+            elif name not in NOT_STORED:
+                yield from differences(value, new[name], f"{path}/{name}")
+    elif isinstance(old, list) and isinstance(new, list) and len(old) == len(new):
+        for position, pair in enumerate(zip(old, new, strict=True)):
+            yield from differences(*pair, f"{path}/{position}")
+    elif old != new:
+        yield f"{path}: {old!r:.200} became {new!r:.200}"

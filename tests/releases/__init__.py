@@ -1,0 +1,1 @@
+"""The released versions: their source trees and snapshots of their public interface."""

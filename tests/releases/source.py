@@ -1,0 +1,53 @@
+"""The list of releases, and a release's source tree from the git history."""
+
+from __future__ import annotations
+
+import subprocess
+import sys
+import sysconfig
+import venv
+from pathlib import Path
+
+REPOSITORY = Path(__file__).resolve().parents[2]
+RELEASES = ("94db7612", "dbf6a527")
+"""One commit per data format, oldest first."""
+PYTHON_PACKAGES_ONLY = """
+
+def prepare(*, for_tests):
+    venv.ensure(for_tests=False)
+"""
+
+
+def export(commit: str, folder: Path, *paths: str) -> Path:
+    """Extract the commit, or only `paths` of it, into a new folder."""
+    archive = subprocess.run(
+        ["git", "archive", commit, *paths], cwd=REPOSITORY, capture_output=True, check=False
+    )
+    if archive.returncode != 0:
+        raise LookupError(
+            f"Cannot export {commit}: {archive.stderr.decode().strip()}. "
+            "A shallow clone needs `git fetch --unshallow`."
+        )
+    folder.mkdir(parents=True)
+    subprocess.run(["tar", "-x", "-C", str(folder)], input=archive.stdout, check=True)
+    return folder
+
+
+def runnable(commit: str, folder: Path) -> Path:
+    """Export the release with an environment in which its own `deploy.local` can start it.
+
+    Its `.venv` is an empty one that also sees this environment's packages, so the release installs
+    only the pins that differ, and never into ours. It does not install Debian or npm packages:
+    it uses those of this checkout.
+    """
+    export(commit, folder)
+    venv.create(folder / ".venv", symlinks=True)
+    version = f"python{sys.version_info.major}.{sys.version_info.minor}"
+    packages = folder / ".venv/lib" / version / "site-packages"
+    (packages / "checkout.pth").write_text(sysconfig.get_path("purelib"))
+    # Without any stamp the release would rebuild the environment from nothing.
+    (folder / ".venv/installed.json").write_text('{"checkout": ""}')
+    (folder / "node_modules").symlink_to(REPOSITORY / "node_modules")
+    with (folder / "deploy/local/setup.py").open("a") as installer:
+        installer.write(PYTHON_PACKAGES_ONLY)
+    return folder

@@ -7,7 +7,7 @@ from collections.abc import Callable
 import pytest
 
 from tests.journeys.cases import sent_in
-from tests.journeys.test_main_job_api import draft, the_letter
+from tests.journeys.test_main_job_api import attach_and_submit, draft, the_letter
 from tests.journeys.visitor import API, Visitor
 from tests.support.waiting import until
 
@@ -49,7 +49,8 @@ def test_deeds_are_the_activity(firm_admin: Visitor) -> None:
 def test_with_letters_decides_whether_the_receipt_is_shielded_too(
     firm_admin: Visitor, staff: Staff, with_letters: bool
 ) -> None:
-    caseworker, case_id = staff("caseworker"), sent_in(firm_admin, "RORM")["case_id"]
+    caseworker, case_id = staff("caseworker"), draft(firm_admin)
+    attach_and_submit(firm_admin, case_id)
     receipt = until(lambda: the_letter(firm_admin, case_id, "receipt"), what="the receipt")
     documents = firm_admin.get(f"/cases/{case_id}/documents")["items"]
     attachment = next(each for each in documents if each["direction"] == "incoming")

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import os
 import re
 from collections import Counter
 from collections.abc import Iterator
@@ -27,7 +28,8 @@ from services.chassis.db.tables import AuditHead
 from services.identity.contract.types.enums import StaffRole
 from tests.journeys.visitor import Visitor
 
-pytestmark = [pytest.mark.system, pytest.mark.timeout(1800)]
+LONGEST = timedelta(minutes=30)
+pytestmark = [pytest.mark.system, pytest.mark.timeout(LONGEST.total_seconds())]
 
 CASE = r"VA-\d{4}-\d{6}"
 WORK_BY_ROLE = {
@@ -46,8 +48,15 @@ PROBLEM = re.compile(r'"level": "(error|critical)"|Traceback')
 
 @pytest.fixture(scope="module")
 def demo() -> Iterator[Description]:
-    with Testbed(full_demo=True) as system:
-        yield system.here
+    """The archivist's page shows today's entries, so the date must not change during the tests."""
+    offset = timedelta(seconds=float(os.environ.get("CLOCK_OFFSET") or 0))
+    begins = datetime.now(OSLO) + offset
+    with pytest.MonkeyPatch.context() as patch:
+        patch.setenv("ENVIRONMENT", "sandbox")  # the test client reads the clock too
+        if (begins + LONGEST).date() != begins.date():
+            patch.setenv("CLOCK_OFFSET", str((offset - LONGEST).total_seconds()))
+        with Testbed(full_demo=True) as system:
+            yield system.here
 
 
 @pytest.fixture(scope="module")
@@ -97,6 +106,10 @@ def test_each_start_page_shows_work(log_in: dict[str, Visitor], role: str) -> No
     assert re.search(WORK_BY_ROLE[role], page(log_in[role], "/start"))
 
 
+def test_documentation_waits_to_be_checked(log_in: dict[str, Visitor]) -> None:
+    assert re.search(CASE, page(log_in["caseworker"], "/dokumentasjon"))
+
+
 def test_a_firm_has_cases_and_drafts(log_in: dict[str, Visitor]) -> None:
     firm = log_in["firm_admin"]
     assert re.search(CASE, page(firm, "/saker"))
@@ -127,7 +140,7 @@ def test_a_finished_case_has_its_files_and_letters_from_that_time(
     documents = every(staff, f"/cases/{case['case_id']}/documents")
     assert {each["state"] for each in documents} == {"accepted"}
     assert {"receipt", "deficiency", "decision"} <= {each["letter"] for each in documents}
-    assert {"pdf", "jpg"} <= {each["filename"].rpartition(".")[2] for each in documents}
+    assert {"pdf", "jpg", "sos"} <= {each["filename"].rpartition(".")[2] for each in documents}
     newest = max(datetime.fromisoformat(each["created_at"]) for each in documents)
     assert newest < now - timedelta(days=30)
 
@@ -143,7 +156,7 @@ def test_the_past_reaches_no_phone_or_mailbox(sent_at_start: list[dict[str, Any]
     assert sent_at_start == []
 
 
-def test_no_event_is_left_and_every_audit_chain_is_whole(demo: Description) -> None:
+def test_no_event_is_parked_and_every_audit_chain_is_whole(demo: Description) -> None:
     for service, url in demo.database_urls.items():
         with Session(create_engine(url, poolclass=NullPool)) as session:
             assert inbox.count_unhandled(session).parked == 0, service
@@ -156,4 +169,7 @@ def test_no_process_has_logged_an_error(demo: Description) -> None:
     logs = DataFolder(Path(demo.data_dir)).logs.glob("*.log")
     lines = [line for log in logs for line in log.read_text(errors="replace").splitlines()]
     assert lines
+    if float(os.environ.get("CLOCK_OFFSET") or 0) > 0:
+        # The heartbeat compares the moved clock with the modification time of the lifeline's file.
+        lines = [line for line in lines if '{"parts": ["lifeline"], "event"' not in line]
     assert [line for line in lines if PROBLEM.search(line)] == []

@@ -117,13 +117,13 @@ class CaseSteps:
         self._move(completion.DeliverCompletion, self.firm, orders="keep")
 
     def document(self) -> None:
-        """The firm delivers every required part of the documentation and reports completion."""
+        """The firm delivers the required documentation and a survey, and reports completion."""
         for item in self.case.checklist.items:
-            if item.required and item.kind:
+            if item.condition:
+                self._send(completion.DeliverItem, self.firm, item=item.item, text=TEXTS["met"])
+            elif item.required or item.kind == "INNMALING":
                 file = self._upload(item.kind, item.label["nb"])
                 self._send(completion.DeliverItem, self.firm, item=item.item, document_ids=[file])
-            elif item.required:
-                self._send(completion.DeliverItem, self.firm, item=item.item, text=TEXTS["met"])
         self.complete()
 
     def return_documentation(self) -> None:

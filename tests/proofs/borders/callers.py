@@ -122,7 +122,7 @@ class _Founder:
         self._signer = TokenSigner(every["identity"]["TOKEN_PRIVATE_KEYS"])
         self._run = seeded.word()
         self._orgnrs: dict[str, str] = {}
-        self._numbers = itertools.count(int(self._run, 16) % 9_000_000)
+        self._numbers = itertools.count(int(seeded.digits(7)) % 9_000_000)
 
     def found(self) -> tuple[list[_Account], str, dict[str, str]]:
         """Everybody's account; the id of the firm all is about; the ids of spare people."""

@@ -20,8 +20,8 @@ from deploy.local.processes import PROCESSES
 from deploy.local.ready_block import ready_block
 from deploy.local.settings import Instance
 from services.chassis.clock import OSLO, ClockOffsetRefused
-from services.chassis.ids import new_id
 from services.chassis.messages import Actor
+from tests.support import seeded
 
 
 @pytest.mark.parametrize("command", ["history", "history.worker cases 0"])
@@ -45,7 +45,7 @@ def test_the_clock_cannot_be_set_back_in_production(monkeypatch: pytest.MonkeyPa
     monkeypatch.setenv("CLOCK_OFFSET", "")
     set_clock(datetime(2025, 1, 1, tzinfo=OSLO))
     with pytest.raises(ClockOffsetRefused):
-        new_id()
+        seeded.identifier()
 
 
 @pytest.mark.parametrize("now", ["2027-01-01T00:00:05", "2027-03-28T03:10", "2027-06-09T23:59"])
@@ -65,7 +65,7 @@ def test_the_demo_fills_in_each_form_completely(code: str) -> None:
     for variant in CONTENT["types"][code]:
         assert variant.keys() - {"title"} <= kind.fields.keys()
         form = Form(kind, variant, Site.pick(Random(1)), applicant)
-        values = form.values(date(2026, 6, 1), lambda *_: new_id())
+        values = form.values(date(2026, 6, 1), lambda *_: seeded.identifier())
         assert kind.find_problems(kind.normalise(values)) == []
 
 

@@ -33,17 +33,18 @@ nav:
   - Overview:
       - index.md
       - Features: features.md
-      - Performance: performance.md
-      - Reliability: reliability.md
       - Limits: limits.md
+      - Performance: performance.md
   - Install:
       - Deployment: deployment.md
   - Configure:
       - Settings: configuration.md
       - Case types: case-types.md
   - Administer:
+      - Reliability: reliability.md
       - Runbook: repository/deploy/runbook/README.md
       - Lifetimes and retention: periods.md
+      - Compatibility: compatibility.md
       - Changelog: repository/CHANGELOG.md
       - Security: repository/SECURITY.md
   - API:

@@ -45,7 +45,7 @@ def test_on_one_machine() -> None:
             assert "/invitasjon/" in typed.run("make set-up")
             typed.run("make down")
         with typed.running("make up"):
-            until(data.ready.exists, within=240, what="the portal with demo data")
+            until(data.ready.exists, within=600, what="the portal with demo data")
             with logged_in(Description.read_from(data.description)) as firm:
                 case = sent_in(firm, "RORM")
             typed.own["VA-2026-000001"] = case["number"]

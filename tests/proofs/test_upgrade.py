@@ -8,6 +8,7 @@ from __future__ import annotations
 
 import json
 import os
+import shutil
 import subprocess
 from dataclasses import dataclass
 from pathlib import Path
@@ -134,6 +135,8 @@ def assert_backup_restores(
     bed: Testbed, backups: Path, release: Path, before: Before, later: str
 ) -> None:
     """`release` restores the old release's backup, which predates the case `later`."""
+    # The stand-ins' message log is in no backup, and an old release cannot read a newer one.
+    shutil.rmtree(bed.data.root / "sandbox")
     assert "0 differences" in make("restore", bed.data, backups, release=release)
     bed.start(release)
     assert_opens_whole(bed.here, before)

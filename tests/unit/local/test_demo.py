@@ -19,6 +19,7 @@ from deploy.local.paths import ROOT
 from deploy.local.processes import PROCESSES
 from deploy.local.ready_block import ready_block
 from deploy.local.settings import Instance
+from services.chassis import ids
 from services.chassis.clock import OSLO, ClockOffsetRefused
 from services.chassis.messages import Actor
 from tests.support import seeded
@@ -45,7 +46,7 @@ def test_the_clock_cannot_be_set_back_in_production(monkeypatch: pytest.MonkeyPa
     monkeypatch.setenv("CLOCK_OFFSET", "")
     set_clock(datetime(2025, 1, 1, tzinfo=OSLO))
     with pytest.raises(ClockOffsetRefused):
-        seeded.identifier()
+        ids.new_id()
 
 
 @pytest.mark.parametrize("now", ["2027-01-01T00:00:05", "2027-03-28T03:10", "2027-06-09T23:59"])

@@ -12,6 +12,8 @@ if TYPE_CHECKING:
     from services.chassis.transport.unit_of_work import UnitOfWork
 
 warnings.filterwarnings("ignore", message=r"\s*Eventlet is deprecated")  # decision 0001
+# eventlet imports all of dnspython, whose unused DNSSEC code warns with a recent cryptography.
+warnings.filterwarnings("ignore", module=r"dns\.dnssecalgs")
 
 __all__ = ["UnitOfWork", "expose", "listen", "pump", "sweep"]
 

@@ -1,15 +1,19 @@
 """Folders for the servers, which run under users of their own when we are root."""
 
+import ctypes
 import hashlib
 import os
 import pwd
 import shutil
 from dataclasses import dataclass
+from functools import cache
 from pathlib import Path
 
 from deploy.local.paths import OURS_ALONE, DataFolder
 
 PASS_THROUGH = 0o001
+_LIBC = ctypes.CDLL(None)
+_CLONE_NEWNS, _MS_BIND, _MS_REC, _MS_SLAVE = 0x20000, 0x1000, 0x4000, 0x80000
 
 
 @dataclass(frozen=True)
@@ -49,28 +53,44 @@ def others_may_pass(folder: Path) -> bool:
 
 
 def fallback(data: DataFolder, user: str) -> Path:
-    """Where a server's data go when its user cannot reach the data folder: its own home, one folder
-    per instance.
-    """
+    """The last resort for a server that cannot reach the data folder: a folder in its own home."""
     mark = hashlib.sha256(str(data.root).encode()).hexdigest()[:12]
     return Path(pwd.getpwnam(user).pw_dir) / f"entreprenorportalen-{mark}"
 
 
 def home_of(data: DataFolder, server: str, user: str) -> Home:
-    """Make the folder of a server. As root the server runs as `user`, who must be able to walk to
-    it.
+    """Create the folder of a server. Under root the server runs as `user`, who must reach it.
 
-    We never loosen a folder that is not ours (/root stays closed); the data move instead, and the
-    caller says so.
+    A closed parent such as /root is never opened. The folder is then mounted on the user's home
+    directory, visibly only to our own processes. Without the right to mount, or if the instance
+    already has data there, the `fallback` folder is used and `moved` is true.
     """
+    folder = data.root / server
     if os.geteuid() != 0 or not _exists(user):
-        home = Home(data.root / server, None, moved=False)
+        home = Home(folder, None, moved=False)
     elif others_may_pass(data.root):
-        home = Home(data.root / server, user, moved=False)
+        home = Home(folder, user, moved=False)
+    elif not fallback(data, user).exists() and _mount(folder, fallback(data, user).parent):
+        home = Home(fallback(data, user).parent, user, moved=False)
     else:
         home = Home(fallback(data, user), user, moved=True)
     home.folder()
     return home
+
+
+def _mount(folder: Path, target: Path) -> bool:
+    if not _has_own_mounts():
+        return False
+    folder.mkdir(mode=OURS_ALONE, exist_ok=True)
+    return bool(_LIBC.mount(bytes(folder), bytes(target), None, _MS_BIND, None) == 0)
+
+
+@cache
+def _has_own_mounts() -> bool:
+    """Enter a private mount namespace. Threads and processes started from here on share it."""
+    if _LIBC.unshare(_CLONE_NEWNS) != 0:
+        return False
+    return bool(_LIBC.mount(None, b"/", None, _MS_REC | _MS_SLAVE, None) == 0)
 
 
 def remove_moved(data: DataFolder) -> None:

@@ -12,7 +12,7 @@ from services.chassis import clock
 from tests.browser import notice
 from tests.browser.conftest import Enter, Window
 from tests.browser.maps import look
-from tests.journeys.conftest import FIRM_ADMIN, STAFF
+from tests.journeys.conftest import APPLICANT, STAFF
 from tests.journeys.phones import Phones
 from tests.support.inputs import edit_locked, heic_phone_photo, pdf_fdv_separator
 from tests.support.mails import apple_mail_reply
@@ -39,11 +39,11 @@ def files(tmp_path: Path) -> dict[str, Path]:
 
 def test_from_draft_to_closed(enter: Enter, phones: Phones, files: dict[str, Path]) -> None:
     firm = enter(viewport={"width": 390, "height": 844})
-    firm.log_in(*FIRM_ADMIN)
-    earlier_mail = phones.ids(FIRM_ADMIN[0])
+    firm.log_in(*APPLICANT)
+    earlier_mail = phones.ids(APPLICANT[0])
     case_id = apply(firm, files["plan.pdf"])
 
-    receipt = phones.next_to(FIRM_ADMIN[0], earlier_mail, holding=case_id)
+    receipt = phones.next_to(APPLICANT[0], earlier_mail, holding=case_id)
     photo = ("IMG_0001.HEIC", heic_phone_photo())
     phones.reply_to(receipt, apple_mail_reply(receipt["body"], "Her er tomta.", photo, "Ring meg."))
     caseworker = enter("operator")

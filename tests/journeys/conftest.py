@@ -27,6 +27,8 @@ STAFF = {
     "administrator": ("administrator@vann.example", "+4790000019"),
 }
 FIRM_ADMIN = ("admin@rorlegger.example", "+4790000001")
+APPLICANT = ("montor@rorlegger.example", "+4790000002")
+"""Of the same firm. Use it for replies by mail: a test makes FIRM_ADMIN staff, who cannot reply."""
 OTHER_FIRM = ("leder@entreprenor.example", "+4790000003")
 
 

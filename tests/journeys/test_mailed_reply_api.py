@@ -7,7 +7,7 @@ from functools import partial
 
 import pytest
 
-from tests.journeys.conftest import FIRM_ADMIN
+from tests.journeys.conftest import APPLICANT, ENTER
 from tests.journeys.phones import Phones
 from tests.journeys.test_main_job_api import accepted, attach_and_submit, draft
 from tests.journeys.visitor import Visitor
@@ -19,11 +19,13 @@ pytestmark = pytest.mark.system
 
 
 def test_an_apple_mail_reply_reaches_the_case(
-    firm_admin: Visitor, other_firm: Visitor, staff: Callable[[str], Visitor], phones: Phones
+    enter: ENTER, other_firm: Visitor, staff: Callable[[str], Visitor], phones: Phones
 ) -> None:
-    address, caseworker = FIRM_ADMIN[0], staff("caseworker")
-    case_id, seen = draft(firm_admin), phones.ids(address)
-    attach_and_submit(firm_admin, case_id)
+    firm = enter()
+    firm.log_in(*APPLICANT)
+    address, caseworker = APPLICANT[0], staff("caseworker")
+    case_id, seen = draft(firm), phones.ids(address)
+    attach_and_submit(firm, case_id)
     receipt = phones.next_to(address, seen, holding=case_id)
     photo = INPUTS["grøft med posisjon.jpg"]()
     reply = apple_mail_reply(
@@ -42,7 +44,7 @@ def test_an_apple_mail_reply_reaches_the_case(
         until(partial(accepted, caseworker, document), what="inspection")
     picture, original = (f"/documents/{each}/content" for each in message["document_ids"])
     assert caseworker.ask("GET", picture).content == photo
-    for reader in (caseworker, firm_admin):
+    for reader in (caseworker, firm):
         download = reader.ask("GET", original)
         assert download.content.partition(b"\r\n\r\n")[2] == reply.partition(b"\r\n\r\n")[2]
         assert download.headers["Content-Type"] == "message/rfc822"

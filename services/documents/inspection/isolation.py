@@ -92,7 +92,7 @@ def _copy_to_end(reply: io.FileIO, out: IO[bytes], most: int) -> None:
         if not more:
             return
         if received < most:
-            received += out.write(more)
+            received += out.write(more[: most - received])
     raise InspectionFailed("deadline")
 
 

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import io
 import os
 import signal
 import subprocess
@@ -144,3 +145,15 @@ print(before, seen())
     done = subprocess.run([sys.executable, "-c", program], capture_output=True, check=True)
 
     assert done.stdout.decode().split() == ["True", "False"]
+
+
+def test_a_reply_is_cut_at_the_limit_even_when_it_arrives_in_one_read() -> None:
+    reading, writing = os.pipe()
+    os.write(writing, bytes(1000))
+    os.close(writing)
+    out = io.BytesIO()
+
+    with io.FileIO(reading) as reply:
+        isolation._copy_to_end(reply, out, 100)
+
+    assert out.tell() == 100

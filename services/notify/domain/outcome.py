@@ -23,6 +23,16 @@ class NotTaken:
 
 
 @dataclass(frozen=True)
+class AccountFault(NotTaken):
+    """The provider rejected our account, not the recipient: login, permission or quota.
+
+    `setting` is the environment variable that the operator should check.
+    """
+
+    setting: str
+
+
+@dataclass(frozen=True)
 class Refused:
     """The provider said no for good: another try gives the same answer."""
 

@@ -3,7 +3,7 @@
 
 LOCAL = python3 -m deploy.local
 
-.PHONY: up down set-up status follow backup restore test test-system check docs audit bench proofs fuzz faults browsers images manual-pictures
+.PHONY: up down set-up status doctor follow backup restore test test-system check docs audit bench proofs fuzz faults browsers images manual-pictures
 
 up:  ## run everything with demo data until Ctrl-C; ARGS=--no-seed for an empty portal
 	@exec $(LOCAL) up $(ARGS)
@@ -16,6 +16,9 @@ set-up:  ## create a utility and its first administrator; ARGS=--help
 
 status:  ## list the portal's processes
 	@$(LOCAL) status
+
+doctor:  ## check the servers and providers; ARGS=--help
+	@$(LOCAL) doctor $(ARGS)
 
 follow:  ## trace a case from HTTP request to SMS; CASE=VA-2026-000001
 	@$(LOCAL) follow $(CASE)

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Mapping
 from contextlib import suppress
 
-from services.chassis.objects import NoSuchObject, ObjectStore, hash_in
+from services.chassis.objects import LAST_DIAGNOSIS, NoSuchObject, ObjectStore, hash_in
 
 Sizes = dict[str, int]
 """Key -> bytes."""
@@ -22,6 +22,8 @@ def copy_new(source: ObjectStore, target: ObjectStore) -> Sizes:
     """
     found = {}
     for listed in source.walk():
+        if listed.key == LAST_DIAGNOSIS:  # it changes, and all backups share one copy of each key
+            continue
         with suppress(NoSuchObject, Damaged):
             found[listed.key] = _copied(source, target, listed.key, listed.size)
     return found

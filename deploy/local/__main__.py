@@ -78,6 +78,7 @@ def arguments() -> argparse.ArgumentParser:
     commands.add_parser(
         "set-up", help="create a utility and its first administrator", add_help=False
     )
+    commands.add_parser("doctor", help="check the servers and providers", add_help=False)
     follow = commands.add_parser("follow", help="trace a case from HTTP request to SMS")
     follow.add_argument("number", help="a case number, such as VA-2026-000001")
     commands.add_parser("backup", help="back up the running portal to the folder BACKUPS")
@@ -156,6 +157,7 @@ def go_on(chosen: argparse.Namespace, rest: list[str], data: DataFolder) -> int:
         "backup": lambda: tools.save(data),
         "restore": lambda: tools.restore(replace(options, only=("postgres",)), chosen.name),
         "set-up": lambda: suite.set_up(data, rest),
+        "doctor": lambda: tools.doctor(data, rest),
         "check": suite.check,
         "images": trial.try_out,
     }
@@ -167,7 +169,7 @@ def main() -> int:
     try:
         parser = arguments()
         chosen, rest = parser.parse_known_args()
-        if rest and chosen.command not in (*TEST_COMMANDS, "set-up"):
+        if rest and chosen.command not in (*TEST_COMMANDS, "set-up", "doctor"):
             parser.error(f"unknown: {' '.join(rest)}")
         return run(chosen, rest, DataFolder.at(os.environ.get("DATA") or "var"))
     except CannotStart as obstacle:

@@ -1,4 +1,4 @@
-"""`make follow`, `make backup` and `make restore`: programs that look at an instance from outside.
+"""The commands `follow`, `doctor`, `backup` and `restore`, which run beside an instance.
 
 An instance's passwords and keys are in no backup: keep a copy of `secrets.json` and `keys/` where
 the backups are not.
@@ -24,6 +24,13 @@ def follow(data: DataFolder, number: str) -> int:
     """Tell the way of a case; gives the program's status, as all of these do."""
     _ensure_running(data)
     return _run(FOLLOW, data, number)
+
+
+def doctor(data: DataFolder, arguments: list[str]) -> int:
+    """Check the installation in DATA, or the one that `--folder` names."""
+    command = [str(PYTHON), "-m", "deploy.doctor", "--folder", str(data.root), *arguments]
+    environment = {**os.environ, "PYTHONPATH": str(ROOT)}
+    return subprocess.run(command, env=environment, check=False).returncode
 
 
 def save(data: DataFolder) -> int:

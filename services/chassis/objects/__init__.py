@@ -4,6 +4,7 @@ from services.chassis.objects.address import store_from
 from services.chassis.objects.keys import (
     CONTENTS,
     LAST_BACKUP,
+    LAST_DIAGNOSIS,
     UnsafeKey,
     content_key,
     hash_in,
@@ -15,6 +16,7 @@ from services.chassis.objects.stream import measure
 __all__ = [
     "CONTENTS",
     "LAST_BACKUP",
+    "LAST_DIAGNOSIS",
     "Listed",
     "MovingStore",
     "NoSuchObject",

@@ -9,6 +9,8 @@ CONTENTS = "sha256"
 """Below it lies what has its hash as its name."""
 LAST_BACKUP = "backups/last"
 """Under it stands when everything was last saved: `{"at": "<RFC 3339>"}`."""
+LAST_DIAGNOSIS = "doctor/last"
+"""The last report of `entreprenorportalen doctor`, as JSON."""
 _KEY = re.compile(r"[a-z0-9_-]+(?:/[a-z0-9_-]+)*")
 _SHA256 = re.compile(r"[0-9a-f]{64}")
 

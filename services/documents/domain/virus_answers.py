@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import re
+from datetime import UTC, datetime
 from typing import NamedTuple
 
 from services.documents.contract.types import RejectionReason
@@ -38,3 +39,17 @@ def meaning(answer: str) -> Verdict | None:
         if found[1].startswith(beginning):
             return Verdict(reason, found[1])
     return Verdict("infected", found[1])
+
+
+def signatures_built(version: str) -> datetime | None:
+    """When the official signatures were built, from `ClamAV 1.4.6/27500/Sat Dec 26 09:00:00 2026`.
+
+    None if the scanner has not loaded the `daily` database. The time is the scanner's local time,
+    read as UTC.
+    """
+    try:
+        return datetime.strptime(version.rpartition("/")[2], "%a %b %d %H:%M:%S %Y").replace(
+            tzinfo=UTC
+        )
+    except ValueError:
+        return None

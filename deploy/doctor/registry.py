@@ -1,0 +1,14 @@
+"""Every check, in the order of the report."""
+
+from deploy.doctor.check import Check
+
+SERVICES = ("identity", "cases", "documents", "notify")
+
+CHECKS: tuple[Check, ...] = (
+    # Servers
+    Check("database", "database:check_database", SERVICES),
+    Check("scanner", "scanner:check_scanner", ("documents-inspector",)),
+    # Mail
+    # Login and registers
+    # Telephone
+)

@@ -1,0 +1,28 @@
+"""The report that `entreprenorportalen doctor` stores and the readiness page shows."""
+
+from __future__ import annotations
+
+from datetime import datetime
+from typing import Literal
+
+from services.chassis.i18n import Language
+from services.chassis.messages.wire import Message
+
+CheckState = Literal["failed", "warning", "ok", "skipped"]
+"""From worst to best."""
+
+
+class CheckResult(Message):
+    """One check. Texts are keyed by language; `advice` says what is wrong and what to change."""
+
+    name: str
+    state: CheckState
+    title: dict[Language, str]
+    advice: list[dict[Language, str]]
+
+
+class Diagnosis(Message):
+    """The results of one run of `entreprenorportalen doctor`."""
+
+    checked_at: datetime
+    checks: list[CheckResult]

@@ -11,6 +11,9 @@ from deploy.local.description import Description
 from tests.browser.conftest import Enter
 from tests.journeys.cases import received
 from tests.journeys.conftest import FIRM_ADMIN, STAFF
+from tests.journeys.visitor import Visitor
+from tests.support.inputs import INPUTS
+from tests.support.waiting import until
 
 pytestmark = [pytest.mark.system, pytest.mark.timeout(300)]
 
@@ -54,3 +57,28 @@ def test_a_message_appears_on_the_other_side_and_is_answered(
     expect(firm.page.locator("#meldinger")).to_contain_text("Ja, mandag passer.", timeout=10_000)
     expect(firm.page.locator("#meldinger")).not_to_contain_text("Sjekk med sonen.")
     expect(firm.page.locator("#meldinger")).to_contain_text("Lest av")
+
+
+def test_a_file_that_arrives_with_one_refresh_stays_on_the_page(
+    enter: Enter, bed: Description
+) -> None:
+    case_id, photo = received(bed, "RORM"), "grøft med posisjon.jpg"
+    caseworker = enter("operator")
+    caseworker.log_in(*STAFF["caseworker"])
+    page = caseworker.page
+    page.route("**/api/v1/events", lambda route: route.abort())  # the test refreshes instead
+    caseworker.open(f"/saker/{case_id}")
+    refresh = "htmx.ajax('GET', document.getElementById('direkte').getAttribute('hx-get'), {swap: 'none'})"  # noqa: E501 - a script
+    page.evaluate(refresh)
+    expect(page.locator("#synlige[data-shown]")).to_have_count(1)
+
+    with Visitor(bed) as firm, Visitor(bed, "operator") as colleague:
+        firm.log_in(*FIRM_ADMIN)
+        colleague.log_in(*STAFF["caseworker"])
+        file = firm.upload(case_id, photo, INPUTS[photo](), "ANNET")
+        message = {"text": "Her er grøfta.", "document_ids": [file]}
+        until(lambda: firm.ask("POST", f"/cases/{case_id}/messages", json=message).is_success)
+        until(lambda: file in colleague.ask("GET", f"/cases/{case_id}/documents").text)
+    page.evaluate(refresh)
+
+    expect(page.locator("#meldinger")).to_contain_text(photo)

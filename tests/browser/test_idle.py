@@ -1,4 +1,4 @@
-"""A session ends when nobody uses it: told a minute ahead, and gone on with in place."""
+"""An idle session ends, with a warning a minute ahead and a button that extends it."""
 
 from __future__ import annotations
 
@@ -7,32 +7,40 @@ from playwright.sync_api import expect
 from tests.browser.conftest import Enter
 from tests.journeys.conftest import STAFF
 
+MINUTE = 60_000
 
-def test_one_is_warned_a_minute_ahead_and_goes_on_in_place(enter: Enter) -> None:
+
+def open_start_page(enter):
+    """The page and its session's remaining milliseconds, which depend on earlier tests' use."""
     window = enter("operator")
     window.log_in(*STAFF["caseworker"])
     window.page.clock.install()
     window.open("/")
-    warning = window.page.locator("#idle")
-    window.page.clock.run_for("13:00")
+    left = int(window.page.locator("#idle").get_attribute("data-seconds")) * 1000
+    assert 13 * MINUTE < left <= 15 * MINUTE
+    return window.page, left
+
+
+def test_the_user_is_warned_a_minute_ahead_and_extends_the_session(enter: Enter) -> None:
+    page, left = open_start_page(enter)
+    warning = page.locator("#idle")
+    page.clock.run_for(left - 2 * MINUTE)
     expect(warning).to_be_hidden()
-    window.page.clock.run_for("01:10")
+    page.clock.run_for(MINUTE + 10_000)
+    expect(warning).to_be_visible()
     expect(warning).to_contain_text("under ett minutt")
-    with window.page.expect_response("**/api/v1/me") as asked:
+    with page.expect_response("**/api/v1/me") as extended:
         warning.get_by_role("button").click()
-    assert asked.value.ok
+    assert extended.value.ok
     expect(warning).to_be_hidden()
 
 
-def test_who_works_on_a_page_without_asking_the_server_is_not_logged_out(enter: Enter) -> None:
-    window = enter("operator")
-    window.log_in(*STAFF["caseworker"])
-    window.page.clock.install()
-    window.open("/")
-    window.page.clock.run_for("07:00")
-    window.page.keyboard.press("Shift")
-    with window.page.expect_response("**/api/v1/me") as asked:
-        window.page.clock.run_for("01:00")
-    assert asked.value.ok
-    window.page.clock.run_for("07:00")
-    expect(window.page.locator("#idle")).to_be_hidden()
+def test_typing_extends_the_session_without_a_warning(enter: Enter) -> None:
+    page, left = open_start_page(enter)
+    page.clock.run_for(left // 2 - MINUTE)
+    with page.expect_response("**/api/v1/me") as extended:
+        page.keyboard.press("Shift")
+        page.clock.run_for(2 * MINUTE)
+    assert extended.value.ok
+    page.clock.run_for(left // 2 - MINUTE - 40_000)
+    expect(page.locator("#idle")).to_be_hidden()

@@ -41,8 +41,14 @@ window.AudioContext = class extends Plain {
         return window.ear;
     }
 };
+window.tones = 0;
+const start = OscillatorNode.prototype.start;
+OscillatorNode.prototype.start = function (at) {
+    window.tones += 1;
+    start.call(this, at);
+};
 """
-"""Hears what the page plays."""
+"""Taps the page's audio output and counts its tones."""
 LOUDNESS = """() => {
     const wave = new Float32Array(ear.fftSize);
     ear.getFloatTimeDomainData(wave);
@@ -183,6 +189,12 @@ def test_what_a_caller_said_when_nobody_answered_is_played_on_the_page(
     look(duty.page, "opptak")
 
 
+def is_stale_in_a_while(board: Page) -> bool:
+    """One step is not always enough: a refresh that was in flight restarts the board's timer."""
+    board.clock.run_for(32_000)
+    return board.locator("#alder").is_visible()
+
+
 @pytest.mark.parametrize("size", [0, 1])
 def test_the_board_shows_the_worst_first_and_how_old_it_is_without_a_line(
     enter: Enter, bed: Description, size: int
@@ -204,7 +216,7 @@ def test_the_board_shows_the_worst_first_and_how_old_it_is_without_a_line(
     expect(first).to_contain_text("Ingen har tatt hendelsen ennå")
     look(page, f"tavle-{size}")
     page.context.set_offline(True)
-    page.clock.run_for(40_000)
+    until(partial(is_stale_in_a_while, page), what="the notice")
     expect(page.get_by_role("alert").first).to_contain_text("Sist oppdatert kl.")
     expect(page.get_by_role("alert").first).to_contain_text("Uten forbindelse.")
     expect(first).to_contain_text(where)
@@ -224,8 +236,7 @@ def test_a_board_whose_session_has_ended_keeps_what_it_had(enter: Enter, bed: De
     expect(page.locator("#tavle")).to_contain_text(where)
     page.context.clear_cookies()
     with page.expect_response(lambda answer: "/logg-inn?" in answer.url):
-        page.clock.run_for(16_000)
-    page.clock.run_for(20_000)
+        until(partial(is_stale_in_a_while, page), what="the notice")
     expect(page.locator("#alder")).to_contain_text("Sist oppdatert kl.")
     expect(page.locator("#tavle")).to_contain_text(where)
 
@@ -241,20 +252,22 @@ def test_the_board_is_heard_again_and_again_until_somebody_has_taken_it(
     page.clock.install()
     window.open("/tavle")
     page.get_by_role("button", name="Slå på lyd").click()
-    for _ in range(3):
-        until(lambda: page.evaluate(LOUDNESS) > 0.1, what="the alarm")
-        until(lambda: page.evaluate(LOUDNESS) == 0, what="its end")
+
+    def tones_in_half_a_minute() -> int:
+        before = page.evaluate("tones")
         page.clock.run_for(32_000)
-    until(lambda: page.evaluate(LOUDNESS) == 0, what="its end")
+        return page.evaluate("tones") - before
+
+    until(lambda: tones_in_half_a_minute() and page.evaluate(LOUDNESS) > 0.1, what="the alarm")
+    assert all(tones_in_half_a_minute() for _ in range(3))
     with Visitor(bed, "operator") as duty:
         duty.log_in(*STAFF["duty"])
         for each in duty.get("/operator/incidents", params={"open_only": True})["items"]:
             if each["state"] == "reported":
                 duty.post(f"/operator/incidents/{each['reference']}/actions/ack")
-    page.clock.run_for(16_000)
-    expect(page.locator(f'[data-untaken="{reference}"]')).to_have_count(0, timeout=20_000)
-    page.clock.run_for(32_000)
-    assert page.evaluate(LOUDNESS) == 0
+    untaken = page.locator(f'[data-untaken="{reference}"], [data-severity="1"][data-untaken]')
+    until(lambda: page.clock.run_for(16_000) or not untaken.count(), what="a refreshed board")
+    assert tones_in_half_a_minute() == 0
 
 
 def shows_in_a_while(board: Page, where: str) -> bool:

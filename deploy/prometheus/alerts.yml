@@ -61,6 +61,11 @@ groups:
         expr: sum by (queue) (increase(events_rejected_total[1h])) > 0
         labels: { severity: soon }
         annotations: { summary: A message came that is no event of its publisher }
+      - alert: AccountRejected
+        expr: provider_account_fault > 0
+        for: 5m
+        labels: { severity: urgent }
+        annotations: { summary: "A provider rejects our account for {{ $labels.account }}; check {{ $labels.setting }}" }
       - alert: MailSetAside
         expr: inbound_mails_set_aside > 0
         for: 5m

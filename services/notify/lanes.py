@@ -15,7 +15,14 @@ from services.chassis.messages import Actor
 from services.chassis.seal import unseal
 from services.notify import links
 from services.notify.domain.delivery import Urgency
-from services.notify.domain.outcome import Accepted, NeverSeen, Outcome, Refused, Unknown
+from services.notify.domain.outcome import (
+    Accepted,
+    AccountFault,
+    NeverSeen,
+    Outcome,
+    Refused,
+    Unknown,
+)
 from services.notify.locked_delivery import LockedDelivery
 from services.notify.messages.catalogue import message
 from services.notify.messages.incidents import first_words
@@ -30,7 +37,7 @@ from services.notify.store.deliveries import Task
 log = logger(__name__)
 ACTOR = Actor.system("notify")
 MAILS_AT_ONCE = 25
-MOST_SECONDS = 60
+MOST_SECONDS = 45
 """From claiming several mails to sending the last: shorter than their lease (`LEASE`)."""
 
 
@@ -78,15 +85,14 @@ def _rest() -> int:
 def _deliver_next(urgency: Urgency, *, at_once: int = 1) -> int:
     """Returns how many were due."""
     tasks = claim(urgency, at_once)
-    claimed_at, mailed = clock.monotonic(), []
-    for task in tasks:
-        if clock.monotonic() > claimed_at + MOST_SECONDS:
-            break  # a slow server: the others are due again when their lease ends
+    claimed_at, mailed, untried = clock.monotonic(), [], list(tasks)
+    while untried and clock.monotonic() <= claimed_at + MOST_SECONDS:
+        task = untried.pop(0)
         with traced(task.trace, delivery_id=task.delivery_id, message=task.message):
             faults.point("between-claim-and-send")
             outcome = carry_out(task)
             faults.point("between-answer-and-status")
-            if isinstance(outcome, Accepted) and task.channel == "email":
+            if isinstance(outcome, Accepted) and task.channel == "email" and not task.is_probe:
                 mailed.append(task)
             else:
                 finish(task, outcome)
@@ -98,8 +104,13 @@ def _deliver_next(urgency: Urgency, *, at_once: int = 1) -> int:
                 outcome=type(outcome).__name__,
                 problem=getattr(outcome, "problem", ""),
             )
+        if isinstance(outcome, AccountFault):
+            break
     if mailed:
         deliveries.note_mails_sent(mailed, clock.now())
+    if untried:
+        with begin(ACTOR) as work:
+            deliveries.release(work.session, untried)
     return len(tasks)
 
 

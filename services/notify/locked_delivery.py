@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
 from datetime import datetime, timedelta
 
 from services.chassis.db.work import Work
@@ -9,6 +10,7 @@ from services.chassis.messages import is_practice
 from services.chassis.wake import wake_later
 from services.notify.colleagues import call_ended
 from services.notify.contract.events.contacts import AddressBounced
+from services.notify.domain.account_faults import OTHERS_FIRST
 from services.notify.domain.callback import furthest, meaning
 from services.notify.domain.daytime import Daytime
 from services.notify.domain.delivery import (
@@ -25,6 +27,7 @@ from services.notify.domain.delivery import (
 from services.notify.domain.outcome import (
     NOT_AN_ADDRESS,
     Accepted,
+    AccountFault,
     NeverSeen,
     NotTaken,
     Outcome,
@@ -34,10 +37,18 @@ from services.notify.domain.outcome import (
 from services.notify.domain.paging import A_MINUTE, free_at
 from services.notify.messages.catalogue import messages
 from services.notify.messenger import LANES
-from services.notify.model import Delivery
+from services.notify.model import Delivery, RejectedAccount
 from services.notify.pager import is_wanted, page_accepted, page_failed
 from services.notify.settings import text_hours
-from services.notify.store import callbacks, contacts, deliveries, incidents, phone_use, preferences
+from services.notify.store import (
+    account_faults,
+    callbacks,
+    contacts,
+    deliveries,
+    incidents,
+    phone_use,
+    preferences,
+)
 from services.notify.store.deliveries import Task
 
 
@@ -83,6 +94,10 @@ class LockedDelivery:
         if is_practice(row.utility):
             self._keep_inside()
             return None
+        pause = self._pause()
+        if pause and row.expires_at and row.expires_at <= work.now:
+            account_faults.extend_waiting(work.session, row.channel, work.now)
+            work.session.refresh(row)
         step = self._next_step()
         if step == "expire" and row.state == "sent":
             if row.channel == "call" and row.provider_id:
@@ -96,9 +111,24 @@ class LockedDelivery:
             return deliveries.take(work.session, row.id, "look_up", work.now)
         elif later := self._morning() or self._phone_free_at():
             row.execute_after = later
+        elif pause:
+            return self._take_as_probe(pause)
         else:
             return deliveries.take(work.session, row.id, "send", work.now)
         return None
+
+    def _pause(self) -> RejectedAccount | None:
+        """Return the fault that this delivery waits for. Emergencies never wait."""
+        if self.row.urgency == "emergency" or self.row.state != "waiting":
+            return None
+        return account_faults.find(self.work.session, self.row.channel)
+
+    def _take_as_probe(self, pause: RejectedAccount) -> Task | None:
+        row, work = self.row, self.work
+        is_new_code = row.urgency == "code" and row.problem is None
+        if not account_faults.take_probe(work.session, pause, work.now, early=is_new_code):
+            return None
+        return replace(deliveries.take(work.session, row.id, "send", work.now), is_probe=True)
 
     def _keep_inside(self) -> None:
         """No provider hears of it; whoever practises reads it there."""
@@ -160,6 +190,10 @@ class LockedDelivery:
         match outcome:
             case Accepted():
                 self._accept(task, outcome)
+                if task.step == "send":
+                    self._resume()
+            case AccountFault() if not is_over:
+                self._hold(task, outcome)
             case NotTaken(problem) if not is_over:
                 self._try_again(problem, pause_before_retry(task.urgency, task.attempt))
             case NeverSeen() if not is_over and self.row.provider_id is None:
@@ -173,6 +207,37 @@ class LockedDelivery:
                 self._wait(self.row.state, problem, UNKNOWN_PAUSE[task.urgency])
             case _:
                 self.row.execute_after = None
+
+    def _hold(self, task: Task, fault: AccountFault) -> None:
+        """Pause the channel, and return the attempt.
+
+        The attempt does count for an emergency, which must fail in order to escalate, and for a
+        message that is rejected again after the provider has accepted another one. Otherwise such a
+        message would pause the channel again and again.
+        """
+        row, session = self.row, self.work.session
+        is_singled_out = row.problem == fault.problem and self._pause_has_ended(task)
+        probe_at = account_faults.record(session, row.channel, fault, self.work.now)
+        pause = probe_at + OTHERS_FIRST - self.work.now
+        if row.urgency == "emergency":
+            self._try_again(fault.problem, pause_before_retry(task.urgency, task.attempt))
+        elif is_singled_out:
+            retry = pause_before_retry(task.urgency, task.attempt)
+            self._try_again(fault.problem, max(pause, retry))
+        else:
+            deliveries.release(session, [task])
+            session.refresh(row)
+            self._wait("waiting", fault.problem, pause)
+
+    def _pause_has_ended(self, task: Task) -> bool:
+        return not task.is_probe and account_faults.find(self.work.session, task.channel) is None
+
+    def _resume(self) -> None:
+        """End the channel's pause, if it has one."""
+        session, channel = self.work.session, self.row.channel
+        if account_faults.clear(session, channel):
+            account_faults.extend_waiting(session, channel, self.work.now)
+            account_faults.requeue_probes(session, channel)
 
     def _fall_silent(self, outcome: Outcome | NeverSeen) -> None:
         """Tried once: whoever answers a phone that rings on hears who has the incident."""

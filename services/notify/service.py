@@ -4,7 +4,8 @@ from __future__ import annotations
 
 from services.chassis import housekeeping
 from services.chassis.transport import UnitOfWork, expose, listen, pump, sweep
-from services.notify import lanes, returned, sweeps
+from services.chassis.transport.entrypoints import at_start
+from services.notify import account_alarms, lanes, returned, sweeps
 from services.notify.contract.operations.housekeeping import (
     Canary,
     ExportMine,
@@ -243,6 +244,9 @@ class NotifyService:
     deliver_bulk = pump(lanes.deliver_bulk, every=5.0, at_once=2)
 
     read_inbox = pump(returned.read_inbox, every=returned.poll_seconds(), at_once=1)
+
+    probe_accounts = at_start(account_alarms.probe_accounts)
+    report_account_faults = sweep(account_alarms.report_account_faults, every=15)
 
     escalate_incidents = sweep(sweeps.escalate_incidents, every=2)
     try_the_alarm = sweep(sweeps.try_the_alarm, every=30)

@@ -74,7 +74,7 @@ from services.identity.contract.types.utilities import Theme
 from services.notify.contract.operations.closing import ResolveIncident
 from services.notify.contract.operations.swaps import AnswerSwap
 from services.notify.contract.types.contacts import ContactPoint
-from services.notify.contract.types.deliveries import DeliveryRow
+from services.notify.contract.types.deliveries import AccountFaultView, DeliveryRow
 from services.notify.contract.types.emergencies import Hazard, Reporter
 from services.notify.contract.types.incidents import (
     IncidentCause,
@@ -148,6 +148,8 @@ CLOSED: dict[str, frozenset[str]] = {
     "calendar.kind.": frozenset(get_args(CalendarKind)) - {"order"},
     "catalogue.class.": frozenset(get_args(CaseClass)),
     "catalogue.topic.": frozenset(get_args(Topic)),
+    "account_fault.effect.": of_field(AccountFaultView, "account"),
+    "account_fault.title.": of_field(AccountFaultView, "account"),
     "change.": frozenset(get_args(ChangeKind)),
     "channel.": of_field(DeliveryRow, "channel"),
     "client.kind.": of_field(ClientView, "kind"),

@@ -30,6 +30,7 @@ sent_message:
   shift_given: Shift given by somebody else
   shift_taken: Shift given to somebody else
   shift_unmanned: Shift that needs somebody else
+  mail_paused: Alert that e-mail is paused
   notice_still_waits: Reminder of a public notice to be released
   swap_accepted: Swap of shifts accepted
   swap_declined: Swap of shifts declined
@@ -57,6 +58,22 @@ sent_message:
   text_answer: Answer to a text from the duty officer
   test_alarm: Weekly test of the on-call alarm
   test_alarm_untaken: Nobody took the test of the alarm
+account_fault:
+  title:
+    email: E-mail is paused
+    sms: SMS is paused
+    call: Calls are failing
+    inbox: The portal cannot read its mailbox
+    sender: Recipients reject e-mail from the portal
+  effect:
+    email: The e-mails are sent automatically when the fault is fixed. Links that expire in the meantime must be requested again.
+    sms: Nobody receives codes by SMS, and the duty officer may get no SMS about incidents. Other messages are sent automatically when the fault is fixed.
+    call: The duty officer may not be called. Ask them to watch the incidents in the portal.
+    inbox: Replies by e-mail stay in the mailbox, and reach their cases when the fault is fixed.
+    sender: The fault is the sender's, and the recipients' addresses are not to blame. The portal tries again for up to three days.
+  waiting: "Messages waiting: {number}."
+  cause: "The fault began {when}. Cause: {problem}."
+  advice: Ask IT operations to check the setting {setting}.
 delivery_problem:
   too_late: Came too late
   cannot_be_made: The message could not be made

@@ -30,6 +30,7 @@ sent_message:
   shift_given: Vakt fått av en annen
   shift_taken: Vakt gitt til en annen
   shift_unmanned: Vakt som må få en annen
+  mail_paused: Varsel om at e-post står på vent
   notice_still_waits: Påminning om driftsmelding som må frigis
   swap_accepted: Vaktbytte godtatt
   swap_declined: Vaktbytte avslått
@@ -57,6 +58,22 @@ sent_message:
   text_answer: Svar på en SMS fra vakten
   test_alarm: Ukentlig prøve av vaktvarslingen
   test_alarm_untaken: Ingen tok prøven av vaktvarslingen
+account_fault:
+  title:
+    email: E-post står på vent
+    sms: SMS står på vent
+    call: Oppringing virker ikke
+    inbox: Portalen får ikke lest postkassen sin
+    sender: Mottakere avviser e-post fra portalen
+  effect:
+    email: E-postene sendes av seg selv når feilen er rettet. Lenker som går ut i mellomtiden, må bestilles på nytt.
+    sms: Ingen får koder på SMS, og vakten får kanskje ikke SMS om hendelser. Andre meldinger sendes av seg selv når feilen er rettet.
+    call: Vakten blir kanskje ikke ringt opp. Be vakten følge med på hendelsene i portalen.
+    inbox: Svar på e-post blir liggende i postkassen, og kommer inn på sakene når feilen er rettet.
+    sender: Feilen ligger hos avsenderen, ikke i mottakernes adresser. Portalen prøver igjen i opptil tre døgn.
+  waiting: "Meldinger som venter: {number}."
+  cause: "Feilen oppsto {when}. Årsak: {problem}."
+  advice: Be IT-drift kontrollere innstillingen {setting}.
 delivery_problem:
   too_late: Rakk ikke frem i tide
   cannot_be_made: Meldingen lot seg ikke lage

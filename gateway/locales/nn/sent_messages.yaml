@@ -30,6 +30,7 @@ sent_message:
   shift_given: Vakt fått av ein annan
   shift_taken: Vakt gitt til ein annan
   shift_unmanned: Vakt som må få ein annan
+  mail_paused: Varsel om at e-post står på vent
   notice_still_waits: Påminning om driftsmelding som må frigivast
   swap_accepted: Vaktbyte godteke
   swap_declined: Vaktbyte avslått
@@ -57,6 +58,22 @@ sent_message:
   text_answer: Svar på ein SMS frå vakta
   test_alarm: Vekentleg prøve av vaktvarslinga
   test_alarm_untaken: Ingen tok prøva av vaktvarslinga
+account_fault:
+  title:
+    email: E-post står på vent
+    sms: SMS står på vent
+    call: Oppringing verkar ikkje
+    inbox: Portalen får ikkje lese postkassa si
+    sender: Mottakarar avviser e-post frå portalen
+  effect:
+    email: E-postane blir sende av seg sjølve når feilen er retta. Lenkjer som går ut i mellomtida, må bestillast på nytt.
+    sms: Ingen får kodar på SMS, og vakta får kanskje ikkje SMS om hendingar. Andre meldingar blir sende av seg sjølve når feilen er retta.
+    call: Vakta blir kanskje ikkje ringd opp. Be vakta følgje med på hendingane i portalen.
+    inbox: Svar på e-post blir liggjande i postkassa, og kjem inn på sakene når feilen er retta.
+    sender: Feilen ligg hos avsendaren, ikkje i adressene til mottakarane. Portalen prøver igjen i opptil tre døgn.
+  waiting: "Meldingar som ventar: {number}."
+  cause: "Feilen oppstod {when}. Årsak: {problem}."
+  advice: Be IT-drift kontrollere innstillinga {setting}.
 delivery_problem:
   too_late: Rakk ikkje fram i tide
   cannot_be_made: Meldinga lét seg ikkje lage

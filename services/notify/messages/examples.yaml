@@ -57,6 +57,7 @@ reference: A-7K3M9Q
 reporter: Kari Forbi
 said: {nb: Du har hendelsen., nn: Du har hendinga., en: The incident is yours.}
 senders: {nb: Godkjente rørleggerforetak., nn: Godkjende røyrleggjarføretak., en: Approved plumbing firms.}
+setting: SMTP_PASSWORD
 severity: {nb: KRITISK, nn: KRITISK, en: CRITICAL}
 starts: {nb: 12. mars kl. 16.00, nn: 12. mars kl. 16.00, en: 12 March at 16:00}
 step: {nb: sendt til klageorganet, nn: send til klageorganet, en: sent to the appeal body}

@@ -1,7 +1,7 @@
 """Notify's tables."""
 
 from services.notify.model.base import Base
-from services.notify.model.deliveries import Attempt, Delivery, EarlyCallback
+from services.notify.model.deliveries import Attempt, Delivery, EarlyCallback, RejectedAccount
 from services.notify.model.incidents import Incident, IncidentEntry
 from services.notify.model.issues import Issue
 from services.notify.model.manual import ManualChapter, ManualQuestion
@@ -66,6 +66,7 @@ __all__ = [
     "PublicContact",
     "PublicFile",
     "PublicNotice",
+    "RejectedAccount",
     "Seminar",
     "SeminarOptOut",
     "SeminarRemark",

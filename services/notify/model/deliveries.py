@@ -9,6 +9,7 @@ from sqlalchemy import Index, Text, text
 from sqlalchemy.orm import Mapped, mapped_column
 
 from services.chassis.db.base import SortedId
+from services.notify.domain.account_faults import Account
 from services.notify.domain.delivery import Channel, State, Urgency
 from services.notify.model.base import Base
 
@@ -112,3 +113,17 @@ class EarlyCallback(Base):
     state: Mapped[State] = mapped_column(Text)
     error: Mapped[str]
     at: Mapped[datetime]
+
+
+class RejectedAccount(Base):
+    """A provider rejects this account. For a channel, the row pauses its queue."""
+
+    __tablename__ = "account_fault"
+
+    account: Mapped[Account] = mapped_column(Text, primary_key=True)
+    setting: Mapped[str]
+    """The environment variable to check."""
+    problem: Mapped[str]
+    since: Mapped[datetime]
+    tried_at: Mapped[datetime]
+    probe_at: Mapped[datetime]

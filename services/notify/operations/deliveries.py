@@ -22,6 +22,7 @@ from services.notify.contract.operations.deliveries import (
     ResendDelivery,
 )
 from services.notify.contract.types.deliveries import (
+    AccountFaultView,
     Channels,
     ChannelView,
     Deliveries,
@@ -38,7 +39,7 @@ from services.notify.messages.catalogue import messages
 from services.notify.messenger import send
 from services.notify.model import Delivery
 from services.notify.settings import text_price_ore
-from services.notify.store import callbacks, contacts, deliveries, failed_deliveries
+from services.notify.store import account_faults, callbacks, contacts, deliveries, failed_deliveries
 from services.notify.store.deliveries import NewDelivery
 
 log = logger(__name__)
@@ -86,6 +87,18 @@ def list_deliveries(request: ListDeliveries, work: Work) -> Deliveries:
     return Deliveries(
         items=[_view(row) for row in shown],
         next=shown[-1].id if len(rows) > request.limit else None,
+        faults=[
+            AccountFaultView(
+                account=fault.account,
+                setting=fault.setting,
+                problem=fault.problem,
+                since=fault.since,
+                waiting=account_faults.count_waiting(
+                    work.session, work.actor.utility, fault.account
+                ),
+            )
+            for fault in account_faults.list_all(work.session)
+        ],
     )
 
 

@@ -105,6 +105,11 @@ def find_utility(session: Session, utility: str) -> Utility | None:
     return session.get(Utility, utility)
 
 
+def utilities(session: Session) -> Sequence[str]:
+    """Return the codes of all known utilities."""
+    return session.scalars(select(Utility.utility).order_by(Utility.utility)).all()
+
+
 def staff_with(session: Session, utility: str, roles: Sequence[str]) -> list[Recipient]:
     """Everybody who has one of the roles at the utility."""
     has_one = or_(*(is_staff(utility, role) for role in roles))

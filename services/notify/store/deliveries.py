@@ -14,6 +14,7 @@ from sqlalchemy.orm import Session
 from services.chassis.db.planned import PLANNED
 from services.chassis.db.transaction import plain_connection
 from services.chassis.ids import new_id
+from services.notify.domain.account_faults import SHORTEST_PAUSE
 from services.notify.domain.delivery import LEASE, Channel, Urgency
 from services.notify.model import Attempt, Delivery
 
@@ -77,6 +78,8 @@ class Task:
     """Where its portals for firms and for staff are; empty for the installation's own."""
     is_answerable: bool
     """It tells somebody of a firm, not staff, of a case that was sent in."""
+    is_probe: bool = False
+    """Its channel is paused, and resumes if the provider accepts it."""
 
 
 _ADD = """
@@ -134,24 +137,33 @@ FROM due LEFT JOIN taken ON taken.id = due.delivery_id
 ORDER BY due_at
 """
 _IS_ONE_DUE = """
-SELECT EXISTS (SELECT FROM delivery WHERE urgency = %(urgency)s AND execute_after <= %(now)s)
+SELECT EXISTS (SELECT FROM delivery WHERE urgency = %(urgency)s AND execute_after <= %(now)s
+    AND (urgency = 'emergency' OR channel NOT IN (SELECT account FROM account_fault)))
 """
-_NEXT = """
+_IS_HELD = """
+EXISTS (SELECT FROM account_fault WHERE account = channel AND probe_at > %(now)s
+    AND urgency <> 'emergency' AND state = 'waiting'
+    AND (expires_at IS NULL OR expires_at > %(now)s) AND strpos(utility, '-') = 0
+    AND NOT (urgency = 'code' AND delivery.problem IS NULL AND tried_at <= %(rested)s))
+"""
+"""The delivery's channel is paused, and it is neither due as a probe nor expired."""
+_NEXT = f"""
 WITH due AS (
     SELECT id AS delivery_id, state = 'waiting' AND expires_at > %(now)s
         AND subject IS NULL AND while_case IS NULL
+        AND NOT EXISTS (SELECT FROM account_fault WHERE account = channel)
         AND (channel = 'email' OR urgency = 'code') AND strpos(utility, '-') = 0 AS is_ready,
         execute_after AS due_at
     FROM delivery
-    WHERE urgency = %(urgency)s AND execute_after <= %(now)s
+    WHERE urgency = %(urgency)s AND execute_after <= %(now)s AND NOT {_IS_HELD}
     ORDER BY execute_after LIMIT %(at_once)s FOR UPDATE SKIP LOCKED
-)"""
+)"""  # noqa: S608 - joins two constants
 _TAKE_NEXT = _NEXT + _TAKE
 _THIS = "WITH due AS (SELECT %(id)s AS delivery_id, true AS is_ready, now() AS due_at)"
 
 
 def is_one_due(urgency: Urgency, now: datetime) -> bool:
-    """Some delivery of the lane should have been sent by then."""
+    """Whether a delivery of the lane was due by then; paused channels do not count."""
     with plain_connection() as connection:
         asked = {"urgency": urgency, "now": now}
         return bool(connection.exec_driver_sql(_IS_ONE_DUE, asked).scalar_one())
@@ -164,7 +176,7 @@ def take_next(urgency: Urgency, now: datetime, at_once: int) -> Sequence[Task | 
     all of a practice (whose code has a hyphen), the id is returned: whether it is to be sent now is
     for the rules to say.
     """
-    asked = {"urgency": urgency, "now": now, "at_once": at_once}
+    asked = {"urgency": urgency, "now": now, "at_once": at_once, "rested": now - SHORTEST_PAUSE}
     given = {**asked, "step": "send", "lease_ends": _lease_ends(now)}
     with plain_connection() as connection:
         rows = connection.exec_driver_sql(_TAKE_NEXT, given, PLANNED).all()
@@ -202,6 +214,23 @@ def note_mails_sent(tasks: Sequence[Task], now: datetime) -> None:
     given = {"ids": ids, "attempts": attempts, "now": now}
     with plain_connection() as connection:
         connection.exec_driver_sql(_MAILS_SENT, given, PLANNED)
+
+
+_RELEASE = """
+WITH released AS (
+    UPDATE delivery SET state = 'waiting', attempts = attempts - 1, execute_after = created_at
+    FROM unnest(%(ids)s::text[], %(attempts)s::integer[]) AS unsent (id, attempt)
+    WHERE delivery.id = unsent.id AND attempts = unsent.attempt AND state = 'sending'
+    RETURNING unsent.*
+)
+DELETE FROM attempt USING released WHERE delivery_id = released.id AND number = released.attempt
+"""
+
+
+def release(session: Session, tasks: Sequence[Task]) -> None:
+    """Undo the claims on deliveries that were not sent, so that they use no attempt."""
+    ids, attempts = [task.delivery_id for task in tasks], [task.attempt for task in tasks]
+    session.connection().exec_driver_sql(_RELEASE, {"ids": ids, "attempts": attempts})
 
 
 def lock(session: Session, delivery_id: str) -> Delivery | None:

@@ -9,7 +9,7 @@ from gateway.portals.shared.delivery_words import problem, sent_message
 from services.chassis import clock
 from services.chassis.i18n import LANGUAGES
 from services.notify.contract.operations.deliveries import ListDeliveries, ResendDelivery
-from services.notify.contract.types.deliveries import Deliveries, DeliveryRow
+from services.notify.contract.types.deliveries import AccountFaultView, Deliveries, DeliveryRow
 from services.notify.messages.catalogue import messages
 from tests.unit.gateway.bus import Bus
 from tests.unit.gateway.people import SIGRID, by_cookie
@@ -79,3 +79,18 @@ async def test_an_administrator_finds_what_did_not_arrive_and_sends_it_again(
     assert f'action="{address}"' in page
     await staff_client.post(address, data={}, headers=headers)
     assert bus.of(ResendDelivery)[0].request.delivery_id == "d1"
+
+
+@pytest.mark.anyio
+async def test_a_paused_queue_is_explained_with_its_setting(
+    staff_client: AsyncClient, bus: Bus
+) -> None:
+    administrator = SIGRID.model_copy(update={"roles": frozenset({"administrator"})})
+    bus.open_session("staff", administrator, "operator")
+    fault = AccountFaultView(
+        account="email", setting="SMTP_PASSWORD", problem="smtp 535", since=clock.now(), waiting=12
+    )
+    bus.answer(ListDeliveries, Deliveries(items=[], faults=[fault]))
+    page = (await staff_client.get("/drift", headers=by_cookie("staff"))).text
+    for words in ("E-post står på vent", "venter: 12", "svarte 535", "innstillingen SMTP_PASSWORD"):
+        assert words in page

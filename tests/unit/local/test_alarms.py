@@ -71,6 +71,12 @@ CASES = {
     "MessageRejected": Case(
         {'events_rejected_total{queue="notify.inbox"}': "0x9 1x9"}, 9, 11, {"queue": "notify.inbox"}
     ),
+    "AccountRejected": Case(
+        {'provider_account_fault{account="email",setting="SMTP_PASSWORD"}': "_ 1x9"},
+        5,
+        6,
+        {"account": "email", "setting": "SMTP_PASSWORD"},
+    ),
     "MailSetAside": Case({'inbound_mails_set_aside{process="notify"}': "0 1x9"}, 5, 6, NOTIFY),
     "RequestsBreak": Case(
         {
@@ -107,9 +113,14 @@ CASES = {
 def checked(name: str, case: Case) -> dict[str, Any]:
     """The case as `promtool` takes it."""
     rule = RULES[name]
+    summary = re.sub(
+        r"{{ \$labels\.(\w+) }}",
+        lambda label: case.labels[label[1]],
+        rule["annotations"]["summary"],
+    )
     sounds = {
         "exp_labels": rule["labels"] | case.labels,
-        "exp_annotations": rule["annotations"],
+        "exp_annotations": {"summary": summary},
     }
     return {
         "interval": "1m",

@@ -53,6 +53,7 @@ async def show_running(
         "operator/running.html",
         deliveries=deliveries.items if deliveries else None,
         next=deliveries.next if deliveries else None,
+        faults=deliveries.faults if deliveries else [],
         vis=vis,
         parked=parked,
         away=away,

@@ -66,8 +66,22 @@ class Channels(Message):
     items: list[ChannelView]
 
 
+class AccountFaultView(Message):
+    """A provider rejects the installation's account."""
+
+    account: Literal["sms", "email", "call", "inbox", "sender"]
+    """A paused channel; the IMAP mailbox; or the sender address, as bounces report it."""
+    setting: str
+    """The setting that the operator should check."""
+    problem: str
+    since: datetime
+    waiting: int
+    """The utility's messages in the paused queue."""
+
+
 class Deliveries(Message):
     """Newest first."""
 
     items: list[DeliveryRow]
     next: str | None = None
+    faults: list[AccountFaultView] = []

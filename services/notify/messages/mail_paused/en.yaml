@@ -1,0 +1,1 @@
+sms: "The portal cannot send e-mail. Ask IT operations to check {setting}. {link}"

@@ -1,0 +1,1 @@
+sms: "Portalen får ikke sendt e-post. Be IT-drift kontrollere {setting}. {link}"

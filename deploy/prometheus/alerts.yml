@@ -93,6 +93,11 @@ groups:
         for: 10m
         labels: { severity: urgent }
         annotations: { summary: The virus scanner does not answer and every new file waits }
+      - alert: VirusSignaturesOld
+        expr: time() - (virus_signatures_timestamp_seconds > 0) > 7 * 86400
+        for: 10m
+        labels: { severity: soon }
+        annotations: { summary: The virus signatures are more than a week old }
       - alert: FilesWait
         expr: documents_in_quarantine > 50 or letters_waiting > 20
         for: 15m

@@ -30,10 +30,17 @@ class VirusScanner:
         self._version = 1
         self.address = f"127.0.0.1:{port}"
 
-    def start(self, settings: str = "") -> None:
-        """As one that knows the test file alone; `settings` replace lines of `clamd.conf`."""
+    def start(self, settings: str = "", signatures: bytes | None = b"") -> None:
+        """Start with the test signatures, another `daily.cud`, or none if `signatures` is None.
+
+        `settings` replace lines of `clamd.conf`.
+        """
         self.stop()
         self._server.write_settings()
+        if signatures is None:
+            (self._server.home.path / "signatures" / "daily.cud").unlink()
+        elif signatures:
+            self._server.home.write("signatures/daily.cud", signatures)
         if settings:
             names = {line.split()[0] for line in settings.splitlines()}
             path = self._server.home.path / "clamd.conf"

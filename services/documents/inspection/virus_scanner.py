@@ -7,7 +7,7 @@ from collections.abc import Callable, Iterable, Iterator
 from contextlib import contextmanager, suppress
 
 from services.chassis import clock
-from services.documents.domain.virus_answers import Verdict, meaning
+from services.documents.domain.virus_answers import Verdict, meaning, signatures_built
 from services.documents.settings import documents_settings
 
 CONNECT_SECONDS = 3.0
@@ -23,12 +23,17 @@ class NoAnswer(Exception):
 
 
 def signatures() -> str:
-    """What the scanner knows at the moment: its own version, and that of its signatures."""
+    """Return the versions of the scanner and its signatures. Raises NoAnswer.
+
+    clamd also starts with only a custom signature file, and would then pass every virus.
+    """
     with _connected() as connection:
         connection.sendall(b"zVERSION\0")
         answer = _read_answer(connection, clock.monotonic() + CONNECT_SECONDS)
     if not answer.startswith("ClamAV "):
         raise NoAnswer("no version")
+    if signatures_built(answer) is None:
+        raise NoAnswer("no signature database")
     return answer
 
 
@@ -42,7 +47,7 @@ def scan(chunks: Iterable[bytes], still_waiting: Callable[[], None]) -> Verdict:
         connection.settimeout(STILL_WAITING_SECONDS)
         with suppress(ConnectionError):  # it breaks off at a file that is too large, and says why
             connection.sendall(b"zINSTREAM\0")
-            for chunk in chunks:
+            for chunk in filter(None, chunks):  # a length of zero would end the stream
                 connection.sendall(len(chunk).to_bytes(4, "big") + chunk)
                 _ensure_before(deadline)
             connection.sendall(bytes(4))

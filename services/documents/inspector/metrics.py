@@ -10,6 +10,9 @@ INSPECTION_SECONDS = Histogram(
 )
 INTERRUPTED = Counter("document_inspections_interrupted", "Tries that gave no verdict", ["reason"])
 SCANNER_ANSWERS = Gauge("virus_scanner_answers", "1 while the virus scanner can be asked")
+SIGNATURES_BUILT = Gauge(
+    "virus_signatures_timestamp_seconds", "When the scanner's signatures were built; 0 if unknown"
+)
 LOOKED_AT_AGAIN = Counter(
     "documents_looked_at_again", "Contents asked about again with new signatures", ["outcome"]
 )

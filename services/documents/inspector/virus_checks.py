@@ -6,10 +6,10 @@ from collections.abc import Callable, Iterable
 
 from services.chassis.db.transaction import begin
 from services.chassis.logging import logger
-from services.documents.domain.virus_answers import Verdict
+from services.documents.domain.virus_answers import Verdict, signatures_built
 from services.documents.inspection import virus_scanner
 from services.documents.inspection.virus_scanner import NoAnswer
-from services.documents.inspector.metrics import SCANNER_ANSWERS
+from services.documents.inspector.metrics import SCANNER_ANSWERS, SIGNATURES_BUILT
 from services.documents.inspector.quarantine import inspector
 from services.documents.store import virus_checks
 
@@ -25,6 +25,8 @@ def current_signatures() -> str | None:
         log.warning("virus_scanner_unavailable", problem=str(problem))
         return None
     SCANNER_ANSWERS.set(1)
+    if built := signatures_built(signatures):
+        SIGNATURES_BUILT.set(built.timestamp())
     return signatures
 
 

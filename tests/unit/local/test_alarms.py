@@ -96,6 +96,9 @@ CASES = {
         12,
     ),
     "ScannerSilent": Case({"virus_scanner_answers": "1 0x20"}, 10, 11),
+    "VirusSignaturesOld": Case(
+        {"virus_signatures_timestamp_seconds": "0 60x10200"}, 7 * 1440 + 11, 7 * 1440 + 12
+    ),
     "FilesWait": Case({"documents_in_quarantine": "50 51x20"}, 15, 16),
     "StoredFileFaulty": Case(
         {

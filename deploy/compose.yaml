@@ -303,6 +303,18 @@ services:
     depends_on:
       postgres: { condition: service_healthy }
 
+  # docker compose run --rm doctor [--test-phone NUMBER]. It reads the settings of every process.
+  doctor:
+    <<: *task
+    profiles: [tools]
+    build: { context: .., dockerfile: deploy/images/Containerfile, target: doctor }
+    image: entreprenorportalen/doctor
+    entrypoint: [python, -m, deploy.doctor, --folder, /site]
+    volumes:
+      - ${SITE:?}/env:/site/env:ro
+      - lifeline:/data/lifeline:ro
+    networks: [inside, outside, scanning]
+
   prometheus:
     image: prom/prometheus:v3.5.0
     volumes:

@@ -17,7 +17,8 @@ from services.cases.contract.operations.rules import GetRules
 from services.cases.contract.operations.zones import ListZones
 from services.chassis import clock
 from services.chassis.messages import Message
-from services.chassis.objects import LAST_BACKUP, NoSuchObject, ObjectStore
+from services.chassis.messages.diagnosis import Diagnosis
+from services.chassis.objects import LAST_BACKUP, LAST_DIAGNOSIS, NoSuchObject, ObjectStore
 from services.documents.contract.operations import GetStoredFiles
 from services.identity.contract.operations.staff import ListStaff
 from services.identity.contract.types.enums import StaffRole
@@ -69,6 +70,8 @@ class Readiness(Message):
     """Every point, in the order one would see to them."""
 
     items: list[ReadinessPoint]
+    diagnosis: Diagnosis | None = None
+    """The last run of `entreprenorportalen doctor`; null if there is none or the store is down."""
 
 
 async def readiness_of(gateway: Gateway, caller: Caller) -> Readiness:
@@ -85,9 +88,25 @@ async def readiness_of(gateway: Gateway, caller: Caller) -> Readiness:
         "opening": _has_opening(caller),
         **{name: _has_staff(caller, *needed) for name, needed in STAFFED.items()},
     }
-    answers, channels = await asyncio.gather(asyncio.gather(*asked.values()), _channels(caller))
+    answers, channels, diagnosis = await asyncio.gather(
+        asyncio.gather(*asked.values()), _channels(caller), last_diagnosis(gateway, caller.utility)
+    )
     known = {**dict(zip(asked, answers, strict=True)), **channels}
-    return Readiness(items=[ReadinessPoint(name=n, state=_state(known.get(n))) for n in POINTS])
+    points = [ReadinessPoint(name=n, state=_state(known.get(n))) for n in POINTS]
+    return Readiness(items=points, diagnosis=diagnosis)
+
+
+async def last_diagnosis(gateway: Gateway, utility: str) -> Diagnosis | None:
+    """Advice can name another utility's settings, so only the site's first utility gets it."""
+    try:
+        stored = await to_thread.run_sync(lambda: b"".join(gateway.objects.get(LAST_DIAGNOSIS)))
+        diagnosis = Diagnosis.model_validate_json(stored)
+    except Exception:  # never run, or an error of the store's client, which `files` reports
+        return None
+    if utility == gateway.settings.utility:
+        return diagnosis
+    checks = [check.model_copy(update={"advice": []}) for check in diagnosis.checks]
+    return Diagnosis(checked_at=diagnosis.checked_at, checks=checks)
 
 
 def _state(answer: bool | None) -> State:

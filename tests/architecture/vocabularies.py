@@ -48,6 +48,7 @@ from services.cases.domain.guards import GUARDS
 from services.cases.domain.lifecycle import LIFECYCLES
 from services.cases.domain.order_moves import MOVES as MOVES_OF_ORDERS
 from services.chassis.messages import Kind
+from services.chassis.messages.diagnosis import CheckState
 from services.documents.catalogue import kinds
 from services.documents.contract.journals import JournalView
 from services.documents.contract.stored_files import FileFault
@@ -214,6 +215,7 @@ CLOSED: dict[str, frozenset[str]] = {
     "qualification.state.": frozenset(get_args(QualificationState)),
     "own_data.kept.": frozenset(PARTS),
     "own_data.part.": frozenset(PARTS),
+    "ready.doctor.state.": frozenset(get_args(CheckState)),
     "ready.help.": frozenset(POINTS),
     "ready.point.": frozenset(POINTS),
     "ready.state.": frozenset(get_args(State)),

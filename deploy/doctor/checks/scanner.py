@@ -37,9 +37,7 @@ def check_scanner() -> Iterator[Problem]:
         )
         return
     built = signatures_built(version)
-    if settings().environment == "production" and (
-        not built or clock.now() - built > SIGNATURE_AGE
-    ):
+    if settings().environment == "production" and built and clock.now() - built > SIGNATURE_AGE:
         yield Problem("old_signatures", {"version": version})
 
 

@@ -7,6 +7,17 @@ ready:
     ready: In place
     missing: Missing
     unknown: No answer now
+  doctor:
+    title: Servers and providers
+    has_failed: The last check of servers and providers found errors.
+    last_run: Last checked
+    never: No results are stored.
+    how: The portal's system administrator runs the checks with
+    state:
+      ok: Passed
+      warning: Warning
+      failed: Failed
+      skipped: Not applicable
   point:
     sms: Text messages arrive
     email: E-mail arrives

@@ -7,6 +7,17 @@ ready:
     ready: På plass
     missing: Mangler
     unknown: Ikke svar nå
+  doctor:
+    title: Servere og leverandører
+    has_failed: Den siste kontrollen av servere og leverandører fant feil.
+    last_run: Sist kontrollert
+    never: Ingen kontroll er lagret.
+    how: Den som drifter portalen, kjører kontrollen med
+    state:
+      ok: I orden
+      warning: Advarsel
+      failed: Feil
+      skipped: Gjelder ikke
   point:
     sms: SMS kommer fram
     email: E-post kommer fram

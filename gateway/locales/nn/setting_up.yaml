@@ -7,6 +7,17 @@ ready:
     ready: På plass
     missing: Manglar
     unknown: Ikkje svar no
+  doctor:
+    title: Serverar og leverandørar
+    has_failed: Den siste kontrollen av serverar og leverandørar fann feil.
+    last_run: Sist kontrollert
+    never: Ingen kontroll er lagra.
+    how: Den som driftar portalen, køyrer kontrollen med
+    state:
+      ok: I orden
+      warning: Åtvaring
+      failed: Feil
+      skipped: Gjeld ikkje
   point:
     sms: SMS kjem fram
     email: E-post kjem fram

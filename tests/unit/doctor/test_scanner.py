@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import pytest
 
+from deploy.clamav.signatures import signature_base
 from deploy.local.ports import assign
 from tests.support.virus_scanner import VirusScanner
 from tests.unit.doctor.support import doctor
@@ -39,3 +40,19 @@ def test_a_wrong_address_is_named():
     state, advice = check(f"127.0.0.1:{assign(['unused'], {}, ())['unused']}")
     assert state == "failed"
     assert "VIRUS_SCANNER" in advice
+
+
+def test_old_signatures_are_named(scanner, monkeypatch):
+    with monkeypatch.context() as patch:
+        patch.setattr("time.time", lambda: 1_700_000_000)
+        old = signature_base()
+    scanner.start(signatures=old)
+    state, advice = check(scanner.address)
+    assert state == "failed"
+    assert "2023" in advice
+    assert "freshclam" in advice
+
+
+def test_signatures_that_miss_the_test_file_are_named(scanner):
+    scanner.start(signatures=signature_base({"Other": b"something else entirely"}))
+    assert "EICAR" in check(scanner.address)[1]

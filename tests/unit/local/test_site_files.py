@@ -60,7 +60,7 @@ def test_the_containers_are_the_processes_and_the_servers() -> None:
     servers = {"proxy", "postgres", "rabbitmq", "s3", "clamav", "freshclam"}
     watching = {"prometheus", "alertmanager", "grafana"}
     processes = {process.name for process in (*deployed(), *TOOLS)}
-    assert set(COMPOSE["services"]) == processes | servers | watching
+    assert set(COMPOSE["services"]) == processes | servers | watching | {"doctor"}
 
 
 def test_every_file_that_a_container_is_shown_exists(site: DataFolder) -> None:
@@ -88,7 +88,7 @@ def test_the_tools_reach_the_server_and_the_sites_own_store(site: DataFolder) ->
 def test_who_looks_into_strangers_files_has_no_way_out() -> None:
     containers = COMPOSE["services"]
     beside_it = {name for name, each in containers.items() if "scanning" in each["networks"]}
-    assert beside_it == {"clamav", "documents-inspector"}
+    assert beside_it == {"clamav", "documents-inspector", "doctor"}
     assert containers["clamav"]["networks"] == ["scanning"]
     assert COMPOSE["networks"]["scanning"] == {"internal": True}
 

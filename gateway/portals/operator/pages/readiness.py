@@ -43,7 +43,14 @@ WHERE = {
 async def show_readiness(request: Request, caller: Administrator) -> Response:
     """Each point, with the way to the page where it is seen to."""
     found = await readiness_of(gateway_of(request), caller)
-    return await page(request, caller, "operator/readiness.html", points=found.items, where=WHERE)
+    return await page(
+        request,
+        caller,
+        "operator/readiness.html",
+        points=found.items,
+        diagnosis=found.diagnosis,
+        where=WHERE,
+    )
 
 
 @router.get("/oppsett/vannverket")

@@ -100,6 +100,7 @@ class GatewaySettings(ProcessSettings):
     twilio_account_sid: str = ""
     twilio_auth_token: str = ""
     twilio_base_url: str = ""
+    twilio_from: str = ""
     vonage: VonageSignature = VonageSignature()
     addresses_url: str = "https://ws.geonorge.no/adresser/v1"
     """Base URL of Kartverket's address API."""

@@ -9,7 +9,7 @@ from .conversation import NotListening
 from .faults import LIFETIME, MODES, Mode, Target
 from .ids import new_sid
 from .message import Call, Hook, Kind, Mail, Message, Sms
-from .parties import canonical, is_phone
+from .parties import HIDDEN, canonical, is_phone
 from .world import TheWorld
 
 router = APIRouter(prefix="/api", tags=["Sandbox"])
@@ -56,6 +56,7 @@ class SetFault(BaseModel):
     count: int | None = Field(default=None, ge=1, le=100_000)
     seconds: float | None = Field(default=None, gt=0, le=LIFETIME)
     to: str | None = Field(default=None, max_length=254)
+    code: int | None = Field(default=None, ge=1, le=99_999)
 
     @model_validator(mode="after")
     def known(self) -> "SetFault":
@@ -114,7 +115,7 @@ async def reply(request: Reply, world: TheWorld) -> dict[str, Any]:
 async def ring(request: Ring, world: TheWorld) -> dict[str, Any]:
     """Ring the duty centre; the caller hears what the portal's documents say."""
     person = canonical(request.sender)
-    if not is_phone(person):
+    if not is_phone(person) and person != HIDDEN:
         raise HTTPException(422, "from is not a phone number")
     incoming = f"{world.settings.portal_url}/hooks/twilio/voice/incoming"
     call = Call(
@@ -170,6 +171,7 @@ async def set_fault(request: SetFault, world: TheWorld) -> list[dict[str, Any]]:
                 count=request.count,
                 seconds=request.seconds,
                 to=canonical(request.to) if request.to else None,
+                code=request.code,
             )
     return await faults(world)
 
@@ -189,7 +191,7 @@ def view(message: Message) -> dict[str, Any]:
         case Sms():
             return common | {"direction": message.direction, "carrier": message.carrier}
         case Call():
-            common["carrier"] = message.carrier
+            common |= {"carrier": message.carrier, "parent": message.parent}
             lines = [{"who": line.who, "text": line.text} for line in message.lines]
             return common | {"lines": lines, "listening": message.listening is not None}
         case Mail():

@@ -8,7 +8,7 @@ import asyncio
 import logging
 import uuid
 from dataclasses import dataclass
-from urllib.parse import urlencode, urljoin
+from urllib.parse import parse_qsl, urlencode, urljoin
 
 import aiohttp
 from twilio.request_validator import RequestValidator
@@ -21,8 +21,8 @@ from .metrics import Metrics
 
 TIMEOUT = 15.0
 """Twilio gives up on a webhook after 15 seconds."""
-PAUSES = (0.2, 1.0, 3.0)
-"""Seconds before the second, third and fourth try."""
+PAUSES = (0.2, 1.0, 3.0, 3.0, 3.0)
+"""Seconds before each retry. Twilio allows five retries, within 15 seconds in all."""
 MOST_BYTES = 64 * 1024
 """The largest TwiML document Twilio reads."""
 
@@ -42,6 +42,8 @@ class Answer:
 
     status: int
     text: str
+    failure: str = ""
+    """Why there was no response: ``ct`` (no connection) or ``rt`` (read timeout)."""
 
     @property
     def ok(self) -> bool:
@@ -74,21 +76,35 @@ class Callbacks:
             await self._session.close()
 
     async def tell(self, hook: Hook, parameters: Parameters) -> bool:
-        """Report a status; was it taken (2xx)? A 4xx is an answer, only silence and 5xx repeat."""
-        token = str(uuid.uuid4())
-        for pause in (*PAUSES, None):
+        """Report a status, with the vendor's retries. Return whether the portal accepted it."""
+        token, retried = str(uuid.uuid4()), 0
+        while True:
             answer = await self.try_to_tell(hook, parameters, token)
-            if answer.status < 500 or pause is None:
+            if retried >= self.retries(hook, answer):
                 return answer.ok
-            await asyncio.sleep(pause)
-        return False
+            await asyncio.sleep(PAUSES[retried])
+            retried += 1
 
     async def try_to_tell(self, hook: Hook, parameters: Parameters, token: str) -> Answer:
         """Report a status once; silence counts as 503."""
         try:
             return await self.ask(hook, parameters, token)
-        except PortalSilent:
-            return Answer(503, "")
+        except PortalSilent as silent:
+            unconnected = isinstance(silent.__cause__, aiohttp.ClientConnectorError)
+            return Answer(503, "", "ct" if unconnected else "rt")
+
+    def retries(self, hook: Hook, answer: Answer) -> int:
+        """Return how many retries this answer allows in all.
+
+        The default is one, and only after a failed connection. The URL's fragment overrides it:
+        https://www.twilio.com/docs/usage/webhooks/webhooks-connection-overrides
+        """
+        overrides = dict(parse_qsl(hook.url.partition("#")[2]))
+        policy = overrides.get("rp", "ct").split(",")
+        cause = answer.failure or f"{answer.status // 100}xx"
+        if answer.ok or not {cause, "all"}.intersection(policy):
+            return 0
+        return min(int(overrides.get("rc", 1)), len(PAUSES))
 
     async def ask(self, hook: Hook, parameters: Parameters, token: str | None = None) -> Answer:
         """One signed request; raises ``PortalSilent``, or ``NotLoopback`` for a bad address."""

@@ -147,7 +147,7 @@ class Conversation:
                         hook = Hook(url=absolute(url, verb.action), method=verb.method)
                         return Step(hook, told)
                 case twiml.Record():
-                    await self._record(url, verb)
+                    return await self._record(url, verb)
                 case twiml.Pause():
                     await asyncio.sleep(min(verb.seconds, LONGEST_PAUSE))
                 case _:
@@ -163,8 +163,8 @@ class Conversation:
         hook = Hook(url=absolute(url, gather.action), method=gather.method)
         return Step(hook, {"Digits": digits})
 
-    async def _record(self, url: str, record: twiml.Record) -> None:
-        """Until a key is pressed or the person hangs up."""
+    async def _record(self, url: str, record: twiml.Record) -> Step:
+        """Record until a key is pressed or the caller hangs up. Later verbs are not reached."""
         self._say("[Pipetone. Opptaket er i gang.]")
         recording = new_sid("RE")
         account = f"https://api.twilio.com/2010-04-01/Accounts/{self._about['AccountSid']}"
@@ -178,6 +178,7 @@ class Conversation:
         finally:
             if record.callback:
                 self.recordings.append((Hook(url=absolute(url, record.callback)), told))
+        return Step(Hook(url=absolute(url, record.action), method=record.method), told)
 
     async def _listen(self, gather: twiml.Gather, seconds: float) -> str:
         """The digits pressed; what was typed so far when the time is up."""

@@ -11,7 +11,7 @@ from .faults import Fault
 from .ids import new_sid
 from .ledger import Ledger
 from .message import Call, Carrier, Hook
-from .parties import canonical
+from .parties import canonical, is_phone
 from .phone_line import PhoneLine
 
 MOST_CALLS = 500
@@ -69,7 +69,7 @@ class Exchange:
 
     async def _put_through(self, caller: Call, verb: twiml.Dial) -> Parameters:
         """Ring these at once; the first who accepts talks with the caller until one hangs up."""
-        lines = [self._ring(caller, number, verb.timeout) for number in verb.numbers]
+        lines = [self._ring(caller, number, verb) for number in verb.numbers]
         try:
             line = await _first_to_accept(lines)
             for other in lines:
@@ -88,11 +88,12 @@ class Exchange:
             "DialBridged": "true" if line else "false",
         }
 
-    def _ring(self, caller: Call, number: twiml.Number, seconds: float) -> PhoneLine:
+    def _ring(self, caller: Call, number: twiml.Number, verb: twiml.Dial) -> PhoneLine:
+        """Start one leg. It fails without a valid caller ID (Twilio error 13214)."""
         call = Call(
             id=new_sid("CA"),
             to=canonical(number.number),
-            sender=caller.sender,
+            sender=verb.caller_id or caller.sender,
             status="queued",
             direction="outbound-dial",
             parent=caller.id,
@@ -100,7 +101,9 @@ class Exchange:
         self._ledger.add(call)
         first = Hook(url=number.url, method=number.method) if number.url else None
         fault = self._fault_for(call.to)
-        return self.dial(call, first=first, ring_for=seconds, fault=fault, stays=True)
+        if not is_phone(call.sender) or call.sender not in {caller.sender, caller.to}:
+            fault = Fault(target="call", mode="failed", until=0, code=13214)
+        return self.dial(call, first=first, ring_for=verb.timeout, fault=fault, stays=True)
 
     async def press(self, call_id: str, digits: str) -> None:
         """Press keys in a call; refuses with ``NotListening``, also when it is over."""

@@ -74,6 +74,8 @@ class Fault:
     remaining: int | None = None
     delay: float = LATE
     to: str | None = None
+    code: int | None = None
+    """The vendor's error code in the status callback, for ``undelivered`` and ``failed``."""
     lifted: asyncio.Event = field(default_factory=asyncio.Event)
 
     @property
@@ -112,6 +114,7 @@ class Faults:
         count: int | None = None,
         seconds: float | None = None,
         to: str | None = None,
+        code: int | None = None,
     ) -> Fault:
         """Start a fault, replacing the target's former one.
 
@@ -125,6 +128,7 @@ class Faults:
             remaining=count,
             delay=LATE if seconds is None else min(LATEST, seconds),
             to=to,
+            code=code,
         )
         self._set[target] = fault
         return fault

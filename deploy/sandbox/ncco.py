@@ -8,6 +8,8 @@ from typing import Any
 
 from . import twiml
 
+LONGEST_TALK = 1500
+
 
 def parse(text: str) -> tuple[twiml.Verb, ...]:
     """The actions in order, as the verbs a conversation follows; raises ``NotTwiml``."""
@@ -26,6 +28,8 @@ def _verbs(actions: list[dict[str, Any]]) -> list[twiml.Verb]:
     prompts: list[twiml.Verb] = []
     for action in actions:
         match action["action"]:
+            case "talk" if len(action["text"]) > LONGEST_TALK:
+                raise ValueError("the text of a talk action is too long")
             case "talk":
                 said = twiml.Say(" ".join(action["text"].split()), int(action.get("loop", 1)))
                 (prompts if action.get("bargeIn") else found).append(said)

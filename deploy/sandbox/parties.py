@@ -7,6 +7,8 @@ import phonenumbers
 E164 = re.compile(r"\+[1-9]\d{6,14}")
 ALPHANUMERIC_SENDER = re.compile(r"(?=.*[A-Za-z])[A-Za-z0-9 &_+-]{1,11}")
 """What Twilio accepts as an alphanumeric sender ID: at most 11 characters, one a letter."""
+HIDDEN = "anonymous"
+"""Twilio's ``From`` for a caller who withholds their number."""
 
 
 def is_phone(text: str) -> bool:

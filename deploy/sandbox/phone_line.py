@@ -129,6 +129,9 @@ class PhoneLine:
             self._telling = asyncio.create_task(self._tell_after(self._telling, hook, told))
         self._ledger.change(self.call, status=status, ended_at=clock.now(), listening=None)
         self._tell("completed", status)
+        if self.call.carrier == "vonage" and status != "completed":
+            # Vonage's `completed` only means that the call is over, answered or not.
+            self._tell("completed", "completed")
 
     def _tell(self, event: str, status: str) -> None:
         """Queue the event behind the earlier ones; a slow portal does not slow the call."""
@@ -145,6 +148,8 @@ class PhoneLine:
         if event == "completed":
             length = str(self.call.seconds or 0)
             parameters |= {"CallDuration": length, "Duration": "1" if length != "0" else "0"}
+        if status == "failed" and self._fault is not None and self._fault.code:
+            parameters["ErrorCode"] = str(self._fault.code)
         self._sequence += 1
         self._telling = asyncio.create_task(self._tell_after(self._telling, hook, parameters))
 

@@ -107,7 +107,8 @@ class Texting:
 
     def _reach(self, sms: Sms, status: str, fault: Fault | None) -> None:
         if status == "delivered" and fault is not None and fault.mode in ERROR_OF:
-            self._ledger.change(sms, status=fault.mode, error_code=ERROR_OF[fault.mode])
+            code = fault.code or ERROR_OF[fault.mode]
+            self._ledger.change(sms, status=fault.mode, error_code=code)
         elif status == "delivered":
             self._ledger.change(sms, status=status, delivered_at=clock.now())
         else:
@@ -126,7 +127,7 @@ class Texting:
         for _ in range(2 if twice else 1):
             callbacks = self._callbacks[sms.carrier]
             token = str(uuid.uuid4())
-            tell = partial(self._tell, callbacks, sms.callback, parameters, token, PAUSES)
+            tell = partial(self._tell, callbacks, sms.callback, parameters, token, 0)
             self._agenda.after(late, tell)
 
     async def _tell(
@@ -135,13 +136,13 @@ class Texting:
         hook: Hook,
         parameters: Parameters,
         token: str,
-        pauses: tuple[float, ...],
+        retried: int,
     ) -> None:
         """Tell the portal once; plan the next try instead of holding a worker."""
         answer = await callbacks.try_to_tell(hook, parameters, token)
-        if answer.status >= 500 and pauses:
-            again = partial(self._tell, callbacks, hook, parameters, token, pauses[1:])
-            self._agenda.after(pauses[0], again)
+        if retried < callbacks.retries(hook, answer):
+            again = partial(self._tell, callbacks, hook, parameters, token, retried + 1)
+            self._agenda.after(PAUSES[retried], again)
 
     def _about(self, sms: Sms) -> Parameters:
         about = {

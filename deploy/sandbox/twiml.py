@@ -8,6 +8,8 @@ import re
 from dataclasses import dataclass
 from xml.etree import ElementTree as ET
 
+NORWEGIAN_VOICES = {"Polly.Liv", "Polly.Ida-Neural"}
+
 
 class NotTwiml(ValueError):
     """The document is not TwiML (Twilio error 12100 or 12200)."""
@@ -65,6 +67,8 @@ class Dial:
     action: str = ""
     method: str = "POST"
     timeout: float = 30.0
+    caller_id: str = ""
+    """If empty, the caller's own number is shown."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -73,6 +77,9 @@ class Record:
 
     callback: str = ""
     longest: float = 3600.0
+    action: str = ""
+    """Requested when the recording ends. If empty, the current document is requested again."""
+    method: str = "POST"
 
 
 @dataclass(frozen=True, slots=True)
@@ -114,7 +121,7 @@ def parse(text: str) -> tuple[Verb, ...]:
 def _verb(element: ET.Element) -> Verb:  # noqa: PLR0911 - one line per verb
     match element.tag:
         case "Say":
-            return Say(_words(element), int(_number(element, "loop", 1)) or 1)
+            return _say(element)
         case "Play":
             return Play(_words(element))
         case "Pause":
@@ -127,13 +134,21 @@ def _verb(element: ET.Element) -> Verb:  # noqa: PLR0911 - one line per verb
             return _dial(element)
         case "Record":
             longest = _number(element, "maxLength", 3600)
-            return Record(element.get("recordingStatusCallback", ""), longest)
+            callback = element.get("recordingStatusCallback", "")
+            return Record(callback, longest, element.get("action", ""), _method(element))
         case "Message":
             return Text(_words(element), element.get("to"))
         case "Hangup" | "Reject":
             return Hangup()
         case other:
             return Unknown(str(other))
+
+
+def _say(element: ET.Element) -> Say:
+    """Twilio's default voice has no Norwegian: https://www.twilio.com/docs/voice/twiml/say."""
+    if element.get("language") == "nb-NO" and element.get("voice") not in NORWEGIAN_VOICES:
+        return Say("[Feil: stemmen kan ikke norsk.]")
+    return Say(_words(element), int(_number(element, "loop", 1)) or 1)
 
 
 def _gather(element: ET.Element) -> Gather:
@@ -159,6 +174,7 @@ def _dial(element: ET.Element) -> Dial:
         action=element.get("action", ""),
         method=_method(element),
         timeout=_number(element, "timeout", 30),
+        caller_id=element.get("callerId", ""),
     )
 
 

@@ -11,7 +11,7 @@ from typing import Any
 import jwt
 
 from . import clock, ncco, twiml
-from .callbacks import Callbacks, Parameters, Written
+from .callbacks import PAUSES, Answer, Callbacks, Parameters, Written
 from .message import Hook
 from .metrics import Metrics
 
@@ -51,6 +51,12 @@ class VonageCallbacks(Callbacks):
         headers = {"Authorization": f"Bearer {signed}", "Content-Type": "application/json"}
         return hook.url, body, headers
 
+    def retries(self, hook: Hook, answer: Answer) -> int:
+        """Retry a call's event twice, and a message's status until the response is 200."""
+        if "/voice/" in hook.url:
+            return 2 if answer.status >= 500 else 0
+        return 0 if answer.status == 200 else len(PAUSES)
+
     def read(self, text: str) -> tuple[twiml.Verb, ...]:
         """An NCCO, or nothing."""
         return ncco.parse(text)
@@ -73,7 +79,8 @@ def _told(parameters: Parameters) -> dict[str, Any]:
         return {**common, **call, "dtmf": {"digits": digits, "timed_out": not digits}}
     if "CallbackSource" in parameters:
         status = parameters["CallStatus"]
-        return {**common, **call, "status": CALL_STATUS.get(status, status)}
+        summary = {"duration": parameters["CallDuration"]} if status == "completed" else {}
+        return {**common, **call, **summary, "status": CALL_STATUS.get(status, status)}
     return {**common, **call}
 
 

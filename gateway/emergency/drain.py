@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import asyncio
 import contextlib
+import hashlib
 from datetime import UTC, datetime, timedelta
 
 from gateway.emergency.sources import MOST_COUNTED
@@ -127,8 +128,8 @@ class Drain:
                 await self._report(report)
             while not self._spool.is_settled(reference):
                 await self._tell_acknowledgement(reference)
-            if recorded := self._spool.marked(reference, "recorded"):
-                await self._tell_recording(reference, str(recorded["url"]))
+            if report.unwritten:  # only a call has recordings, and listing the folder is slow
+                await self._forward_recordings(reference)
         except CallFailed as problem:
             if reference not in self._late:
                 log.warning("report_waits", reference=reference, problem=str(problem))
@@ -149,10 +150,13 @@ class Drain:
         await asyncio.to_thread(self._spool.mark, reference, "handed", at=clock.now().isoformat())
         log.info("report_forwarded", reference=reference)
 
-    async def _tell_recording(self, reference: str, recording: str) -> None:
-        told = KeepRecording(reference=reference, recording=recording)
-        await self._services.call(told, key=f"{reference}.recorded", trace=reference)
-        await asyncio.to_thread(self._spool.unmark, reference, "recorded")
+    async def _forward_recordings(self, reference: str) -> None:
+        for name, url in (await asyncio.to_thread(self._spool.recordings, reference)).items():
+            # The key follows the URL: an earlier release may have used `name` for another one.
+            key = f"{reference}.recorded.{hashlib.sha256(url.encode()).hexdigest()[:16]}"
+            request = KeepRecording(reference=reference, recording=url)
+            await self._services.call(request, key=key, trace=reference)
+            await asyncio.to_thread(self._spool.remove_recording, name)
 
     async def _tell_acknowledgement(self, reference: str) -> None:
         acked = self._spool.marked(reference, "acked") or {}

@@ -114,12 +114,12 @@ class EmergencyLane:
         return report
 
     async def keep_recording(self, reference: str, recording: str) -> None:
-        """The caller can be heard there; notify is told as soon as it answers. Raises OSError."""
+        """Spool the URL of a caller's recording for notify. Raises OSError."""
         report = await asyncio.to_thread(self.spool.report, reference)
         if report is None:
             log.error("recording_without_report", reference=reference)
             return
-        await asyncio.to_thread(self.spool.mark, reference, "recorded", url=recording)
+        await asyncio.to_thread(self.spool.add_recording, reference, recording)
         self.drain.add(report)
 
     async def acknowledge(self, reference: str, phone: str, at: datetime) -> IncidentRow | None:

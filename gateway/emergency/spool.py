@@ -3,12 +3,14 @@
 For a report `A-7K3M9Q`: `A-7K3M9Q.json` is the report, `.rung` (written by the lifeline:
 `{"at"}`) says that somebody was rung without notify, `.handed` that notify has it, `.acked`
 (`{"at", "phone"}`) that the person on call took it by key press, `.told` that notify knows so.
-`.recorded` (`{"url"}`) says where a caller can be heard, until notify knows.
+`.<digest>.recorded` (`{"url"}`) is one recording of the caller, until notify has it. Earlier
+releases wrote a single `.recorded`, which is still read.
 """
 
 from __future__ import annotations
 
 import contextlib
+import hashlib
 import json
 import os
 from collections.abc import Iterator, Sequence
@@ -19,7 +21,7 @@ from typing import Any, Literal, get_args
 from services.chassis.ids import new_id
 from services.notify.contract.types.emergencies import EmergencyReport
 
-Mark = Literal["rung", "handed", "acked", "told", "recorded"]
+Mark = Literal["rung", "handed", "acked", "told"]
 _DECISIVE: tuple[Mark, ...] = ("handed", "acked", "told")
 KEPT = timedelta(days=7)
 """How long a report stays here after notify has all there is to have."""
@@ -57,13 +59,14 @@ class Spool:
     def unsettled(self) -> list[str]:
         """Those notify does not have all of, by one look at the folder."""
         names = {entry.name for entry in os.scandir(self._folder)}
+        recorded = {name.partition(".")[0] for name in names if name.endswith(".recorded")}
         found = (name.removesuffix(".json") for name in names if name.endswith(".json"))
         return sorted(
             reference
             for reference in found
             if reference.startswith("A-")
             and (
-                f"{reference}.recorded" in names
+                reference in recorded
                 or not _settled(*(f"{reference}.{mark}" in names for mark in _DECISIVE))
             )
         )
@@ -82,9 +85,20 @@ class Spool:
         arriving.unlink()
         self._sync_folder()
 
-    def unmark(self, reference: str, mark: Mark) -> None:
-        """It is true no more."""
-        self._file(reference, mark).unlink(missing_ok=True)
+    def add_recording(self, reference: str, url: str) -> None:
+        """Store a recording's URL durably. The same URL is stored once."""
+        digest = hashlib.sha256(url.encode()).hexdigest()[:16]
+        self._write(json.dumps({"url": url})).replace(self._file(reference, f"{digest}.recorded"))
+        self._sync_folder()
+
+    def recordings(self, reference: str) -> dict[str, str]:
+        """Return the URLs that notify does not have yet, by file name, oldest first."""
+        files = sorted(self._folder.glob(f"{reference}.*recorded"), key=os.path.getmtime)
+        return {file.name: str(json.loads(file.read_bytes())["url"]) for file in files}
+
+    def remove_recording(self, name: str) -> None:
+        """Delete one of `recordings`."""
+        (self._folder / name).unlink(missing_ok=True)
 
     def marked(self, reference: str, mark: Mark) -> dict[str, Any] | None:
         """The facts of a mark, or None when it is not set."""

@@ -11,7 +11,7 @@ from services.notify.contract.operations.deliveries import RecordDeliveryStatus
 async def record(
     http: Request, *, provider_id: str, delivery_id: str, status: str, error: str
 ) -> None:
-    """Notify has it when this returns. Raises CallFailed, which makes the provider try again."""
+    """Store the status in notify. Raises CallFailed, which the provider receives as a 5xx."""
     if provider_id and status:
         told = RecordDeliveryStatus(
             provider_id=provider_id[:64],

@@ -24,9 +24,11 @@ from services.notify.contract.references import is_reference
 from services.notify.contract.types.on_call import MOST_AT_ONCE
 
 log = logger(__name__)
-router = APIRouter(prefix="/hooks/twilio/voice/incoming", include_in_schema=False)
+router = APIRouter(prefix=answering.PATH, include_in_schema=False)
 Utility = Annotated[str, Query(pattern="^[a-z0-9-]{1,40}$")]
 CallId = Annotated[str, Query(pattern="^CA[0-9a-zA-Z]{1,62}$")]
+Caller = Annotated[str, Query(max_length=256)]
+"""The caller's number, since `From` of a dialled leg is ours. Earlier releases' URLs lack it."""
 SEVERITY = {"answered": 3, "given_up": 2, "unanswered": 1}
 """By what came of the call: one that nobody answered may be about anything."""
 
@@ -45,26 +47,39 @@ async def put_through(
     steps = _steps(phones_on_call(gateway.settings, utility, clock.now()))
     home = gateway.settings.public_url.rstrip("/")
     if step < len(steps):
-        call = told.get("CallSid", "")
-        return _twiml(answering.dial(steps[step], home, utility=utility, call=call, step=step))
+        document = answering.dial(
+            steps[step],
+            home,
+            caller_id=gateway.settings.twilio_from or told.get("To", ""),
+            step=step,
+            utility=utility,
+            call=told.get("CallSid", ""),
+            caller=told.get("From", ""),
+        )
+        return _twiml(document)
     reference = await _keep(http, told, utility, told.get("CallSid", ""), "unanswered")
     return _twiml(answering.record(home, reference))
 
 
 @router.post("/screen")
-async def screen(http: Request, told: Signed, utility: Utility, call: CallId) -> Response:
-    """Somebody lifted a phone: a person presses 1, a voicemail does not."""
+async def screen(
+    http: Request, told: Signed, utility: Utility, call: CallId, caller: Caller = ""
+) -> Response:
+    """Play the whisper prompt: a person presses 1, a voicemail does not."""
     del told
     home = gateway_of(http).settings.public_url.rstrip("/")
-    return _twiml(answering.ask_to_answer(home, utility=utility, call=call))
+    return _twiml(answering.ask_to_answer(home, utility=utility, call=call, caller=caller))
 
 
 @router.post("/answered")
-async def answered(http: Request, told: Signed, utility: Utility, call: CallId) -> Response:
-    """With a 1 they talk with the caller, and have the incident."""
+async def answered(
+    http: Request, told: Signed, utility: Utility, call: CallId, caller: Caller = ""
+) -> Response:
+    """On 1, connect the officer to the caller and assign them the incident."""
     if told.get("Digits") != answering.ANSWER:
         return _twiml(answering.hang_up())
-    await _keep(http, told, utility, call, "answered", answered_by=told.get("To", ""))
+    leg = {**told, "From": caller} if caller else told
+    await _keep(http, leg, utility, call, "answered", answered_by=told.get("To", ""))
     return _twiml(answering.EMPTY)
 
 
@@ -79,16 +94,27 @@ async def ended(http: Request, told: Signed, utility: Utility) -> Response:
 async def recorded(
     http: Request, told: Signed, ref: Annotated[str, Query(max_length=20)]
 ) -> Response:
-    """What the caller said can be heard at the provider, which tells it once."""
+    """Spool the URL of a finished recording."""
     if is_reference(ref) and (recording := told.get("RecordingUrl")):
         await gateway_of(http).emergencies.keep_recording(ref, recording)
     return Response(status_code=204)
 
 
+@router.post("/thanks")
+async def thanks(told: Signed) -> Response:
+    """End the call after the recording."""
+    del told
+    return _twiml(answering.thank())
+
+
 def _steps(phones: Sequence[str]) -> list[Sequence[str]]:
-    """The first, the second, and then all at once."""
-    one_by_one = [[phone] for phone in phones[:2]]
-    return [*one_by_one, phones[:MOST_AT_ONCE]] if phones else []
+    """Return the first phone, the second, all at once, and then all but those two.
+
+    Twilio cancels the other phones of a step when one is picked up, even by its voicemail. The last
+    step therefore leaves out the two that have already failed.
+    """
+    steps = [phones[:1], phones[1:2], phones[:MOST_AT_ONCE], phones[2:MOST_AT_ONCE]]
+    return [step for step in steps if step]
 
 
 async def _keep(

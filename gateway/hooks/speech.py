@@ -20,7 +20,6 @@ from services.notify.contract.references import NOTICE, TEST, is_reference, is_t
 from services.notify.contract.types.emergencies import EmergencyReport, Place
 from services.notify.contract.types.incidents import Alarm, IncidentRow
 
-LANGUAGE = "nb-NO"
 LONGEST_DESCRIPTION = 400
 TAKE, HEAR_MORE, PASS_ON = "1", "2", "3"
 SECONDS_TO_ANSWER = 10

@@ -12,7 +12,6 @@ from twilio.twiml.voice_response import Gather, VoiceResponse
 from gateway.hooks import delivery_status
 from gateway.hooks.signature import Parameters, Signed
 from gateway.hooks.speech import (
-    LANGUAGE,
     SECONDS_TO_ANSWER,
     TIMES,
     AlarmCall,
@@ -24,6 +23,7 @@ from gateway.state import gateway_of
 from gateway.texts import texts
 from services.chassis import clock
 from services.notify.contract.operations.taking import AcknowledgeByText
+from services.notify.contract.telephony import TWILIO_VOICE
 
 router = APIRouter(prefix="/hooks/twilio", include_in_schema=False)
 Reference = Annotated[str, Query(max_length=20)]
@@ -34,7 +34,7 @@ More = Annotated[int, Query(ge=0)]
 async def status(
     http: Request, told: Signed, delivery: Annotated[str, Query(max_length=64)] = ""
 ) -> Response:
-    """How a message or call fares. A failure here makes the provider try again."""
+    """Record the status of an SMS or a call. Twilio retries a 5xx as `TWILIO_RETRIES` asks."""
     await delivery_status.record(
         http,
         provider_id=told.get("MessageSid") or told.get("CallSid") or "",
@@ -85,7 +85,7 @@ def _speaking(call: AlarmCall, said: Said) -> Response:
     """Say it; where a key is listened for, a few times."""
     response = VoiceResponse()
     if not said.listens:
-        response.say(said.words, language=LANGUAGE)
+        response.say(said.words, **TWILIO_VOICE)
         return _twiml(str(response))
     home = call.gateway.settings.public_url.rstrip("/")
     about = urlencode({"ref": call.reference, "more": call.more})
@@ -97,7 +97,7 @@ def _speaking(call: AlarmCall, said: Said) -> Response:
             timeout=SECONDS_TO_ANSWER,
             input="dtmf",
         )
-        gather.say(said.words, language=LANGUAGE)
+        gather.say(said.words, **TWILIO_VOICE)
         response.append(gather)
     return _twiml(str(response))
 

@@ -6,6 +6,7 @@ Where texts that come in are told is entered at the provider (the application's 
 
 from __future__ import annotations
 
+from datetime import datetime, timedelta
 from typing import Annotated, Any
 
 from fastapi import APIRouter, Query, Request, Response
@@ -13,7 +14,6 @@ from fastapi.responses import JSONResponse
 
 from gateway.hooks import delivery_status
 from gateway.hooks.speech import (
-    LANGUAGE,
     SECONDS_TO_ANSWER,
     TIMES,
     AlarmCall,
@@ -25,15 +25,18 @@ from gateway.state import gateway_of
 from services.chassis import clock
 from services.notify.contract.call_addresses import call_address
 from services.notify.contract.operations.taking import AcknowledgeByText
+from services.notify.contract.telephony import talk_actions
 
 router = APIRouter(prefix="/hooks/vonage", include_in_schema=False)
 Reference = Annotated[str, Query(max_length=20)]
 More = Annotated[int, Query(ge=0)]
+STALE_REPLY = timedelta(minutes=15)
+"""Vonage retries an inbound SMS for a day. A `1` this old could take the wrong incident."""
 
 
 @router.post("/status")
 async def status(http: Request, told: Signed) -> Response:
-    """How a text fares. A failure here makes the provider try again."""
+    """Record the status of an SMS. Vonage retries until the response is 200."""
     error = told.get("error") or {}
     await delivery_status.record(
         http,
@@ -42,7 +45,7 @@ async def status(http: Request, told: Signed) -> Response:
         status=str(told.get("status", "")),
         error=str(error.get("title", "")),
     )
-    return Response(status_code=204)
+    return Response(status_code=200)
 
 
 @router.post("/sms")
@@ -52,18 +55,25 @@ async def incoming_sms(http: Request, told: Signed) -> Response:
     Notify texts the answer, as there is none to a webhook here. With it away the provider tries
     again.
     """
+    if _age(told) > STALE_REPLY:
+        return Response(status_code=200)
     phone, is_one = _e164(told.get("from")), is_a_one(str(told.get("text", "")))
     request = AcknowledgeByText(phone=phone, at=clock.now(), is_one=is_one, answer=True)
     key = str(told.get("message_uuid", ""))
     await gateway_of(http).services.call(request, key=key, trace=http.scope["trace"])
-    return Response(status_code=204)
+    return Response(status_code=200)
 
 
 @router.post("/voice/event")
 async def call_event(
     http: Request, told: Signed, delivery: Annotated[str, Query(max_length=64)] = ""
 ) -> Response:
-    """How a call fares."""
+    """Record the status of a call.
+
+    `completed` may follow `busy` or `timeout`, so it counts only for a call that has a duration.
+    """
+    if told.get("status") == "completed" and str(told.get("duration") or 0) == "0":
+        return Response(status_code=200)
     await delivery_status.record(
         http,
         provider_id=str(told.get("uuid", "")),
@@ -71,7 +81,7 @@ async def call_event(
         status=str(told.get("status", "")),
         error="",
     )
-    return Response(status_code=204)
+    return Response(status_code=200)
 
 
 @router.post("/voice/announce")
@@ -100,14 +110,16 @@ def _speaking(call: AlarmCall, said: Said) -> Response:
 
     https://developer.vonage.com/en/voice/voice-api/ncco-reference
     """
+    talk = talk_actions(said.words)
     if not said.listens:
-        return JSONResponse([_talk(said.words)])
+        return JSONResponse(talk)
+    repeated = [{**talk[0], "loop": TIMES}] if len(talk) == 1 else talk * TIMES
     settings = call.gateway.settings
     secret, home = settings.vonage.signature_secret, settings.public_url.rstrip("/")
     answer_to = call_address(home, "ack", secret, ref=call.reference, more=call.more)
     return JSONResponse(
         [
-            {**_talk(said.words), "loop": TIMES, "bargeIn": True},
+            *({**each, "bargeIn": True} for each in repeated),
             {
                 "action": "input",
                 "type": ["dtmf"],
@@ -118,8 +130,12 @@ def _speaking(call: AlarmCall, said: Said) -> Response:
     )
 
 
-def _talk(said: str) -> dict[str, Any]:
-    return {"action": "talk", "text": said, "language": LANGUAGE}
+def _age(message: dict[str, Any]) -> timedelta:
+    """Return the time since Vonage received the message; zero if that is unknown."""
+    try:
+        return clock.now() - datetime.fromisoformat(message["timestamp"])
+    except (KeyError, TypeError, ValueError):
+        return timedelta(0)
 
 
 def _e164(number: object) -> str:

@@ -20,7 +20,10 @@ from services.chassis import clock
 from services.notify.contract.call_addresses import PATH, is_ours
 
 FRESH_SECONDS = 300
-"""Each try is signed anew; an older one is somebody's repetition."""
+"""Maximum age of a token for a step in a call, where a replay would be a key press."""
+RETRIED_SECONDS = 25 * 3600
+"""Maximum age for a status or an inbound SMS, which are idempotent. Vonage retries them for a day,
+and does not document whether each retry gets a new token."""
 
 
 async def signed(request: Request) -> dict[str, Any]:
@@ -32,9 +35,10 @@ async def signed(request: Request) -> dict[str, Any]:
     body, path = await request.body(), request.url.path
     given = request.headers.get("authorization", "").removeprefix("Bearer ")
     is_about_a_call = path.startswith(PATH)
+    is_live = is_about_a_call and path != f"{PATH}event"
     if (
         not secret
-        or not _covers(given, secret, body)
+        or not _covers(given, secret, body, FRESH_SECONDS if is_live else RETRIED_SECONDS)
         or (is_about_a_call and not is_ours(path.removeprefix(PATH), request.url.query, secret))
     ):
         WEBHOOKS_REFUSED.inc()
@@ -43,8 +47,8 @@ async def signed(request: Request) -> dict[str, Any]:
     return told
 
 
-def _covers(token: str, secret: str, body: bytes) -> bool:
-    """True for a fresh token about this very body."""
+def _covers(token: str, secret: str, body: bytes, max_age: int) -> bool:
+    """Return whether the token signs this body and is at most `max_age` seconds old."""
     try:
         claims = jwt.decode(
             token,
@@ -56,7 +60,9 @@ def _covers(token: str, secret: str, body: bytes) -> bool:
     except (jwt.PyJWTError, ValueError, TypeError):
         return False
     seen = hashlib.sha256(body).hexdigest()
-    return abs(age) <= FRESH_SECONDS and hmac.compare_digest(str(claims["payload_hash"]), seen)
+    return -FRESH_SECONDS <= age <= max_age and hmac.compare_digest(
+        str(claims["payload_hash"]), seen
+    )
 
 
 Signed = Annotated[dict[str, Any], Depends(signed)]

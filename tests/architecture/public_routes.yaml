@@ -15,6 +15,7 @@
     - POST /hooks/twilio/voice/incoming/answered
     - POST /hooks/twilio/voice/incoming/ended
     - POST /hooks/twilio/voice/incoming/recorded
+    - POST /hooks/twilio/voice/incoming/thanks
     - POST /hooks/vonage/sms
     - POST /hooks/vonage/status
     - POST /hooks/vonage/voice/ack

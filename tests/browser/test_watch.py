@@ -160,7 +160,7 @@ def test_what_a_caller_said_when_nobody_answered_is_played_on_the_page(
             """Whoever is rung hangs up; so does the caller, after the tone."""
             calls = outside.get("/api/messages", params={"kind": "call"}).json()
             for call in calls:
-                if call["listening"] and caller in (call["from"], call["to"]):
+                if call["listening"] and own in (call["id"], call["parent"]):
                     outside.post("/api/hangup", json={"call": call["id"]})
                     return bool(call["id"] == own)
             return False

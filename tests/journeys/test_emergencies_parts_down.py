@@ -206,9 +206,10 @@ def test_a_caller_is_dialled_on_with_the_gateway_closed(bed: Description) -> Non
         threading.Thread(target=site.serve_forever, daemon=True).start()
         fallback = f"http://127.0.0.1:{site.server_address[1]}/{file.name}"
         ringing = {"from": "+4790000078", "fallback": fallback}
-        httpx.post(f"{bed.sandbox_url}/api/ring", json=ringing).raise_for_status()
+        own = httpx.post(f"{bed.sandbox_url}/api/ring", json=ringing).json()["id"]
         calls = partial(Phones(bed.sandbox_url).messages, ON_CALL)
-        until(lambda: any(call["from"] == ringing["from"] for call in calls()), what="the call")
+        until(lambda: any(call.get("parent") == own for call in calls()), what="the call")
+        httpx.post(f"{bed.sandbox_url}/api/hangup", json={"call": own}).raise_for_status()
         site.shutdown()
 
 

@@ -25,9 +25,9 @@ def test_the_second_answers_when_the_first_does_not(
 
         def ringing(person: str) -> Any:
             calls = outside.get("/api/messages", params={"to": person, "kind": "call"}).json()
-            return next((c for c in calls if c["from"] == caller and c["listening"]), None)
+            return next((c for c in calls if c["parent"] == own and c["listening"]), None)
 
-        outside.post("/api/ring", json={"from": caller}).raise_for_status()
+        own = outside.post("/api/ring", json={"from": caller}).json()["id"]
         first = until(lambda: ringing(FIRST), what="the first phone")
         outside.post("/api/hangup", json={"call": first["id"]}).raise_for_status()
         second = until(lambda: ringing(SECOND), what="the second phone")

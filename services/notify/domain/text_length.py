@@ -30,6 +30,15 @@ def with_gsm_punctuation(text: str) -> str:
     return without_invisible(text).translate(_TO_GSM)
 
 
+def shortened(text: str, limit: int) -> str:
+    """Cut the middle out of a text over `limit` characters: its end has the link and what to do."""
+    if len(text) <= limit:
+        return text
+    end = text[-(limit // 3) :]
+    end = f"... {end.partition(' ')[2] or end}"
+    return text[: limit - len(end)] + end
+
+
 def parts(text: str) -> int:
     """One up to 160 letters, or 70 when a sign is not in the alphabet of phones; then longer ones
     are put together of pieces of 153 or 67.

@@ -33,8 +33,9 @@ def main() -> None:
     telephone = open_telephone(pooled=False, timeout=RING_TIMEOUT_SECONDS)
     watch = Watch(spool, Ringer(spool, on_call, telephone), settings.lifeline_dir)
     listener = Listener(settings.amqp_uri, spool, on_call)
-    secret = twilio_settings().twilio_auth_token.get_secret_value()
-    fallback = Fallback(settings.lifeline_dir / "fallback", on_call, secret)
+    twilio = twilio_settings()
+    secret = twilio.twilio_auth_token.get_secret_value()
+    fallback = Fallback(settings.lifeline_dir / "fallback", on_call, secret, twilio.twilio_from)
     stopping = threading.Event()
     for number in (signal.SIGTERM, signal.SIGINT):
         signal.signal(number, lambda *_: stopping.set())

@@ -12,13 +12,15 @@ from twilio.http.http_client import TwilioHttpClient
 from twilio.rest import Client
 from twilio.twiml.voice_response import VoiceResponse
 
+from services.notify.contract.telephony import TWILIO_RETRIES, TWILIO_VOICE
 from services.notify.domain.outcome import Accepted, Found, NeverSeen, NotTaken, Outcome, Refused
 from services.notify.domain.outcome import Unknown as Lost
+from services.notify.domain.text_length import shortened
 from services.notify.providers.unanswered import what_of
 from services.notify.settings import TwilioSettings
 
 RING_SECONDS = 45
-SPOKEN = "nb-NO"
+LONGEST_TEXT = 1600
 A_CALL = "CA"
 """What Twilio's names of calls begin with."""
 CALL_EVENTS = ["initiated", "ringing", "answered", "completed"]
@@ -48,7 +50,8 @@ class Twilio:
             self._client.api.base_url = settings.twilio_base_url.rstrip("/")
 
     def text(self, to: str, body: str, delivery_id: str) -> Outcome:
-        """Send a text message."""
+        """Send an SMS, shortened to Twilio's limit."""
+        body = shortened(body, LONGEST_TEXT)
         return _attempt(
             lambda: self._client.messages.create(
                 to=to, from_=self._from, body=body, status_callback=self._callback(delivery_id)
@@ -61,7 +64,7 @@ class Twilio:
         url = f"{self._public_url}/hooks/twilio/voice/announce?{about}"
         said = VoiceResponse()
         if words:
-            said.say(words, language=SPOKEN)
+            said.say(words, **TWILIO_VOICE)
         said.redirect(url, method="POST")
         return _attempt(
             lambda: self._client.calls.create(
@@ -82,7 +85,7 @@ class Twilio:
         """A text message whose name was lost: these words to that number, by no name we know."""
 
         def is_it(message: Any) -> bool:
-            return bool(message.body == body and message.sid not in known)
+            return bool(message.body == shortened(body, LONGEST_TEXT) and message.sid not in known)
 
         return _look_up(lambda: self._client.messages.list(to=to, limit=50), is_it)
 
@@ -96,7 +99,7 @@ class Twilio:
 
     def _callback(self, delivery_id: str) -> str:
         about = f"?{urlencode({'delivery': delivery_id})}" if delivery_id else ""
-        return f"{self._public_url}/hooks/twilio/status{about}"
+        return f"{self._public_url}/hooks/twilio/status{about}{TWILIO_RETRIES}"
 
 
 def _attempt(request: Callable[[], Any]) -> Outcome:

@@ -14,6 +14,7 @@ import requests
 
 from services.chassis import clock
 from services.notify.contract.call_addresses import call_address
+from services.notify.contract.telephony import talk_actions
 from services.notify.domain.outcome import (
     Accepted,
     Found,
@@ -23,11 +24,12 @@ from services.notify.domain.outcome import (
     Refused,
     Unknown,
 )
+from services.notify.domain.text_length import shortened
 from services.notify.providers.unanswered import what_of
 from services.notify.settings import VonageAccount
 
 RING_SECONDS = 45
-SPOKEN = "nb-NO"
+LONGEST_TEXT = 1000
 TOKEN_SECONDS = 60
 _OURS_TO_MEND = {401, 402, 403, 429, 503}
 """Nothing was sent: our account, our money, our rate, or a provider that is closed for now."""
@@ -50,7 +52,7 @@ class Vonage:
             "message_type": "text",
             "to": to.lstrip("+"),
             "from": self._account.number.lstrip("+"),
-            "text": body,
+            "text": shortened(body, LONGEST_TEXT),
             "webhook_url": f"{self._home}/hooks/vonage/status",
             "webhook_version": "v1",
         }
@@ -65,11 +67,10 @@ class Vonage:
             "eventUrl": [self._address("announce", ref=reference, more=more)],
             "eventMethod": "POST",
         }
-        talk = {"action": "talk", "text": words, "language": SPOKEN}
         call = {
             "to": [{"type": "phone", "number": to.lstrip("+")}],
             "from": {"type": "phone", "number": self._account.number.lstrip("+")},
-            "ncco": [*([talk] if words else []), go_on],
+            "ncco": [*talk_actions(words), go_on],
             "event_url": [self._address("event", delivery=delivery_id)],
             "event_method": "POST",
             "ringing_timer": RING_SECONDS,

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import asyncio
 import json
 from datetime import timedelta
 from pathlib import Path
@@ -95,7 +96,7 @@ async def test_who_answers_has_the_incident_and_nobody_is_rung(
 async def test_a_call_nobody_answers_is_critical_and_recorded(
     client: AsyncClient, gateway: Gateway, bus: Bus
 ) -> None:
-    said = await ring(client, 3)
+    said = await ring(client, 4)
     report = kept(gateway)
     assert report is not None
     assert (report.severity, report.unwritten) == (1, True)
@@ -104,7 +105,7 @@ async def test_a_call_nobody_answers_is_critical_and_recorded(
     recording = {"RecordingSid": "RE1", "RecordingUrl": "https://opptak.example/RE1"}
     address = f"{VOICE}/recorded?ref={report.reference}"
     assert (await provider(client, address, {"RecordingSid": "RE1"})).status_code == 204
-    assert gateway.emergencies.spool.marked(report.reference, "recorded") is None
+    assert gateway.emergencies.spool.recordings(report.reference) == {}
     assert (await provider(client, address, recording)).status_code == 204
     await gateway.emergencies.drain.round()
     assert bus.of(KeepRecording) == [], "notify is away, and is told when it is back"
@@ -140,9 +141,34 @@ async def test_a_call_is_not_lost_in_another_utilitys_report_of_the_same_name(
     assert sorted(report.utility for report in reports if report) == ["fjordby", "vestvik"]
 
 
-@pytest.mark.parametrize("path", ["", "/screen", "/answered", "/ended", "/recorded"])
+@pytest.mark.parametrize("path", ["", "/screen", "/answered", "/ended", "/recorded", "/thanks"])
 async def test_only_the_provider_rings(client: AsyncClient, gateway: Gateway, path: str) -> None:
     address = f"{VOICE}{path}?utility=fjordby&call={CALL}&ref=A-222222"
     forged = await provider(client, address, {**TOLD, "Digits": "1"}, key="another")
     assert (forged.status_code, forged.json()["code"]) == (403, "SignatureInvalid")
     assert list(gateway.emergencies.spool.references()) == []
+
+
+async def test_each_recording_of_a_call_reaches_notify_under_its_own_key(
+    client: AsyncClient, gateway: Gateway, bus: Bus, settings: GatewaySettings
+) -> None:
+    await provider(client, f"{VOICE}/ended?utility=fjordby", TOLD)
+    reference, urls = reference_for(CALL), [f"https://opptak.example/RE{n}" for n in range(3)]
+    of_an_earlier_release = Path(settings.spool_dir, f"{reference}.recorded")
+    of_an_earlier_release.write_text(json.dumps({"url": urls[0]}))
+    for url in urls[1:]:
+        await provider(client, f"{VOICE}/recorded?ref={reference}", {"RecordingUrl": url})
+    bus.answer(ReportEmergency, incident(reference))
+    bus.answer(KeepRecording, Nothing())
+    async with asyncio.timeout(10):
+        while gateway.emergencies.spool.unsettled():
+            await gateway.emergencies.drain.round()
+    sent = {each.key: each.request.recording for each in bus.of(KeepRecording)}
+    assert sorted(sent.values()) == urls
+
+
+async def test_the_reserves_are_rung_without_the_phones_that_may_go_to_voicemail(
+    client: AsyncClient,
+) -> None:
+    document = await ring(client, 3)
+    assert [phone for phone in (ADA, BIRK, RESERVE) if phone in document] == [RESERVE]

@@ -117,7 +117,7 @@ async def test_every_webhook_wants_a_signature(app: FastAPI) -> None:
         if str(context.path).startswith("/hooks/")
     ]
     proofs = {signature.signed, vonage_signature.signed}
-    assert len(hooks) == 14
+    assert len(hooks) == 15
     for hook in hooks:
         assert isinstance(hook, APIRoute)
         assert proofs & {inner.call for inner in hook.dependant.dependencies}, hook.path

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import hashlib
 import json
+from datetime import timedelta
 from typing import Any
 from urllib.parse import urlsplit
 
@@ -130,7 +131,7 @@ async def test_a_status_is_recorded(
 ) -> None:
     assert (await provider(client, path, told)).status_code == 503
     bus.answer(RecordDeliveryStatus, Nothing())
-    assert (await provider(client, path, told)).status_code == 204
+    assert (await provider(client, path, told)).status_code == 200
     expected = RecordDeliveryStatus(provider_id="u1", delivery_id="d1", **recorded)
     assert bus.of(RecordDeliveryStatus)[-1].request == expected
 
@@ -139,8 +140,8 @@ async def test_a_1_to_a_text_is_answered_by_notify(client: AsyncClient, bus: Bus
     told = {"message_uuid": "u1", "from": "4799900001", "text": "1"}
     assert (await provider(client, "/hooks/vonage/sms", told)).status_code == 503
     bus.answer(AcknowledgeByText, TextAnswer(outcome="taken", said="Takk."))
-    assert (await provider(client, "/hooks/vonage/sms", told)).status_code == 204
-    assert (await provider(client, "/hooks/vonage/sms", {**told, "text": "Hei"})).status_code == 204
+    assert (await provider(client, "/hooks/vonage/sms", told)).status_code == 200
+    assert (await provider(client, "/hooks/vonage/sms", {**told, "text": "Hei"})).status_code == 200
     asked = [call.request for call in bus.of(AcknowledgeByText)]
     assert {(each.phone, each.answer) for each in asked} == {("+4799900001", True)}
     assert [each.is_one for each in asked] == [True, True, False]
@@ -151,3 +152,39 @@ async def test_without_a_second_provider_nobody_speaks_for_it(
 ) -> None:
     gateway.settings = gateway.settings.model_copy(update={"vonage": VonageSignature()})
     assert (await provider(client, "/hooks/vonage/sms", {"text": "1"})).status_code == 403
+
+
+async def test_completed_after_an_unanswered_call_is_not_a_delivery(
+    client: AsyncClient, bus: Bus
+) -> None:
+    bus.answer(RecordDeliveryStatus, Nothing())
+    for event in (
+        {"uuid": "u1", "status": "timeout"},
+        {"uuid": "u1", "status": "completed", "duration": "0"},
+        {"uuid": "u2", "status": "completed", "duration": "12"},
+    ):
+        assert (await provider(client, address("event", delivery="d1"), event)).is_success
+    recorded = [each.request for each in bus.of(RecordDeliveryStatus)]
+    assert [(each.provider_id, each.status) for each in recorded] == [
+        ("u1", "timeout"),
+        ("u2", "completed"),
+    ]
+
+
+async def test_a_status_is_accepted_for_as_long_as_it_is_retried(
+    client: AsyncClient, bus: Bus
+) -> None:
+    bus.answer(RecordDeliveryStatus, Nothing())
+    status = {"message_uuid": "u1", "status": "delivered"}
+    for hours, expected in ((24, 200), (26, 403)):
+        answer = await provider(client, "/hooks/vonage/status", status, age=hours * 3600)
+        assert answer.status_code == expected
+
+
+async def test_a_1_that_is_retried_hours_later_takes_no_incident(
+    client: AsyncClient, bus: Bus
+) -> None:
+    sent_at = clock.now() - timedelta(hours=2)
+    sms = {"message_uuid": "u1", "from": "4799900001", "text": "1", "timestamp": str(sent_at)}
+    assert (await provider(client, "/hooks/vonage/sms", sms)).status_code == 200
+    assert bus.of(AcknowledgeByText) == []

@@ -10,6 +10,7 @@ from pathlib import Path
 import pytest
 from pydantic import ValidationError
 
+from deploy.sandbox import twiml
 from services.chassis import clock
 from services.notify.contract.events.on_call import OnCallChanged, PhonesFrom
 from services.notify.contract.types.emergencies import EmergencyReport, FoundPlace, Place, Reporter
@@ -158,30 +159,39 @@ def test_phones_are_configured_as_people_write_them(
     assert LifelineSettings().lifeline_phones == ()
 
 
+OURS = "+4759440000"
+
+
+def dialled(file: Path) -> list[list[str]]:
+    """Follow the fallback documents from `file`, and return the phones of each step."""
+    first = twiml.parse(file.read_text())[0]
+    if not isinstance(first, twiml.Dial):
+        return []
+    return [[each.number for each in first.numbers], *dialled(file.parent / first.action)]
+
+
 def test_callers_are_dialled_on_with_the_gateway_closed(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     kept = OnCallList(tmp_path, [])
     kept.update(changed(1, "+4799900001", "+4799900002"))
-    fallback = Fallback(tmp_path / "fallback", kept, "secret")
+    fallback = Fallback(tmp_path / "fallback", kept, "secret", OURS)
     fallback.write()
-    (file,) = (tmp_path / "fallback").iterdir()
-    assert file == Fallback(tmp_path / "fallback", kept, "secret").file_of("eksempel")
-    assert file != Fallback(tmp_path / "fallback", kept, "another").file_of("eksempel")
-    document = file.read_text()
-    assert document.count("<Dial") == 3
-    assert document.index("+4799900001") < document.index("+4799900002")
+    (file,) = (tmp_path / "fallback").glob("eksempel-*.xml")
+    assert file == Fallback(tmp_path / "fallback", kept, "secret", OURS).file_of("eksempel")
+    assert file != Fallback(tmp_path / "fallback", kept, "another", OURS).file_of("eksempel")
+    assert dialled(file) == [["+4799900001"], ["+4799900002"], ["+4799900001", "+4799900002"]]
     begins = clock.now() + timedelta(hours=1)
     relieved = changed(2, "+4799900001").model_copy(
         update={"shifts": [PhonesFrom(starts_at=begins, phones=("+4799900003",))]}
     )
     kept.update(relieved)
     fallback.write()
-    assert "+4799900003" not in file.read_text()
+    assert dialled(file) == [["+4799900001"]]
     monkeypatch.setenv("ENVIRONMENT", "sandbox")
     monkeypatch.setenv("CLOCK_OFFSET", "3601")
     fallback.write()
-    assert file.read_text().index("+4799900003") < file.read_text().index("+4799900001")
+    assert dialled(file)[:2] == [["+4799900003"], ["+4799900001"]]
 
 
 @pytest.mark.parametrize(

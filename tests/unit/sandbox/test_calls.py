@@ -10,7 +10,7 @@ from .outside import PERSON, PORTAL_NUMBER, Portal, Sandbox, until
 
 ALARM = """<Response>
   <Gather numDigits="1" action="/hooks/twilio/voice/ack?incident=7" timeout="30">
-    <Say language="nb-NO">Vannlekkasje i Prøvegata. Trykk 1 for å kvittere.</Say>
+    <Say language="nb-NO" voice="Polly.Liv">Vannlekkasje i Prøvegata. Trykk 1 for å kvittere.</Say>
   </Gather>
   <Say>Ingen svar.</Say>
 </Response>"""

@@ -4,6 +4,10 @@ import pytest
 from twilio.base.exceptions import TwilioRestException
 from twilio.rest import Client
 
+from deploy.sandbox.callbacks import Answer, Callbacks
+from deploy.sandbox.message import Hook
+from deploy.sandbox.metrics import Metrics
+
 from .outside import ACCOUNT, PERSON, PORTAL_NUMBER, Portal, Sandbox, until
 
 
@@ -127,15 +131,26 @@ def test_a_reply_the_portal_does_not_take_is_said_so(sandbox: Sandbox, portal: P
     assert sent.status_code == 502
 
 
-def test_a_callback_the_portal_cannot_take_is_repeated_and_then_given_up(
-    twilio: Client, portal: Portal
+@pytest.mark.parametrize(
+    ("fragment", "retries"), [("", 0), ("#rc=3&rp=ct,rt", 0), ("#rc=2&rp=ct,rt,5xx", 2)]
+)
+def test_a_callback_is_retried_after_a_5xx_only_if_its_url_asks_for_it(
+    fragment: str, retries: int
 ) -> None:
+    hook = Hook(url=f"http://localhost/status{fragment}")
+    callbacks = Callbacks("token", Metrics())
+    assert callbacks.retries(hook, Answer(503, "")) == retries
+    assert callbacks.retries(hook, Answer(204, "")) == 0
+    assert callbacks.retries(hook, Answer(503, "", "ct")) >= 1
+
+
+def test_a_retried_callback_is_signed_without_the_fragment(twilio: Client, portal: Portal) -> None:
     portal.will_answer("/status", (503, ""), (503, ""), (204, ""))
-    twilio.messages.create(
-        to=PERSON, from_=PORTAL_NUMBER, body="hei", status_callback=f"{portal.url}/status"
-    )
-    until(lambda: len(portal.told) == 4)
+    url = f"{portal.url}/status#rc=3&rp=5xx"
+    twilio.messages.create(to=PERSON, from_=PORTAL_NUMBER, body="hei", status_callback=url)
+    until(lambda: len(portal.at("/status")) == 4)
     assert set(portal.statuses("/status")) == {"sent", "delivered"}
+    assert all(each.signed for each in portal.told)
 
 
 def test_a_number_can_be_looked_up(twilio: Client) -> None:

@@ -49,6 +49,7 @@ page:
   water_off:
     'yes': The water is off.
     partly: The water is partly off.
+  press_to_answer: Call to the duty centre. Press 1 to answer.
   nobody_answers: We cannot reach the duty officer. Please call again in a moment. If lives are in danger, call 110.
   danger: 'Danger: {hazards}.'
   written: 'Written {day} at {time}, without coverage until now.'

@@ -49,6 +49,7 @@ page:
   water_off:
     'yes': Vannet er stengt.
     partly: Vannet er delvis stengt.
+  press_to_answer: Anrop til vakttelefonen. Trykk 1 for å svare.
   nobody_answers: Vi får ikke tak i vakten. Ring igjen om litt. Er det fare for liv, ring 110.
   danger: 'Fare: {hazards}.'
   written: 'Skrevet {day} kl. {time}, uten dekning til nå.'

@@ -49,6 +49,7 @@ page:
   water_off:
     'yes': Vatnet er stengt.
     partly: Vatnet er delvis stengt.
+  press_to_answer: Anrop til vakttelefonen. Trykk 1 for å svare.
   nobody_answers: Vi får ikkje tak i vakta. Ring igjen om litt. Er det fare for liv, ring 110.
   danger: 'Fare: {hazards}.'
   written: 'Skrive {day} kl. {time}, utan dekning til no.'

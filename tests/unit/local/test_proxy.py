@@ -13,14 +13,13 @@ import pytest
 from deploy.images.trial import compose
 from deploy.local.paths import ROOT
 from deploy.local.ports import assign
-from services.notify.lifeline.fallback import fallback_document
 from tests.support.waiting import until
 
 pytestmark = [
     pytest.mark.system,
     pytest.mark.skipif(not shutil.which("caddy"), reason="Debian's caddy is missing"),
 ]
-DIALS = fallback_document(["+4799900001"])
+DIALS = "<Response><Dial>+4799900001</Dial></Response>"
 
 
 @pytest.fixture

@@ -80,6 +80,10 @@ groups:
           and sum(increase(http_requests_total{status=~"5.."}[10m])) > 0.01 * sum(increase(http_requests_total[10m]))
         labels: { severity: urgent }
         annotations: { summary: More than one request in a hundred is answered with a fault of ours }
+      - alert: LoginProviderFault
+        expr: time() - max by (utility, setting) (login_provider_fault_timestamp_seconds) < 3600
+        labels: { severity: urgent }
+        annotations: { summary: Staff login fails because of the setting that the label names }
       - alert: AnswersSlow
         expr: histogram_quantile(0.95, sum by (le) (rate(http_seconds_bucket[10m]))) > 1
         for: 10m

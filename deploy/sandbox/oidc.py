@@ -1,7 +1,9 @@
 """A login provider, as a utility's own: OpenID Connect with authorization code and PKCE.
 
 Paths, parameters and errors follow OpenID Connect Core 1.0, Discovery 1.0 and RFC 6749, 7636, 9207.
-The page where one says who one is stands in for the provider's own login.
+Where the standards leave a choice, it behaves as Microsoft documents for Entra ID: a refresh token
+needs `offline_access`, and an error carries its AADSTS number in `error_codes`. A page that lists
+the people replaces the provider's login form.
 """
 
 from __future__ import annotations
@@ -9,7 +11,7 @@ from __future__ import annotations
 import secrets
 from base64 import b64decode
 from typing import Any
-from urllib.parse import parse_qs, unquote, urlencode
+from urllib.parse import parse_qs, unquote_plus, urlencode
 
 from fastapi import APIRouter, HTTPException, Request
 from fastapi.responses import HTMLResponse, JSONResponse, RedirectResponse
@@ -33,12 +35,21 @@ class ChangePerson(BaseModel):
     groups: tuple[str, ...] | None = None
     amr: tuple[str, ...] | None = None
     removed: bool | None = None
+    overage: bool | None = None
+    consented: bool | None = None
+    end_session: bool = False
+
+
+class _GrantError(Exception):
+    """The AADSTS number and description of an `invalid_grant`."""
 
 
 @router.post("/api/people")
 async def change_person(request: ChangePerson, world: TheWorld) -> dict[str, Any]:
     """For tests: what an administrator at the provider would do."""
-    changes = request.model_dump(exclude={"sub"}, exclude_none=True)
+    changes = request.model_dump(exclude={"sub", "end_session"}, exclude_none=True)
+    if request.end_session:
+        world.tokens.end_session(request.sub)
     try:
         return world.people.change(request.sub, **changes).claims()
     except KeyError:
@@ -55,6 +66,7 @@ async def discovery(request: Request) -> dict[str, Any]:
         "token_endpoint": f"{issuer}/token",
         "jwks_uri": f"{issuer}/jwks",
         "response_types_supported": ["code"],
+        "scopes_supported": ["openid", "profile", "email", "offline_access"],
         "subject_types_supported": ["public"],
         "id_token_signing_alg_values_supported": ["RS256"],
         "token_endpoint_auth_methods_supported": ["client_secret_basic"],
@@ -84,7 +96,7 @@ class Authorization:
         code_challenge: str = "",
         code_challenge_method: str = "",
     ) -> None:
-        self.asked = Asked(client_id, redirect_uri, state, nonce, code_challenge)
+        self.asked = Asked(client_id, redirect_uri, state, nonce, code_challenge, scope)
         self.sound = (
             response_type == "code"
             and "openid" in scope.split()
@@ -147,20 +159,27 @@ async def token(request: Request, world: TheWorld) -> JSONResponse:
     client = _client(request)
     right = (world.settings.oidc_client, world.settings.oidc_secret)
     if not secrets.compare_digest(":".join(client), ":".join(right)):
-        return JSONResponse({"error": "invalid_client"}, 401)
-    person, nonce = _granted(fields, world)
-    if person is None:
-        return JSONResponse({"error": "invalid_grant"}, 400)
-    issuer = _issuer(request)
-    return JSONResponse(
-        {
-            "access_token": secrets.token_urlsafe(24),
-            "token_type": "Bearer",
-            "expires_in": TOKEN_SECONDS,
-            "refresh_token": world.tokens.refresh_for(person.sub, client[0]),
-            "id_token": world.tokens.id_token(issuer, client[0], person, nonce, mode),
-        }
-    )
+        return _error("invalid_client", 7000215, "Invalid client secret.", status=401)
+    try:
+        person, asked = _granted(fields, world)
+    except _GrantError as problem:
+        return _error("invalid_grant", *problem.args)
+    nonce = asked.nonce if asked else ""
+    answer = {
+        "access_token": secrets.token_urlsafe(24),
+        "token_type": "Bearer",
+        "expires_in": TOKEN_SECONDS,
+        "id_token": world.tokens.id_token(_issuer(request), client[0], person, nonce, mode),
+    }
+    if asked is None or "offline_access" in asked.scope.split():
+        answer["refresh_token"] = world.tokens.refresh_for(person.sub, client[0])
+    return JSONResponse(answer)
+
+
+def _error(error: str, number: int, description: str, *, status: int = 400) -> JSONResponse:
+    described = f"AADSTS{number}: {description}"
+    body = {"error": error, "error_description": described, "error_codes": [number]}
+    return JSONResponse(body, status)
 
 
 def _issuer(request: Request) -> str:
@@ -176,20 +195,29 @@ def _authorization(request: Request) -> Authorization:
     return Authorization(**{k: v for k, v in request.query_params.items() if k in known})
 
 
-def _granted(fields: dict[str, str], world: World) -> tuple[Person | None, str]:
+def _granted(fields: dict[str, str], world: World) -> tuple[Person, Asked | None]:
+    """Return the person and, for a code, its authorization request. Raises _GrantError."""
+    client = world.settings.oidc_client
     if fields.get("grant_type") == "refresh_token":
-        client = world.settings.oidc_client
-        sub = world.tokens.refreshed(fields.get("refresh_token", ""), client)
-        return (world.people.find(sub) if sub else None), ""
-    issued = world.tokens.redeem(
-        fields.get("code", ""),
-        world.settings.oidc_client,
-        fields.get("redirect_uri", ""),
-        fields.get("code_verifier", ""),
-    )
-    if issued is None:
-        return None, ""
-    return world.people.find(issued.sub), issued.asked.nonce
+        sub, asked = world.tokens.refreshed(fields.get("refresh_token", ""), client), None
+        if sub is None:
+            raise _GrantError(70043, "The refresh token has expired.")
+    else:
+        issued = world.tokens.redeem(
+            fields.get("code", ""),
+            client,
+            fields.get("redirect_uri", ""),
+            fields.get("code_verifier", ""),
+        )
+        if issued is None:
+            raise _GrantError(70000, "The authorization code is not valid.")
+        sub, asked = issued.sub, issued.asked
+    person = world.people.find(sub)
+    if person is None:
+        raise _GrantError(50057, "The user account is disabled.")
+    if not person.consented:
+        raise _GrantError(65001, "Nobody has consented to the application.")
+    return person, asked
 
 
 def _client(request: Request) -> tuple[str, str]:
@@ -201,4 +229,4 @@ def _client(request: Request) -> tuple[str, str]:
         name, _, secret = b64decode(value, validate=True).decode().partition(":")
     except ValueError:
         return "", ""
-    return unquote(name), unquote(secret)
+    return unquote_plus(name), unquote_plus(secret)

@@ -22,18 +22,28 @@ class Person:
     groups: tuple[str, ...] = ()
     amr: tuple[str, ...] = ("pwd",)
     email_verified: bool = True
+    verified_claim: str = "email_verified"
+    """The claim that carries `email_verified`. Entra ID has only `xms_edov`."""
     removed: bool = False
+    overage: bool = False
+    """The person is in more groups than fit in a token."""
+    consented: bool = True
 
     def claims(self) -> dict[str, Any]:
-        """What an id token says of them."""
-        return {
+        """Return the ID token's claims. Like Entra ID and Keycloak, omit an empty group list."""
+        claims: dict[str, Any] = {
             "sub": self.sub,
             "name": self.name,
             "email": self.email,
-            "email_verified": self.email_verified,
-            "groups": list(self.groups),
+            self.verified_claim: self.email_verified,
             "amr": list(self.amr),
         }
+        if self.overage:
+            source = {"endpoint": f"https://graph.example/users/{self.sub}/getMemberObjects"}
+            claims |= {"_claim_names": {"groups": "src1"}, "_claim_sources": {"src1": source}}
+        elif self.groups:
+            claims["groups"] = list(self.groups)
+        return claims
 
 
 def load() -> dict[str, Person]:

@@ -3,6 +3,7 @@
 - sub: sub-siri
   name: Siri Saksbehandler
   email: siri@fjordby.example
+  verified_claim: xms_edov
   groups: [va-ansatt, va-saksbehandler]
   amr: [pwd, mfa]
   says: to trinn hos tilbyderen

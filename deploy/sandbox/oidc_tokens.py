@@ -30,6 +30,7 @@ class Asked:
     state: str
     nonce: str
     challenge: str
+    scope: str
 
 
 @dataclass(frozen=True)
@@ -83,9 +84,13 @@ class Tokens:
         return token
 
     def refreshed(self, token: str, client_id: str) -> str | None:
-        """Whose it is; it is used up."""
-        sub, owner = self._refresh.pop(token, ("", ""))
+        """Return the token's subject. It stays valid after use, as at Entra ID and Keycloak."""
+        sub, owner = self._refresh.get(token, ("", ""))
         return sub if sub and owner == client_id else None
+
+    def end_session(self, sub: str) -> None:
+        """Invalidate the person's refresh tokens."""
+        self._refresh = {token: of for token, of in self._refresh.items() if of[0] != sub}
 
     def id_token(
         self, issuer: str, client_id: str, person: Person, nonce: str, wrong: Mode | None

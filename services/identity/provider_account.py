@@ -2,11 +2,12 @@
 
 from __future__ import annotations
 
+from contextlib import suppress
 from typing import Literal
 
 from services.chassis.db.work import Work
 from services.chassis.messages import Message
-from services.identity.account import Account, end_session
+from services.identity.account import Account, EndReason, end_session
 from services.identity.contract.errors import NoLoginProvider, ProviderDenied
 from services.identity.contract.events.sessions import ProviderAccessEnded, ProviderVouched
 from services.identity.contract.types.enums import StaffRole
@@ -14,7 +15,7 @@ from services.identity.domain.login_provider import LoginProvider
 from services.identity.model import Person, ProviderAccount
 from services.identity.settings import identity_settings
 from services.identity.store import at_rest, calendars, login_sessions, people, provider_logins
-from services.identity.store.login_provider import Vouched
+from services.identity.store.login_provider import Recheck, Renewed, Vouched, report_fault
 
 LONGEST_NAME = 120
 
@@ -52,7 +53,7 @@ def let_in(
     )
     link = _read_claims(work, provider, vouched, account)
     if account is None:
-        email = provider.email_of(vouched.claims)
+        email = _read_email(provider, vouched)
         owner = people.find_by_email(work.session, email)
         if owner is not None:
             _ensure_active(owner)
@@ -78,23 +79,27 @@ def link_account(work: Work, person: Person, link: ProviderLink) -> None:
     work.emit(vouched, utility=link.utility)
 
 
-def recheck(
-    work: Work, provider: LoginProvider, vouched: Vouched, account: ProviderAccount
-) -> None:
-    """What the claims say now, between logins. Raises ProviderDenied."""
-    link = _read_claims(work, provider, vouched, account)
-    person = people.lock(work.session, account.person_id)
-    _ensure_active(person)
-    _update(work, person, link)
+def apply_recheck(work: Work, account: ProviderAccount, result: Recheck) -> None:
+    """Apply the provider's response to a refresh. Only a stated removal removes the position."""
+    if result == "removed":
+        let_out(work, account, "gone")
+    elif isinstance(result, Renewed):
+        owner = token_owner(account.issuer, account.subject)
+        account.sealed_token = at_rest.encrypt(owner, result.refresh_token)
+    elif isinstance(result, Vouched) and result.claims["sub"] == account.subject:
+        with suppress(ProviderDenied):  # the sessions have been ended
+            link = _read_claims(work, get_provider(account.utility), result, account)
+            person = people.lock(work.session, account.person_id)
+            _ensure_active(person)
+            _update(work, person, link)
+    else:
+        _end_sessions(work, account, "expired")
 
 
 def let_out(work: Work, account: ProviderAccount, why: Literal["no_role", "gone"]) -> None:
-    """The post is taken away; its sessions, invitations and calendar end, at once."""
-    account.sealed_token, account.checked_at = "", work.now
+    """Remove the staff position, with its sessions, invitations and calendar addresses."""
     people.leave_post(work.session, account.person_id, account.utility)
-    for session in login_sessions.of_person(work.session, account.person_id, work.now):
-        if session.portal == "operator" and session.utility == account.utility:
-            end_session(work, session, "locked")
+    _end_sessions(work, account, "locked")
     calendars.end_at(work.session, account.person_id, account.utility, firm_id="")
     leaver = Account(work, people.get(work.session, account.person_id))
     leaver.withdraw_invitations(account.utility)
@@ -108,10 +113,50 @@ def token_owner(issuer: str, subject: str) -> str:
     return f"provider:{issuer}:{subject}"
 
 
+def _end_sessions(work: Work, account: ProviderAccount, why: EndReason) -> None:
+    """Require a new login. The position is untouched, so a duty officer is still called."""
+    account.sealed_token, account.checked_at = "", work.now
+    for session in login_sessions.of_person(work.session, account.person_id, work.now):
+        if session.portal == "operator" and session.utility == account.utility:
+            end_session(work, session, why)
+
+
+def _read_email(provider: LoginProvider, vouched: Vouched) -> str:
+    """Return the verified address. Raises ProviderDenied, with an alarm if a claim is absent."""
+    try:
+        return provider.email_of(vouched.claims)
+    except ProviderDenied:
+        if vouched.claims.get("email_verified", vouched.claims.get("xms_edov")) is None:
+            problem = "the claims have no verified e-mail address"
+            report_fault(provider.utility, "OIDC_PROVIDERS.verified_email", problem)
+        raise
+
+
+def _ensure_roles_listed(
+    work: Work, provider: LoginProvider, vouched: Vouched, account: ProviderAccount | None
+) -> None:
+    """Deny access, but retain the position, when the claims do not list the roles."""
+    if provider.lists_roles(vouched.claims):
+        return
+    overage = provider.has_overage(vouched.claims)
+    is_staff = account is not None and any(
+        post.utility == account.utility for post in people.posts_of(work.session, account.person_id)
+    )
+    # Any employee without a role may try to log in, and that is no fault.
+    if overage or is_staff:
+        problem = "groups overage" if overage else "the claim is missing"
+        person = account.person_id if account else "a new user"
+        report_fault(provider.utility, "OIDC_PROVIDERS.roles_claim", f"{problem} for {person}")
+    if account is not None:
+        _end_sessions(work, account, "expired")
+    raise ProviderDenied
+
+
 def _read_claims(
     work: Work, provider: LoginProvider, vouched: Vouched, account: ProviderAccount | None
 ) -> ProviderLink:
     subject = str(vouched.claims["sub"])
+    _ensure_roles_listed(work, provider, vouched, account)
     try:
         roles = provider.roles_of(vouched.claims)
     except ProviderDenied:

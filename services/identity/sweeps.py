@@ -14,7 +14,6 @@ from services.identity import practice
 from services.identity.account import Account, end_session
 from services.identity.contract.errors import (
     NoLoginProvider,
-    ProviderDenied,
     ProviderUnavailable,
     TooManySends,
 )
@@ -29,10 +28,10 @@ from services.identity.domain.login_provider import CHECKED_EVERY
 from services.identity.domain.practice import ERASED_AFTER, last_night
 from services.identity.domain.qualifications import reminder_due
 from services.identity.firm_record import FirmRecord, apply_registry_answer
-from services.identity.model import Person, ProviderAccount, ResetRequest
+from services.identity.model import Person, ResetRequest
 from services.identity.places import may_use_portal
-from services.identity.provider_account import get_provider, let_out, recheck, token_owner
-from services.identity.settings import usual_inactivity
+from services.identity.provider_account import apply_recheck, get_provider, token_owner
+from services.identity.settings import identity_settings, usual_inactivity
 from services.identity.store import (
     addresses,
     api_keys,
@@ -110,41 +109,38 @@ def expire_sessions(work: Work) -> int:
 
 
 def recheck_provider_accounts() -> int:
-    """While staff are logged in, ask their utility's own login whether they are still there.
+    """Recheck one logged-in staff member at the login provider, outside any transaction.
 
-    One of them, asked outside any transaction; with the provider away nothing changes.
+    An outage or a fault of our client changes nothing. Returns the number of accounts checked.
     """
     with begin(SYSTEM) as work:
         account = provider_logins.next_due(work.session, work.now - CHECKED_EVERY, work.now)
         if account is None:
             return 0
         account.checked_at = work.now
-        key = (account.issuer, account.subject, account.utility)
-        token = at_rest.decrypt(token_owner(*key[:2]), account.sealed_token)
+        issuer, subject, utility = account.issuer, account.subject, account.utility
+        sealed = account.sealed_token
     try:
-        vouched = login_provider.ask_again(get_provider(key[2]), token)
+        result = _refresh(issuer, utility, at_rest.decrypt(token_owner(issuer, subject), sealed))
     except ProviderUnavailable:
-        log.warning("provider_not_rechecked", utility=key[2])
+        log.warning("provider_not_rechecked", utility=utility)
         return 0
-    except (ProviderDenied, NoLoginProvider):
-        vouched = None
-    _apply_recheck(key, vouched)
+    with begin(SYSTEM) as work:
+        account = provider_logins.lock_account(work.session, issuer, subject, utility)
+        if account is not None and account.sealed_token == sealed:  # else a newer login decides
+            apply_recheck(work, account, result)
     return 1
 
 
-def _apply_recheck(key: tuple[str, str, str], vouched: login_provider.Vouched | None) -> None:
-    _issuer, subject, utility = key
-    with begin(SYSTEM) as work:
-        account = work.session.get(ProviderAccount, key, with_for_update=True)
-        if account is None:
-            return
-        if vouched is None or vouched.claims["sub"] != subject:
-            let_out(work, account, "gone")
-            return
-        try:
-            recheck(work, get_provider(utility), vouched, account)
-        except ProviderDenied:
-            log.info("provider_access_ended", utility=utility)
+def _refresh(issuer: str, utility: str, token: str) -> login_provider.Recheck:
+    """A token counts as expired when its issuer is no longer configured."""
+    try:
+        provider = get_provider(utility)
+    except NoLoginProvider:
+        if any(each.utility == utility for each in identity_settings().oidc_providers):
+            login_provider.report_fault(utility, "OIDC_CLIENT_SECRETS", "no secret is set")
+        return "expired"
+    return login_provider.ask_again(provider, token) if provider.issuer == issuer else "expired"
 
 
 def look_up_waiting() -> int:

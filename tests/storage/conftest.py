@@ -57,6 +57,15 @@ class Databases:
         with self._owners[service].begin() as connection:
             connection.execute(text(_EMPTY))
 
+    def enter(self, service: str, monkeypatch: pytest.MonkeyPatch) -> str:
+        """Switch this process to the service's settings and emptied database; return its URL."""
+        url = self.url(service)
+        for name, value in {**self.environment(service), "DATABASE_URL": url}.items():
+            monkeypatch.setenv(name, value)
+        self.empty(service)
+        forget_settings(url)
+        return url
+
     def environment(self, service: str) -> dict[str, str]:
         """What the service's own process is given, less where it runs."""
         every = json.loads(Path(self._bed.environment_file).read_text())
@@ -91,11 +100,6 @@ def database(
     request: pytest.FixtureRequest, databases: Databases, monkeypatch: pytest.MonkeyPatch
 ) -> Iterator[str]:
     """The service's empty database, and its settings in the environment."""
-    service = Path(request.path).relative_to(HERE).parts[0]
-    url = databases.url(service)
-    for name, value in {**databases.environment(service), "DATABASE_URL": url}.items():
-        monkeypatch.setenv(name, value)
-    databases.empty(service)
-    forget_settings(url)
+    url = databases.enter(Path(request.path).relative_to(HERE).parts[0], monkeypatch)
     yield url
     forget_settings(url)

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 from datetime import timedelta
-from typing import Any
+from typing import Any, Literal
 
 from pydantic import BaseModel, ConfigDict, field_validator
 
@@ -15,6 +15,8 @@ ATTEMPT = timedelta(minutes=10)
 """From being sent to the provider until one is back."""
 CHECKED_EVERY = timedelta(minutes=5)
 """While a session lives, the provider is asked again whether the person is still there."""
+OFFLINE = "offline_access"
+"""The scope that requests a refresh token (OpenID Connect Core, 11)."""
 
 
 class LoginProvider(BaseModel):
@@ -30,8 +32,14 @@ class LoginProvider(BaseModel):
     """Issuer URL (HTTPS), which serves `/.well-known/openid-configuration`."""
     client_id: str
     """The portal's client id at the provider."""
-    scopes: str = "openid profile email"
-    """Space-separated scopes to request."""
+    scopes: str = "openid profile email offline_access"
+    """Space-separated scopes to request. `offline_access` is left out if the provider does not
+    offer it.
+    """
+    prompt: Literal["", "consent", "login", "select_account"] = ""
+    """The `prompt` parameter of a login. Some providers issue a refresh token only with `consent`.
+    Do not use `consent` with Entra ID.
+    """
     roles_claim: str = "roles"
     """Name of the claim that lists the user's groups or roles."""
     roles: dict[str, tuple[StaffRole, ...]] = {}
@@ -43,7 +51,7 @@ class LoginProvider(BaseModel):
     trusted_acr: frozenset[str] = frozenset()
     """`acr` values that replace the portal's own second factor."""
     verified_email: bool = True
-    """If false, e-mail addresses are accepted without the `email_verified` claim."""
+    """If false, e-mail addresses are accepted without `email_verified` or `xms_edov`."""
 
     @field_validator("issuer")
     @classmethod
@@ -51,6 +59,24 @@ class LoginProvider(BaseModel):
         if not issuer.startswith(("https://", "http://127.0.0.1:")):
             raise ValueError("an issuer is reached over TLS")
         return issuer.rstrip("/")
+
+    def scopes_at(self, description: Mapping[str, Any]) -> list[str]:
+        """Return the scopes to request from a provider with that discovery document."""
+        offered = description.get("scopes_supported") or [OFFLINE]
+        return [scope for scope in self.scopes.split() if scope != OFFLINE or OFFLINE in offered]
+
+    def lists_roles(self, claims: Mapping[str, Any]) -> bool:
+        """Return whether the roles claim is readable.
+
+        An absent claim proves nothing: providers omit it for a user without roles, but also when
+        a mapper or scope is missing, and Entra ID does so above 200 groups.
+        """
+        return isinstance(claims.get(self.roles_claim), list)
+
+    def has_overage(self, claims: Mapping[str, Any]) -> bool:
+        """Return whether the provider replaced the roles claim with a link, as too long."""
+        names = claims.get("_claim_names")
+        return isinstance(names, dict) and self.roles_claim in names
 
     def roles_of(self, claims: Mapping[str, Any]) -> list[StaffRole]:
         """The roles the claims give, sorted. Raises ProviderDenied when they give none."""
@@ -64,9 +90,11 @@ class LoginProvider(BaseModel):
         return sorted(roles)
 
     def email_of(self, claims: Mapping[str, Any]) -> str:
-        """An address that is theirs. Raises ProviderDenied: an address decides who somebody is."""
+        """Return the verified e-mail address. Raises ProviderDenied when there is none."""
         email = claims.get("email")
-        proven = claims.get("email_verified") is True or not self.verified_email
+        # Entra ID has no `email_verified`; its `xms_edov` says that the domain's owner is verified.
+        verified = claims.get("email_verified", claims.get("xms_edov"))
+        proven = verified is True or not self.verified_email
         if not isinstance(email, str) or "@" not in email or not proven:
             raise ProviderDenied
         return email

@@ -52,7 +52,7 @@ def complete_provider_login(request: CompleteProviderLogin, work: Work) -> BackF
     sent = provider_logins.finish(work.session, request.attempt, work.now)
     provider = get_provider(sent.utility)
     proofs = Proofs.of(request.attempt)
-    from_there = request.issuer in ("", provider.issuer)
+    from_there = request.issuer.rstrip("/") in ("", provider.issuer)
     if not (same(request.state, proofs.state) and from_there and request.code):
         raise ProviderDenied
     vouched = login_provider.redeem(provider, request.code, proofs)

@@ -1,4 +1,4 @@
-"""A utility's own login (OpenID Connect): asked briefly, believed only after every check.
+"""The OpenID Connect client for staff login: authorization, code exchange and refresh.
 
 Checks follow OpenID Connect Core 3.1.3.7 and RFC 9700: signature by the key of the provider's own
 set that `kid` names; issuer, audience, authorized party, nonce, times and `at_hash`.
@@ -10,24 +10,23 @@ import base64
 import hashlib
 import threading
 from collections.abc import Iterator
-from contextlib import contextmanager
+from contextlib import contextmanager, suppress
 from dataclasses import dataclass, field
-from typing import Any
+from typing import Any, Literal
 from urllib.parse import urlencode
 
 import jwt
-import requests
+from prometheus_client import Gauge
 
 from services.chassis import clock
 from services.chassis.logging import logger
 from services.identity.contract.errors import ProviderDenied, ProviderUnavailable
-from services.identity.domain.login_provider import LoginProvider
-from services.identity.settings import identity_settings
+from services.identity.domain.login_provider import OFFLINE, LoginProvider
+from services.identity.domain.provider_errors import Cause, TokenError
+from services.identity.store import provider_endpoints
 from services.identity.store.provider_logins import Proofs
 
 log = logger(__name__)
-TIMEOUT = (1.0, 2.0)
-"""Seconds to connect, and between two bytes: a slow provider must not hold our workers."""
 AT_ONCE = 3
 PAUSE_SECONDS = 10.0
 """After a failure the provider is left alone, and so are its keys after an unknown one."""
@@ -36,18 +35,44 @@ ALGORITHMS = ["RS256", "PS256", "ES256"]
 SKEW_SECONDS = 30
 OLDEST_SECONDS = 600
 """An id token is made at the moment it is fetched."""
-ABOUT_THE_PERSON = ("invalid_grant", "access_denied")
-"""Errors of RFC 6749 that say something of who came; others are about the provider or about us."""
-_PATH = "/logg-inn/tilbyder/svar"
+FAULT = Gauge(
+    "login_provider_fault_timestamp_seconds",
+    "When a login or recheck last failed because of a setting",
+    ["utility", "setting"],
+)
+Setting = Literal[
+    "OIDC_CLIENT_SECRETS",
+    "OIDC_PROVIDERS.client_id",
+    "OIDC_PROVIDERS.issuer",
+    "OIDC_PROVIDERS.roles_claim",
+    "OIDC_PROVIDERS.scopes",
+    "OIDC_PROVIDERS.verified_email",
+]
+_SETTING_OF: dict[Cause, Setting] = {
+    "secret": "OIDC_CLIENT_SECRETS",
+    "client": "OIDC_PROVIDERS.client_id",
+    "scopes": "OIDC_PROVIDERS.scopes",
+    "consent": "OIDC_PROVIDERS.scopes",
+}
 _seats = threading.BoundedSemaphore(AT_ONCE)
 
 
 @dataclass(frozen=True)
 class Vouched:
-    """What a provider says of somebody, proven, and what to ask again with."""
+    """A person's verified claims, and the refresh token if one was issued."""
 
     claims: dict[str, Any]
     refresh_token: str
+
+
+@dataclass(frozen=True)
+class Renewed:
+    """The provider renewed the grant but sent no valid ID token, so the roles are unknown."""
+
+    refresh_token: str
+
+
+Recheck = Vouched | Renewed | Literal["expired", "removed"]
 
 
 @dataclass
@@ -64,134 +89,158 @@ class _Known:
 _known: dict[str, _Known] = {}
 
 
-class _ProviderError(Exception):
-    """The token endpoint's error code (RFC 6749, 5.2)."""
+def report_fault(utility: str, setting: Setting, problem: str) -> None:
+    """Log a fault in our configuration and raise the alarm `LoginProviderFault`."""
+    log.error("login_provider_fault", utility=utility, setting=setting, problem=problem)
+    FAULT.labels(utility, setting).set(clock.now().timestamp())
 
 
 def address(provider: LoginProvider, proofs: Proofs) -> str:
     """Return the authorization URL, with PKCE. Raises ProviderUnavailable."""
     with _asking(provider):
-        endpoint = str(_description(provider)["authorization_endpoint"])
+        description = _description(provider)
+    endpoint = str(description["authorization_endpoint"])
     query = {
         "response_type": "code",
         "client_id": provider.client_id,
-        "redirect_uri": _redirect_uri(),
-        "scope": provider.scopes,
+        "redirect_uri": provider_endpoints.redirect_uri(),
+        "scope": " ".join(provider.scopes_at(description)),
         "state": proofs.state,
         "nonce": proofs.nonce,
         "code_challenge": _base64url(hashlib.sha256(proofs.verifier.encode()).digest()),
         "code_challenge_method": "S256",
+        **({"prompt": provider.prompt} if provider.prompt else {}),
     }
     return f"{endpoint}{'&' if '?' in endpoint else '?'}{urlencode(query)}"
 
 
 def redeem(provider: LoginProvider, code: str, proofs: Proofs) -> Vouched:
     """Exchange an authorization code. Raises ProviderDenied, ProviderUnavailable."""
-    with _asking(provider):
-        answer = _request_tokens(
-            provider,
-            grant_type="authorization_code",
-            code=code,
-            code_verifier=proofs.verifier,
-            redirect_uri=_redirect_uri(),
-        )
-        return _vouched(provider, answer, proofs.nonce)
+    try:
+        with _asking(provider):
+            description = _description(provider)
+            answer = provider_endpoints.request_tokens(
+                provider,
+                description,
+                grant_type="authorization_code",
+                code=code,
+                code_verifier=proofs.verifier,
+                redirect_uri=provider_endpoints.redirect_uri(),
+            )
+            vouched = _vouched(provider, answer, proofs.nonce)
+    except TokenError:
+        raise ProviderDenied from None
+    if not vouched.refresh_token and OFFLINE in provider.scopes_at(description):
+        report_fault(provider.utility, "OIDC_PROVIDERS.scopes", "no refresh token was issued")
+    return vouched
 
 
-def ask_again(provider: LoginProvider, refresh_token: str) -> Vouched:
-    """Fetch the person's current claims. Raises ProviderDenied, ProviderUnavailable."""
-    with _asking(provider):
-        answer = _request_tokens(
-            provider, grant_type="refresh_token", refresh_token=refresh_token, scope=provider.scopes
-        )
-        return _vouched(provider, {"refresh_token": refresh_token, **answer}, "")
+def ask_again(provider: LoginProvider, refresh_token: str) -> Recheck:
+    """Redeem a refresh token for the person's current claims. Raises ProviderUnavailable."""
+    try:
+        with _asking(provider):
+            # Without `scope` the grant's own scopes apply, even if the setting has changed since.
+            answer = provider_endpoints.request_tokens(
+                provider,
+                _description(provider),
+                grant_type="refresh_token",
+                refresh_token=refresh_token,
+            )
+    except TokenError as problem:
+        return "removed" if problem.cause == "removed" else "expired"
+    # The old token may be spent now, so the new one is returned whatever fails next.
+    refresh_token = str(answer.get("refresh_token") or refresh_token)
+    if "id_token" in answer:  # optional here: OpenID Connect Core, 12.2
+        with suppress(ProviderDenied, ProviderUnavailable), _asking(provider):
+            return _vouched(provider, answer | {"refresh_token": refresh_token}, "")
+    return Renewed(refresh_token)
 
 
 def forget() -> None:
-    """Ask every provider for its description and keys anew."""
+    """Clear the cached discovery documents and keys, and the reported faults."""
     _known.clear()
+    FAULT.clear()
 
 
 @contextmanager
 def _asking(provider: LoginProvider) -> Iterator[None]:
-    """A seat, unless the provider just failed; its failures in our own words."""
+    """Limit concurrent requests, and pause them after an outage.
+
+    An outage or a fault of our client becomes ProviderUnavailable. A TokenError that concerns one
+    person passes through.
+    """
     known = _known.setdefault(provider.issuer, _Known())
+    unavailable = ProviderUnavailable(retry_after=int(PAUSE_SECONDS))
     if clock.monotonic() < known.paused_until or not _seats.acquire(blocking=False):
-        raise ProviderUnavailable(retry_after=int(PAUSE_SECONDS))
+        raise unavailable
     try:
         yield
-    except _ProviderError as problem:
+    except TokenError as problem:
         log.warning("provider_refused", error=str(problem))
-        if str(problem) not in ABOUT_THE_PERSON:
+        if problem.cause in _SETTING_OF:
+            report_fault(provider.utility, _SETTING_OF[problem.cause], str(problem))
+        if problem.cause in ("expired", "removed", "consent"):
+            raise
+        if problem.cause == "outage":
             known.paused_until = clock.monotonic() + PAUSE_SECONDS
-            raise ProviderUnavailable(retry_after=int(PAUSE_SECONDS)) from None
-        raise ProviderDenied from None
-    except (requests.RequestException, ValueError, KeyError, TypeError) as problem:
+        raise unavailable from None
+    except provider_endpoints.FAILURES as problem:
+        if isinstance(problem, provider_endpoints.WrongIssuerError):
+            report_fault(provider.utility, "OIDC_PROVIDERS.issuer", str(problem))
         known.paused_until = clock.monotonic() + PAUSE_SECONDS
         log.warning("provider_unavailable", problem=type(problem).__name__)
-        raise ProviderUnavailable(retry_after=int(PAUSE_SECONDS)) from None
+        raise unavailable from None
     finally:
         _seats.release()
-
-
-def _redirect_uri() -> str:
-    return identity_settings().operator_url.rstrip("/") + _PATH
 
 
 def _base64url(content: bytes) -> str:
     return base64.urlsafe_b64encode(content).rstrip(b"=").decode()
 
 
-def _request_tokens(provider: LoginProvider, **grant: str) -> dict[str, Any]:
-    """Call the token endpoint with `client_secret_basic`."""
-    secret = identity_settings().oidc_client_secrets[provider.utility]
-    response = requests.post(
-        _description(provider)["token_endpoint"],
-        data=grant,
-        auth=(provider.client_id, secret.get_secret_value()),
-        headers={"Accept": "application/json"},
-        timeout=TIMEOUT,
-        allow_redirects=False,
-    )
-    if response.status_code >= requests.codes.internal_server_error:
-        response.raise_for_status()
-    answer = dict(response.json())
-    if "error" in answer:
-        raise _ProviderError(answer["error"])
-    return answer
-
-
 def _description(provider: LoginProvider) -> dict[str, Any]:
-    """Discovery 1.0; its endpoints are reached as safely as the issuer itself."""
     known = _known[provider.issuer]
     if clock.monotonic() - known.described_at > DESCRIPTION_SECONDS:
-        found = _get(f"{provider.issuer}/.well-known/openid-configuration")
-        scheme = provider.issuer.partition("://")[0] + "://"
-        endpoints = [found["authorization_endpoint"], found["token_endpoint"], found["jwks_uri"]]
-        if found["issuer"] != provider.issuer or not all(
-            str(endpoint).startswith(scheme) for endpoint in endpoints
-        ):
-            raise ValueError("the description is another provider's")
-        known.description, known.described_at = found, clock.monotonic()
+        known.description = provider_endpoints.discover(provider)
+        known.described_at = clock.monotonic()
     return known.description
 
 
-def _get(url: str) -> dict[str, Any]:
-    response = requests.get(url, timeout=TIMEOUT, allow_redirects=False)
-    response.raise_for_status()
-    if response.status_code != requests.codes.ok:
-        raise ValueError("not an answer")
-    found: dict[str, Any] = response.json()
-    return found
-
-
 def _vouched(provider: LoginProvider, answer: dict[str, Any], nonce: str) -> Vouched:
+    access_token = answer.get("access_token")
     try:
-        claims = _believed(provider, str(answer["id_token"]), nonce, answer.get("access_token"))
+        claims = _believed(provider, str(answer["id_token"]), nonce, access_token)
     except (jwt.PyJWTError, ProviderDenied) as problem:
         log.warning("id_token_refused", reason=type(problem).__name__)
+        report_fault(provider.utility, "OIDC_PROVIDERS.issuer", "the ID token failed verification")
         raise ProviderDenied from None
+    claims |= _from_userinfo(provider, claims, access_token)
     return Vouched(claims, str(answer.get("refresh_token") or ""))
+
+
+def _from_userinfo(
+    provider: LoginProvider, claims: dict[str, Any], access_token: str | None
+) -> dict[str, Any]:
+    """Return the profile claims that the ID token lacks.
+
+    In the code flow a provider may serve them from UserInfo alone (OpenID Connect Core, 5.4). If
+    that request fails they stay absent, which denies access but removes no role.
+    """
+    description = _known[provider.issuer].description
+    lacking = {"email", provider.roles_claim} - claims.keys()
+    if not (lacking and access_token and "userinfo_endpoint" in description):
+        return {}
+    try:
+        found = provider_endpoints.userinfo(description, access_token)
+    except provider_endpoints.FAILURES as problem:
+        log.warning("userinfo_unavailable", problem=type(problem).__name__)
+        return {}
+    if found.get("sub") != claims["sub"]:
+        return {}
+    taken = {name: found[name] for name in (*lacking, "name") if name in found}
+    if "email" in taken:  # an address and its verification must come from the same source
+        taken["email_verified"] = found.get("email_verified")
+    return taken
 
 
 def _believed(
@@ -208,7 +257,8 @@ def _believed(
         jwt.PyJWK(key, algorithm),
         algorithms=ALGORITHMS,
         audience=provider.client_id,
-        issuer=provider.issuer,
+        # The setting has no trailing slash, but the provider's own spelling may have one.
+        issuer=_known[provider.issuer].description.get("issuer", provider.issuer),
         options={
             "require": ["iss", "aud", "sub", "iat", "exp"],
             "verify_exp": False,  # `_is_fresh` uses our own clock
@@ -253,8 +303,7 @@ def _key_for(provider: LoginProvider, kid: str) -> dict[str, Any]:
     known = _known[provider.issuer]
     if kid not in known.keys and clock.monotonic() - known.keys_at > PAUSE_SECONDS:
         known.keys_at = clock.monotonic()
-        found = map(dict, _get(_description(provider)["jwks_uri"])["keys"])
-        known.keys = {str(key.get("kid")): key for key in found if key.get("use", "sig") == "sig"}
+        known.keys = provider_endpoints.signing_keys(_description(provider))
     if kid not in known.keys:
         raise ProviderDenied
     return known.keys[kid]

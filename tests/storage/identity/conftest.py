@@ -93,6 +93,8 @@ def provider(desk: Desk, outside: Sandbox, monkeypatch: pytest.MonkeyPatch) -> I
         email="siri@fjordby.example",
         groups=["va-ansatt", "va-saksbehandler"],
         removed=False,
+        overage=False,
+        consented=True,
     )
     yield made
     login_provider.forget()

@@ -2,19 +2,27 @@
 
 from __future__ import annotations
 
+import json
 from dataclasses import dataclass
+from datetime import timedelta
 from urllib.parse import parse_qs, urlsplit
 
 import httpx
+from prometheus_client import REGISTRY
 
+from services.chassis import clock
 from services.chassis.messages import Refusal
+from services.identity import sweeps
+from services.identity.contract.errors import SessionEnded
 from services.identity.contract.operations.login import CompleteFactor
 from services.identity.contract.operations.login_provider import (
     BeginProviderLogin,
     CompleteProviderLogin,
 )
+from services.identity.contract.operations.sessions import CheckSession
 from services.identity.contract.types.login import OpenedSession
 from services.identity.contract.types.login_provider import BackFromProvider, SentToProvider
+from services.identity.settings import identity_settings
 from tests.storage.identity.desk import BERGEN, Desk
 from tests.unit.sandbox.outside import Sandbox
 
@@ -83,3 +91,48 @@ class Provider:
     def change(self, sub: str, **changes: object) -> None:
         """An administrator at the provider does something."""
         self.sandbox.http.post("/api/people", json={"sub": sub, **changes}).raise_for_status()
+
+
+def set_secret(desk: Desk, secret: str | None) -> None:
+    """Configure another client secret, or none."""
+    secrets = {} if secret is None else {BERGEN: secret}
+    desk.monkeypatch.setenv("OIDC_CLIENT_SECRETS", json.dumps(secrets))
+    identity_settings.cache_clear()
+
+
+def configure(desk: Desk, **changes: object) -> None:
+    """Change keys of the configured provider."""
+    configured = identity_settings().oidc_providers[0].model_dump(mode="json") | changes
+    desk.monkeypatch.setenv("OIDC_PROVIDERS", json.dumps([configured]))
+    identity_settings.cache_clear()
+
+
+def recheck(desk: Desk) -> None:
+    """Run the periodic check now. The clock is not moved, because the provider's is not."""
+    desk.monkeypatch.setattr(sweeps, "CHECKED_EVERY", timedelta(0))
+    sweeps.recheck_provider_accounts()
+
+
+def is_open(desk: Desk, opened: OpenedSession) -> bool:
+    """Return whether the operator session is still valid."""
+    try:
+        desk.ask(CheckSession(secret=opened.secret, portal="operator"))
+    except SessionEnded:
+        return False
+    return True
+
+
+def published_roles(desk: Desk) -> list[str]:
+    """Return the staff roles that identity last published to the other services."""
+    return list(desk.told("person_changed")[-1]["staff_roles"])
+
+
+def faults() -> set[str]:
+    """Return the settings for which the alarm `LoginProviderFault` would fire now."""
+    return {
+        sample.labels["setting"]
+        for metric in REGISTRY.collect()
+        if metric.name == "login_provider_fault_timestamp_seconds"
+        for sample in metric.samples
+        if sample.labels["utility"] == BERGEN and clock.now().timestamp() - sample.value < 3600
+    }

@@ -122,7 +122,7 @@ def test_who_is_let_out_and_comes_back_has_no_calendar_address(
     made = desk.ask(MakeCalendarAddress(), desk.actor(provider.opened(SIRI), "operator"))
     fetch = CheckCalendarAddress(secret=made.secret, portal="operator")
     desk.ask(fetch)
-    provider.change(SIRI, groups=[])
+    provider.change(SIRI, groups=["skole"])
     with pytest.raises(ProviderDenied):
         provider.log_in(SIRI)
     provider.change(SIRI, groups=["va-ansatt", "va-vakt"])

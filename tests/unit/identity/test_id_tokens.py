@@ -10,10 +10,12 @@ from jwt.algorithms import ECAlgorithm
 from services.chassis import clock
 from services.identity.contract.errors import ProviderDenied
 from services.identity.domain.login_provider import LoginProvider
-from services.identity.store import login_provider
+from services.identity.store import login_provider, provider_endpoints
 
 KEY = ec.generate_private_key(ec.SECP256R1())
-PROVIDER = LoginProvider.model_construct(issuer="https://login.example", client_id="portal")
+PROVIDER = LoginProvider.model_construct(
+    utility="fjordby", issuer="https://login.example", client_id="portal"
+)
 ACCESS_TOKEN, ITS_HASH = "jHkWEdUXMU1BwAsC4vtUsZwnNvTIxEl0z9K3vx5KF0Y", "77QmUPtjPfzWtF2AnpK9RQ"
 """The example in appendix A.3 of the specification."""
 
@@ -72,3 +74,37 @@ def test_accepted(changes: dict[str, object]) -> None:
 def test_refused(changes: dict[str, object]) -> None:
     with pytest.raises(ProviderDenied):
         verified(changes)
+
+
+def test_an_issuer_may_end_with_a_slash() -> None:
+    login_provider._known[PROVIDER.issuer].description = {"issuer": f"{PROVIDER.issuer}/"}
+    assert verified({"iss": f"{PROVIDER.issuer}/"})["sub"] == "kari"
+    with pytest.raises(ProviderDenied):
+        verified({})
+
+
+@pytest.mark.parametrize(
+    ("in_token", "in_userinfo", "added"),
+    [
+        ({}, {"roles": ["vakt"], "amr": ["mfa"]}, {"roles": ["vakt"]}),
+        ({}, {"sub": "another", "roles": ["vakt"]}, {}),
+        ({"roles": []}, {"roles": ["vakt"]}, {}),
+        ({"email": "a@vann.example"}, {"email": "b@vann.example", "email_verified": True}, {}),
+        (
+            {"email_verified": True},
+            {"email": "b@vann.example"},
+            {"email": "b@vann.example", "email_verified": None},
+        ),
+    ],
+)
+def test_userinfo_adds_only_the_profile_claims_that_the_token_lacks(
+    in_token: dict[str, object],
+    in_userinfo: dict[str, object],
+    added: dict[str, object],
+    monkeypatch: pytest.MonkeyPatch,
+) -> None:
+    login_provider._known[PROVIDER.issuer].description = {"userinfo_endpoint": "unused"}
+    monkeypatch.setattr(provider_endpoints, "userinfo", lambda *_: {"sub": "kari"} | in_userinfo)
+    claims = verified(in_token)
+    profile = {name: claims[name] for name in claims.keys() - {"iss", "aud", "sub", "iat", "exp"}}
+    assert profile == in_token | added

@@ -9,6 +9,7 @@ from pydantic import ValidationError
 
 from services.identity.contract.errors import ProviderDenied
 from services.identity.domain.login_provider import LoginProvider
+from services.identity.domain.provider_errors import TokenError
 
 GIVEN: dict[str, Any] = {
     "utility": "fjordby",
@@ -73,6 +74,8 @@ def test_a_second_factor_counts_only_when_it_is_a_trusted_one(
         {"email": "a@vann.example"},
         {"email": "a@vann.example", "email_verified": False},
         {"email": "a@vann.example", "email_verified": "true"},
+        {"email": "a@vann.example", "xms_edov": False},
+        {"email": "a@vann.example", "email_verified": False, "xms_edov": True},
         {"email": "no address", "email_verified": True},
         {"email": ["a@vann.example"], "email_verified": True},
     ],
@@ -91,3 +94,32 @@ def test_a_provider_that_does_not_say_may_be_believed_by_configuration() -> None
 def test_an_issuer_is_reached_over_tls(issuer: str) -> None:
     with pytest.raises(ValidationError):
         provider(issuer=issuer)
+
+
+def test_entra_verifies_an_address_with_xms_edov() -> None:
+    assert provider().email_of({"email": "a@vann.example", "xms_edov": True}) == "a@vann.example"
+
+
+def test_offline_access_is_requested_unless_the_provider_does_not_offer_it() -> None:
+    assert "offline_access" in provider().scopes_at({})
+    assert provider().scopes_at({"scopes_supported": ["openid"]}) == ["openid", "profile", "email"]
+
+
+@pytest.mark.parametrize(
+    ("response", "cause"),
+    [
+        ({"error": "invalid_grant", "error_description": "Session not active"}, "expired"),
+        ({"error": "invalid_grant", "error_codes": [70043]}, "expired"),
+        ({"error": "invalid_grant", "error_codes": "50057"}, "expired"),
+        ({"error": "interaction_required", "error_codes": [50076]}, "expired"),
+        ({"error": "invalid_grant", "error_codes": [50057]}, "removed"),
+        ({"error": "interaction_required", "error_codes": [50105]}, "removed"),
+        ({"error": "invalid_grant", "error_codes": [65001]}, "consent"),
+        ({"error": "invalid_client", "error_codes": [7000222]}, "secret"),
+        ({"error": "unauthorized_client", "error_codes": [700016]}, "client"),
+        ({"error": "invalid_scope"}, "scopes"),
+        ({"error": "temporarily_unavailable"}, "outage"),
+    ],
+)
+def test_token_errors_are_classified(response: dict[str, Any], cause: str) -> None:
+    assert TokenError(response).cause == cause

@@ -86,6 +86,12 @@ CASES = {
         12,
         18,
     ),
+    "LoginProviderFault": Case(
+        {'login_provider_fault_timestamp_seconds{utility="a",setting="S"}': "-3600x4 300x9"},
+        4,
+        5,
+        {"utility": "a", "setting": "S"},
+    ),
     "AnswersSlow": Case(
         {
             'http_seconds_bucket{le="1"}': "0+90x40",

@@ -18,7 +18,7 @@ ASKED = {
     "client_id": "entreprenorportalen",
     "redirect_uri": BACK,
     "response_type": "code",
-    "scope": "openid",
+    "scope": "openid offline_access",
     "state": "s",
     "nonce": "n",
     "code_challenge": CHALLENGE.decode(),
@@ -43,6 +43,12 @@ def token(sandbox: Sandbox, **changes: str) -> tuple[int, dict[str, Any]]:
     }
     answer = sandbox.http.post("/oidc/token", data=fields, auth=("entreprenorportalen", ""))
     return answer.status_code, answer.json()
+
+
+def error(sandbox: Sandbox, **changes: str) -> tuple[int, str]:
+    """The status and OAuth error of a token request that fails."""
+    status, answer = token(sandbox, **changes)
+    return status, answer["error"]
 
 
 def test_it_describes_itself_by_the_address_it_is_reached_at(sandbox: Sandbox) -> None:
@@ -77,10 +83,10 @@ def test_a_code_is_worth_one_token_with_the_verifier_it_was_asked_with(sandbox: 
     assert (brought["state"], brought["iss"]) == (["s"], [f"{sandbox.url}/oidc"])
     status, answer = token(sandbox, code=brought["code"][0])
     assert (status, answer["token_type"]) == (200, "Bearer")
-    assert token(sandbox, code=brought["code"][0]) == (400, {"error": "invalid_grant"})
+    assert error(sandbox, code=brought["code"][0]) == (400, "invalid_grant")
     for wrong in ({"code_verifier": "w" * 50}, {"redirect_uri": BACK + "x"}):
         fresh = code(sandbox)["code"][0]
-        assert token(sandbox, code=fresh, **wrong) == (400, {"error": "invalid_grant"})
+        assert error(sandbox, code=fresh, **wrong) == (400, "invalid_grant")
 
 
 def test_a_removed_person_gets_no_new_token(sandbox: Sandbox) -> None:
@@ -90,11 +96,16 @@ def test_a_removed_person_gets_no_new_token(sandbox: Sandbox) -> None:
     assert status == 200
     sandbox.http.post("/api/people", json={"sub": "sub-nils", "removed": True})
     asked["refresh_token"] = again["refresh_token"]
-    assert token(sandbox, **asked) == (400, {"error": "invalid_grant"})
+    assert token(sandbox, **asked)[1]["error_codes"] == [50057]
     assert code(sandbox, "sub-nils")["error"] == ["access_denied"]
     sandbox.http.post("/api/people", json={"sub": "sub-nils", "removed": False})
 
 
 def test_a_client_without_its_secret_gets_nothing(sandbox: Sandbox) -> None:
     answer = sandbox.http.post("/oidc/token", data={"code": "x"}, auth=("entreprenorportalen", "x"))
-    assert (answer.status_code, answer.json()) == (401, {"error": "invalid_client"})
+    assert (answer.status_code, answer.json()["error"]) == (401, "invalid_client")
+
+
+def test_a_refresh_token_needs_offline_access(sandbox: Sandbox) -> None:
+    status, answer = token(sandbox, code=code(sandbox, scope="openid")["code"][0])
+    assert (status, "refresh_token" in answer) == (200, False)

@@ -1,0 +1,133 @@
+"""Only a removal at the login provider removes a role. Our own faults raise an alarm."""
+
+from __future__ import annotations
+
+import pytest
+
+from services.identity.contract.errors import ProviderDenied, ProviderUnavailable
+from services.identity.contract.operations.calendars import (
+    CheckCalendarAddress,
+    MakeCalendarAddress,
+)
+from services.identity.store import login_provider
+from tests.storage.identity.desk import Desk
+from tests.storage.identity.provider import (
+    SIRI,
+    Provider,
+    configure,
+    faults,
+    is_open,
+    published_roles,
+    recheck,
+    set_secret,
+)
+
+
+def test_an_expired_sign_on_ends_the_session_and_nothing_else(
+    provider: Provider, desk: Desk
+) -> None:
+    opened = provider.opened(SIRI)
+    calendar = desk.ask(MakeCalendarAddress(), desk.actor(opened, "operator"))
+    provider.change(SIRI, end_session=True)
+    recheck(desk)
+    assert not is_open(desk, opened)
+    assert (published_roles(desk), faults()) == (["caseworker"], set())
+    assert desk.ask(CheckCalendarAddress(secret=calendar.secret, portal="operator"))
+    assert is_open(desk, provider.opened(SIRI))
+
+
+@pytest.mark.parametrize("change", [{"removed": True}, {"groups": ["skole"]}], ids=str)
+def test_a_removal_at_the_provider_removes_the_role(
+    provider: Provider, desk: Desk, change: dict[str, object]
+) -> None:
+    opened = provider.opened(SIRI)
+    provider.change(SIRI, **change)
+    recheck(desk)
+    assert (is_open(desk, opened), published_roles(desk), faults()) == (False, [], set())
+
+
+@pytest.mark.parametrize(
+    ("change", "setting"),
+    [
+        ({"overage": True}, "OIDC_PROVIDERS.roles_claim"),
+        ({"groups": []}, "OIDC_PROVIDERS.roles_claim"),
+        ({"consented": False}, "OIDC_PROVIDERS.scopes"),
+    ],
+    ids=["overage", "missing-claim", "no-consent"],
+)
+@pytest.mark.parametrize("at_login", [False, True], ids=["recheck", "login"])
+def test_roles_that_cannot_be_read_are_retained_and_raise_the_alarm(
+    provider: Provider, desk: Desk, change: dict[str, object], setting: str, *, at_login: bool
+) -> None:
+    opened = provider.opened(SIRI)
+    provider.change(SIRI, **change)
+    if at_login:
+        sent = provider.send()
+        refusal = desk.refused(provider.back(sent, provider.choose(sent, SIRI)))
+        assert isinstance(refusal, ProviderDenied)
+    else:
+        recheck(desk)
+        assert not is_open(desk, opened)
+    assert (published_roles(desk), faults()) == (["caseworker"], {setting})
+
+
+def test_an_employee_who_never_had_a_role_raises_no_alarm(provider: Provider) -> None:
+    provider.change(SIRI, groups=[])
+    assert isinstance(provider.refuses(SIRI), ProviderDenied)
+    assert faults() == set()
+
+
+def test_an_overage_at_the_first_login_raises_the_alarm(provider: Provider) -> None:
+    provider.change(SIRI, overage=True)
+    assert isinstance(provider.refuses(SIRI), ProviderDenied)
+    assert faults() == {"OIDC_PROVIDERS.roles_claim"}
+
+
+def test_a_wrong_client_secret_changes_nothing_and_raises_the_alarm(
+    provider: Provider, desk: Desk
+) -> None:
+    opened = provider.opened(SIRI)
+    sent = provider.send()
+    set_secret(desk, "expired")
+    recheck(desk)
+    assert (is_open(desk, opened), published_roles(desk)) == (True, ["caseworker"])
+    assert faults() == {"OIDC_CLIENT_SECRETS"}
+    refusal = desk.refused(provider.back(sent, provider.choose(sent, SIRI)))
+    assert isinstance(refusal, ProviderUnavailable)
+    set_secret(desk, "a-made-up-secret")
+    provider.change(SIRI, removed=True)
+    recheck(desk)
+    assert published_roles(desk) == []
+
+
+def test_a_missing_client_secret_removes_no_role(provider: Provider, desk: Desk) -> None:
+    provider.opened(SIRI)
+    set_secret(desk, None)
+    recheck(desk)
+    assert (published_roles(desk), faults()) == (["caseworker"], {"OIDC_CLIENT_SECRETS"})
+
+
+@pytest.mark.parametrize("mode", ["unknown-kid", "expired", "wrong-issuer"])
+def test_an_id_token_that_fails_verification_removes_no_role(
+    provider: Provider, desk: Desk, mode: str
+) -> None:
+    opened = provider.opened(SIRI)
+    provider.sandbox.fault("oidc", mode)
+    recheck(desk)
+    assert (is_open(desk, opened), published_roles(desk)) == (True, ["caseworker"])
+    assert faults() == {"OIDC_PROVIDERS.issuer"}
+
+
+def test_a_refresh_token_is_not_sent_to_another_issuer(provider: Provider, desk: Desk) -> None:
+    opened = provider.opened(SIRI)
+    configure(desk, issuer=f"{provider.sandbox.url}/another")
+    recheck(desk)
+    assert (is_open(desk, opened), published_roles(desk)) == (False, ["caseworker"])
+    assert f"{provider.sandbox.url}/another" not in login_provider._known
+
+
+def test_a_wrong_issuer_raises_the_alarm(provider: Provider, desk: Desk) -> None:
+    configure(desk, issuer=f"{provider.sandbox.url}/another")
+    with pytest.raises(ProviderUnavailable):
+        provider.send()
+    assert faults() == {"OIDC_PROVIDERS.issuer"}

@@ -39,6 +39,7 @@ nav:
       - Deployment: deployment.md
   - Configure:
       - Settings: configuration.md
+      - Staff login and registers: providers/login.md
       - Case types: case-types.md
   - Administer:
       - Reliability: reliability.md

@@ -102,7 +102,7 @@ class GatewaySettings(ProcessSettings):
     twilio_base_url: str = ""
     twilio_from: str = ""
     vonage: VonageSignature = VonageSignature()
-    addresses_url: str = "https://ws.geonorge.no/adresser/v1"
+    addresses_url: str = "https://api.kartverket.no/adresser/v1"
     """Base URL of Kartverket's address API."""
     addresses_seconds: float = Field(default=3.0, gt=0, le=3.0)
     """Timeout of an address search, in seconds; at most 3."""

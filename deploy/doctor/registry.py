@@ -10,5 +10,8 @@ CHECKS: tuple[Check, ...] = (
     Check("scanner", "scanner:check_scanner", ("documents-inspector",)),
     # Mail
     # Login and registers
+    Check("login", "login:check_login", ("identity",)),
+    Check("firm_register", "registers:check_firm_register", ("identity",)),
+    Check("addresses", "registers:check_addresses", ("gateway",)),
     # Telephone
 )

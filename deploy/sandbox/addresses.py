@@ -1,4 +1,4 @@
-"""Kartverket's open address API (ws.geonorge.no/adresser/v1) as far as a portal needs it.
+"""Kartverket's open address API (api.kartverket.no/adresser/v1) as far as a portal needs it.
 
 Parameters, fields and the two searches follow the API as public clients use it: `sok` by words or
 by cadastral number, `punktsok` by distance from a point, 400 for a parameter it does not know.

@@ -1,4 +1,4 @@
-"""Kartverket's address API (ws.geonorge.no/adresser/v1): asked briefly, and left alone when away.
+"""The client of Kartverket's address API (api.kartverket.no/adresser/v1).
 
 Wire format: `sok` and `punktsok` answer `{"metadata": {...}, "adresser": [...]}`; see the stand-in
 in deploy/sandbox/addresses.py. Nothing personal is sent but the words somebody typed.

@@ -1,0 +1,21 @@
+login:
+  title: Staff login (OpenID Connect)
+  not_configured: OIDC_PROVIDERS is empty, so staff log in with a password.
+  duplicate: "{utility}: OIDC_PROVIDERS has more than one provider for this utility, and only the first is used. Remove the others."
+  no_roles: "{utility}: No value of the claim gives a role, so nobody can log in. Fill in OIDC_PROVIDERS.roles."
+  wrong_issuer: "{utility}: {issuer} has no discovery document of its own ({found}). Correct OIDC_PROVIDERS.issuer. For Entra ID it has the tenant id and ends in /v2.0."
+  no_answer: "{utility}: {issuer} gives no usable answer ({error}). Check OIDC_PROVIDERS.issuer, the certificate and the firewall."
+  no_keys: "{utility}: The provider publishes no usable signing key. Let it sign ID tokens with one of {algorithms}."
+  no_openid: "{utility}: Add openid to OIDC_PROVIDERS.scopes."
+  no_offline_access: "{utility}: offline_access is not requested. Without a refresh token, a removed user stays logged in until the session ends. Add it to OIDC_PROVIDERS.scopes if the provider offers it."
+  unknown_scopes: "{utility}: The provider does not list the scopes {scopes}. Check OIDC_PROVIDERS.scopes."
+  scopes_rejected: "{utility}: The provider rejects a scope. Allow it for the client, or correct OIDC_PROVIDERS.scopes."
+  no_secret: "{utility}: Add this utility's client secret to OIDC_CLIENT_SECRETS."
+  client_rejected: "{utility}: The provider rejects the client ({error}). Put a valid secret in OIDC_CLIENT_SECRETS, and check OIDC_PROVIDERS.client_id. The client must allow client_secret_basic."
+  redirect_rejected: "{utility}: The provider rejects the login request. Register the redirect URI {redirect_uri} there, or correct OPERATOR_URL."
+  try_it: "{utility}: The redirect URI is {redirect_uri}. Only a real login shows whether the claims email and {claim} arrive."
+  entra_groups: "{utility}: Entra ID omits groups for a user in more than 200 groups, who then cannot log in. Use app roles and set OIDC_PROVIDERS.roles_claim to roles."
+  entra_group_names: "{utility}: By default Entra ID sends the object ids of groups, not names such as {names}. Use the ids in OIDC_PROVIDERS.roles and required_role."
+  entra_prompt: "{utility}: Entra ID will ask for consent at every login. Remove OIDC_PROVIDERS.prompt and grant admin consent."
+  entra_unverified: "{utility}: Unverified e-mail addresses are accepted. Add the optional claim xms_edov in Entra ID and remove OIDC_PROVIDERS.verified_email."
+  entra_claims: "{utility}: Entra ID sends xms_edov and amr only as optional claims, and a client secret expires within 24 months. Check both in the app registration."

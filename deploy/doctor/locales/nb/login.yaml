@@ -1,0 +1,21 @@
+login:
+  title: Innlogging for ansatte (OpenID Connect)
+  not_configured: OIDC_PROVIDERS er tom, så ansatte logger inn med passord.
+  duplicate: "{utility}: OIDC_PROVIDERS har flere tilbydere for dette vannverket, og bare den første brukes. Fjern de andre."
+  no_roles: "{utility}: Ingen verdi gir en rolle, så ingen kan logge inn. Fyll ut OIDC_PROVIDERS.roles."
+  wrong_issuer: "{utility}: {issuer} har ikke et eget discovery-dokument ({found}). Rett OIDC_PROVIDERS.issuer. For Entra ID inneholder den tenant-ID og slutter på /v2.0."
+  no_answer: "{utility}: {issuer} gir ikke noe brukbart svar ({error}). Kontroller OIDC_PROVIDERS.issuer, sertifikatet og brannmuren."
+  no_keys: "{utility}: Tilbyderen publiserer ingen brukbar signeringsnøkkel. La den signere ID-token med en av {algorithms}."
+  no_openid: "{utility}: Legg til openid i OIDC_PROVIDERS.scopes."
+  no_offline_access: "{utility}: Portalen ber ikke om offline_access. Uten refresh-token er en fjernet bruker innlogget til økten utløper. Legg det til i OIDC_PROVIDERS.scopes hvis tilbyderen støtter det."
+  unknown_scopes: "{utility}: Tilbyderen oppgir ikke {scopes} blant sine scopes. Kontroller OIDC_PROVIDERS.scopes."
+  scopes_rejected: "{utility}: Tilbyderen avviser et scope. Tillat det for klienten, eller rett OIDC_PROVIDERS.scopes."
+  no_secret: "{utility}: Legg klienthemmeligheten for dette vannverket inn i OIDC_CLIENT_SECRETS."
+  client_rejected: "{utility}: Tilbyderen avviser klienten ({error}). Legg en gyldig hemmelighet i OIDC_CLIENT_SECRETS, og kontroller OIDC_PROVIDERS.client_id. Klienten må tillate client_secret_basic."
+  redirect_rejected: "{utility}: Tilbyderen avviser innloggingen. Registrer returadressen {redirect_uri} der, eller rett OPERATOR_URL."
+  try_it: "{utility}: Returadressen er {redirect_uri}. Bare en ekte innlogging viser om feltene email og {claim} kommer med."
+  entra_groups: "{utility}: Entra ID utelater groups for en bruker med over 200 grupper, som da ikke kan logge inn. Bruk app-roller og sett OIDC_PROVIDERS.roles_claim til roles."
+  entra_group_names: "{utility}: Entra ID sender vanligvis gruppenes objekt-ID, ikke navn som {names}. Bruk ID-ene i OIDC_PROVIDERS.roles og required_role."
+  entra_prompt: "{utility}: Entra ID vil be om samtykke ved hver innlogging. Fjern OIDC_PROVIDERS.prompt og gi administratorsamtykke."
+  entra_unverified: "{utility}: Ubekreftede e-postadresser godtas. Legg til det valgfrie feltet xms_edov i Entra ID og fjern OIDC_PROVIDERS.verified_email."
+  entra_claims: "{utility}: Entra ID sender xms_edov og amr bare som valgfrie felt, og en klienthemmelighet utløper innen 24 måneder. Kontroller begge deler i appregistreringen."

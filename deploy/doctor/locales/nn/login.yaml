@@ -1,0 +1,21 @@
+login:
+  title: Innlogging for tilsette (OpenID Connect)
+  not_configured: OIDC_PROVIDERS er tom, så tilsette loggar inn med passord.
+  duplicate: "{utility}: OIDC_PROVIDERS har fleire tilbydarar for dette vassverket, og berre den første blir brukt. Fjern dei andre."
+  no_roles: "{utility}: Ingen verdi gir ei rolle, så ingen kan logge inn. Fyll ut OIDC_PROVIDERS.roles."
+  wrong_issuer: "{utility}: {issuer} har ikkje eit eige discovery-dokument ({found}). Rett OIDC_PROVIDERS.issuer. For Entra ID inneheld han tenant-ID og sluttar på /v2.0."
+  no_answer: "{utility}: {issuer} gir ikkje noko brukbart svar ({error}). Kontroller OIDC_PROVIDERS.issuer, sertifikatet og brannmuren."
+  no_keys: "{utility}: Tilbydaren publiserer ingen brukbar signeringsnøkkel. La han signere ID-token med ein av {algorithms}."
+  no_openid: "{utility}: Legg til openid i OIDC_PROVIDERS.scopes."
+  no_offline_access: "{utility}: Portalen ber ikkje om offline_access. Utan refresh-token er ein fjerna brukar innlogga til økta går ut. Legg det til i OIDC_PROVIDERS.scopes dersom tilbydaren støttar det."
+  unknown_scopes: "{utility}: Tilbydaren oppgir ikkje {scopes} blant sine scopes. Kontroller OIDC_PROVIDERS.scopes."
+  scopes_rejected: "{utility}: Tilbydaren avviser eit scope. Tillat det for klienten, eller rett OIDC_PROVIDERS.scopes."
+  no_secret: "{utility}: Legg klientløyndomen for dette vassverket inn i OIDC_CLIENT_SECRETS."
+  client_rejected: "{utility}: Tilbydaren avviser klienten ({error}). Legg ein gyldig løyndom i OIDC_CLIENT_SECRETS, og kontroller OIDC_PROVIDERS.client_id. Klienten må tillate client_secret_basic."
+  redirect_rejected: "{utility}: Tilbydaren avviser innlogginga. Registrer returadressa {redirect_uri} der, eller rett OPERATOR_URL."
+  try_it: "{utility}: Returadressa er {redirect_uri}. Berre ei ekte innlogging viser om felta email og {claim} kjem med."
+  entra_groups: "{utility}: Entra ID utelèt groups for ein brukar med over 200 grupper, som då ikkje kan logge inn. Bruk app-roller og set OIDC_PROVIDERS.roles_claim til roles."
+  entra_group_names: "{utility}: Entra ID sender vanlegvis objekt-ID for gruppene, ikkje namn som {names}. Bruk ID-ane i OIDC_PROVIDERS.roles og required_role."
+  entra_prompt: "{utility}: Entra ID vil be om samtykke ved kvar innlogging. Fjern OIDC_PROVIDERS.prompt og gi administratorsamtykke."
+  entra_unverified: "{utility}: Ustadfesta e-postadresser blir godtekne. Legg til det valfrie feltet xms_edov i Entra ID og fjern OIDC_PROVIDERS.verified_email."
+  entra_claims: "{utility}: Entra ID sender xms_edov og amr berre som valfrie felt, og ein klientløyndom går ut innan 24 månader. Kontroller begge delar i appregistreringa."

@@ -19,6 +19,7 @@ from deploy.local.testbed import Testbed
 from services.chassis import garbage
 from tests.support.logs import trouble_since
 from tests.support.s3_server import S3Server
+from tests.support.servers.mail import MailServers, mail_servers
 
 settings.register_profile("suite", deadline=None, derandomize=True)
 settings.register_profile("proofs", deadline=None, derandomize=False)  # obeys --hypothesis-seed
@@ -26,7 +27,7 @@ settings.load_profile("suite")
 """Every run tries the same examples. No deadline, because it would measure the machine's load."""
 ONE_S3_SERVER = ("tests/unit/chassis/objects/", "tests/storage/documents/test_moving_files.py")
 """Tests that share a server, which takes some seconds to start."""
-SYSTEM_FIXTURES = frozenset({"bed", "browser", "s3_server"})
+SYSTEM_FIXTURES = frozenset({"bed", "browser", "mail_server", "s3_server"})
 """A test that uses one of these is a system test, marked or not."""
 FIRST = ("tests/browser/", "tests/journeys/", "tests/wire/", "tests/proofs/")
 """The longest, which use a whole system."""
@@ -71,6 +72,17 @@ def s3_server(tmp_path_factory: pytest.TempPathFactory) -> Iterator[S3Server]:
         except CannotStart as reason:
             pytest.skip(f"no S3 server to test against: {reason}")
         yield server
+
+
+@pytest.fixture(scope="session")
+def mail_server() -> Iterator[MailServers]:
+    """Postfix and Dovecot; tests that need them are skipped where they cannot start."""
+    with ExitStack() as stack:
+        try:
+            servers = stack.enter_context(mail_servers())
+        except CannotStart as reason:
+            pytest.skip(f"no mail servers to test against: {reason}")
+        yield servers
 
 
 class FileByFile(LoadScopeScheduling):

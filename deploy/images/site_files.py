@@ -6,6 +6,7 @@ from collections.abc import Mapping
 from pathlib import Path
 from typing import Any
 
+from deploy.images.alarm_mail import alarm_mails
 from deploy.images.site_settings import container_environment, deployed, read_site
 from deploy.local.keys import ensure_keys
 from deploy.local.paths import OURS_ALONE, DataFolder
@@ -55,26 +56,6 @@ def s3_users(secrets: Mapping[str, str]) -> dict[str, Any]:
     """That server's only user, as SeaweedFS reads it."""
     keys = {"accessKey": "portal", "secretKey": secrets["s3"]}
     return {"identities": [{"name": "portal", "credentials": [keys], "actions": ["Admin"]}]}
-
-
-def alarm_mails(site: Mapping[str, str]) -> dict[str, Any]:
-    """Alertmanager's settings: each alarm is mailed once, and again while it lasts."""
-    user, password = site.get("SMTP_USER"), site.get("SMTP_PASSWORD")
-    login = {"smtp_auth_username": user, "smtp_auth_password": password} if user else {}
-    return {
-        "global": {
-            "smtp_smarthost": f"{site['SMTP_HOST']}:{site['SMTP_PORT']}",
-            "smtp_from": site["MAIL_FROM"],
-            **login,
-        },
-        "route": {"receiver": "mail", "group_by": ["alertname"], "repeat_interval": "4h"},
-        "receivers": [
-            {
-                "name": "mail",
-                "email_configs": [{"to": site["ALARMS_TO"], "send_resolved": True}],
-            }
-        ],
-    }
 
 
 def site_files(site: Mapping[str, str], folder: DataFolder) -> dict[str, str]:

@@ -28,9 +28,12 @@ SITE_SETTINGS = (
     "VONAGE",
     "SMTP_HOST",
     "SMTP_PORT",
+    "SMTP_TLS",
     "SMTP_USER",
     "SMTP_PASSWORD",
     "MAIL_FROM",
+    "MAIL_OAUTH",
+    "MAIL_CA",
     "INBOX",
     "TEXT_PRICE_ORE",
     "REGISTRY_URL",
@@ -39,6 +42,7 @@ SITE_SETTINGS = (
     "ADDRESSES_URL",
     "MAP_TILES",
     "ALARMS_TO",
+    "ALARMS_SMTP",
     "LIFELINE_PHONES",
     "DUTY_PHONE_SHOWN",
     "HEARTBEAT",
@@ -58,8 +62,11 @@ FIRST_RELEASE_DEFAULTS = {
     ),
 }
 
+# Any `site.env` may lack these, which were added after the second release.
+OPTIONAL = {"SMTP_TLS": "auto", "MAIL_OAUTH": "{}", "MAIL_CA": "", "ALARMS_SMTP": "{}"}
+
 # A mail server may ask for no login; its line says so by being empty.
-MAY_BE_EMPTY = ("SMTP_USER", "SMTP_PASSWORD")
+MAY_BE_EMPTY = ("SMTP_USER", "SMTP_PASSWORD", "MAIL_CA")
 
 # What stands in `site.example` where a site has a name, a number or a secret of its own.
 EXAMPLES = (".example", "ACCESS:SECRET", "0000000")
@@ -92,7 +99,7 @@ def read_site(path: Path) -> dict[str, str]:
     """
     lines = [line.strip() for line in path.read_text().splitlines()]
     pairs = [line.split("=", 1) for line in lines if "=" in line and not line.startswith("#")]
-    site = {name.strip(): value.strip() for name, value in pairs}
+    site = OPTIONAL | {name.strip(): value.strip() for name, value in pairs}
     if "UTILITY_HOSTS" in site:
         site = FIRST_RELEASE_DEFAULTS | site
     missing = [

@@ -82,6 +82,12 @@ PROMTOOL = (Package("prometheus", lambda: shutil.which("promtool") is not None),
 """For the tests of the alarms, likewise."""
 PROXY = (_program("caddy"),)
 """For the test of a site's proxy, likewise."""
+POSTFIX_MASTER, DOVECOT = Path("/usr/lib/postfix/sbin/master"), Path("/usr/sbin/dovecot")
+MAIL_SERVERS = (
+    Package("postfix", POSTFIX_MASTER.exists),
+    Package("dovecot-imapd", Path("/usr/lib/dovecot/imap").exists),
+)
+"""For the tests against real mail servers; without them those are skipped."""
 
 
 CONTAINERS = tuple(map(_program, ("podman", "runc", "debootstrap")))
@@ -104,8 +110,15 @@ def ensure_for_tests(*, system: bool) -> None:
     if system:
         install(TO_TEST)
         _try_to_install(S3_SERVER, "tests against a real S3 server are skipped")
+        _install_mail_servers()
         _try_to_install(PROMTOOL, "tests of alarms are skipped")
         _try_to_install(PROXY, "the test of the proxy is skipped")
+
+
+def _install_mail_servers() -> None:
+    """Postfix would replace another mail server, so a machine that has one is left alone."""
+    if POSTFIX_MASTER.exists() or not Path("/usr/sbin/sendmail").exists():
+        _try_to_install(MAIL_SERVERS, "tests against real mail servers are skipped")
 
 
 def install_optional_in_background(log: Path) -> None:

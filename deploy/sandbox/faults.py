@@ -52,7 +52,7 @@ MODES: dict[Target, frozenset[Mode]] = {
     "vonage": _SENDING | _TOLD | {"undelivered", "no-answer", "busy", "failed"},
     "registry": _ANY,
     "addresses": _ANY,
-    "smtp": _ANY | {"accept-then-drop"},
+    "smtp": _ANY | {"accept-then-drop", "undelivered", "failed"},
     "oidc": _ANY | _FORGED,
 }
 LIFETIME = 600.0

@@ -15,6 +15,10 @@ from .world import World
 MOST_BYTES = 30 * 1024 * 1024
 MOST_TEXT = 256 * 1024
 """Characters kept of each part."""
+AT_RECIPIENT = {
+    "undelivered": "550 5.1.1 Recipient address rejected: User unknown",
+    "failed": "554 5.7.1 Relay access denied",
+}
 
 
 class Mailbox:
@@ -40,6 +44,18 @@ class Mailbox:
         """It reads several commands at once, as most mail servers do (RFC 2920)."""
         session.host_name = hostname
         return [*responses[:-1], "250-PIPELINING", responses[-1]]
+
+    async def handle_RCPT(  # noqa: N802 - aiosmtpd's name
+        self, _server: SMTP, _session: Session, envelope: Envelope, address: str, _options: object
+    ) -> str:
+        """Postfix reports both an unknown recipient and a client that may not relay here."""
+        faults = (each for each in self._world.faults.active() if each.target == "smtp")
+        if any(each.mode in AT_RECIPIENT for each in faults):
+            fault = self._world.fault_for("smtp", canonical(address))
+            if fault is not None:
+                return AT_RECIPIENT[fault.mode]
+        envelope.rcpt_tos.append(address)
+        return "250 2.1.5 OK"
 
     async def handle_DATA(  # noqa: N802 - aiosmtpd's name
         self, _server: SMTP, _session: Session, envelope: Envelope

@@ -9,7 +9,7 @@ from prometheus_client import Gauge
 from services.chassis.db.work import Work
 from services.chassis.messages import is_practice
 from services.notify import links
-from services.notify.domain.account_faults import ALERT_AFTER
+from services.notify.domain.account_faults import ALERT_AFTER, SENDER_FAULT_LASTS
 from services.notify.messenger import tell
 from services.notify.model import RejectedAccount
 from services.notify.store import account_faults, contacts
@@ -22,6 +22,9 @@ REMIND_EVERY = timedelta(days=1)
 
 def report_account_faults(work: Work) -> int:
     """Update the metric, and send the SMS that are due; returns how many."""
+    sender = account_faults.find(work.session, "sender")
+    if sender and work.now - sender.tried_at > SENDER_FAULT_LASTS:
+        account_faults.clear(work.session, "sender")
     faults = account_faults.list_all(work.session)
     FAULTS.clear()
     for fault in faults:

@@ -10,7 +10,7 @@ from services.chassis.messages import is_practice
 from services.chassis.wake import wake_later
 from services.notify.colleagues import call_ended
 from services.notify.contract.events.contacts import AddressBounced
-from services.notify.domain.account_faults import OTHERS_FIRST
+from services.notify.domain.account_faults import OTHERS_FIRST, pause_after_bounce
 from services.notify.domain.callback import furthest, meaning
 from services.notify.domain.daytime import Daytime
 from services.notify.domain.delivery import (
@@ -25,7 +25,6 @@ from services.notify.domain.delivery import (
     pause_before_retry,
 )
 from services.notify.domain.outcome import (
-    NOT_AN_ADDRESS,
     Accepted,
     AccountFault,
     NeverSeen,
@@ -200,9 +199,8 @@ class LockedDelivery:
                 self._try_again("never arrived at the provider", timedelta(0))
             case Refused("too late" as problem) if not is_over:
                 self._end("expired", problem)
-            case Refused(problem) if not is_over:
-                self._fail(problem)
-                self._tell_bounced(problem)
+            case Refused() if not is_over:
+                self._refuse(outcome)
             case Unknown(problem) if not is_over:
                 self._wait(self.row.state, problem, UNKNOWN_PAUSE[task.urgency])
             case _:
@@ -299,12 +297,24 @@ class LockedDelivery:
             lane = LANES[row.urgency]
             self.work.after_commit.append(lambda: wake_later(lane, seconds))
 
-    def come_back(self, status: str) -> None:
-        """One mail server took it, and another gave it up for good."""
-        if self.row.state == "sent":
-            problem = f"smtp {status}"
-            self._fail(problem)
-            self._tell_bounced(problem)
+    def bounce(self, outcome: AccountFault | Refused) -> None:
+        """Apply a bounce. If our sender is to blame, raise the alarm and send the mail again later.
+
+        The queue is not paused: our server accepts such mail, so a probe would prove nothing.
+        """
+        row, work = self.row, self.work
+        if row.state != "sent":
+            return
+        if isinstance(outcome, Refused):
+            self._refuse(outcome)
+            return
+        account_faults.record(work.session, "sender", outcome, work.now)
+        pause, kind = pause_after_bounce(row.attempts), messages().get(row.message)
+        is_too_late = row.expires_at is not None and row.expires_at <= work.now + pause
+        if kind is None or kind.secret or is_too_late:  # a secret is erased once it is sent
+            self._fail(outcome.problem)
+        else:
+            self._try_again(outcome.problem, pause)
 
     def advance(self, state: State | None, error: str) -> None:
         """What the provider says moves it forward, never back; an unknown word changes nothing.
@@ -337,9 +347,9 @@ class LockedDelivery:
         row.state, row.problem, row.updated_at = state, problem, self.work.now
         row.execute_after, row.sealed = None, None
 
-    def _tell_bounced(self, problem: str) -> None:
-        """A mail server refuses the address for good: 5yz (RFC 5321, 4.2.1)."""
+    def _refuse(self, refusal: Refused) -> None:
         row = self.row
-        if row.channel == "email" and (problem == NOT_AN_ADDRESS or problem.startswith("smtp 5")):
+        self._fail(refusal.problem)
+        if refusal.bad_address:
             bounced = AddressBounced(delivery_id=row.id, email=row.recipient, at=self.work.now)
             self.work.emit(bounced, utility=row.utility)

@@ -9,11 +9,15 @@ from services.chassis.db.transaction import begin
 from services.chassis.logging import logger
 from services.chassis.messages import Actor
 from services.notify import mail_answers, mailed_replies
+from services.notify.domain.outcome import AccountFault
 from services.notify.domain.returned_mail import Answered, Bounced, understand
+from services.notify.domain.smtp_replies import classify_bounce
 from services.notify.locked_delivery import LockedDelivery
 from services.notify.providers.inbox import Inbox, open_inbox
+from services.notify.providers.mail_tls import LoginFailed
 from services.notify.reply_addresses import delivery_of
-from services.notify.settings import Mailbox, mailbox
+from services.notify.settings import Mailbox, mail_settings, mailbox
+from services.notify.store import account_faults
 
 ACTOR = Actor.system("notify")
 MOST_AT_ONCE = 20
@@ -33,18 +37,40 @@ def poll_seconds() -> float:
 def read_inbox() -> int:
     """Process the oldest mails; returns how many.
 
-    A mail that fails because the database is unavailable stays for the next round, and the error
-    is raised after the other mails have been tried. Any other failure sets that mail aside.
+    A rejected login is recorded as an account fault, and repeated only when its probe is due.
     """
     account = mailbox()
-    if account is None:
+    with begin(ACTOR) as work:
+        if account is None:
+            account_faults.clear(work.session, "inbox")
+            return 0
+        fault = account_faults.find(work.session, "inbox")
+        if fault and fault.probe_at > work.now:
+            return 0
+    try:
+        with open_inbox(account, mail_settings()) as inbox:
+            if fault:
+                with begin(ACTOR) as work:
+                    account_faults.clear(work.session, "inbox")
+            return _process_oldest(inbox)
+    except LoginFailed as failure:
+        if not isinstance(failure.outcome, AccountFault):
+            raise
+        log.warning("inbox_rejected", problem=failure.outcome.problem)
+        with begin(ACTOR) as work:
+            account_faults.record(work.session, "inbox", failure.outcome, work.now)
         return 0
+
+
+def _process_oldest(inbox: Inbox) -> int:
+    """A mail that fails because the database is unavailable stays for the next round, and the error
+    is raised after the other mails have been tried. Any other failure sets that mail aside.
+    """
     outage = None
-    with open_inbox(account) as inbox:
-        waiting = inbox.waiting()[:MOST_AT_ONCE]
-        for uid in waiting:
-            outage = _process(inbox, uid) or outage
-        SET_ASIDE.set(inbox.count_set_aside())
+    waiting = inbox.waiting()[:MOST_AT_ONCE]
+    for uid in waiting:
+        outage = _process(inbox, uid) or outage
+    SET_ASIDE.set(inbox.count_set_aside())
     if outage:
         raise outage
     return len(waiting)
@@ -91,7 +117,7 @@ def handle(content: bytes, *, is_too_large: bool = False) -> str | None:
         if delivery is None:
             return None
         if isinstance(about, Bounced):
-            delivery.come_back(about.status)
+            delivery.bounce(classify_bounce(about.status, about.diagnostic))
             return None
         is_recipient = about.sender.lower() == delivery.row.recipient.lower()
         is_open = bool(proven) and mailed_replies.accepts_replies(work, delivery.row)

@@ -10,6 +10,9 @@ from pydantic_settings import BaseSettings, SettingsConfigDict
 
 from services.notify.domain.weekly_test import WeeklyTest
 
+IMPLICIT_TLS_PORT = 465
+"""RFC 8314."""
+
 
 class Addresses(BaseSettings):
     """Where the portals are; links and callbacks are built from them."""
@@ -59,22 +62,58 @@ class SecondTelephone(BaseSettings):
     """Second telephone provider, used when Twilio does not accept an SMS or a call."""
 
 
+class OAuthClient(BaseModel, frozen=True, extra="forbid", hide_input_in_errors=True):
+    """An application that gets tokens with the client credentials grant."""
+
+    token_url: str = Field("", pattern=r"^(https://[\w.-]+(:\d{1,5})?/[!-~]*)?$")
+    """Token endpoint, such as `https://login.microsoftonline.com/TENANT/oauth2/v2.0/token`. If
+    empty, OAuth is not used.
+    """
+    client_id: str = ""
+    """Application (client) id."""
+    client_secret: SecretStr = SecretStr("")
+    """Value of the client secret."""
+    scope: str = "https://outlook.office365.com/.default"
+    """Scope to request."""
+
+
 class MailSettings(BaseSettings):
-    """The mail server. In production the connection is always encrypted (STARTTLS)."""
+    """The mail server. In production the connection is always encrypted and verified."""
 
     model_config = SettingsConfigDict(frozen=True, extra="ignore", hide_input_in_errors=True)
 
     environment: Literal["sandbox", "production"] = "production"
     smtp_host: str = "127.0.0.1"
-    """Outgoing mail server. STARTTLS is required in production."""
+    """Outgoing mail server."""
     smtp_port: int = 25
     """Port of the mail server."""
+    smtp_tls: Literal["auto", "starttls", "implicit"] = "auto"
+    """`starttls`, `implicit`, or `auto`: implicit TLS on port 465 and STARTTLS on any other."""
     smtp_user: str = ""
     """SMTP user; empty if the server needs no login."""
     smtp_password: SecretStr = SecretStr("")
-    """SMTP password; empty if the server needs no login."""
+    """SMTP password; empty for OAuth, or if the server needs no login."""
     mail_from: str = ""
     """Sender address of all mail."""
+    mail_oauth: OAuthClient = OAuthClient()
+    """OAuth client for SMTP and IMAP (XOAUTH2). Each uses it if its own password is empty."""
+    mail_ca: str = ""
+    """Private certificate authorities to trust for mail besides the system's, as PEM with `\\n` for
+    line breaks.
+    """
+
+    @property
+    def encryption(self) -> Literal["starttls", "implicit", "none"]:
+        """How SMTP is encrypted. Only the sandbox's mail server has no TLS."""
+        if self.smtp_tls != "auto":
+            return self.smtp_tls
+        if self.smtp_port == IMPLICIT_TLS_PORT:
+            return "implicit"
+        return "starttls" if self.environment == "production" else "none"
+
+    def uses_oauth(self, password: SecretStr) -> bool:
+        """Whether the login that has this password uses a token instead."""
+        return bool(self.mail_oauth.token_url) and not password.get_secret_value()
 
 
 class MailboxAccount(BaseModel, frozen=True, extra="forbid", hide_input_in_errors=True):
@@ -87,9 +126,9 @@ class MailboxAccount(BaseModel, frozen=True, extra="forbid", hide_input_in_error
     user: str = ""
     """IMAP user."""
     password: SecretStr = SecretStr("")
-    """IMAP password. OAuth is not supported."""
+    """IMAP password; empty for OAuth."""
     encrypted: bool = True
-    """Whether to connect with TLS."""
+    """Whether TLS starts at once (port 993). If false, production requires STARTTLS (port 143)."""
     subaddresses: bool = False
     """Whether the mailbox also receives `name+anything@` (RFC 5233). Required for replies by mail.
     """

@@ -59,7 +59,7 @@ class Phones:
     def refusing_mail_to(self, to: str) -> Iterator[None]:
         """Make the mail server refuse the address permanently while the block runs."""
         with httpx.Client(base_url=self.sandbox_url, verify=NO_CERTIFICATES) as sandbox:
-            fault = {"target": "smtp", "mode": "500", "to": to}
+            fault = {"target": "smtp", "mode": "undelivered", "to": to}
             sandbox.post("/api/faults", json=fault).raise_for_status()
             try:
                 yield

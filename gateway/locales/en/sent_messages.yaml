@@ -84,6 +84,16 @@ delivery_problem:
   not_delivered: Was not delivered
   not_an_address: The address cannot be used
   smtp: The mail server answered {code}
+  oauth: The token service answered {code}
+  secret_expired: The client secret has expired
+  login_refused: The login was refused
+  no_login_method: The mail server does not offer this login method
+  mailbox_not_opened: The inbox could not be opened
+  no_encryption: The connection could not be encrypted
+  certificate_not_trusted: The server's certificate has an unknown issuer
+  certificate_for_another_name: The server's certificate is for another name
+  certificate_expired: The server's certificate has expired
+  certificate_unreadable: The certificate in the setting cannot be read
   twilio: The SMS provider answered {code}
   vonage: The SMS provider answered {code}
   provider: The SMS provider reported {code}

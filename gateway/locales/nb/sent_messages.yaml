@@ -84,6 +84,16 @@ delivery_problem:
   not_delivered: Ble ikke levert
   not_an_address: Adressen kan ikke brukes
   smtp: E-posttjeneren svarte {code}
+  oauth: Innloggingstjenesten svarte {code}
+  secret_expired: Klienthemmeligheten er utløpt
+  login_refused: Innloggingen ble avvist
+  no_login_method: E-posttjeneren tilbyr ikke denne måten å logge inn på
+  mailbox_not_opened: Innboksen lot seg ikke åpne
+  no_encryption: Forbindelsen lot seg ikke kryptere
+  certificate_not_trusted: Tjenerens sertifikat har en ukjent utsteder
+  certificate_for_another_name: Tjenerens sertifikat gjelder et annet navn
+  certificate_expired: Tjenerens sertifikat er utløpt
+  certificate_unreadable: Sertifikatet i innstillingen lar seg ikke lese
   twilio: SMS-leverandøren svarte {code}
   vonage: SMS-leverandøren svarte {code}
   provider: SMS-leverandøren meldte {code}

@@ -84,6 +84,16 @@ delivery_problem:
   not_delivered: Vart ikkje levert
   not_an_address: Adressa kan ikkje brukast
   smtp: E-posttenaren svara {code}
+  oauth: Innloggingstenesta svara {code}
+  secret_expired: Klientløyndomen har gått ut
+  login_refused: Innlogginga vart avvist
+  no_login_method: E-posttenaren tilbyr ikkje denne måten å logge inn på
+  mailbox_not_opened: Innboksen lét seg ikkje opne
+  no_encryption: Sambandet lét seg ikkje kryptere
+  certificate_not_trusted: Sertifikatet til tenaren har ein ukjend utferdar
+  certificate_for_another_name: Sertifikatet til tenaren gjeld eit anna namn
+  certificate_expired: Sertifikatet til tenaren har gått ut
+  certificate_unreadable: Sertifikatet i innstillinga lèt seg ikkje lese
   twilio: SMS-leverandøren svara {code}
   vonage: SMS-leverandøren svara {code}
   provider: SMS-leverandøren melde {code}

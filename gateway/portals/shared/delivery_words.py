@@ -6,7 +6,7 @@ from gateway.portals.shared.trail_labels import did
 from gateway.texts import texts
 from services.chassis.i18n import Language
 
-WITH_CODE = ("smtp", "twilio", "vonage", "provider")
+WITH_CODE = ("smtp", "oauth", "twilio", "vonage", "provider")
 """Whose answers are a name and a number, which the one who looks for the cause needs."""
 
 

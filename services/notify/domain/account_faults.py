@@ -21,8 +21,15 @@ LONGEST_WAIT = timedelta(days=30)
 """A pause no longer extends the life of a message of this age."""
 ALERT_AFTER = timedelta(minutes=10)
 """A shorter fault, such as a rate limit, needs no administrator."""
+SENDER_FAULT_LASTS = timedelta(hours=6)
+"""From the latest bounce that blamed our sender. Nothing reports that such a fault is fixed."""
 
 
 def pause_before_probe(lasted: timedelta) -> timedelta:
     """Return the time until the next probe; it doubles while the fault lasts."""
     return min(max(lasted, SHORTEST_PAUSE), LONGEST_PAUSE)
+
+
+def pause_after_bounce(attempts: int) -> timedelta:
+    """Return the time until a mail that bounced because of our sender is sent again."""
+    return timedelta(hours=2 ** (attempts - 1))

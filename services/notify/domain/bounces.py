@@ -20,6 +20,7 @@ _REPORTS = ("message/delivery-status", "message/global-delivery-status")
 _OTHER_REPORTS = ("message/feedback-report", "message/disposition-notification")
 _ACTION = re.compile(r"^action ?: {0,9}(failed|expired|delayed|deliver|relayed|expanded)", re.M)
 _STATUS_FIELD = re.compile(r"^status ?: {0,9}([45]\.\d{1,3}\.\d{1,3})", re.M)
+_DIAGNOSTIC_FIELD = re.compile(r"^diagnostic-code ?:(.*(?:\n[ \t].*){0,20})", re.M)
 _STATUS = re.compile(r"(?<![\w.])[45]\.[0-7]\.\d{1,3}(?!\.?\d)")
 _MAIL_SYSTEM = re.compile(
     r"mailer.?daemon|mdaemon@|post.?master|mail.delivery|microsoftexchange[0-9a-f]"
@@ -67,6 +68,16 @@ def failure_status(mail: Part, *, is_auto_reply: bool) -> str | None:
         return _reported_status(text)
     notice = f"{_RETURNED_MAIL.split(text, maxsplit=1)[0][:_MAX_NOTICE]}\n{fields}"
     return _status_in(notice) if _is_failure(mail, notice, is_server=is_server) else None
+
+
+def diagnostic(bounce: Part) -> str:
+    """Return the refusing server's words: the report's Diagnostic-Code, or else the notice."""
+    parts = list(islice(bounce.walk(), _MAX_PARTS))
+    fields = "\n\n".join(_lowered(part) for part in parts if part.media_type in _REPORTS)
+    if fields:
+        return " ".join(_DIAGNOSTIC_FIELD.findall(fields[:_MAX_NOTICE]))
+    text = "\n".join(_lowered(part) for part in parts if part.media_type.startswith("text/"))
+    return _RETURNED_MAIL.split(text, maxsplit=1)[0][:_MAX_NOTICE]
 
 
 def has_null_sender(mail: Part) -> bool:

@@ -37,6 +37,8 @@ class Refused:
     """The provider said no for good: another try gives the same answer."""
 
     problem: str
+    bad_address: bool = False
+    """The recipient's e-mail address does not exist, so it is marked as bouncing."""
 
 
 @dataclass(frozen=True)

@@ -7,9 +7,9 @@ from __future__ import annotations
 
 import re
 from collections.abc import Callable
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 
-from services.notify.domain.bounces import failure_status, has_null_sender
+from services.notify.domain.bounces import diagnostic, failure_status, has_null_sender
 from services.notify.domain.mail_parts import Part, parse
 from services.notify.domain.mail_quotes import own_words
 from services.notify.domain.mail_text import MailedFile, body_text, files
@@ -32,6 +32,8 @@ class Bounced:
     delivery_id: str
     status: str
     """An RFC 3463 status code, such as `5.1.1`."""
+    diagnostic: str = field(default="", compare=False)
+    """The server's explanation, in lower case."""
 
 
 @dataclass(frozen=True)
@@ -66,7 +68,7 @@ def understand(content: bytes) -> Bounced | Answered | None:
     is_auto_reply = _is_auto_reply(mail)
     if status := failure_status(mail, is_auto_reply=is_auto_reply):
         delivery_id = _returned_id(mail)
-        return Bounced(delivery_id, status) if delivery_id else None
+        return Bounced(delivery_id, status, diagnostic(mail)) if delivery_id else None
     if is_auto_reply or _is_automatic(mail):
         return None
     return Answered(

@@ -3,99 +3,94 @@
 from __future__ import annotations
 
 import smtplib
-import ssl
 from binascii import b2a_qp
-from collections.abc import Sequence
 from contextlib import suppress
+from datetime import datetime, timedelta
 from email.header import Header
 from email.utils import format_datetime, formataddr
+from threading import BoundedSemaphore
 
 from services.chassis import clock
 from services.notify.domain.outcome import (
     NOT_AN_ADDRESS,
     Accepted,
-    NotTaken,
+    AccountFault,
     Outcome,
     Refused,
     Unknown,
 )
+from services.notify.domain.smtp_replies import classify_reply
 from services.notify.messages.rendering import Mail
+from services.notify.providers.mail_tls import NOT_REACHED, LoginFailed
+from services.notify.providers.smtp_session import announce, open_session
 from services.notify.settings import MailSettings
 
 EOL = "\r\n"
-TIMEOUT_SECONDS = 10.0
 KEEP_OPEN_SECONDS = 5.0
 """How long a connection waits for another mail; servers close theirs after minutes."""
+MOST_CONNECTIONS = 3
+"""Exchange Online's limit for one mailbox."""
+WAIT_SECONDS = 15.0
+"""For a free connection."""
+NO_NEW_LOGIN = timedelta(seconds=5)
+"""After a rejected login, so that the workers that were already sending do not each repeat it."""
 
 
 class PostOffice:
-    """A connection serves the mails that follow within seconds, as long as all are accepted.
-
-    What a server holds against one message thus never meets another.
-    """
+    """Sends mail. A connection is reused for as long as the server accepts every mail on it."""
 
     def __init__(self, settings: MailSettings) -> None:
         self._settings = settings
         self._idle: list[tuple[float, smtplib.SMTP]] = []
         """Open connections, and when each was last used."""
+        self._connections = BoundedSemaphore(MOST_CONNECTIONS)
+        self._rejected: tuple[AccountFault, datetime] | None = None
 
     def send(self, to: str, mail: Mail, *, delivery_id: str, sender: str) -> Outcome:
-        """Hand it over. A repeated message has the same Message-ID, so readers see it once."""
+        """Submit the mail. A repetition has the same Message-ID, so readers see it once."""
+        if not self._settings.mail_from.isascii():
+            return AccountFault(NOT_AN_ADDRESS, "MAIL_FROM")
         try:
             to = _encode_domain(to)
+        except ValueError:
+            return Refused(NOT_AN_ADDRESS, bad_address=True)
+        try:
             letter = self._letter(to, mail, delivery_id, sender)
         except ValueError:
-            return Refused(NOT_AN_ADDRESS)
-        if self._idle:
-            _, server = self._idle.pop()
-            if self._refusal(server, to) is None:
-                return self._hand_over(server, letter)
-            server.close()  # perhaps only this connection is over: a new one decides
+            return Refused("cannot be made: a header has a line break")
+        if not self._connections.acquire(timeout=WAIT_SECONDS):
+            return NOT_REACHED
         try:
-            server = smtplib.SMTP(
-                self._settings.smtp_host, self._settings.smtp_port, timeout=TIMEOUT_SECONDS
-            )
-        except (smtplib.SMTPException, OSError):
-            return NotTaken("not reached")
-        refusal = self._refusal(server, to, is_new=True)
-        if refusal is not None:
-            server.close()
-            return refusal
-        return self._hand_over(server, letter)
+            return self._submit(to, letter)
+        finally:
+            self._connections.release()
 
     def close_idle(self, seconds: float = KEEP_OPEN_SECONDS) -> None:
-        """Close the connections nobody has used for so long."""
+        """Close the connections that have been idle for so long."""
         latest = clock.monotonic() - seconds
         rested = [server for used_at, server in self._idle if used_at <= latest]
         self._idle = [entry for entry in self._idle if entry[0] > latest]
         for server in rested:
             _quit(server)
 
-    def _refusal(self, server: smtplib.SMTP, to: str, *, is_new: bool = False) -> Outcome | None:
-        """Say from whom and to whom; None when the server waits for the message itself."""
+    def _submit(self, to: str, letter: bytes) -> Outcome:
+        if self._idle:
+            _, server = self._idle.pop()
+            if announce(server, self._settings.mail_from, to) is None:
+                return self._hand_over(server, letter)
+            server.close()  # the session may have ended, or its token expired: a new one decides
+        if self._rejected and clock.now() < self._rejected[1]:
+            return self._rejected[0]
         try:
-            if is_new:
-                self._introduce(server)
-            sender = smtplib.quoteaddr(self._settings.mail_from)
-            asked = (f"MAIL FROM:{sender}", f"RCPT TO:{smtplib.quoteaddr(to)}", "DATA")
-            for code, _ in _ask(server, *asked):
-                if code >= 400:
-                    return _understand(code)
-        except UnicodeError:
-            return Refused(NOT_AN_ADDRESS)
-        except smtplib.SMTPResponseException as no:
-            return _understand(no.smtp_code)
-        except (smtplib.SMTPException, OSError):
-            return NotTaken("not reached")
-        return None
-
-    def _introduce(self, server: smtplib.SMTP) -> None:
-        server.ehlo()
-        if self._settings.environment == "production":
-            server.starttls(context=ssl.create_default_context())
-            server.ehlo()
-        if self._settings.smtp_user:
-            server.login(self._settings.smtp_user, self._settings.smtp_password.get_secret_value())
+            server = open_session(self._settings)
+        except LoginFailed as failure:
+            if isinstance(failure.outcome, AccountFault):
+                self._rejected = failure.outcome, clock.now() + NO_NEW_LOGIN
+            return failure.outcome
+        if refusal := announce(server, self._settings.mail_from, to):
+            server.close()
+            return refusal
+        return self._hand_over(server, letter)
 
     def _hand_over(self, server: smtplib.SMTP, letter: bytes) -> Outcome:
         outcome = _send_data(server, letter)
@@ -162,35 +157,26 @@ def _part(kind: str, text: str) -> str:
 
 
 def _encode_domain(address: str) -> str:
-    """`post@rør.example` -> `post@xn--rr-lka.example`. A ValueError for what is no domain."""
+    """`post@rør.example` -> `post@xn--rr-lka.example`. Raises ValueError for a bad address."""
     mailbox, at, domain = address.rpartition("@")
+    if not (mailbox.isascii() and address.isprintable()):
+        raise ValueError(NOT_AN_ADDRESS)
     return mailbox + at + domain.encode("idna").decode()
-
-
-def _ask(server: smtplib.SMTP, *commands: str) -> Sequence[tuple[int, bytes]]:
-    """What it answers to each. They go together where the server reads them so (RFC 2920)."""
-    if not server.has_extn("pipelining"):
-        return [server.docmd(command) for command in commands]
-    server.send("".join(f"{command}{EOL}" for command in commands))
-    return [server.getreply() for _ in commands]
 
 
 def _send_data(server: smtplib.SMTP, letter: bytes) -> Outcome:
     """A line that begins with a dot gets another, since a dot alone ends it (RFC 5321, 4.5.2)."""
     try:
         server.send(letter.replace(b"\r\n.", b"\r\n..") + b".\r\n")
-        code, _ = server.getreply()
+        code, text = server.getreply()
     except (smtplib.SMTPException, OSError):
         return Unknown("answer lost")
-    return Accepted("", "sent") if code < 400 else _understand(code)
+    if code >= 400:
+        return classify_reply("data", code, text.decode(errors="replace"))
+    return Accepted("", "sent")
 
 
 def _quit(server: smtplib.SMTP) -> None:
     with suppress(smtplib.SMTPException, OSError):
         server.quit()
-
-
-def _understand(code: int) -> Outcome:
-    """RFC 5321, 4.2.1: 4yz may work later, 5yz never will."""
-    problem = f"smtp {code}"
-    return Refused(problem) if code >= 500 else NotTaken(problem)
+    server.close()

@@ -113,8 +113,8 @@ def test_a_firm_is_written_to_about_its_addresses_and_its_proofs(desk: Desk) -> 
 @pytest.mark.parametrize(
     ("outcome", "bounces"),
     [
-        (Refused("smtp 550"), 1),
-        (Refused("not an address"), 1),
+        (Refused("smtp 550 5.1.1", bad_address=True), 1),
+        (Refused("smtp 552 5.3.4"), 0),
         (Refused("cannot be made: a text or a value is missing"), 0),
         (NotTaken("smtp 452"), 0),
         (Unknown("answer lost"), 0),

@@ -12,7 +12,14 @@ from typing import Any
 import pytest
 from pydantic import SecretStr
 
-from services.notify.domain.outcome import Accepted, NeverSeen, NotTaken, Refused, Unknown
+from services.notify.domain.outcome import (
+    Accepted,
+    AccountFault,
+    NeverSeen,
+    NotTaken,
+    Refused,
+    Unknown,
+)
 from services.notify.messages.rendering import Mail
 from services.notify.providers.post import PostOffice
 from services.notify.providers.telephone import Telephone
@@ -208,7 +215,7 @@ def connections(monkeypatch: pytest.MonkeyPatch) -> list[SMTP]:
         opened.append(SMTP(*where, **how))
         return opened[-1]
 
-    monkeypatch.setattr("services.notify.providers.post.smtplib.SMTP", connect)
+    monkeypatch.setattr("services.notify.providers.smtp_session.smtplib.SMTP", connect)
     return opened
 
 
@@ -246,7 +253,14 @@ def test_what_a_server_holds_against_a_mail_does_not_meet_the_next(
 
 
 @pytest.mark.parametrize(
-    ("mode", "outcome"), [("429", NotTaken), ("500", Refused), ("accept-then-drop", Accepted)]
+    ("mode", "outcome"),
+    [
+        ("429", NotTaken),
+        ("500", Refused),
+        ("accept-then-drop", Accepted),
+        ("undelivered", Refused),
+        ("failed", AccountFault),
+    ],
 )
 def test_what_a_failing_mail_server_leaves_us_with(
     healed: Outside, mode: str, outcome: type
@@ -260,7 +274,7 @@ def test_what_a_failing_mail_server_leaves_us_with(
 def test_a_mail_server_that_falls_silent_after_the_data_leaves_an_unknown_outcome(
     healed: Outside, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr("services.notify.providers.post.TIMEOUT_SECONDS", 0.5)
+    monkeypatch.setattr("services.notify.providers.smtp_session.TIMEOUT_SECONDS", 0.5)
     healed.fail("smtp", "hang")
     office = post_office(healed.smtp_port)
     answer = office.send("en@muffe.example", MAIL, delivery_id="d1", sender="Vann")
@@ -276,7 +290,7 @@ def test_in_production_nothing_is_sent_without_encryption(healed: Outside, numbe
     to = f"{number[1:]}@muffe.example"
     office = post_office(healed.smtp_port, production=True)
     answer = office.send(to, MAIL, delivery_id="d1", sender="Vann")
-    assert answer == NotTaken("not reached")
+    assert answer == AccountFault("no encryption", "SMTP_TLS")
     assert healed.received(to) == []
 
 

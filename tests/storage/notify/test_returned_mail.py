@@ -18,9 +18,11 @@ from services.cases.contract.events.endings import CaseClosed
 from services.chassis.db import transaction
 from services.notify import returned
 from services.notify.contract.operations.deliveries import ListDeliveries, ListFailedDeliveries
-from services.notify.settings import MailboxAccount
+from services.notify.providers import inbox as imap
+from services.notify.settings import MailboxAccount, MailSettings
 from tests.storage.notify.case_events import CASE, happened
 from tests.storage.notify.desk import NORAS_EMAIL, OTHER_UTILITY, Desk, staff
+from tests.storage.notify.test_account_faults import alarm
 from tests.storage.notify.test_mail_answers import answer, mail_with_reply_address
 from tests.storage.notify.test_people_news import invitation
 from tests.support.mails import HEADERS, file_part, multipart
@@ -66,6 +68,7 @@ def mails(monkeypatch: pytest.MonkeyPatch) -> Iterator[PortalMailbox]:
         encrypted=False,
     )
     monkeypatch.setattr(returned, "mailbox", lambda: account)
+    monkeypatch.setattr(returned, "mail_settings", lambda: MailSettings(environment="sandbox"))
     yield sandbox.ports.world.portal_mailbox
     sandbox.close()
 
@@ -132,6 +135,35 @@ def test_an_invitation_that_did_not_arrive_waits_until_it_is_sent_again(
     assert desk.ask(failed, staff("administrator")).items == []
 
 
+def test_a_server_that_gives_up_with_a_temporary_status_fails_the_delivery(
+    known: Desk, sent: str, mails: PortalMailbox
+) -> None:
+    mails.deliver(REPORT.format(delivery=sent, action="failed", status="4.4.1").encode())
+    returned.read_inbox()
+    [failed] = known.ask(ListFailedDeliveries(case_id=CASE), staff("caseworker")).items
+    assert (failed.delivery_id, failed.problem) == (sent, "smtp 4.4.1")
+    assert known.emitted("address_bounced") == []
+
+
+def test_a_bounce_that_blames_our_domain_raises_the_alarm_and_is_sent_again(
+    known: Desk, sent: str, mails: PortalMailbox
+) -> None:
+    status = "5.7.1\nDiagnostic-Code: smtp; 550 5.7.1 Rejected by the\n sender's DMARC policy"
+    bounce = REPORT.format(delivery=sent, action="failed", status=status).encode()
+    for hours in (1, 2, 4, 8, 16, 32):
+        mails.deliver(bounce)
+        returned.read_inbox()
+        assert alarm("sender", "MAIL_FROM") == 1
+        known.later(hours=hours, seconds=1)
+        known.deliver()
+    assert [to for to, _ in known.post.mails] == [NORAS_EMAIL] * 6
+    assert alarm("sender", "MAIL_FROM") is None
+    mails.deliver(bounce)
+    returned.read_inbox()
+    [failed] = known.ask(ListFailedDeliveries(case_id=CASE), staff("caseworker")).items
+    assert (failed.may_be_resent, known.emitted("address_bounced")) == (True, [])
+
+
 def bounce_of(delivery_id: str) -> bytes:
     return REPORT.format(delivery=delivery_id, action="failed", status="5.1.1").encode()
 
@@ -157,7 +189,13 @@ def test_a_mail_is_retried_when_the_database_is_down(
     bounce = mails.deliver(bounce_of(sent))
     down = sessionmaker(create_engine(f"postgresql+psycopg2://127.0.0.1:{free_port()}/notify"))
     with monkeypatch.context() as outage:
-        outage.setattr(transaction, "sessions", lambda: down)
+        search = imap.Inbox.waiting
+
+        def search_and_fail(inbox: imap.Inbox) -> list[str]:
+            outage.setattr(transaction, "sessions", lambda: down)
+            return search(inbox)
+
+        outage.setattr(imap.Inbox, "waiting", search_and_fail)
         with pytest.raises(OperationalError):
             returned.read_inbox()
     assert (mails.mails, bounce.flags) == ([bounce], set())

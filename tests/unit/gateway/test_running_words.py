@@ -24,6 +24,15 @@ SAID = (
     "sending broke",
     "not delivered",
     "not an address",
+    "secret expired",
+    "login refused",
+    "no login method",
+    "mailbox not opened",
+    "no encryption",
+    "certificate not trusted",
+    "certificate for another name",
+    "certificate expired",
+    "certificate unreadable",
     "the process died while trying",
 )
 

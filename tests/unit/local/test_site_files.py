@@ -8,6 +8,7 @@ from typing import Any
 import pytest
 import yaml
 
+from deploy.images.alarm_mail import alarm_mails
 from deploy.images.site_files import write
 from deploy.images.site_settings import at_server, deployed, read_site
 from deploy.local.failure import CannotStart
@@ -208,3 +209,35 @@ def test_a_mail_server_may_ask_for_a_login(filled_in: Path) -> None:
     assert read_site(filled_in)["SMTP_USER"] == ""
     filled_in.write_text(filled_in.read_text().replace("SMTP_USER=", "SMTP_USER=portal"))
     assert read_site(filled_in)["SMTP_USER"] == "portal"
+
+
+def alertmanager(filled_in: Path, **own: str) -> dict[str, Any]:
+    return alarm_mails(read_site(filled_in) | own)
+
+
+def test_alarms_can_use_a_mail_account_of_their_own(filled_in: Path) -> None:
+    own = '{"host": "relay.test", "port": 25, "from": "alarm@vann.test", "ca": "A\\nB"}'
+    made = alertmanager(filled_in, ALARMS_SMTP=own, SMTP_USER="portal", SMTP_PASSWORD="secret")
+    assert made["global"] == {"smtp_smarthost": "relay.test:25", "smtp_from": "alarm@vann.test"}
+    assert made["receivers"][0]["email_configs"][0]["tls_config"] == {"ca": "A\nB"}
+
+
+def test_alarms_follow_the_portals_implicit_tls(filled_in: Path) -> None:
+    assert alertmanager(filled_in, SMTP_PORT="465")["global"]["smtp_require_tls"] is False
+    assert "smtp_require_tls" not in alertmanager(filled_in)["global"]
+
+
+@pytest.mark.parametrize(
+    "own",
+    [
+        {"SMTP_USER": "portal", "MAIL_OAUTH": '{"token_url": "https://login.test/token"}'},
+        {"SMTP_TLS": "implicit", "SMTP_PORT": "2465"},
+        {"ALARMS_SMTP": "relay.test"},
+        {"ALARMS_SMTP": '{"server": "relay.test"}'},
+    ],
+)
+def test_a_site_whose_alarms_could_not_be_mailed_is_refused(
+    filled_in: Path, own: dict[str, str]
+) -> None:
+    with pytest.raises(CannotStart, match="ALARMS_SMTP"):
+        alertmanager(filled_in, **own)

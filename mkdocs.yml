@@ -39,6 +39,7 @@ nav:
       - Deployment: deployment.md
   - Configure:
       - Settings: configuration.md
+      - Mail: providers/mail.md
       - Staff login and registers: providers/login.md
       - Case types: case-types.md
   - Administer:

@@ -32,6 +32,7 @@ FULL_SIZE = {
     "SUBMISSIONS": "1000",
     "RINGS": "60",
     "UPGRADE": "1",
+    "MAIL_OUTAGE_SECONDS": "600",
     "CALLBACKS": "10000",
 }
 """Sizes that replace the small defaults of the ordinary suite; see docs/reliability.md."""

@@ -116,6 +116,12 @@ PROOFS = (
         ("tests/proofs/test_backup.py",),
     ),
     Proof(
+        "mail-outage",
+        "while the SMTP password is wrong for ten minutes, 500 mails wait; then each leaves once, "
+        "and no address is marked",
+        ("tests/proofs/test_mail_outage.py",),
+    ),
+    Proof(
         "callbacks",
         "of 10,000 forged, altered, repeated and reordered SMS provider callbacks, only the "
         "genuine ones change a delivery's status",

@@ -20,7 +20,6 @@ _REPORTS = ("message/delivery-status", "message/global-delivery-status")
 _OTHER_REPORTS = ("message/feedback-report", "message/disposition-notification")
 _ACTION = re.compile(r"^action ?: {0,9}(failed|expired|delayed|deliver|relayed|expanded)", re.M)
 _STATUS_FIELD = re.compile(r"^status ?: {0,9}([45]\.\d{1,3}\.\d{1,3})", re.M)
-_DIAGNOSTIC_FIELD = re.compile(r"^diagnostic-code ?:(.*(?:\n[ \t].*){0,20})", re.M)
 _STATUS = re.compile(r"(?<![\w.])[45]\.[0-7]\.\d{1,3}(?!\.?\d)")
 _MAIL_SYSTEM = re.compile(
     r"mailer.?daemon|mdaemon@|post.?master|mail.delivery|microsoftexchange[0-9a-f]"
@@ -75,7 +74,8 @@ def diagnostic(bounce: Part) -> str:
     parts = list(islice(bounce.walk(), _MAX_PARTS))
     fields = "\n\n".join(_lowered(part) for part in parts if part.media_type in _REPORTS)
     if fields:
-        return " ".join(_DIAGNOSTIC_FIELD.findall(fields[:_MAX_NOTICE]))
+        unfolded = fields[:_MAX_NOTICE].replace("\n ", " ").replace("\n\t", " ")
+        return " ".join(line for line in unfolded.split("\n") if line.startswith("diagnostic-code"))
     text = "\n".join(_lowered(part) for part in parts if part.media_type.startswith("text/"))
     return _RETURNED_MAIL.split(text, maxsplit=1)[0][:_MAX_NOTICE]
 

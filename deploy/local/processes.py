@@ -68,8 +68,8 @@ CALLER_LIMITS = (
     "FIRM_REQUESTS_A_MINUTE",
 )
 
-# Between which hours a text that is not urgent is sent; on one machine people work at night too.
-TEXT_HOURS = ("TEXTS_FROM_HOUR", "TEXTS_UNTIL_HOUR")
+# When and how fast non-urgent SMS are sent; the demo has no limit on either.
+TEXT_HOURS = ("TEXTS_FROM_HOUR", "TEXTS_UNTIL_HOUR", "TEXTS_A_MINUTE")
 
 SERVERS = ("postgres", "epmd", "rabbitmq", "clamav")
 

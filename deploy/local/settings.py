@@ -79,6 +79,7 @@ VALUES = {
     '"signature_secret": "{vonage_secret}"}}',
     "TEXTS_FROM_HOUR": "0",
     "TEXTS_UNTIL_HOUR": "24",
+    "TEXTS_A_MINUTE": "0",
     "TEXT_PRICE_ORE": "79",
     "SMTP_HOST": "127.0.0.1",
     "SMTP_PORT": "{smtp_port}",

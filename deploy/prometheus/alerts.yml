@@ -62,7 +62,7 @@ groups:
         labels: { severity: soon }
         annotations: { summary: A message came that is no event of its publisher }
       - alert: AccountRejected
-        expr: provider_account_fault > 0
+        expr: provider_account_fault > 0 or telephone_account_fault > 0
         for: 5m
         labels: { severity: urgent }
         annotations: { summary: "A provider rejects our account for {{ $labels.account }}; check {{ $labels.setting }}" }

@@ -5,6 +5,9 @@ from typing import Annotated, Any, Literal
 from fastapi import APIRouter, HTTPException, Query
 from pydantic import BaseModel, ConfigDict, Field, model_validator
 
+from services.notify.contract.telephony import TWILIO_RETRIES
+
+from .accounts import TelephoneAccounts
 from .conversation import NotListening
 from .faults import LIFETIME, MODES, Mode, Target
 from .ids import new_sid
@@ -124,7 +127,7 @@ async def ring(request: Ring, world: TheWorld) -> dict[str, Any]:
         sender=person,
         status="queued",
         direction="inbound",
-        callback=Hook(url=f"{incoming}/ended?utility={request.utility}"),
+        callback=Hook(url=f"{incoming}/ended?utility={request.utility}{TWILIO_RETRIES}"),
     )
     world.ledger.add(call)
     fallback = Hook(url=request.fallback, method="GET") if request.fallback else None
@@ -174,6 +177,13 @@ async def set_fault(request: SetFault, world: TheWorld) -> list[dict[str, Any]]:
                 code=request.code,
             )
     return await faults(world)
+
+
+@router.put("/accounts")
+async def set_accounts(accounts: TelephoneAccounts, world: TheWorld) -> TelephoneAccounts:
+    """Replace the state of the telephone accounts; ``{}`` restores a correct set-up."""
+    world.accounts = accounts
+    return accounts
 
 
 def view(message: Message) -> dict[str, Any]:

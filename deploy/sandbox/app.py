@@ -15,6 +15,7 @@ from . import (
     oidc,
     pages,
     registry,
+    twilio_account,
     twilio_calls,
     twilio_lookup,
     twilio_messages,
@@ -35,6 +36,7 @@ def build(world: World) -> FastAPI:
     app.add_exception_handler(Refused, _refused)
     for part in (twilio_messages, twilio_calls, twilio_lookup, vonage, api, heartbeat, oidc, pages):
         app.include_router(part.router)
+    app.include_router(twilio_account.router)
     app.include_router(mail_replies.router)
     app.include_router(registry.routes())
     app.include_router(addresses.routes())

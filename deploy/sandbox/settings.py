@@ -47,6 +47,8 @@ class Settings:
     portal_url: str = "http://localhost:8000"
     portal_number: str = "+4759440000"
     """The number a reply goes to when the phone has never been written to."""
+    utility: str = "fjordby"
+    """The utility whose duty number ``portal_number`` is."""
     vonage: Vonage | None = None
     """None: the portal has one telephone provider."""
     operator_url: str = "http://operator.localhost:8000"
@@ -75,6 +77,7 @@ def from_environment(env: Mapping[str, str]) -> Settings:
         inbox=_inbox(env.get("INBOX") or "{}"),
         portal_url=env.get("PUBLIC_URL", "http://localhost:8000").rstrip("/"),
         portal_number=env.get("TWILIO_FROM", Settings.portal_number),
+        utility=env.get("UTILITY", Settings.utility),
         vonage=_vonage(env.get("VONAGE") or "{}"),
         operator_url=env.get("OPERATOR_URL", "http://operator.localhost:8000").rstrip("/"),
         oidc_secret=env.get("OIDC_SANDBOX_SECRET", ""),

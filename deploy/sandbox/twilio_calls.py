@@ -14,6 +14,7 @@ from fastapi import APIRouter, Query, Request, Response
 from .ids import new_sid
 from .message import Call
 from .parties import is_phone, shown
+from .twilio_account import ensure_may_call
 from .twilio_http import Form, Refused, SentForm, authenticated, created, meet, moment
 from .twilio_http import not_found as missing
 from .twilio_http import page as one_page
@@ -35,6 +36,7 @@ async def call(form: SentForm, world: TheWorld) -> Response:
     fallback = form.hook("FallbackUrl", 21205)
     if first is None and not inline:
         raise Refused(400, 21205, "Url parameter is required.")
+    ensure_may_call(world, new.sender, new.to)
     fault = world.fault_for("call", new.to)
     await meet(fault)
     if world.exchange.full:

@@ -11,6 +11,7 @@ from .ids import new_sid
 from .message import Sms
 from .parties import is_phone, is_sender
 from .texting import segments
+from .twilio_account import ensure_may_text
 from .twilio_http import Form, Refused, SentForm, authenticated, created, meet, moment
 from .twilio_http import not_found as missing
 from .twilio_http import page as one_page
@@ -27,6 +28,7 @@ router = APIRouter(
 async def send(form: SentForm, world: TheWorld) -> Response:
     """Send a text. Refuses as the vendor does: 21211, 21212, 21602-21604, 21609, 21617."""
     sms = _read(form, world.settings.portal_number)
+    ensure_may_text(world, sms.sender, sms.to)
     fault = world.fault_for("sms", sms.to)
     await meet(fault)
     resource = view(sms, world.settings.account_sid)

@@ -4,8 +4,9 @@ https://developer.vonage.com/en/api/messages and https://developer.vonage.com/en
 """
 
 import json
+import re
 import uuid
-from typing import Annotated, Any
+from typing import Any
 
 import jwt
 from cryptography.hazmat.primitives.serialization import load_pem_private_key
@@ -16,8 +17,46 @@ from pydantic import BaseModel, Field
 from .faults import Fault
 from .loopback import ensure_loopback
 from .message import Call, Hook, Sms
+from .parties import is_sender
 from .twilio_http import LostAnswer, Refused, meet
-from .world import TheWorld
+from .world import TheWorld, World
+
+NUMBER = re.compile(r"[1-9]\d{6,14}")
+"""E.164 without its plus."""
+
+
+class Rejected(Refused):
+    """Vonage's error: an RFC 7807 problem. ``kind`` ends the URL of its type."""
+
+    def __init__(self, status: int, kind: str, title: str, parameter: str = "") -> None:
+        super().__init__(status, status, title)
+        self.problem: dict[str, Any] = {
+            "type": f"https://developer.nexmo.com/api-errors/{kind}",
+            "title": title,
+            "detail": title,
+            "instance": uuid.uuid4().hex,
+        }
+        if parameter:
+            self.problem["invalid_parameters"] = [{"name": parameter, "reason": "is not valid"}]
+
+    def answer(self) -> JSONResponse:
+        headers = {"Retry-After": "1"} if self.status == 429 else {}
+        return JSONResponse(self.problem, self.status, headers)
+
+
+async def _admit(world: World, to: str) -> Fault | None:
+    """Raise the error of the account or of a fault; return a fault that applies later."""
+    if not NUMBER.fullmatch(to):
+        raise Rejected(422, "messages-olympus#1430", "Invalid recipient", "to")
+    if world.accounts.vonage_balance <= 0:
+        raise Rejected(402, "#low-balance", "Low balance")
+    fault = world.fault_for("vonage", f"+{to}")
+    try:
+        await meet(fault)
+    except Refused as refused:
+        code = 1000 if refused.status == 429 else 1030
+        raise Rejected(refused.status, f"messages-olympus#{code}", refused.message) from None
+    return fault
 
 
 async def _authenticated(request: Request, world: TheWorld) -> None:
@@ -40,12 +79,10 @@ async def _authenticated(request: Request, world: TheWorld) -> None:
         if is_expired or claims.get("application_id") != account.application_id:
             raise jwt.InvalidTokenError
     except jwt.InvalidTokenError:
-        raise Refused(401, 401, "Unauthorized") from None
+        raise Rejected(401, "#unauthorized", "Unauthorized") from None
 
 
 router = APIRouter(prefix="/v1", dependencies=[Depends(_authenticated)], tags=["Vonage"])
-Number = Annotated[str, Field(pattern=r"^[1-9]\d{6,14}$")]
-"""E.164 without its plus."""
 
 
 class NewText(BaseModel):
@@ -53,7 +90,7 @@ class NewText(BaseModel):
 
     channel: str = Field(pattern="^sms$")
     message_type: str = Field(pattern="^text$")
-    to: Number
+    to: str
     sender: str = Field(alias="from", min_length=1, max_length=15)
     text: str = Field(min_length=1, max_length=1000)
     client_ref: str = Field(default="", max_length=100)
@@ -64,7 +101,7 @@ class Phone(BaseModel):
     """Who rings, or is rung."""
 
     type: str = Field(pattern="^phone$")
-    number: Number
+    number: str
 
 
 class NewCall(BaseModel):
@@ -90,8 +127,9 @@ async def send(new: NewText, world: TheWorld) -> Response:
         carrier="vonage",
         client_ref=new.client_ref,
     )
-    fault = world.fault_for("vonage", sms.to)
-    await meet(fault)
+    if not is_sender(sms.sender):
+        raise Rejected(422, "messages-olympus#1420", "Invalid sender", "from")
+    fault = await _admit(world, new.to)
     world.metrics.messages.labels("sms").inc()
     world.texting.send(sms, fault)
     return _answer(fault, 202, {"message_uuid": sms.id})
@@ -109,8 +147,7 @@ async def call(new: NewCall, world: TheWorld) -> Response:
         events=["initiated", "ringing", "answered", "completed"],
         carrier="vonage",
     )
-    fault = world.fault_for("vonage", made.to)
-    await meet(fault)
+    fault = await _admit(world, new.to[0].number)
     made.arrived = fault is None or fault.mode != "accept-then-drop"
     world.ledger.add(made)
     world.metrics.messages.labels("call").inc()
@@ -118,6 +155,19 @@ async def call(new: NewCall, world: TheWorld) -> Response:
         said = json.dumps(new.ncco)
         world.exchange.dial(made, inline=said, ring_for=new.ringing_timer, fault=fault)
     return _answer(fault, 201, {"uuid": made.id, "status": "started", "direction": "outbound"})
+
+
+@router.get("/calls")
+async def calls(world: TheWorld, page_size: int = 10) -> dict[str, Any]:
+    """List the application's calls, newest first."""
+    own = [m for m in world.ledger.accepted() if isinstance(m, Call) and m.carrier == "vonage"]
+    listed = [{"uuid": each.id, "direction": "outbound"} for each in own[:page_size]]
+    return {
+        "count": len(own),
+        "page_size": page_size,
+        "record_index": 0,
+        "_embedded": {"calls": listed},
+    }
 
 
 class CallMove(BaseModel):
@@ -132,7 +182,7 @@ async def change(call_id: uuid.UUID, move: CallMove, world: TheWorld) -> Respons
     del move
     found = world.ledger.get(str(call_id))
     if not isinstance(found, Call):
-        raise Refused(404, 404, "Not Found")
+        raise Rejected(404, "#not-found", "Not Found")
     await world.exchange.hang_up(found.id)
     return Response(status_code=204)
 

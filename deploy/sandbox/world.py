@@ -6,6 +6,7 @@ from typing import Annotated
 from fastapi import Depends, Request
 
 from . import clock
+from .accounts import TelephoneAccounts
 from .agenda import Agenda
 from .callbacks import Callbacks
 from .exchange import Exchange
@@ -29,6 +30,7 @@ class World:
         self.settings = settings
         self.metrics = Metrics()
         self.faults = Faults()
+        self.accounts = TelephoneAccounts()
         self.heartbeats = 0
         self.last_heartbeat: datetime | None = None
         self.people = People()

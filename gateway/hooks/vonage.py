@@ -79,7 +79,7 @@ async def call_event(
         provider_id=str(told.get("uuid", "")),
         delivery_id=delivery,
         status=str(told.get("status", "")),
-        error="",
+        error=str(told.get("detail") or ""),
     )
     return Response(status_code=200)
 

@@ -137,6 +137,8 @@ def finish(task: Task, outcome: Outcome | NeverSeen) -> None:
     with begin(ACTOR, trace=task.trace) as work:
         if isinstance(outcome, Accepted):
             callbacks.lock_name(work.session, outcome.provider_id)
+            if callbacks.is_resent(work.session, outcome.provider_id):
+                return
         delivery = LockedDelivery.load(work, task.delivery_id)
         if delivery is not None:
             delivery.finish(task, outcome)
@@ -179,8 +181,14 @@ def _send(task: Task, values: dict[str, str]) -> Outcome:
     if task.channel == "sms":
         words = sms_of(task.message, task.language, values)
         urgent = task.urgency == "emergency"
+        left = task.expires_at and max(1, int((task.expires_at - clock.now()).total_seconds()))
         return telephone().text(
-            task.recipient, words, task.delivery_id, urgent=urgent, attempt=task.attempt
+            task.recipient,
+            words,
+            task.delivery_id,
+            urgent=urgent,
+            attempt=task.attempt,
+            valid_for=left,
         )
     if task.channel == "call":
         more = int(values.get("more", 0))

@@ -38,7 +38,7 @@ from services.notify.messages.catalogue import messages
 from services.notify.messenger import LANES
 from services.notify.model import Delivery, RejectedAccount
 from services.notify.pager import is_wanted, page_accepted, page_failed
-from services.notify.settings import text_hours
+from services.notify.settings import text_hours, text_pace
 from services.notify.store import (
     account_faults,
     callbacks,
@@ -112,6 +112,8 @@ class LockedDelivery:
             row.execute_after = later
         elif pause:
             return self._take_as_probe(pause)
+        elif slot := self._text_slot():
+            row.execute_after = slot
         else:
             return deliveries.take(work.session, row.id, "send", work.now)
         return None
@@ -165,6 +167,11 @@ class LockedDelivery:
         own = preferences.daytime_of(self.work.session, self.row.person_id)
         return (own or everybodys).begins_after(self.work.now)
 
+    def _text_slot(self) -> datetime | None:
+        """Return when a non-urgent SMS has its turn; None if that is now."""
+        is_paced = self.row.channel == "sms" and self.row.urgency in {"ordinary", "bulk"}
+        return text_pace().slot(self.row.id, self.work.now) if is_paced else None
+
     def _phone_free_at(self) -> datetime | None:
         """When a phone that was called often may be called again; None when it may be now."""
         if self.row.channel != "call":
@@ -194,7 +201,8 @@ class LockedDelivery:
             case AccountFault() if not is_over:
                 self._hold(task, outcome)
             case NotTaken(problem) if not is_over:
-                self._try_again(problem, pause_before_retry(task.urgency, task.attempt))
+                asked = timedelta(seconds=0 if task.urgency == "emergency" else outcome.retry_after)
+                self._try_again(problem, max(asked, pause_before_retry(task.urgency, task.attempt)))
             case NeverSeen() if not is_over and self.row.provider_id is None:
                 self._try_again("never arrived at the provider", timedelta(0))
             case Refused("too late" as problem) if not is_over:
@@ -315,6 +323,20 @@ class LockedDelivery:
             self._fail(outcome.problem)
         else:
             self._try_again(outcome.problem, pause)
+
+    def resend(self, provider_id: str, problem: str) -> bool:
+        """Retry an SMS that the provider accepted and then dropped for a reason on our side.
+
+        Return False if it must fail instead: an emergency escalates, and a secret is erased.
+        """
+        row, kind = self.row, messages().get(self.row.message)
+        is_open = row.state not in OVER and row.provider_id == provider_id
+        if not is_open or row.urgency in {"emergency", "code"} or kind is None or kind.secret:
+            return False
+        self._note_attempt(row.attempts, NotTaken(problem))
+        row.provider_id = None
+        self._try_again(problem, pause_before_retry(row.urgency, row.attempts))
+        return True
 
     def advance(self, state: State | None, error: str) -> None:
         """What the provider says moves it forward, never back; an unknown word changes nothing.

@@ -8,6 +8,7 @@ from typing import Literal
 from pydantic import BaseModel, Field, SecretStr
 from pydantic_settings import BaseSettings, SettingsConfigDict
 
+from services.notify.domain.text_pace import TextPace
 from services.notify.domain.weekly_test import WeeklyTest
 
 IMPLICIT_TLS_PORT = 465
@@ -158,6 +159,17 @@ class TextHours(BaseSettings):
     """Hour (Oslo time) from which non-urgent SMS wait until morning."""
 
 
+class TextRate(BaseSettings):
+    """The pace of SMS that are not urgent."""
+
+    model_config = SettingsConfigDict(frozen=True, extra="ignore", hide_input_in_errors=True)
+
+    texts_a_minute: int = Field(30, ge=0)
+    """Non-urgent SMS per minute and notify process, so that emergencies and codes do not wait in
+    the provider's queue; 0 for no limit.
+    """
+
+
 class TextPrice(BaseSettings):
     """The price of an SMS."""
 
@@ -234,6 +246,12 @@ def mailbox() -> MailboxAccount | None:
 def text_hours() -> TextHours:
     """Read once."""
     return TextHours()
+
+
+@lru_cache(maxsize=1)
+def text_pace() -> TextPace:
+    """Return the process's pacer of non-urgent SMS."""
+    return TextPace(TextRate().texts_a_minute)
 
 
 @lru_cache(maxsize=1)

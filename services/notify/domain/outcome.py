@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 
 NOT_AN_ADDRESS = "not an address"
 
@@ -20,6 +20,8 @@ class NotTaken:
     """The provider surely did not take it: another try may help."""
 
     problem: str
+    retry_after: int = field(default=0, kw_only=True)
+    """Seconds that the provider asks us to wait."""
 
 
 @dataclass(frozen=True)

@@ -33,11 +33,14 @@ from services.notify.contract.types.deliveries import (
 from services.notify.domain.access import ensure_role
 from services.notify.domain.callback import CALL_ENDED, meaning
 from services.notify.domain.delivery import KEEP_TRYING
+from services.notify.domain.outcome import AccountFault, NotTaken
+from services.notify.domain.telephone_errors import classify, provider_of
 from services.notify.locked_delivery import LockedDelivery
 from services.notify.messages import previews
 from services.notify.messages.catalogue import messages
 from services.notify.messenger import send
 from services.notify.model import Delivery
+from services.notify.providers.rejected_accounts import note_rejected
 from services.notify.settings import text_price_ore
 from services.notify.store import account_faults, callbacks, contacts, deliveries, failed_deliveries
 from services.notify.store.deliveries import NewDelivery
@@ -62,8 +65,12 @@ def record_delivery_status(request: RecordDeliveryStatus, work: Work) -> Nothing
         log.info("unknown_status", status_known=False)
         return Nothing()
     callbacks.lock_name(work.session, request.provider_id)
+    if callbacks.is_resent(work.session, request.provider_id):
+        return Nothing()
     delivery = LockedDelivery.load_named(work, request.provider_id, request.delivery_id)
     if delivery is not None:
+        if state == "failed" and _resend_if_our_fault(delivery, request):
+            return Nothing()
         delivery.advance(state, request.error)
         if request.status == CALL_ENDED:
             pager.call_ended(work, delivery.row)
@@ -71,6 +78,18 @@ def record_delivery_status(request: RecordDeliveryStatus, work: Work) -> Nothing
     else:
         callbacks.add_early(work.session, request.provider_id, state, request.error, work.now)
     return Nothing()
+
+
+def _resend_if_our_fault(delivery: LockedDelivery, request: RecordDeliveryStatus) -> bool:
+    """Raise the alarm for an account fault, and return whether the message is sent again.
+
+    The channel is not paused: the provider would accept the probe, and so end the pause.
+    """
+    row, provider = delivery.row, provider_of(request.error)
+    outcome = classify(request.error, row.recipient, f"{provider} {request.error}")
+    if isinstance(outcome, AccountFault):
+        note_rejected(provider, row.channel, outcome.setting)
+    return isinstance(outcome, NotTaken) and delivery.resend(request.provider_id, outcome.problem)
 
 
 def list_deliveries(request: ListDeliveries, work: Work) -> Deliveries:

@@ -10,6 +10,7 @@ from prometheus_client import Counter
 from services.chassis import clock
 from services.notify.domain.outcome import (
     Accepted,
+    AccountFault,
     Found,
     NeverSeen,
     NotTaken,
@@ -17,6 +18,7 @@ from services.notify.domain.outcome import (
     Refused,
     Unknown,
 )
+from services.notify.providers.rejected_accounts import note_accepted, note_rejected
 from services.notify.providers.twilio import Twilio
 from services.notify.providers.vonage import Vonage
 from services.notify.settings import addresses, twilio_settings, vonage_account
@@ -35,8 +37,8 @@ class Provider(Protocol):
 
     name: str
 
-    def text(self, to: str, body: str, delivery_id: str) -> Outcome:
-        """Send a text message."""
+    def text(self, to: str, body: str, delivery_id: str, valid_for: int | None = None) -> Outcome:
+        """Send an SMS. The provider drops it after `valid_for` seconds in its queue."""
 
     def ring(self, to: str, words: str, reference: str, delivery_id: str, more: int) -> Outcome:
         """Call a person about an incident; the words are said before anybody else is asked."""
@@ -63,10 +65,19 @@ class Telephone:
         self._rests_until = dict.fromkeys((each.name for each in providers), float("-inf"))
 
     def text(
-        self, to: str, body: str, delivery_id: str = "", *, urgent: bool = False, attempt: int = 1
+        self,
+        to: str,
+        body: str,
+        delivery_id: str = "",
+        *,
+        urgent: bool = False,
+        attempt: int = 1,
+        valid_for: int | None = None,
     ) -> Outcome:
-        """Send a text message; `urgent`: rather twice than not at all."""
-        return self._ask("text", urgent, attempt, lambda by: by.text(to, body, delivery_id))
+        """Send an SMS. If `urgent`, a lost response also fails over, at the risk of a duplicate."""
+        return self._ask(
+            "text", urgent, attempt, lambda by: by.text(to, body, delivery_id, valid_for)
+        )
 
     def ring(
         self,
@@ -107,7 +118,7 @@ class Telephone:
         outcomes: list[Outcome] = []
         for provider in self._in_turn(attempt):
             outcome = request(provider)
-            SENT.labels(provider.name, kind, type(outcome).__name__.lower()).inc()
+            _measure(provider.name, kind, outcome)
             if isinstance(outcome, Accepted):
                 return outcome
             if not isinstance(outcome, Refused):
@@ -115,7 +126,7 @@ class Telephone:
             if isinstance(outcome, Unknown) and not urgent:
                 return outcome
             outcomes.append(outcome)
-        return min(outcomes, key=lambda each: _LEAST_SURE.index(type(each)))
+        return _combined(outcomes)
 
     def _in_turn(self, attempt: int) -> list[Provider]:
         """The usual one first; the next one for what it took and nobody heard of again."""
@@ -124,8 +135,26 @@ class Telephone:
         return sorted(turned, key=lambda each: self._rests_until[each.name] > now)
 
 
-_LEAST_SURE = [Unknown, NotTaken, Refused]
-"""What several providers have come to that did not take it: another try follows from the first."""
+def _measure(provider: str, kind: str, outcome: Outcome) -> None:
+    label = "nottaken" if isinstance(outcome, NotTaken) else type(outcome).__name__.lower()
+    SENT.labels(provider, kind, label).inc()
+    channel = "sms" if kind == "text" else kind
+    if isinstance(outcome, AccountFault):
+        note_rejected(provider, channel, outcome.setting)
+    elif isinstance(outcome, Accepted):
+        note_accepted(provider, channel)
+
+
+def _combined(outcomes: Sequence[Outcome]) -> Outcome:
+    """Return the least final of the providers' outcomes.
+
+    An `AccountFault` pauses the whole channel, so it is returned only if every provider gave one.
+    """
+    order = [Unknown, NotTaken, AccountFault, Refused]
+    outcome = min(outcomes, key=lambda each: order.index(type(each)))
+    if isinstance(outcome, AccountFault) and any(isinstance(each, Refused) for each in outcomes):
+        return NotTaken(outcome.problem)
+    return outcome
 
 
 def _found(answers: Sequence[Found]) -> Found:

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Collection
+from collections.abc import Callable, Collection, Mapping
 from typing import Any
 from urllib.parse import urlencode
 
@@ -13,10 +13,18 @@ from twilio.rest import Client
 from twilio.twiml.voice_response import VoiceResponse
 
 from services.notify.contract.telephony import TWILIO_RETRIES, TWILIO_VOICE
-from services.notify.domain.outcome import Accepted, Found, NeverSeen, NotTaken, Outcome, Refused
+from services.notify.domain.outcome import (
+    Accepted,
+    AccountFault,
+    Found,
+    NeverSeen,
+    NotTaken,
+    Outcome,
+)
 from services.notify.domain.outcome import Unknown as Lost
+from services.notify.domain.telephone_errors import classify
 from services.notify.domain.text_length import shortened
-from services.notify.providers.unanswered import what_of
+from services.notify.providers.unanswered import rate_limited, what_of
 from services.notify.settings import TwilioSettings
 
 RING_SECONDS = 45
@@ -24,8 +32,36 @@ LONGEST_TEXT = 1600
 A_CALL = "CA"
 """What Twilio's names of calls begin with."""
 CALL_EVENTS = ["initiated", "ringing", "answered", "completed"]
-_OURS_TO_MEND = {401, 403, 429, 503}
-"""Nothing was sent: our account, our rate, or a provider that is closed for the moment."""
+LONGEST_VALIDITY = 36_000
+"""Seconds that an SMS may wait in Twilio's queue; its default and its maximum."""
+
+
+class RateLimited(TwilioException):  # type: ignore[misc]  # the package has no types
+    """A 429. The package's own exception lacks the response's headers."""
+
+    def __init__(self, headers: Mapping[str, str]) -> None:
+        super().__init__()
+        self.outcome = rate_limited("twilio 20429", headers)
+
+
+class _HttpClient(TwilioHttpClient):  # type: ignore[misc]  # the package has no types
+    def request(self, *arguments: Any, **options: Any) -> Any:
+        response = super().request(*arguments, **options)
+        if response.status_code == 429:
+            raise RateLimited(response.headers or {})
+        return response
+
+
+def open_client(settings: TwilioSettings, *, pooled: bool, timeout: float) -> Client:
+    """Return a client of the REST API, or of the stand-in if the settings name one."""
+    client = Client(
+        settings.twilio_account_sid,
+        settings.twilio_auth_token.get_secret_value(),
+        http_client=_HttpClient(pool_connections=pooled, timeout=timeout),
+    )
+    if settings.twilio_base_url:
+        client.api.base_url = client.voice.base_url = settings.twilio_base_url.rstrip("/")
+    return client
 
 
 class Twilio:
@@ -41,21 +77,19 @@ class Twilio:
     ) -> None:
         self._from = settings.twilio_from
         self._public_url = public_url.rstrip("/")
-        self._client = Client(
-            settings.twilio_account_sid,
-            settings.twilio_auth_token.get_secret_value(),
-            http_client=TwilioHttpClient(pool_connections=pooled, timeout=timeout),
-        )
-        if settings.twilio_base_url:
-            self._client.api.base_url = settings.twilio_base_url.rstrip("/")
+        self._client = open_client(settings, pooled=pooled, timeout=timeout)
 
-    def text(self, to: str, body: str, delivery_id: str) -> Outcome:
+    def text(self, to: str, body: str, delivery_id: str, valid_for: int | None = None) -> Outcome:
         """Send an SMS, shortened to Twilio's limit."""
-        body = shortened(body, LONGEST_TEXT)
         return _attempt(
+            to,
             lambda: self._client.messages.create(
-                to=to, from_=self._from, body=body, status_callback=self._callback(delivery_id)
-            )
+                to=to,
+                from_=self._from,
+                body=shortened(body, LONGEST_TEXT),
+                status_callback=self._callback(delivery_id),
+                validity_period=min(valid_for or LONGEST_VALIDITY, LONGEST_VALIDITY),
+            ),
         )
 
     def ring(self, to: str, words: str, reference: str, delivery_id: str, more: int) -> Outcome:
@@ -67,6 +101,7 @@ class Twilio:
             said.say(words, **TWILIO_VOICE)
         said.redirect(url, method="POST")
         return _attempt(
+            to,
             lambda: self._client.calls.create(
                 to=to,
                 from_=self._from,
@@ -74,7 +109,7 @@ class Twilio:
                 timeout=RING_SECONDS,
                 status_callback=self._callback(delivery_id),
                 status_callback_event=CALL_EVENTS,
-            )
+            ),
         )
 
     def status_of(self, provider_id: str) -> Found:
@@ -102,21 +137,26 @@ class Twilio:
         return f"{self._public_url}/hooks/twilio/status{about}{TWILIO_RETRIES}"
 
 
-def _attempt(request: Callable[[], Any]) -> Outcome:
+def _attempt(to: str, request: Callable[[], Any]) -> Outcome:
     try:
         answer = request()
-    except TwilioRestException as no:
-        return _understand(no)
+    except RateLimited as limited:
+        return limited.outcome
+    except TwilioRestException as error:
+        return _outcome_of(error, to)
     except (requests.RequestException, TwilioException) as problem:
         return what_of(problem)
     return Accepted(str(answer.sid), str(answer.status))
 
 
-def _understand(no: TwilioRestException) -> Outcome:
-    problem = f"twilio {no.code or no.status}"
-    if no.status in _OURS_TO_MEND:
-        return NotTaken(problem)
-    return Lost(problem) if no.status >= 500 else Refused(problem)
+def _outcome_of(error: TwilioRestException, to: str) -> Outcome:
+    """An error that is not listed is retried, since nothing shows that it is the recipient's."""
+    problem = f"twilio {error.code or error.status}"
+    if listed := classify(str(error.code), to, problem):
+        return listed
+    if error.status in {401, 403}:
+        return AccountFault(problem, "TWILIO_AUTH_TOKEN")
+    return Lost(problem) if error.status >= 500 and error.status != 503 else NotTaken(problem)
 
 
 def _look_up(request: Callable[[], list[Any]], is_it: Callable[[Any], bool]) -> Found:

@@ -1,10 +1,21 @@
-"""What a request has come to that nobody answered."""
+"""Outcomes of HTTP requests that got no response, or were rate limited."""
 
 from __future__ import annotations
+
+from collections.abc import Mapping
 
 import requests
 
 from services.notify.domain.outcome import NotTaken, Unknown
+
+LONGEST_RETRY_AFTER = 3600
+
+
+def rate_limited(problem: str, headers: Mapping[str, str]) -> NotTaken:
+    """Return the outcome of a 429, with its `Retry-After` if that is given in seconds."""
+    seconds = headers.get("Retry-After", "")
+    wait = min(int(seconds), LONGEST_RETRY_AFTER) if seconds.isdecimal() else 0
+    return NotTaken(problem, retry_after=wait)
 
 
 def what_of(problem: Exception) -> NotTaken | Unknown:

@@ -17,6 +17,7 @@ from services.notify.contract.call_addresses import call_address
 from services.notify.contract.telephony import talk_actions
 from services.notify.domain.outcome import (
     Accepted,
+    AccountFault,
     Found,
     NeverSeen,
     NotTaken,
@@ -24,15 +25,14 @@ from services.notify.domain.outcome import (
     Refused,
     Unknown,
 )
+from services.notify.domain.telephone_errors import classify
 from services.notify.domain.text_length import shortened
-from services.notify.providers.unanswered import what_of
+from services.notify.providers.unanswered import rate_limited, what_of
 from services.notify.settings import VonageAccount
 
 RING_SECONDS = 45
 LONGEST_TEXT = 1000
 TOKEN_SECONDS = 60
-_OURS_TO_MEND = {401, 402, 403, 429, 503}
-"""Nothing was sent: our account, our money, our rate, or a provider that is closed for now."""
 
 
 class Vonage:
@@ -45,8 +45,9 @@ class Vonage:
         self._home = public_url.rstrip("/")
         self._timeout = timeout
 
-    def text(self, to: str, body: str, delivery_id: str) -> Outcome:
-        """Send a text message; `client_ref` comes back in every callback about it."""
+    def text(self, to: str, body: str, delivery_id: str, valid_for: int | None = None) -> Outcome:
+        """Send an SMS, shortened to Vonage's limit. Its callbacks repeat `client_ref`."""
+        del valid_for  # Vonage rejects what exceeds its rate instead of queueing it
         message = {
             "channel": "sms",
             "message_type": "text",
@@ -57,7 +58,7 @@ class Vonage:
             "webhook_version": "v1",
         }
         about = {"client_ref": delivery_id} if delivery_id else {}
-        return self._post("/v1/messages", {**message, **about}, "message_uuid")
+        return self._post("/v1/messages", {**message, **about}, "message_uuid", to)
 
     def ring(self, to: str, words: str, reference: str, delivery_id: str, more: int) -> Outcome:
         """Call a person about an incident: the words, then what the gateway says and asks."""
@@ -75,7 +76,7 @@ class Vonage:
             "event_method": "POST",
             "ringing_timer": RING_SECONDS,
         }
-        return self._post("/v1/calls", call, "uuid")
+        return self._post("/v1/calls", call, "uuid", to)
 
     def status_of(self, provider_id: str) -> Found:
         """A text it has named is on its way: it cannot be asked, and tells the rest by itself."""
@@ -100,12 +101,19 @@ class Vonage:
             return Accepted(provider_id, "cancelled") if answer.ok else Unknown(_said(answer))
         return NeverSeen() if isinstance(answer, Refused) else Unknown(answer.problem)
 
+    def check_credentials(self) -> NotTaken | Refused | Unknown | None:
+        """List one call, which sends nothing. Return the error, if any."""
+        answer = self._ask("GET", "/v1/calls?page_size=1", None)
+        if not isinstance(answer, requests.Response):
+            return answer
+        return None if answer.ok else Unknown(_said(answer))
+
     def _address(self, step: str, **about: object) -> str:
         secret = self._account.signature_secret.get_secret_value()
         return call_address(self._home, step, secret, **about)
 
-    def _post(self, path: str, body: dict[str, Any], name: str) -> Outcome:
-        answer = self._ask("POST", path, body)
+    def _post(self, path: str, body: dict[str, Any], name: str, to: str) -> Outcome:
+        answer = self._ask("POST", path, body, to)
         if not isinstance(answer, requests.Response):
             return answer
         try:
@@ -114,23 +122,26 @@ class Vonage:
             return Unknown(_said(answer))
 
     def _ask(
-        self, method: str, path: str, body: dict[str, Any]
+        self, method: str, path: str, body: dict[str, Any] | None, to: str = ""
     ) -> requests.Response | NotTaken | Refused | Unknown:
-        """What it answers, unless that is a no."""
+        """Return the response, or the outcome if the request was rejected or not answered."""
+        try:
+            token = self._token()
+        except (jwt.PyJWTError, ValueError, TypeError, AttributeError):
+            return AccountFault("vonage key", "VONAGE")
         try:
             answer = requests.request(
                 method,
                 self._account.url.rstrip("/") + path,
                 json=body,
-                headers={"Authorization": f"Bearer {self._token()}"},
+                headers={"Authorization": f"Bearer {token}"},
                 timeout=self._timeout,
                 allow_redirects=False,
             )
         except requests.RequestException as problem:
             return what_of(problem)
-        if answer.status_code in _OURS_TO_MEND:
-            return NotTaken(_said(answer))
-        return Refused(_said(answer)) if 400 <= answer.status_code < 500 else answer
+        is_rejected = 400 <= answer.status_code < 500 or answer.status_code == 503
+        return _outcome_of(answer, to) if is_rejected else answer
 
     def _token(self) -> str:
         """Proves the application: RS256, and good for a minute."""
@@ -142,6 +153,23 @@ class Vonage:
             "jti": str(uuid4()),
         }
         return jwt.encode(claims, self._account.private_key.get_secret_value(), algorithm="RS256")
+
+
+def _outcome_of(answer: requests.Response, to: str) -> NotTaken | Refused:
+    problem = _said(answer)
+    if answer.status_code in {401, 402, 403}:
+        return AccountFault(problem, "VONAGE")
+    if answer.status_code in {429, 503}:
+        return rate_limited(problem, answer.headers)
+    return classify(_error_code(answer), to, problem) or Refused(problem)
+
+
+def _error_code(answer: requests.Response) -> str:
+    """The code is the fragment of the problem's `type`."""
+    try:
+        return str(answer.json()["type"]).rpartition("#")[2]
+    except (ValueError, KeyError, TypeError):
+        return ""
 
 
 def _said(answer: requests.Response) -> str:

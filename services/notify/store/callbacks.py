@@ -23,6 +23,12 @@ def lock_named(session: Session, provider_id: str) -> Delivery | None:
     ).one_or_none()
 
 
+def is_resent(session: Session, provider_id: str) -> bool:
+    """Return whether the provider dropped this message, and a new attempt replaces it."""
+    outcome = select(Attempt.outcome).where(Attempt.provider_id == provider_id)
+    return bool(provider_id) and session.scalar(outcome) == "nottaken"
+
+
 def lock_name(session: Session, provider_id: str) -> None:
     """Let the provider's answer and its callback about one name follow each other; taken before
     any row is locked."""

@@ -8,7 +8,7 @@ import pytest
 
 from services.identity.contract.events.people import PersonChanged
 from services.notify import lanes
-from services.notify.settings import addresses, seal_settings
+from services.notify.settings import addresses, seal_settings, text_pace
 from tests.storage.notify.case_events import approved
 from tests.storage.notify.desk import Desk, PostOffice, Telephone
 from tests.storage.notify.outside import Outside, outside
@@ -19,6 +19,8 @@ def desk(database: str, monkeypatch: pytest.MonkeyPatch) -> Desk:
     """Nothing is known yet; the clock is the world's."""
     addresses.cache_clear()
     seal_settings.cache_clear()
+    monkeypatch.setenv("TEXTS_A_MINUTE", "0")
+    text_pace.cache_clear()
     made = Desk(monkeypatch, Telephone(), PostOffice())
     monkeypatch.setattr(lanes, "telephone", lambda: made.telephone)
     monkeypatch.setattr(lanes, "post_office", lambda: made.post)

@@ -139,11 +139,6 @@ def test_a_provider_that_is_not_there_took_nothing(number: str) -> None:
     assert telephone(nowhere).text(number, "Hei") == NotTaken("not reached")
 
 
-def test_a_wrong_account_is_ours_to_mend(healed: Outside, number: str) -> None:
-    answer = telephone(healed.url, token="wrong").text(number, "Hei")
-    assert answer == NotTaken("twilio 20003")
-
-
 def test_a_number_that_is_none_is_refused_for_good(healed: Outside) -> None:
     assert telephone(healed.url).text("12", "Hei") == Refused("twilio 21211")
 
@@ -185,7 +180,6 @@ def test_what_a_failing_second_provider_leaves_us_with(
 
 
 def test_the_second_provider_says_no_as_the_first_does(healed: Outside, number: str) -> None:
-    assert second(healed, application_id="another").text(number, "Hei") == NotTaken("vonage 401")
     assert second(healed).text("12", "Hei") == Refused("vonage 422")
     nowhere = f"http://127.0.0.1:{free_port()}"
     assert second(healed, url=nowhere).text(number, "Hei") == NotTaken("not reached")

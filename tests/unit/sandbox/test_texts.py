@@ -108,6 +108,7 @@ def test_texts_can_be_listed_page_by_page(twilio: Client) -> None:
 def test_a_reply_reaches_the_portal_signed_and_its_answer_comes_back(
     sandbox: Sandbox, twilio: Client, portal: Portal
 ) -> None:
+    sandbox.http.put("/api/accounts", json={"other_numbers": ["+4759440001"]})
     twilio.messages.create(to=PERSON, from_="+4759440001", body="Er du der?")
     portal.will_answer("/hooks/twilio/sms", "<Response><Message>Takk, notert</Message></Response>")
 

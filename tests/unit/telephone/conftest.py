@@ -44,6 +44,7 @@ def running_site(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Site]:
 def site(running_site: Site) -> Site:
     """The site with no faults set and no calls recorded."""
     running_site.sandbox.fault("all", "none")
+    running_site.accounts()
     running_site.bus.asked.clear()
     return running_site
 

@@ -54,6 +54,10 @@ class Site:
         account = asdict(vonage_application()) | {"url": self.sandbox.url} | changed
         return Vonage(VonageAccount.model_validate(account), self.url, timeout=10)
 
+    def accounts(self, **state: object) -> None:
+        """Set the state of the accounts; the rest is as in a correct set-up."""
+        self.sandbox.http.put("/api/accounts", json=state).raise_for_status()
+
     def ring(self, caller: str, **more: str) -> str:
         """Call the duty number and return the call's id."""
         answer = self.sandbox.http.post("/api/ring", json={"from": caller, **more})

@@ -9,6 +9,8 @@ CHECKS: tuple[Check, ...] = (
     Check("database", "database:check_database", SERVICES),
     Check("scanner", "scanner:check_scanner", ("documents-inspector",)),
     # Mail
+    Check("smtp", "mail:check_smtp", ("notify",)),
+    Check("imap", "mail:check_imap", ("notify",)),
     # Login and registers
     Check("login", "login:check_login", ("identity",)),
     Check("firm_register", "registers:check_firm_register", ("identity",)),

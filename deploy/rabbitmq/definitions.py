@@ -47,6 +47,9 @@ def _service(name: str) -> User:
 
 _GATEWAYS_OWN = r"reply\.gateway\..*|gateway\.events\..*"
 _PEERS = r"gateway\.peers"
+# The gateway counts their consumers with a passive declare, which needs some permission on the
+# queue from RabbitMQ 4.2.7 and 4.3.1. `write` is the one that allows no consume, purge or delete.
+_CALL_QUEUES = rf"rpc-({'|'.join(SERVICES)})"
 
 USERS: dict[str, User] = {
     "topology": User(
@@ -60,7 +63,7 @@ USERS: dict[str, User] = {
     **{name: _service(name) for name in SERVICES},
     "gateway": User(
         configure=rf"^({_GATEWAYS_OWN})$",
-        write=rf"^({CALLS}|{_PEERS}|{_GATEWAYS_OWN})$",
+        write=rf"^({CALLS}|{_CALL_QUEUES}|{_PEERS}|{_GATEWAYS_OWN})$",
         read=rf"^({CALLS}|{_PEERS}|({'|'.join(SERVICES)})\.events|{_GATEWAYS_OWN})$",
         calls_write=rf"^({'|'.join(SERVICES)})\.",
         calls_read=r"^reply\.gateway\.",

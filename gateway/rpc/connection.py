@@ -9,10 +9,26 @@ from typing import Any
 import pika
 from pika.adapters.asyncio_connection import AsyncioConnection
 from pika.channel import Channel
-from pika.exceptions import AMQPError
+from pika.exceptions import AMQPError, ChannelClosedByBroker, ProbableAuthenticationError
+from pika.spec import ACCESS_REFUSED
 
+from services.chassis.logging import logger
+
+log = logger(__name__)
 HEARTBEAT_SECONDS = 10
 OPEN_SECONDS = 5.0
+
+
+def log_if_refused(problem: BaseException) -> bool:
+    """Log a 403 from the broker, for the login or a permission; False for any other failure."""
+    if isinstance(problem, ProbableAuthenticationError) and f"({ACCESS_REFUSED})" in str(problem):
+        reason = "login refused"
+    elif isinstance(problem, ChannelClosedByBroker) and problem.reply_code == ACCESS_REFUSED:
+        reason = problem.reply_text
+    else:
+        return False
+    log.error("broker_access_refused", code=ACCESS_REFUSED, reason=reason, setting="AMQP_URI")
+    return True
 
 
 async def connect(uri: str, on_lost: Callable[[], None]) -> AsyncioConnection:
@@ -77,6 +93,8 @@ class AsyncChannel:
             self._pending.discard(finished)
 
     def _closed(self, _channel: Channel, reason: Exception) -> None:
+        if not self._pending:  # a refused publish has no caller to report it
+            log_if_refused(reason)
         for future in self._pending:
             if not future.done():
                 future.set_exception(reason)
@@ -95,4 +113,4 @@ async def open_channel(connection: AsyncioConnection) -> AsyncChannel:
         return AsyncChannel(await opened)
 
 
-__all__ = ["AMQPError", "AsyncChannel", "connect", "open_channel"]
+__all__ = ["AMQPError", "AsyncChannel", "connect", "log_if_refused", "open_channel"]

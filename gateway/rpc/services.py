@@ -15,7 +15,7 @@ from pika.channel import Channel
 from pydantic import BaseModel, ConfigDict
 
 from gateway.rpc.concurrency import ConcurrencyLimiter
-from gateway.rpc.connection import AMQPError, AsyncChannel, connect, open_channel
+from gateway.rpc.connection import AMQPError, AsyncChannel, connect, log_if_refused, open_channel
 from gateway.rpc.failures import CallTimedOut, RemoteRefusal, ServiceUnavailable
 from gateway.rpc.presence import Presence
 from gateway.rpc.subscription import Subscription
@@ -172,7 +172,8 @@ class Services:
                 await self._lost.wait()
                 log.warning("broker_lost")
             except (AMQPError, OSError, TimeoutError) as problem:
-                log.warning("broker_unreachable", problem=type(problem).__name__)
+                if not log_if_refused(problem):
+                    log.warning("broker_unreachable", problem=type(problem).__name__)
             self._disconnected()
             await asyncio.sleep(pause)
             pause = min(pause * 2, 2)

@@ -62,6 +62,12 @@ class TestGateway:
         assert not may("gateway", "write", f"{service}.events")
         assert not may("gateway", "read", f"rpc-{service}")
 
+    @pytest.mark.parametrize("service", SERVICES)
+    def test_may_count_consumers_but_not_consume_or_delete(self, service: str) -> None:
+        """From RabbitMQ 4.2.7 and 4.3.1, a passive declare needs any one permission."""
+        rights = ("configure", "write", "read")
+        assert [right for right in rights if may("gateway", right, f"rpc-{service}")] == ["write"]
+
     def test_cannot_forge_or_overhear_replies(self) -> None:
         assert not may("gateway", "calls_write", "reply.gateway.1")
         assert not may("gateway", "calls_read", "#")

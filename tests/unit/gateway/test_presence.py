@@ -1,0 +1,63 @@
+"""The consumer check when the broker refuses a passive declare, as RabbitMQ 4.2.6 and 4.3.0 do."""
+
+from __future__ import annotations
+
+from typing import Any, cast
+
+import pytest
+from pika.exceptions import ChannelClosedByBroker
+from structlog.testing import capture_logs
+
+from gateway.rpc.connection import AsyncChannel
+from gateway.rpc.failures import ServiceUnavailable
+from gateway.rpc.presence import Presence
+
+pytestmark = pytest.mark.anyio
+REFUSAL = "ACCESS_REFUSED - configure access to queue 'rpc-cases' in vhost '/' refused"
+
+
+class Refusing:
+    """A channel on which every method fails with one reply code."""
+
+    is_open = True
+
+    def __init__(self, code: int) -> None:
+        self.code, self.calls = code, 0
+
+    async def call(self, *_: Any, **__: Any) -> None:
+        self.calls += 1
+        raise ChannelClosedByBroker(self.code, REFUSAL)
+
+
+def presence_over(channel: Refusing, *, is_running: bool) -> Presence:
+    async def canary(service: str) -> bool:
+        return is_running
+
+    presence = Presence(canary)
+    presence.use(cast(AsyncChannel, channel), None)
+    return presence
+
+
+async def test_a_running_service_is_reached_despite_a_403_which_is_logged_once() -> None:
+    channel = Refusing(403)
+    presence = presence_over(channel, is_running=True)
+
+    with capture_logs() as logs:
+        await presence.ensure("cases")
+        presence.suspect("cases")
+        await presence.ensure("cases")
+
+    [entry] = logs
+    assert (entry["event"], entry["code"]) == ("broker_access_refused", 403)
+    assert entry["reason"] == REFUSAL
+    assert channel.calls == 1
+
+
+async def test_a_stopped_service_is_still_unavailable_after_a_403() -> None:
+    with pytest.raises(ServiceUnavailable):
+        await presence_over(Refusing(403), is_running=False).ensure("cases")
+
+
+async def test_a_missing_queue_means_unavailable() -> None:
+    with pytest.raises(ServiceUnavailable):
+        await presence_over(Refusing(404), is_running=True).ensure("cases")

@@ -24,7 +24,8 @@ ENVIRONMENT = f"""environment:
   PORT          port of the portals (default {DEFAULT_PORT})
   SANDBOX_PORT  port of the demo's phones and mailboxes (default PORT+{SANDBOX_DISTANCE})
   DATA          data folder (default var)
-  BACKUPS       folder of backups, for backup and restore"""
+  BACKUPS       folder of backups, for backup and restore
+  RABBITMQ      4.2 runs the RabbitMQ of compose.yaml instead of Debian's; needs micromamba"""
 TEST_COMMANDS = {
     "test": "run the unit, storage and architecture tests and the main job; or those named",
     "test-system": "run the other tests, against whole instances and a browser",

@@ -3,6 +3,7 @@
 import json
 import os
 
+from deploy.local import conda
 from deploy.local.child import Launch
 from deploy.local.homes import Home, home_of
 from deploy.local.logs import Console
@@ -32,6 +33,12 @@ class RabbitmqServer:
         self.home: Home = home_of(data, NAME, NAME)
         self.ports = ports
         self.secrets = secrets
+        self._server, self._path, self._store = RABBITMQ_SERVER, os.environ["PATH"], "store"
+        if prefix := conda.selected_rabbitmq():
+            self._server = prefix / "lib" / "rabbitmq" / "sbin" / "rabbitmq-server"
+            self._path = os.pathsep.join([str(prefix / "bin"), self._path])
+            # Neither version can open the other's files.
+            self._store = f"store-{conda.RABBITMQ_SERIES}"
         if self.home.moved:
             console.say(
                 f"{data.root} is closed to the user {NAME}; its files are in {self.home.path}"
@@ -52,7 +59,7 @@ class RabbitmqServer:
         # letters.
         (self.home.path / ".erlang.cookie").unlink(missing_ok=True)
         self.home.write(".erlang.cookie", self.secrets["rabbitmq-cookie"]).chmod(0o400)
-        self.home.folder("store")
+        self.home.folder(self._store)
 
     def port_mapper(self) -> Launch:
         """Erlang's port mapper in the foreground.
@@ -76,7 +83,7 @@ class RabbitmqServer:
         """The node. Debian's script in PATH insists on its own users; the one it wraps does not."""
         return Launch(
             name=NAME,
-            command=(str(RABBITMQ_SERVER),),
+            command=(str(self._server),),
             environment=self._environment(),
             ready=amqp(self.ports[NAME]),
             port=self.ports[NAME],
@@ -89,7 +96,7 @@ class RabbitmqServer:
     def _environment(self) -> dict[str, str]:
         home = self.home.path
         return {
-            "PATH": os.environ["PATH"],
+            "PATH": self._path,
             "LANG": "C.UTF-8",
             "HOME": str(home),
             "ERL_EPMD_PORT": str(self.ports[PORT_MAPPER]),
@@ -99,7 +106,7 @@ class RabbitmqServer:
             "RUNNING_UNDER_SYSTEMD": "true",
             "RABBITMQ_NODENAME": "portal@localhost",
             "RABBITMQ_DIST_PORT": str(self.ports["rabbitmq-distribution"]),
-            "RABBITMQ_MNESIA_BASE": str(home / "store"),
+            "RABBITMQ_MNESIA_BASE": str(home / self._store),
             "RABBITMQ_LOG_BASE": str(home / "log"),
             "RABBITMQ_CONFIG_FILE": str(home / "rabbitmq.conf"),
             # The machine's own settings must not leak in.

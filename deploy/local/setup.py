@@ -4,7 +4,7 @@ import os
 import sys
 from typing import Literal
 
-from deploy.local import debian, frontend, venv
+from deploy.local import conda, debian, frontend, venv
 from deploy.local.paths import IN_CHECKOUT, PYTHON, ROOT, VENV
 
 Needs = Literal["run", "tools", "tests", "system tests"]
@@ -17,6 +17,7 @@ def prepare(needs: Needs) -> None:
     An installed package already has its Python packages and its front end.
     """
     debian.install(debian.TO_RUN)
+    conda.selected_rabbitmq()
     if needs in ("tests", "system tests"):
         debian.ensure_for_tests(system=needs == "system tests")
     if IN_CHECKOUT:

@@ -15,8 +15,9 @@ class DocumentsSettings(BaseSettings):
     model_config = SettingsConfigDict(frozen=True, extra="ignore", hide_input_in_errors=True)
 
     object_store: str
-    """`folder:/path` or `s3://ACCESS:SECRET@host:port/bucket`. `NEW then OLD` moves the files
-    between two stores. In `site.env`, `own` is the bundled S3 server.
+    """`folder:/path` or `s3://ACCESS:SECRET@host:port/bucket`. An S3 address takes the options
+    `region`, `style` (`path` or `virtual`) and `secure=0`. `NEW then OLD` moves the files between
+    two stores. In `site.env`, `own` is the bundled S3 server.
     """
     staging_dir: Path
     """Local folder for temporary copies of the files being inspected."""

@@ -1,0 +1,59 @@
+"""Servers from conda-forge, in the versions that compose.yaml pins. Standard library only."""
+
+import os
+import shutil
+import subprocess
+from pathlib import Path
+
+from deploy.local.failure import CannotStart
+from deploy.local.speech import long_step
+
+VERSIONS = {"rabbitmq-server": "4.2.5", "seaweedfs": "4.18", "caddy": "2.11.2"}
+RABBITMQ_SERIES = VERSIONS["rabbitmq-server"].rpartition(".")[0]
+READABLE_BY_ALL = 0o022
+"""A umask: under root, a server runs as its own user."""
+
+
+def selected_rabbitmq() -> Path | None:
+    """The prefix of the RabbitMQ that `RABBITMQ` selects; None for Debian's. Raises CannotStart."""
+    wanted = os.environ.get("RABBITMQ")
+    if not wanted:
+        return None
+    if wanted not in (RABBITMQ_SERIES, VERSIONS["rabbitmq-server"]):
+        raise CannotStart(
+            f"RABBITMQ must be {RABBITMQ_SERIES}, or unset for Debian's version; not {wanted!r}."
+        )
+    return install("rabbitmq-server")
+
+
+def install(package: str) -> Path:
+    """The package's prefix, installed on first use. Raises CannotStart."""
+    version = VERSIONS[package]
+    prefix = cache_folder() / f"{package}-{version}"
+    complete = prefix / ".complete"
+    if complete.exists():
+        return prefix
+    if shutil.which("micromamba") is None:
+        raise CannotStart(
+            f"{package} {version} comes from conda-forge and needs micromamba, which is not in"
+            " PATH. Install it (https://mamba.readthedocs.io) and try again."
+        )
+    shutil.rmtree(prefix, ignore_errors=True)  # left by an interrupted installation
+    command = ["micromamba", "create", "--yes", "--quiet", "--prefix", str(prefix)]
+    command += ["--override-channels", "--channel", "conda-forge", f"{package}=={version}"]
+    with long_step(f"Installing from conda-forge: {package} {version}"):
+        done = subprocess.run(
+            command, capture_output=True, text=True, check=False, umask=READABLE_BY_ALL
+        )
+    if done.returncode != 0:
+        reason = " ".join((done.stderr or done.stdout).strip().splitlines()[-1:])
+        raise CannotStart(f"micromamba could not install {package} {version}: {reason}")
+    complete.touch()
+    return prefix
+
+
+def cache_folder() -> Path:
+    """Where the packages are installed. Root's home is closed to the servers' users."""
+    if os.geteuid() == 0:
+        return Path("/var/cache/entreprenorportalen")
+    return Path(os.environ.get("XDG_CACHE_HOME") or Path.home() / ".cache") / "entreprenorportalen"

@@ -39,11 +39,12 @@ from gateway.session.taken_forms import TakenForms
 from gateway.settings import GatewaySettings
 from gateway.state import Gateway
 from services.chassis.messages import Refusal
-from services.chassis.objects import store_from
+from services.chassis.objects import StoreFailed, store_from
 
 FAILURES: tuple[type[Exception], ...] = (
     Refusal,
     CallFailed,
+    StoreFailed,
     RequestValidationError,
     HTTPException,
 )

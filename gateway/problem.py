@@ -17,7 +17,9 @@ from gateway.rpc import CallTimedOut, RemoteRefusal, ServiceUnavailable
 from gateway.texts import texts
 from services.chassis.i18n import Language, show_datetime, show_number
 from services.chassis.messages import FieldError, InvalidRequest, Refusal
+from services.chassis.objects import StoreFailed
 
+STORE_RETRY_SECONDS = 10
 STATUS_OF_KIND = {
     "invalid": 422,
     "unauthenticated": 401,
@@ -142,6 +144,8 @@ def _as_refusal(failure: Exception) -> Refusal | RemoteRefusal:
 def _without_answer(failure: Exception) -> Refusal:
     if isinstance(failure, ServiceUnavailable):
         return refusals.OutOfService(retry_after=failure.retry_after, part=failure.service)
+    if isinstance(failure, StoreFailed):
+        return refusals.OutOfService(retry_after=STORE_RETRY_SECONDS, part="documents")
     if isinstance(failure, CallTimedOut):
         return refusals.AnswerLate(part=failure.service)
     return refusals.InternalFault()

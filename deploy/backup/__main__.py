@@ -32,7 +32,9 @@ def save(backups: Backups, now: datetime) -> str:
     Files are copied before and after that moment: what is removed meanwhile was there, and what has
     just come is there.
     """
-    server, store = Server.at(os.environ["SUPERUSER_URL"]), store_from(os.environ["OBJECT_STORE"])
+    server = Server.at(os.environ["SUPERUSER_URL"])
+    # A mistyped bucket must fail the backup, not be created and saved as empty.
+    store = store_from(os.environ["OBJECT_STORE"], create=False)
     spool, lifeline = Path(os.environ["SPOOL_DIR"]), Path(os.environ["LIFELINE_DIR"])
     backup = backups.begin(now)
     backup.lifeline.mkdir()

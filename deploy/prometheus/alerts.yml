@@ -107,6 +107,12 @@ groups:
         for: 15m
         labels: { severity: soon }
         annotations: { summary: Files or letters come faster than they are done }
+      - alert: ObjectStoreFails
+        expr: >-
+          sum by (reason) (increase(object_store_failures_total{reason!="unavailable"}[15m])) > 0
+          or sum by (reason) (increase(object_store_failures_total[15m])) > 5
+        labels: { severity: urgent }
+        annotations: { summary: "The file store (OBJECT_STORE) rejects our key, is full or is down" }
       - alert: StoredFileFaulty
         expr: documents_store_faults{fault=~"missing|damaged"} > 0
         labels: { severity: urgent }

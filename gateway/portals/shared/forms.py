@@ -24,13 +24,14 @@ from services.chassis.ids import new_id
 from services.chassis.messages import Command, Edit, FieldError, InvalidRequest, Refusal
 from services.chassis.messages import Request as ServiceRequest
 from services.chassis.norway import AmbiguousNumber, parse_number
+from services.chassis.objects import StoreFailed
 
 KEY = "key"
 LANGUAGES = ("nb", "nn", "en")
 PASSWORDS = ("password", "current")
 SECRETS = (*PASSWORDS, "code", "csrf", KEY)
 """Fields that are never written into a page again."""
-FAILURES = (CallFailed, Refusal)
+FAILURES = (CallFailed, Refusal, StoreFailed)
 """What a page catches to show a form again with what was typed."""
 _REFUSED = "refused_form"
 _PER_TRY = (FIELD, "waited")

@@ -1,6 +1,7 @@
 """The object store port: bytes under a key, in a folder or in S3."""
 
 from services.chassis.objects.address import store_from
+from services.chassis.objects.failures import StoreFailed
 from services.chassis.objects.keys import (
     CONTENTS,
     LAST_BACKUP,
@@ -21,6 +22,7 @@ __all__ = [
     "MovingStore",
     "NoSuchObject",
     "ObjectStore",
+    "StoreFailed",
     "Stored",
     "UnsafeKey",
     "WrongSize",

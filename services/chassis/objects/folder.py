@@ -6,6 +6,7 @@ want the same name, and `.incoming` is nobody's key.
 
 from __future__ import annotations
 
+import errno
 import os
 from collections.abc import Iterable, Iterator
 from contextlib import suppress
@@ -15,6 +16,7 @@ from pathlib import Path
 from services.chassis import clock
 from services.chassis.ids import new_id
 from services.chassis.objects import keys
+from services.chassis.objects.failures import Reason, StoreFailed, report
 from services.chassis.objects.keys import safe
 from services.chassis.objects.port import CHUNK, DAYS_TO_FINISH, Listed, NoSuchObject, Stored
 from services.chassis.objects.stream import Passing
@@ -24,6 +26,12 @@ SUFFIX = ".object"
 INCOMING = ".incoming"
 TRIES_TO_SETTLE = 20
 """Others may delete the last file of the same folder again and again."""
+_REASONS: dict[int | None, Reason] = {
+    errno.ENOSPC: "full",
+    errno.EDQUOT: "full",
+    errno.EACCES: "denied",
+    errno.EROFS: "denied",
+}
 
 
 class FolderStore:
@@ -47,6 +55,10 @@ class FolderStore:
                 file.flush()
                 os.fsync(file.fileno())
             self._settle(arriving, target)
+        except OSError as error:
+            if error.errno not in _REASONS:
+                raise
+            raise report(StoreFailed(_REASONS[error.errno], error.strerror or "")) from None
         finally:
             arriving.unlink(missing_ok=True)
         return passing.stored

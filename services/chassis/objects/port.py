@@ -42,10 +42,16 @@ class Listed:
 
 
 class ObjectStore(Protocol):
-    """Objects under keys; synchronous, to be called from a thread. UnsafeKey for a strange key."""
+    """Objects under keys; synchronous, to be called from a thread.
+
+    Every method raises UnsafeKey for an invalid key, and StoreFailed if the store fails.
+    """
 
     def put(self, key: str, chunks: Iterable[bytes], size: int | None = None) -> Stored:
-        """Store all of it or nothing, durable when this returns; replaces what was there.
+        """Store all of it or nothing; replaces what was there.
+
+        A folder has synced it to disk when this returns. An S3 server has acknowledged it, which
+        for SeaweedFS does not mean that it survives a power cut (docs/reliability.md).
 
         Raises WrongSize when `size` bytes were announced and others came.
         """

@@ -15,6 +15,7 @@ from services.chassis.objects import (
     CONTENTS,
     Listed,
     NoSuchObject,
+    StoreFailed,
     content_key,
     hash_in,
     measure,
@@ -121,12 +122,14 @@ def look_at(sha256: str) -> None:
 
 
 def _fault(sha256: str, tries: int = 2) -> FileFault | None:
-    """What cannot be read while the store answers is damaged."""
+    """A file that cannot be read while the store is reachable is damaged, unless it is denied."""
     try:
         found = measure(objects().get(content_key(sha256)))
     except NoSuchObject:
         return "missing"
     except Exception as problem:
+        if isinstance(problem, StoreFailed) and problem.reason != "unavailable":
+            raise
         objects().ensure_reachable()
         log.warning("stored_file_unreadable", sha256=sha256, problem=type(problem).__name__)
         return _fault(sha256, tries - 1) if tries > 1 else "damaged"

@@ -10,6 +10,7 @@ from gateway.rpc import CallTimedOut, RemoteRefusal, ServiceUnavailable
 from services.cases.contract.operations.catalogue import ListCaseTypes
 from services.cases.contract.operations.reading import GetCase
 from services.chassis.messages import FieldError
+from services.chassis.objects import StoreFailed
 from tests.unit.gateway.bus import Bus
 from tests.unit.gateway.people import KARI, by_cookie, by_token
 
@@ -77,6 +78,15 @@ async def test_a_service_away_says_when_to_come_back(client: AsyncClient, bus: B
     bus.answer(ListCaseTypes, ServiceUnavailable("cases", retry_after=7))
     answer = await client.get("/api/v1/catalogue")
     assert (answer.status_code, answer.headers["retry-after"]) == (503, "7")
+
+
+async def test_a_failing_file_store_is_a_503_that_may_be_retried(
+    client: AsyncClient, bus: Bus
+) -> None:
+    bus.answer(ListCaseTypes, StoreFailed("full", "QuotaExceeded"))
+    answer = await client.get("/api/v1/catalogue")
+    assert (answer.status_code, answer.json()["code"]) == (503, "OutOfService")
+    assert answer.headers["retry-after"] == "10"
 
 
 async def test_a_late_answer_may_have_happened(client: AsyncClient, bus: Bus) -> None:

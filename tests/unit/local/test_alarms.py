@@ -106,6 +106,15 @@ CASES = {
         {"virus_signatures_timestamp_seconds": "0 60x10200"}, 7 * 1440 + 11, 7 * 1440 + 12
     ),
     "FilesWait": Case({"documents_in_quarantine": "50 51x20"}, 15, 16),
+    "ObjectStoreFails": Case(
+        {
+            'object_store_failures_total{reason="unavailable"}': "0x4 2x20",
+            'object_store_failures_total{reason="full"}': "0x9 1x9",
+        },
+        9,
+        11,
+        {"reason": "full"},
+    ),
     "StoredFileFaulty": Case(
         {
             'documents_store_faults{fault="unclaimed"}': "9x9",

@@ -8,10 +8,9 @@ from datetime import timedelta
 from pathlib import Path
 
 import pytest
-from urllib3.exceptions import HTTPError
 
 from services.chassis import clock
-from services.chassis.objects import UnsafeKey, content_key, store_from
+from services.chassis.objects import StoreFailed, UnsafeKey, content_key, store_from
 
 SECRET = "s3cr3t-of-a-store"
 
@@ -26,6 +25,7 @@ SECRET = "s3cr3t-of-a-store"
         f"s3://access:{SECRET}@127.0.0.1:9000/two/buckets",
         f"s3://:{SECRET}@127.0.0.1:9000/bucket",
         "s3://127.0.0.1:9000/bucket",
+        f"s3://access:{SECRET}@127.0.0.1:9000/bucket?style=vhost",
         f"folder:/objects then s3://access:{SECRET}@127.0.0.1:9000/",
     ],
 )
@@ -40,7 +40,7 @@ def test_a_server_that_is_away_stops_nobody_from_starting() -> None:
     """The gateway takes emergencies in without it."""
     store = store_from(f"s3://access:{SECRET}@127.0.0.1:1/bucket?secure=0")
 
-    with pytest.raises(HTTPError):
+    with pytest.raises(StoreFailed, match="unavailable"):
         store.ensure_reachable()
 
 

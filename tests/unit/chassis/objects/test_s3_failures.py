@@ -2,15 +2,18 @@
 
 from __future__ import annotations
 
+import errno
+import os
 import threading
 from collections.abc import Iterator
 from contextlib import contextmanager
 from http.server import BaseHTTPRequestHandler, HTTPServer
+from pathlib import Path
 
 import pytest
-from minio.error import S3Error
+from prometheus_client import REGISTRY
 
-from services.chassis.objects import NoSuchObject, ObjectStore, store_from
+from services.chassis.objects import ObjectStore, StoreFailed, store_from
 
 
 @contextmanager
@@ -20,6 +23,7 @@ def answering(*answers: tuple[int, str]) -> Iterator[ObjectStore]:
 
     class Server(BaseHTTPRequestHandler):
         def answer(self) -> None:
+            self.rfile.read(int(self.headers.get("Content-Length", 0)))
             status, code = left.pop(0)
             body = f"<Error><Code>{code}</Code></Error>".encode() if code else b""
             self.send_response(status)
@@ -47,15 +51,56 @@ THERE, MISSING, DENIED = (200, ""), (404, ""), (403, "AccessDenied")
 def test_a_bucket_that_has_gone_is_not_reachable() -> None:
     with answering(THERE, THERE, MISSING) as store:
         store.ensure_reachable()
-        with pytest.raises(NoSuchObject):
+        with pytest.raises(StoreFailed, match="no_bucket"):
             store.ensure_reachable()
 
 
 def test_a_file_that_may_not_be_read_is_not_an_empty_one() -> None:
-    with answering(THERE, DENIED) as store, pytest.raises(S3Error, match="AccessDenied"):
+    with answering(THERE, DENIED) as store, pytest.raises(StoreFailed, match="AccessDenied"):
         store.get("plan")
 
 
 def test_a_bucket_that_may_not_be_made_is_said_to_be_so() -> None:
-    with answering(MISSING, DENIED) as store, pytest.raises(S3Error, match="AccessDenied"):
+    with answering(MISSING, DENIED) as store, pytest.raises(StoreFailed, match="AccessDenied"):
         store.ensure_reachable()
+
+
+def failures(reason: str) -> float | None:
+    return REGISTRY.get_sample_value("object_store_failures_total", {"reason": reason})
+
+
+@pytest.mark.parametrize(
+    ("answer", "reason"),
+    [
+        ((403, "SignatureDoesNotMatch"), "denied"),
+        ((403, "QuotaExceeded"), "full"),
+        ((507, "XMinioStorageFull"), "full"),
+        ((500, "InternalError"), "unavailable"),
+    ],
+)
+def test_a_failed_put_names_the_setting_and_is_counted_for_the_alarm(
+    answer: tuple[int, str], reason: str
+) -> None:
+    before = failures(reason)
+
+    with answering(THERE, answer) as store, pytest.raises(StoreFailed, match="OBJECT_STORE"):
+        store.put("plan", [b"x"], 1)
+
+    assert before is not None
+    assert failures(reason) == before + 1
+
+
+def test_a_full_disk_leaves_the_earlier_object_whole(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    def full(descriptor: int) -> None:
+        raise OSError(errno.ENOSPC, "No space left on device")
+
+    store = store_from(f"folder:{tmp_path}")
+    store.put("plan", [b"old"])
+    monkeypatch.setattr(os, "fsync", full)
+
+    with pytest.raises(StoreFailed, match="OBJECT_STORE failed: full"):
+        store.put("plan", [b"new"])
+
+    assert b"".join(store.get("plan")) == b"old"

@@ -27,7 +27,7 @@ x-task: &task
 services:
   # Certificates come by themselves; ports 80 and 443 must be reachable for that.
   proxy:
-    image: caddy:2
+    image: caddy:2.11.2
     ports: ["80:80", "443:443"]
     volumes:
       - ./proxy/Caddyfile:/etc/caddy/Caddyfile:ro
@@ -40,7 +40,7 @@ services:
 
   # The version of Debian 12, which all tests use; the tools' pg_dump speaks it too.
   postgres:
-    image: postgres:15-bookworm
+    image: postgres:15.18-bookworm
     command: [postgres, -c, max_connections=120, -c, shared_buffers=256MB]
     environment:
       POSTGRES_PASSWORD_FILE: /run/site/password
@@ -60,11 +60,15 @@ services:
     stop_grace_period: 60s
     networks: [inside]
 
+  # RABBITMQ_TAG is for a site whose volume is newer than the tested version; start.sh refuses to downgrade it.
   rabbitmq:
-    image: rabbitmq:4
+    image: rabbitmq:${RABBITMQ_TAG:-4.2.5}
+    entrypoint: [sh, /etc/rabbitmq/start.sh, /var/lib/rabbitmq/mnesia, docker-entrypoint.sh]
+    command: [rabbitmq-server]
     hostname: rabbitmq
     volumes:
       - messages:/var/lib/rabbitmq
+      - ./rabbitmq/start.sh:/etc/rabbitmq/start.sh:ro
       - ./rabbitmq/compose.conf:/etc/rabbitmq/conf.d/50-portal.conf:ro
       - ${SITE:?}/rabbitmq/definitions.json:/etc/rabbitmq/definitions.json:ro
     healthcheck:
@@ -76,15 +80,24 @@ services:
     stop_grace_period: 60s
     networks: [inside]
 
-  # Where files are kept, unless OBJECT_STORE names another server. It takes no key that begins with another one; ours never do.
+  # The store for OBJECT_STORE=own. Its master, volume and filer ports have no authentication, so they listen on loopback. The S3
+  # gateway's gRPC port has none either and cannot be bound separately, so only the holders of the S3 key are on its network.
   s3:
     image: chrislusf/seaweedfs:4.18
-    command: [server, -dir=/data, -ip=s3, -ip.bind=0.0.0.0, -s3, -s3.config=/etc/seaweedfs/s3.json]
+    command:
+      - server
+      - -dir=/data
+      - -ip=127.0.0.1
+      - -ip.bind=127.0.0.1
+      - -s3
+      - -s3.ip.bind=0.0.0.0
+      - -s3.port.iceberg=0
+      - -s3.config=/etc/seaweedfs/s3.json
     volumes:
       - objects:/data
       - ${SITE:?}/s3/s3.json:/etc/seaweedfs/s3.json:ro
     restart: unless-stopped
-    networks: [inside]
+    networks: [storage]
 
   # It has no way out, and only the inspector reaches it. Until freshclam has fetched signatures it ends and is started again.
   clamav:
@@ -153,9 +166,11 @@ services:
     volumes:
       - ${SITE:?}/keys/token-public.json:/data/keys/token-public.json:ro
       - ${SITE:?}/keys/seal-public.key:/data/keys/seal-public.key:ro
+      - files:/data/objects
       - staging:/data/staging
       - spool:/data/spool
       - lifeline:/data/lifeline
+    networks: [inside, outside, storage]
     depends_on:
       topology: { condition: service_completed_successfully }
 
@@ -195,7 +210,9 @@ services:
     volumes:
       - ${SITE:?}/keys/token-public.json:/data/keys/token-public.json:ro
       - ${SITE:?}/keys/seal-public.key:/data/keys/seal-public.key:ro
+      - files:/data/objects
       - staging:/data/staging
+    networks: [inside, outside, storage]
     depends_on:
       migrate-documents: { condition: service_completed_successfully }
       topology: { condition: service_completed_successfully }
@@ -258,8 +275,9 @@ services:
     volumes:
       - ${SITE:?}/keys/token-public.json:/data/keys/token-public.json:ro
       - ${SITE:?}/keys/seal-public.key:/data/keys/seal-public.key:ro
+      - files:/data/objects
       - staging:/data/staging
-    networks: [inside, outside, scanning]
+    networks: [inside, outside, scanning, storage]
     depends_on:
       migrate-documents: { condition: service_completed_successfully }
       topology: { condition: service_completed_successfully }
@@ -289,7 +307,8 @@ services:
       - spool:/data/spool
       - lifeline:/data/lifeline
       - ${BACKUPS:-/var/backups/entreprenorportalen}:/data/backups
-    networks: [inside, outside]
+      - files:/data/objects
+    networks: [inside, outside, storage]
     depends_on:
       postgres: { condition: service_healthy }
 
@@ -312,8 +331,9 @@ services:
     entrypoint: [python, -m, deploy.doctor, --folder, /site]
     volumes:
       - ${SITE:?}/env:/site/env:ro
+      - files:/data/objects
       - lifeline:/data/lifeline:ro
-    networks: [inside, outside, scanning]
+    networks: [inside, outside, scanning, storage]
 
   prometheus:
     image: prom/prometheus:v3.5.0
@@ -351,6 +371,7 @@ services:
 volumes:
   certificates:
   databases:
+  files:
   messages:
   numbers:
   objects:
@@ -365,6 +386,8 @@ networks:
   inside:
     internal: true
   scanning:
+    internal: true
+  storage:
     internal: true
   # The way to Twilio, mail and the register, and from the TLS proxy to the gateway. The proxy has an address of its own, which
   # TRUSTED_PROXIES names.

@@ -18,7 +18,7 @@ from deploy.local.failure import CannotStart
 from deploy.local.paths import ROOT
 
 PROGRAMS = ROOT / "var" / "compose"
-"""Docker Compose and the S3 server, where conda-forge's are installed."""
+"""Where conda-forge's Docker Compose is installed."""
 SETTINGS = """
 [containers]
 default_ulimits = ["nofile=1024:1024", "nproc=800:800"]
@@ -45,9 +45,8 @@ def ensure_programs() -> None:
         return
     if shutil.which("micromamba") is None:
         raise CannotStart("micromamba is missing: it installs Docker Compose from conda-forge.")
-    wanted = ["docker-compose", "seaweedfs"]
     command = ["micromamba", "create", "-y", "-q", "-p", str(PROGRAMS), "-c", "conda-forge"]
-    done = subprocess.run([*command, *wanted], capture_output=True, text=True, check=False)
+    done = subprocess.run([*command, "docker-compose"], capture_output=True, text=True, check=False)
     if done.returncode != 0:
         raise CannotStart(f"conda-forge: {done.stderr.strip().splitlines()[-1:]}")
 

@@ -88,7 +88,8 @@ MAIL_SERVERS = (
     Package("dovecot-imapd", Path("/usr/lib/dovecot/imap").exists),
 )
 """For the tests against real mail servers; without them those are skipped."""
-
+STRACE = (_program("strace"),)
+"""For the proof of what the file stores sync to disk."""
 
 CONTAINERS = tuple(map(_program, ("podman", "runc", "debootstrap")))
 """For building and trying out the images."""

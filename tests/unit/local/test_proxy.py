@@ -1,68 +1,107 @@
-"""A site's proxy, with no gateway behind it, still serves the file that dials who is on call."""
+"""The proxy serves the emergency fallback over TLS while the gateway is down."""
 
 from __future__ import annotations
 
 import shutil
-import subprocess
+import threading
 from collections.abc import Iterator
+from contextlib import contextmanager
+from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from pathlib import Path
 
 import httpx
 import pytest
 
-from deploy.images.trial import compose
-from deploy.local.paths import ROOT
 from deploy.local.ports import assign
+from tests.support.servers.caddy import Caddy
+from tests.support.servers.daemon import conda_program, needs_conda
 from tests.support.waiting import until
 
-pytestmark = [
-    pytest.mark.system,
-    pytest.mark.skipif(not shutil.which("caddy"), reason="Debian's caddy is missing"),
-]
-DIALS = "<Response><Dial>+4799900001</Dial></Response>"
+pytestmark = pytest.mark.system
+TWIML = "<Response><Dial>+4799900001</Dial></Response>"
+HANGUP = "<Response><Hangup/></Response>"
+HOSTS = ("entreprenor.fjordby.test", "entreprenor.vestvik.test")
+"""PUBLIC_URL's, and that of a utility which was added later."""
+FILE = "/fallback/fjordby-0a1b.xml"
 
 
-@pytest.fixture
-def proxy(tmp_path: Path) -> Iterator[httpx.Client]:
-    """The site's own Caddyfile without TLS, and the lifeline's volume where compose.yaml has it."""
-    volumes = compose()["services"]["proxy"]["volumes"]
-    [mounted] = [each.split(":")[1] for each in volumes if each.startswith("lifeline:")]
-    volume, port = tmp_path / "lifeline", assign(("proxy",), {}, ())["proxy"]
-    (volume / "fallback").mkdir(parents=True)
-    (volume / "fallback" / "fjordby-0a1b.xml").write_text(DIALS)
-    (volume / "on_call.json").write_text("{}")
-    site = (ROOT / "deploy" / "proxy" / "Caddyfile").read_text()
-    for there, here in (
-        ("\tservers {", "\tadmin off\n\tservers {"),
-        ("https:// {\n\ttls {\n\t\ton_demand\n\t}", f"http://:{port} {{\n\tbind 127.0.0.1"),
-        ("gateway:8000", "127.0.0.1:9"),
-        (mounted, str(volume)),
-    ):
-        assert there in site
-        site = site.replace(there, here)
-    (tmp_path / "Caddyfile").write_text(site)
-    command = [str(shutil.which("caddy")), "run"]
-    with (
-        subprocess.Popen(command, cwd=tmp_path, env={"HOME": str(tmp_path)}) as caddy,
-        httpx.Client(base_url=f"http://127.0.0.1:{port}", trust_env=False) as client,
-    ):
+class Gateway(BaseHTTPRequestHandler):
+    """Answers the proxy's question whether a host name has a portal."""
+
+    def do_GET(self) -> None:
+        self.send_response(200 if self.path.removeprefix("/healthz?domain=") in HOSTS else 404)
+        self.end_headers()
+
+    def log_message(self, *_: object) -> None:
+        pass
+
+
+@contextmanager
+def gateway(port: int) -> Iterator[None]:
+    with ThreadingHTTPServer(("127.0.0.1", port), Gateway) as server:
+        threading.Thread(target=server.serve_forever, args=(0.01,), daemon=True).start()
         try:
-            until(lambda: answers(client), what="the proxy")
-            yield client
+            yield
         finally:
-            caddy.terminate()
+            server.shutdown()
 
 
-def answers(client: httpx.Client) -> bool:
-    try:
-        return client.get("/").status_code == 502
-    except httpx.TransportError:
-        return False
+@contextmanager
+def client_of(caddy: Caddy) -> Iterator[httpx.Client]:
+    with caddy.running():
+        until(caddy.root_certificate.exists, what="the local CA")
+        with httpx.Client(transport=caddy.transport(), timeout=30) as client:
+            yield client
 
 
-def test_the_file_that_dials_is_served_to_whoever_knows_its_name(proxy: httpx.Client) -> None:
-    answer = proxy.get("/fallback/fjordby-0a1b.xml")
-    assert (answer.text, answer.headers["cache-control"]) == (DIALS, "no-store")
+@pytest.fixture(scope="module", params=["Debian's", pytest.param("pinned", marks=needs_conda)])
+def proxy(
+    request: pytest.FixtureRequest, tmp_path_factory: pytest.TempPathFactory
+) -> Iterator[httpx.Client]:
+    """Caddy after a restart without the gateway. Each host was visited once before."""
+    program = (
+        conda_program("caddy", "caddy") if request.param == "pinned" else shutil.which("caddy")
+    )
+    if program is None:
+        pytest.skip("Debian's caddy is missing")
+    volume, port = tmp_path_factory.mktemp("lifeline"), assign(("gateway",), {}, ())["gateway"]
+    (volume / "fallback").mkdir()
+    (volume / FILE.lstrip("/")).write_text(TWIML)
+    (volume / "fallback" / "hangup.xml").write_text(HANGUP)
+    (volume / "on_call.json").write_text("{}")
+    caddy = Caddy(Path(program), tmp_path_factory.mktemp("caddy"), volume, port)
+    with gateway(port), client_of(caddy) as client:
+        for host in HOSTS:
+            client.get(f"https://{host}{FILE}").raise_for_status()
+        with pytest.raises(httpx.ConnectError):
+            client.get("https://unknown.test/")
+    with client_of(caddy) as client:
+        yield client
+
+
+@pytest.mark.parametrize("method", ["GET", "POST"])
+@pytest.mark.parametrize("host", HOSTS)
+def test_the_fallback_is_served_after_a_restart(
+    proxy: httpx.Client, host: str, method: str
+) -> None:
+    form = {"CallSid": "CA1"} if method == "POST" else None
+
+    answer = proxy.request(method, f"https://{host}{FILE}", data=form)
+
+    assert (answer.text, answer.headers["cache-control"]) == (TWIML, "no-store")
     assert "xml" in answer.headers["content-type"]
-    for path in ("/fallback/", "/fallback/fjordby.xml", "/fallback/%2e%2e/on_call.json"):
-        assert not proxy.get(path).is_success, path
+
+
+def test_a_call_ends_after_a_conversation(proxy: httpx.Client) -> None:
+    assert proxy.get(f"https://{HOSTS[0]}{FILE}?DialBridged=true").text == HANGUP
+    assert proxy.get(f"https://{HOSTS[0]}{FILE}?DialBridged=false").text == TWIML
+
+
+@pytest.mark.parametrize("path", ["/", "/fjordby.xml", "/%2e%2e/on_call.json"])
+def test_only_a_file_with_a_known_name_is_served(proxy: httpx.Client, path: str) -> None:
+    assert not proxy.get(f"https://{HOSTS[0]}/fallback{path}").is_success
+
+
+def test_an_unknown_host_gets_no_certificate(proxy: httpx.Client) -> None:
+    with pytest.raises(httpx.ConnectError):
+        proxy.get(f"https://unknown.test{FILE}")

@@ -26,6 +26,7 @@ MOUNTED = {
     "TOKEN_PRIVATE_KEYS": "token-private.json",
     "SEAL_PUBLIC_KEY": "seal-public.key",
     "SEAL_PRIVATE_KEY": "seal-private.key",
+    "OBJECT_STORE": "objects",
     "STAGING_DIR": "staging",
     "SPOOL_DIR": "spool",
     "LIFELINE_DIR": "lifeline",
@@ -75,7 +76,11 @@ def test_every_file_that_a_container_is_shown_exists(site: DataFolder) -> None:
     assert [file for file in files if not file.exists()] == []
 
 
-def test_the_tools_reach_the_server_and_the_sites_own_store(site: DataFolder) -> None:
+def test_the_tools_reach_the_server_and_the_sites_own_store(
+    site: DataFolder, filled_in: Path
+) -> None:
+    filled_in.write_text(filled_in.read_text() + "OBJECT_STORE=own\n")
+    write(filled_in, site)
     given = settings(site, "backup")
     assert re.fullmatch(
         r"postgresql\S+//postgres:\w+@postgres:5432/postgres", given["SUPERUSER_URL"]
@@ -84,6 +89,22 @@ def test_the_tools_reach_the_server_and_the_sites_own_store(site: DataFolder) ->
     [keys] = user["credentials"]
     own = f"s3://{keys['accessKey']}:{keys['secretKey']}@s3:8333/portal?secure=0"
     assert given["OBJECT_STORE"] == own
+
+
+def test_only_the_holders_of_the_stores_key_can_reach_it(site: DataFolder) -> None:
+    containers = COMPOSE["services"]
+    networks = set(containers["s3"]["networks"])
+    neighbours = {name for name, each in containers.items() if networks & set(each["networks"])}
+    names = [process.name for process in (*deployed(), *TOOLS)]
+    holders = {name for name in names if "OBJECT_STORE" in settings(site, name)}
+    assert neighbours - {"s3", "doctor"} == holders
+    assert all(COMPOSE["networks"][name] == {"internal": True} for name in networks)
+
+
+def test_the_examples_store_is_one_volume_for_all_that_use_it(site: DataFolder) -> None:
+    for name in ("gateway", "documents", "documents-inspector", "backup"):
+        folder = settings(site, name)["OBJECT_STORE"].removeprefix("folder:")
+        assert f"files:{folder}" in COMPOSE["services"][name]["volumes"]
 
 
 def test_who_looks_into_strangers_files_has_no_way_out() -> None:

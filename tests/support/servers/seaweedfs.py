@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import json
-import secrets
 import subprocess
 from collections.abc import Iterator, Sequence
 from contextlib import contextmanager, suppress
@@ -14,6 +13,7 @@ from deploy.images.site_files import s3_users, with_own_store
 from deploy.images.trial import compose
 from deploy.local.ports import assign
 from services.chassis.objects import StoreFailed, store_from
+from tests.support import seeded
 from tests.support.servers.daemon import conda_program, daemon
 from tests.support.waiting import until
 
@@ -35,7 +35,7 @@ class SeaweedFS:
         self._folder, self.data = folder, folder / "data"
         self.data.mkdir(parents=True)
         self.ports = assign((*PORT_FLAGS, "s3.port.iceberg"), {}, ())
-        site_secrets = {"s3": secrets.token_hex(20)}
+        site_secrets = {"s3": seeded.word(40)}
         (folder / "s3.json").write_text(json.dumps(s3_users(site_secrets)))
         own = with_own_store({"OBJECT_STORE": "own"}, site_secrets)["OBJECT_STORE"]
         self.address = own.replace("@s3:8333", f"@{CONTAINER}:{self.ports['s3.port']}")

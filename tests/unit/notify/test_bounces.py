@@ -23,9 +23,12 @@ def plain(subject: str, text: str, sender: str = SERVER) -> bytes:
 
 ORIGINAL = text_part(RETURNED, "message/rfc822")
 ENCODED = file_part(RETURNED.encode(), "inline", "text/rfc822-headers")
+FOLDED = text_part(RETURNED.replace("Message-ID: ", "Message-ID:\n "), "message/rfc822")
 BOUNCES = {
     "standard": (report("Action: failed\nStatus: 5.1.1 (unknown)", ORIGINAL), "5.1.1"),
     "expired": (report("Action: Failed\nStatus: 4.4.7", ORIGINAL), "4.4.7"),
+    "no answer": (report("Action: failed\nStatus: 4.4.1", ORIGINAL), "4.4.1"),
+    "folded id": (report("Action: failed\nStatus: 5.1.1", FOLDED), "5.1.1"),
     "no status": (report("Action: failed\nStatus:", ORIGINAL), "5.0.0"),
     "encoded headers": (report("Action: failed\nStatus: 5.2.2", ENCODED), "5.2.2"),
     "Office 365": (report("Action: failed\nStatus: 5.1.10", more=THREAD), "5.1.10"),

@@ -41,6 +41,7 @@ class _Session:
         self.state = "not authenticated"
         self._mailbox, self._account = mailbox, account
         self._selected: list[StoredMail] = []
+        self._is_read_only = False
 
     def answer(self, line: str) -> bytes:
         """Return the untagged responses to a command, and then its tagged result."""
@@ -65,11 +66,14 @@ class _Session:
                 yield b"BYE"
             case "LOGIN", "not authenticated":
                 self._log_in(arguments)
-            case "SELECT", "authenticated" | "selected":
+            case "SELECT" | "EXAMINE", "authenticated" | "selected":
+                self._is_read_only = command == "EXAMINE"
                 yield from self._select(arguments[0])
             case "CLOSE", "selected":
                 mails = self._mailbox.mails
-                mails[:] = [mail for mail in mails if "\\Deleted" not in mail.flags]
+                mails[:] = [
+                    mail for mail in mails if self._is_read_only or "\\Deleted" not in mail.flags
+                ]
                 self.state = "authenticated"
             case "UID", "selected":
                 yield from self._on_mails(arguments[0].upper(), arguments[1:], by_uid=True)
@@ -108,6 +112,8 @@ class _Session:
             return
         if command not in ("FETCH", "STORE"):
             raise LookupError(command)
+        if command == "STORE" and self._is_read_only:
+            raise _Refused("the mailbox is read-only")
         for key in _sequence_set(words[0], list(mails)):
             number, mail = mails[key]
             items = _store(mail, words[1], words[2:]) if command == "STORE" else words[1:]

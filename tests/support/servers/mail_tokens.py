@@ -7,7 +7,6 @@ codes of "Microsoft Entra authentication and authorization error codes".
 from __future__ import annotations
 
 import json
-import secrets
 import ssl
 from collections.abc import Iterator
 from contextlib import contextmanager
@@ -19,7 +18,7 @@ from urllib.parse import parse_qsl
 TOKEN_PATH = "/made-up-tenant/oauth2/v2.0/token"
 CLIENT_ID, CLIENT_SECRET, EXPIRED_SECRET = "made-up-client", "made-up~secret+&=", "old-secret"
 SCOPE = "https://outlook.office365.com/.default"
-TOKEN_BYTES = 1500
+TOKEN_LENGTH = 2000
 """Entra's tokens are too long for an SMTP command line."""
 
 Answer = tuple[int, dict[str, object]]
@@ -46,9 +45,9 @@ class Tokens:
         return _refusal(form) or self._issue()
 
     def _issue(self) -> Answer:
-        token = secrets.token_urlsafe(TOKEN_BYTES)
-        self.valid.add(token)
         self.issued += 1
+        token = f"token-{self.issued}-".ljust(TOKEN_LENGTH, "x")
+        self.valid.add(token)
         return 200, {"token_type": "Bearer", "expires_in": 3599, "access_token": token}
 
 

@@ -3,15 +3,18 @@
 from __future__ import annotations
 
 import json
+from contextlib import closing
 
 import pytest
 
 from deploy.doctor.checks.mail import _needs_send_as
+from deploy.sandbox.settings import Inbox
 from services.notify.settings import MailSettings
 from tests.support.ports import free_port
 from tests.support.servers.mail import ADDRESS, PASSWORD
 from tests.support.servers.mail_tokens import CLIENT_SECRET, EXPIRED_SECRET
 from tests.unit.doctor.support import doctor
+from tests.unit.sandbox.outside import Sandbox
 
 
 def planted(servers, changes):
@@ -75,6 +78,17 @@ def test_a_misconfiguration_is_named(mail_server, check, changes, advice):
     assert state == "failed"
     assert advice in said
     assert not any(secret in said for secret in (PASSWORD, CLIENT_SECRET, EXPIRED_SECRET))
+
+
+def test_the_sandbox_passes_and_its_mailbox_is_left_unchanged():
+    with closing(Sandbox(inbox=Inbox(port=0, user="portal", password="secret"))) as sandbox:
+        mailbox = sandbox.ports.world.portal_mailbox
+        mailbox.deliver(b"Subject: Hei\n\n").flags.add("\\Deleted")
+        inbox = {"host": "127.0.0.1", "port": sandbox.ports.imap_port, "encrypted": False}
+        login = json.dumps({**inbox, "user": "portal", "password": "secret"})
+        assert doctor("imap", {"ENVIRONMENT": "sandbox", "INBOX": login}) == ("ok", "")
+        assert len(mailbox.mails) == 1
+        assert "could not be encrypted" in doctor("imap", {"INBOX": login})[1], "in production"
 
 
 def test_a_site_without_a_mailbox_is_warned():

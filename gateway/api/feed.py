@@ -6,6 +6,7 @@ from collections.abc import Iterable
 from dataclasses import dataclass
 from datetime import datetime
 from email.utils import format_datetime
+from html import escape
 from typing import Any
 from xml.etree.ElementTree import Element, SubElement, tostring
 
@@ -36,16 +37,23 @@ def as_feed(
     channel = SubElement(rss, "channel")
     _add(channel, title=title, link=address, description=description, language=language)
     for entry in entries:
+        item = SubElement(channel, "item")
         _add(
-            SubElement(channel, "item"),
+            item,
             title=entry.title,
-            description=entry.description,
+            description=_as_html(entry.description),
             link=entry.address,
             guid=entry.address,
-            pubDate=format_datetime(entry.published_at) if entry.published_at else "",
         )
+        if entry.published_at:
+            _add(item, pubDate=format_datetime(entry.published_at))
     written: bytes = tostring(rss, encoding="utf-8", xml_declaration=True)
     return Response(written, media_type=MEDIA_TYPE)
+
+
+def _as_html(text: str) -> str:
+    """Readers render an item's description as HTML, so plain text is escaped for that too."""
+    return escape(clean_text(text), quote=False).replace("\n", "<br>\n")
 
 
 def _add(parent: Element, **texts: str) -> None:

@@ -11,7 +11,7 @@ from datetime import date, datetime, timedelta
 
 from fastapi import Request, Response
 
-from gateway.composition.icalendar import CalendarEvent, write
+from gateway.composition.icalendar import CalendarEvent, global_uid, write
 from gateway.composition.seminar_files import seats_of
 from gateway.rpc import RemoteRefusal
 from gateway.session import Caller
@@ -112,13 +112,16 @@ def _path_of(entry: CalendarEntry) -> str:
 
 
 def _shift(watch: Watch, home: str, language: Language) -> CalendarEvent:
+    """A shift has no revision, so one with other times is another event."""
+    starts, ends = watch.starts_at, watch.ends_at or watch.starts_at
+    name = f"shift-{watch.line}-{starts.timestamp():.0f}-{ends.timestamp():.0f}"
     return CalendarEvent(
-        uid=f"shift-{watch.line}-{watch.starts_at.timestamp():.0f}",
+        uid=global_uid(name, home),
         summary=texts().text(f"on_call.line.{watch.line}", language),
         place="",
         words="",
         url=f"{home}/vaktplan",
-        at=(watch.starts_at, watch.ends_at or watch.starts_at),
+        at=(starts, ends),
         status="CONFIRMED",
         revision=0,
         changed_at=watch.starts_at,

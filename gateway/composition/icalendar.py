@@ -10,6 +10,7 @@ from collections.abc import Iterable, Iterator
 from dataclasses import dataclass
 from datetime import UTC, date, datetime
 from typing import Literal
+from urllib.parse import urlsplit
 
 from services.chassis.text import clean_text
 
@@ -50,6 +51,11 @@ class CalendarEvent:
     changed_at: datetime
 
 
+def global_uid(name: str, home: str) -> str:
+    """Make a name that is unique within one utility globally unique (3.8.4.7)."""
+    return f"{name}@{urlsplit(home).hostname}"
+
+
 def write(name: str, events: Iterable[CalendarEvent]) -> bytes:
     """The same events give the same bytes."""
     lines = [
@@ -78,7 +84,9 @@ def _event(event: CalendarEvent) -> Iterator[str]:
     if isinstance(event.at, tuple):
         begins, ends = event.at
         yield f"DTSTART:{_instant(begins)}"
-        yield f"DTEND:{_instant(ends)}"
+        # DTEND must be later (3.8.2.2), which the hour that summer time skips can undo.
+        if ends.astimezone(UTC) > begins.astimezone(UTC):
+            yield f"DTEND:{_instant(ends)}"
     else:
         yield f"DTSTART;VALUE=DATE:{event.at:%Y%m%d}"
         yield "TRANSP:TRANSPARENT"
@@ -97,9 +105,10 @@ def _instant(at: datetime) -> str:
 
 def _text(value: str) -> str:
     """Escape a TEXT value and remove the control characters that it may not have (3.3.11)."""
+    value = clean_text(value)
     for mark in ("\\", ";", ","):
         value = value.replace(mark, f"\\{mark}")
-    return "\\n".join(clean_text(value).splitlines())
+    return "\\n".join(value.splitlines())
 
 
 def _folded(line: str) -> bytes:

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable
 
-from gateway.composition.icalendar import CalendarEvent, write
+from gateway.composition.icalendar import CalendarEvent, global_uid, write
 from gateway.composition.logbook import national
 from gateway.composition.spreadsheet import BOM, lines
 from gateway.texts import texts
@@ -40,9 +40,9 @@ def _title(seminar: SeminarView, language: Language) -> str:
 
 
 def _event(seminar: SeminarView, slot: SlotView, home: str, language: Language) -> CalendarEvent:
-    """It keeps its name in calendars when it is moved or called off."""
+    """The UID stays the same when the seminar is moved or cancelled."""
     return CalendarEvent(
-        uid=f"seminar-{seminar.slug}-{slot.number}",
+        uid=global_uid(f"seminar-{seminar.slug}-{slot.number}", home),
         summary=_title(seminar, language),
         place=", ".join(filter(None, (seminar.venue.name, seminar.venue.address))),
         words="\n".join(f"{item.at:%H:%M} {item.title}" for item in slot.programme),

@@ -151,7 +151,7 @@ async def test_a_firm_reads_the_seminars_it_has_seats_at(client: AsyncClient, fe
     feed.answer(ListOwnSeminars, OwnSeminars(items=[seminar]))
     _, event = read_calendar((await client.get(PATH)).content)["events"]
     assert (event["uid"], event["summary"], event["status"]) == (
-        "seminar-fagdag-2",
+        "seminar-fagdag-2@localhost",
         "Fagdag",
         "CONFIRMED",
     )

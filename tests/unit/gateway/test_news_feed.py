@@ -44,4 +44,4 @@ async def test_a_stored_control_character_leaves_the_feed_valid(
     answer = await client.get("/api/v1/news.rss")
     channel = ElementTree.fromstring(answer.content)[0]  # noqa: S314 - our own feed
     assert channel.findtext("item/title") == "Stengt kran"
-    assert channel.findtext("item/description") == "to\ntre"
+    assert channel.findtext("item/description") == "to<br>\ntre"

@@ -45,7 +45,7 @@ async def test_a_feed_reader_gets_all_that_is_said_in_its_language(
     item = ElementTree.fromstring(answer.content)[0].find("item")  # noqa: S314 - our own feed
     assert item is not None
     assert item.findtext("title") == "Kok vannet (en)"
-    said = "Boil it.\nGjelder <b>også</b> skolen.\nBoil.\nCool."
+    said = "Boil it.<br>\nGjelder &lt;b&gt;også&lt;/b&gt; skolen.<br>\nBoil.<br>\nCool."
     assert item.findtext("description") == said
     assert item.findtext("guid") == "http://localhost:8000/driftsmeldinger/1"
 

@@ -71,7 +71,7 @@ async def test_a_calendar_program_hears_that_a_slot_is_called_off(
     (event,) = read_calendar(answer.content)["events"]
     assert (event["starts"], event["ends"]) == ("2027-03-09T11:00:00Z", "2027-03-09T14:00:00Z")
     assert (event["uid"], event["status"], event["sequence"]) == (
-        "seminar-fagdag-2",
+        "seminar-fagdag-2@localhost",
         "CANCELLED",
         "3",
     )

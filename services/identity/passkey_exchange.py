@@ -11,10 +11,16 @@ from dataclasses import dataclass
 from urllib.parse import urlsplit
 
 import webauthn
-from webauthn.helpers import base64url_to_bytes, bytes_to_base64url
+from webauthn.helpers import (
+    base64url_to_bytes,
+    bytes_to_base64url,
+    parse_authentication_credential_json,
+    parse_registration_credential_json,
+)
 from webauthn.helpers.exceptions import WebAuthnException
 from webauthn.helpers.structs import (
     AuthenticatorSelectionCriteria,
+    AuthenticatorTransport,
     PublicKeyCredentialCreationOptions,
     PublicKeyCredentialDescriptor,
     PublicKeyCredentialRequestOptions,
@@ -27,6 +33,7 @@ from services.chassis.db.work import Work
 from services.identity.contract.errors import PasskeyRefused
 from services.identity.contract.types.enums import Portal
 from services.identity.contract.types.factors import PasskeyOptions
+from services.identity.domain.lifetimes import PASSKEY_CHALLENGE
 from services.identity.model import Passkey, Person
 from services.identity.model.base import ChallengePurpose
 from services.identity.settings import identity_settings
@@ -34,6 +41,9 @@ from services.identity.store import passkeys
 
 NOT_AN_ANSWER = (WebAuthnException, ValueError, TypeError, KeyError, AttributeError, LookupError)
 """How the library and its parsers fail on what no authenticator sends."""
+TIMEOUT_MS = int(PASSKEY_CHALLENGE.total_seconds() * 1000)
+LONGEST_CREDENTIAL_ID = 1023
+"""Bytes (WebAuthn Level 3, 7.1)."""
 
 
 @dataclass(frozen=True)
@@ -54,23 +64,25 @@ class PasskeyExchange:
         return self._ask(
             webauthn.generate_authentication_options(
                 rp_id=self._host,
+                timeout=TIMEOUT_MS,
                 allow_credentials=_descriptors(keys),
                 user_verification=UserVerificationRequirement.PREFERRED,
             )
         )
 
     def use(self, answer: str) -> None:
-        """The challenge is taken, then the answer checked. Raises PasskeyRefused.
+        """Consume the challenge and verify the assertion. Raises PasskeyRefused.
 
-        Origin, host, signature and the use counter must fit: a counter that did not grow means a
-        copy.
+        A counter that did not grow indicates a cloned key, unless it is always zero, as with synced
+        passkeys.
         """
         challenge = self._take_challenge()
         by_id = {key.credential_id: key for key in self._keys()}
         try:
-            key = by_id[json.loads(answer)["id"]]
+            credential = parse_authentication_credential_json(answer)
+            key = by_id[credential.id]
             verified = webauthn.verify_authentication_response(
-                credential=answer,
+                credential=credential,
                 expected_challenge=challenge,
                 expected_rp_id=self._host,
                 expected_origin=self._origin,
@@ -79,6 +91,8 @@ class PasskeyExchange:
             )
         except NOT_AN_ANSWER:
             raise PasskeyRefused from None
+        if credential.response.user_handle not in (None, b"", self.person.person_id.encode()):
+            raise PasskeyRefused
         passkeys.record_use(self.work.session, key, verified.new_sign_count, self.work.now)
 
     def options_for_adding(self) -> PasskeyOptions:
@@ -90,6 +104,7 @@ class PasskeyExchange:
                 user_id=self.person.person_id.encode(),
                 user_name=self.person.email,
                 user_display_name=self.person.name,
+                timeout=TIMEOUT_MS,
                 exclude_credentials=_descriptors(self._keys()),
                 authenticator_selection=AuthenticatorSelectionCriteria(
                     resident_key=ResidentKeyRequirement.PREFERRED,
@@ -102,14 +117,17 @@ class PasskeyExchange:
         """The new passkey. Raises PasskeyRefused, also for one that somebody has registered."""
         challenge = self._take_challenge()
         try:
+            credential = parse_registration_credential_json(answer)
             verified = webauthn.verify_registration_response(
-                credential=answer,
+                credential=credential,
                 expected_challenge=challenge,
                 expected_rp_id=self._host,
                 expected_origin=self._origin,
             )
         except NOT_AN_ANSWER:
             raise PasskeyRefused from None
+        if len(verified.credential_id) > LONGEST_CREDENTIAL_ID:
+            raise PasskeyRefused
         credential_id = bytes_to_base64url(verified.credential_id)
         session = self.work.session
         if passkeys.is_known(session, self.portal, credential_id):
@@ -121,6 +139,7 @@ class PasskeyExchange:
             credential_id=credential_id,
             public_key=bytes_to_base64url(verified.credential_public_key),
             sign_count=verified.sign_count,
+            transports=sorted({each.value for each in credential.response.transports or ()}),
             name=name,
             added_at=self.work.now,
             used_at=None,
@@ -156,4 +175,10 @@ class PasskeyExchange:
 
 
 def _descriptors(keys: list[Passkey]) -> list[PublicKeyCredentialDescriptor]:
-    return [PublicKeyCredentialDescriptor(id=base64url_to_bytes(key.credential_id)) for key in keys]
+    return [
+        PublicKeyCredentialDescriptor(
+            id=base64url_to_bytes(key.credential_id),
+            transports=[AuthenticatorTransport(each) for each in key.transports] or None,
+        )
+        for key in keys
+    ]

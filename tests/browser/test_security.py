@@ -2,9 +2,11 @@
 
 from __future__ import annotations
 
+import json
 import re
 from pathlib import Path
 from typing import Any
+from urllib.parse import parse_qsl
 
 import pyotp
 import pytest
@@ -118,7 +120,10 @@ def test_staff_make_a_passkey_and_log_in_with_it(enter: Enter, vera: Account) ->
     authenticator(page)
     window.open(f"{SECURITY}/passnokler")
     page.fill("[name=name]", "Nøkkelen på kontoret")
-    window.press("Lag passnøkkel")
+    with page.expect_request(lambda sent: "transports" in (sent.post_data or "")) as registration:
+        window.press("Lag passnøkkel")
+    sent = json.loads(dict(parse_qsl(registration.value.post_data))["code"])
+    assert sent["response"]["transports"] == ["internal"]
     page.wait_for_url("**gjort=passnokkel")
     log_out(window)
 
@@ -126,7 +131,9 @@ def test_staff_make_a_passkey_and_log_in_with_it(enter: Enter, vera: Account) ->
     expect(page.locator("main form").first).to_have_attribute(
         "data-passkey", "/sessions/current/factor/options"
     )
-    page.click("form[data-passkey] [type=submit]")
+    with page.expect_request(lambda sent: "userHandle" in (sent.post_data or "")) as assertion:
+        page.click("form[data-passkey] [type=submit]")
+    assert json.loads(dict(parse_qsl(assertion.value.post_data))["code"])["response"]["userHandle"]
     page.wait_for_url(lambda url: "/logg-inn" not in url)
     window.open(f"{SECURITY}/passnokler")
     page.fill("[name=new_name]", "Skuffen")

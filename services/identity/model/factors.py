@@ -41,6 +41,8 @@ class Passkey(Base):
     credential_id: Mapped[str]
     public_key: Mapped[str]
     sign_count: Mapped[int] = mapped_column(BigInteger)
+    transports: Mapped[list[str]]
+    """How the browser reaches the authenticator, such as `usb` or `hybrid`; empty if unknown."""
     name: Mapped[str]
     added_at: Mapped[datetime]
     used_at: Mapped[datetime | None]

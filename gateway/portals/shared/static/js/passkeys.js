@@ -15,6 +15,7 @@ async function used(options) {
     clientDataJSON: encode(response.clientDataJSON),
     authenticatorData: encode(response.authenticatorData),
     signature: encode(response.signature),
+    userHandle: response.userHandle && encode(response.userHandle),
   });
 }
 
@@ -30,6 +31,7 @@ async function made(options) {
   return answer(rawId, {
     clientDataJSON: encode(response.clientDataJSON),
     attestationObject: encode(response.attestationObject),
+    transports: response.getTransports?.() ?? [],
   });
 }
 

@@ -1,0 +1,76 @@
+"""Passkeys from the kinds of authenticator that people have (WebAuthn Level 3, 7.1 and 7.2)."""
+
+from __future__ import annotations
+
+from typing import Any
+
+import pytest
+
+from services.chassis.messages import Actor
+from services.identity.contract.errors import PasskeyRefused
+from services.identity.contract.operations.factors import AddPasskey, BeginPasskey
+from services.identity.domain.lifetimes import PASSKEY_CHALLENGE
+from services.identity.settings import identity_settings
+from tests.storage.identity.desk import Desk
+from tests.storage.identity.test_passkeys import asked, by_passkey
+from tests.support import seeded
+from tests.support.authenticator import (
+    EDDSA,
+    PRESENT,
+    RS256,
+    SYNCED,
+    VERIFIED,
+    Authenticator,
+    base64url,
+)
+
+KINDS: dict[str, dict[str, Any]] = {
+    "synced, counter always zero": {"step": 0, "flags": PRESENT | VERIFIED | SYNCED},
+    "RS256, as Windows Hello": {"algorithm": RS256},
+    "security key without a PIN": {"algorithm": EDDSA, "flags": PRESENT, "counter": 2**31},
+}
+
+
+def add(desk: Desk, actor: Actor, **kind: Any) -> Authenticator:
+    made = Authenticator(origin=identity_settings().public_url, rp_id="localhost", **kind)
+    options = desk.ask(BeginPasskey(), actor).public_key
+    assert made.algorithm in [each["alg"] for each in options["pubKeyCredParams"]]
+    desk.ask(AddPasskey(name="Nøkkel", credential=made.make(options)), actor)
+    return made
+
+
+@pytest.mark.parametrize("kind", KINDS)
+def test_it_logs_in_repeatedly(desk: Desk, nora: Actor, kind: str) -> None:
+    made = add(desk, nora, **KINDS[kind])
+    for _ in range(2):
+        attempt, options = asked(desk)
+        assert desk.ask(by_passkey(attempt, made.sign(options))).secret
+
+
+def test_its_transports_are_returned_to_the_browser(desk: Desk, nora: Actor) -> None:
+    add(desk, nora, transports=("hybrid", "internal", "not-yet-invented"))
+    [allowed] = asked(desk)[1]["allowCredentials"]
+    assert allowed["transports"] == ["hybrid", "internal"]
+
+
+def test_the_browser_waits_as_long_as_the_challenge_is_valid(desk: Desk, nora: Actor) -> None:
+    """Scanning a QR code with a phone can take longer than the library's default minute."""
+    add(desk, nora)
+    for options in (desk.ask(BeginPasskey(), nora).public_key, asked(desk)[1]):
+        assert options["timeout"] == PASSKEY_CHALLENGE.total_seconds() * 1000
+
+
+def test_the_user_handle_may_be_absent_but_not_another_users(desk: Desk, nora: Actor) -> None:
+    made = add(desk, nora)
+    for absent in (None, ""):
+        attempt, options = asked(desk)
+        assert desk.ask(by_passkey(attempt, made.sign(options, user_handle=absent))).secret
+    attempt, options = asked(desk)
+    answer = made.sign(options, user_handle=base64url(b"another"))
+    assert isinstance(desk.refused(by_passkey(attempt, answer)), PasskeyRefused)
+
+
+def test_a_credential_id_has_at_most_1023_bytes(desk: Desk, nora: Actor) -> None:
+    add(desk, nora, credential_id=seeded.generator().randbytes(1023), algorithm=RS256)
+    with pytest.raises(PasskeyRefused):
+        add(desk, nora, credential_id=seeded.generator().randbytes(1024))

@@ -1,9 +1,11 @@
 """Kartverket's open address API (api.kartverket.no/adresser/v1) as far as a portal needs it.
 
-Parameters, fields and the two searches follow the API as public clients use it: `sok` by words or
-by cadastral number, `punktsok` by distance from a point, 400 for a parameter it does not know.
+Parameters, fields and errors follow the service's source (kartverket/matrikkel-adressesok): `sok`
+by words or cadastral number, `punktsok` by distance, and 400 for an unknown parameter or for a
+search that is empty once its operators are removed.
 """
 
+import re
 import unicodedata
 from typing import Annotated, Any
 from urllib.parse import urlencode
@@ -18,6 +20,8 @@ PREFIX = "/adresser/v1"
 LARGEST_PAGE, DEEPEST = 1000, 10_000
 NUMBERS = ("nummer", "gardsnummer", "bruksnummer", "festenummer", "adressekode")
 WORDS = ("adressenavn", "adressetekst", "bokstav", "kommunenummer", "postnummer", "poststed")
+OPERATORS = re.compile(r'[\\/:!(){}\[\]^?+"~-]|&&|\|\|')
+"""The API removes these from `sok`."""
 PAGE = ("treffPerSide", "side", "utkoordsys", "asciiKompatibel", "filtrer")
 SEARCHED = (
     "adressetekst",
@@ -26,6 +30,7 @@ SEARCHED = (
     "kommunenavn",
     "kommunenummer",
 )
+RETRY_AFTER = "1"
 
 
 async def _met(world: TheWorld) -> None:
@@ -33,7 +38,7 @@ async def _met(world: TheWorld) -> None:
     fault = world.fault_for("addresses")
     match fault.mode if fault is not None else None:
         case "429":
-            raise HTTPException(429, "Too Many Requests", {"Retry-After": "1"})
+            raise HTTPException(429, "Too Many Requests", {"Retry-After": RETRY_AFTER})
         case "500":
             raise HTTPException(500, "Internal Server Error")
         case "hang" if fault is not None:
@@ -51,6 +56,8 @@ def routes(addresses: list[Address] | None = None) -> APIRouter:
         unknown = query.others("sok", "fuzzy", "sokemodus", *NUMBERS, *WORDS)
         if unknown or not query.numbers_fit(*NUMBERS):
             return _bad(unknown or "number")
+        if query.is_empty():
+            return JSONResponse({"message": "Ingen søkeparametere oppgitt."}, 400)
         hits = [each for each in known if query.names(each) and query.has_words(each)]
         return query.page(hits)
 
@@ -86,13 +93,20 @@ class Query:
         asked = [*names, "treffPerSide", "side"]
         return all(self._given[name].isdecimal() for name in asked if name in self._given)
 
+    def is_empty(self) -> bool:
+        """Return whether neither a word nor a field is searched for."""
+        return not self._words() and not self._given.keys() & {*NUMBERS, *WORDS}
+
+    def _words(self) -> list[str]:
+        return OPERATORS.sub(" ", _plain(self._given.get("sok", ""))).split()
+
     def around(self) -> tuple[float, float, float] | None:
         """Latitude, longitude and radius in metres; None when one is missing or no number."""
         try:
             lat, lon, radius = (float(self._given[name]) for name in ("lat", "lon", "radius"))
         except (KeyError, ValueError):
             return None
-        return (lat, lon, radius) if self.numbers_fit() else None
+        return (lat, lon, radius) if self.numbers_fit("radius") else None
 
     def names(self, address: Address) -> bool:
         """Whether each field asked for is the address's own."""
@@ -104,12 +118,13 @@ class Query:
 
     def has_words(self, address: Address) -> bool:
         """Whether every word of `sok` stands in the address; `*` at its end is any ending."""
-        there = _plain(" ".join(str(address[name]) for name in SEARCHED)).replace(",", " ").split()
+        searched = _plain(" ".join(str(address[name]) for name in SEARCHED))
+        there = OPERATORS.sub(" ", searched).replace(",", " ").split()
         return all(
             any(
                 each.startswith(word[:-1]) if word.endswith("*") else each == word for each in there
             )
-            for word in _plain(self._given.get("sok", "")).replace(",", " ").split()
+            for word in " ".join(self._words()).replace(",", " ").split()
         )
 
     def page(self, hits: list[Address]) -> Response:
@@ -123,7 +138,7 @@ class Query:
             "side": side,
             "totaltAntallTreff": len(hits),
             "sokeStreng": urlencode(self._given),
-            "asciiKompatibel": self._given.get("asciiKompatibel", "true") == "true",
+            "asciiKompatibel": True,
             "viserFra": start,
             "viserTil": start + size,
         }
@@ -131,7 +146,7 @@ class Query:
 
 
 def _bad(what: str) -> Response:
-    return JSONResponse({"message": f"Input payload validation failed: {what}"}, 400)
+    return JSONResponse({"message": {what: ["Unknown field or invalid value."]}}, 400)
 
 
 def _plain(text: str) -> str:

@@ -16,6 +16,7 @@ forms:
   NUF: Norskregistrert utenlandsk foretak
   SA: Samvirkeforetak
   KF: Kommunalt foretak
+  KOMM: Kommune
   BEDR: Underenhet til næringsdrivende og offentlig forvaltning
 
 industries:
@@ -63,7 +64,8 @@ enheter:
   - {orgnr: "311109685", navn: STIKKLEDNING AS, sted: bergen, adresse: Avgreiningen 3, naering: "43.221", ansatte: 5}
   - {orgnr: "312192640", navn: NORDLED VATTENTEKNIK NUF, form: NUF, sted: oslo, adresse: Grenseløsveien 30, naering: "42.210", ansatte: 8}
   - {orgnr: "313220281", navn: BREKKASJEN MASKINENTREPRENØR AS, sted: straume, adresse: Brekkasjevegen 77, naering: "43.120", ansatte: 44, maalform: Nynorsk}
-  - {orgnr: "314036573", navn: ØVINGSVANN KF, form: KF, sted: bergen, adresse: Øvingsplassen 1, naering: "36.000", ansatte: 85, mva: true}
+  - {orgnr: "314036573", navn: ØVINGSVANN KF, form: KF, overordnet: "310000019", sted: bergen, adresse: Øvingsplassen 1, naering: "36.000", ansatte: 85, mva: true}
+  - {orgnr: "310000019", navn: ØVINGSBY KOMMUNE, form: KOMM, sted: bergen, adresse: Øvingsplassen 2, naering: "36.000", foretaksregisteret: false}
   - {orgnr: "214495511", navn: LANDSDEKKENDE RØRGRUPPE ASA, form: ASA, sted: oslo, adresse: Konsernkvartalet 5, postboks: Postboks 9900, naering: "43.221", ansatte: 1450, hjemmeside: www.rorgruppen.example}
 
 slettet:

@@ -16,6 +16,7 @@ from .world import TheWorld
 PREFIX = "/enhetsregisteret/api"
 DEEPEST = 10_000
 """The largest page * size the register answers."""
+RETRY_AFTER = "1"
 
 
 async def _met(world: TheWorld) -> None:
@@ -23,7 +24,7 @@ async def _met(world: TheWorld) -> None:
     fault = world.fault_for("registry")
     match fault.mode if fault is not None else None:
         case "429":
-            raise HTTPException(429, "Too Many Requests", {"Retry-After": "1"})
+            raise HTTPException(429, "Too Many Requests", {"Retry-After": RETRY_AFTER})
         case "500":
             raise HTTPException(500, "Internal Server Error")
         case "hang" if fault is not None:
@@ -125,24 +126,23 @@ def _one(
     request: Request, name: str, orgnr: str, units: dict[str, Unit], gone: dict[str, str]
 ) -> Response:
     """200 with the unit (a deleted one only with its date), 410 when removed, else 404."""
+    if len(orgnr) != 9 or not orgnr.isdecimal():
+        return _bad(request, "Organisasjonsnummer må ha ni siffer")
     if orgnr in gone:
         body = {"organisasjonsnummer": orgnr, "slettedato": gone[orgnr]}
         return JSONResponse(_linked(request, name, body), 410)
     if orgnr not in units:
-        path = request.url.path
-        detail = f"Ingen enhet med organisasjonsnummer {orgnr} ble funnet"
-        missing: dict[str, Any] = {"status": 404, "error": "Not Found", "path": path}
-        missing["message"] = detail
-        return JSONResponse(missing, 404)
+        return Response(status_code=404)
     return JSONResponse(_linked(request, name, units[orgnr]))
 
 
 def _bad(request: Request, message: str) -> Response:
     body: dict[str, Any] = {
         "status": 400,
-        "error": "Bad Request",
-        "path": request.url.path,
-        "feilmelding": message,
+        "feilmelding": "Feilaktig forespørsel",
+        "sti": request.url.path,
+        "antallFeil": 1,
+        "valideringsfeil": [{"feilmelding": message}],
     }
     return JSONResponse(body, 400)
 

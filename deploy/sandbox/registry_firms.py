@@ -70,6 +70,7 @@ def load(path: Path = FILE) -> Register:
             **({"konkursdato": str(row["konkurs"])} if "konkurs" in row else {}),
             "underAvvikling": "avvikling" in row,
             "underTvangsavviklingEllerTvangsopplosning": "tvang" in row,
+            **({"overordnetEnhet": row["overordnet"]} if "overordnet" in row else {}),
             "maalform": row.get("maalform", "Bokmål"),
             **({"hjemmeside": row["hjemmeside"]} if "hjemmeside" in row else {}),
         }

@@ -7,16 +7,20 @@ in deploy/sandbox/addresses.py. Nothing personal is sent but the words somebody 
 from __future__ import annotations
 
 import asyncio
+import re
+from contextlib import suppress
 from email.utils import parsedate_to_datetime
 from typing import Any
 
 import requests
 from anyio import CapacityLimiter, to_thread
+from pydantic import ValidationError
 
 from gateway.addresses.answer import UNAVAILABLE, AddressAnswer, AddressHit, AddressQuery
 from services.chassis import clock
 from services.chassis.logging import logger
 from services.chassis.norway import Property
+from services.chassis.retry_after import pause_after
 
 log = logger(__name__)
 AT_ONCE = 8
@@ -25,10 +29,12 @@ SHOWN = 10
 WGS84 = "4258"
 """EPSG code of what the portal keeps points in."""
 _BROKEN = (requests.RequestException, TimeoutError, ValueError, KeyError, TypeError, AttributeError)
+_OPERATORS = re.compile(r'[\\:!(){}\[\]^?+"~*&|]')
+"""The API removes these or reads them as query syntax, and answers 400 if nothing is left."""
 
 
 class Kartverket:
-    """One per process. After a failure the API is left alone for ten seconds."""
+    """One per process. After an outage it sends no requests for ten seconds, or `Retry-After`."""
 
     def __init__(self, url: str, seconds: float) -> None:
         self._url = url.rstrip("/")
@@ -37,14 +43,18 @@ class Kartverket:
         self._paused_until = float("-inf")
 
     async def find(self, query: AddressQuery) -> AddressAnswer:
-        """What the register has, within the time limit, or that it did not answer; never fails."""
+        """Return the hits, or `UNAVAILABLE` if there is no answer in time. Never raises."""
+        search = _search(query)
+        if search is None:
+            return AddressAnswer(source="kartverket")
         if clock.monotonic() < self._paused_until:
             return UNAVAILABLE
         try:
             async with asyncio.timeout(self._seconds):
-                return _answer(await self._get(*_fetch(query)))
+                return _answer(await self._get(*search))
         except _BROKEN as problem:
-            self._paused_until = clock.monotonic() + PAUSE_SECONDS
+            if not _is_bad_request(problem):
+                self._paused_until = clock.monotonic() + pause_after(problem, PAUSE_SECONDS)
             log.warning("addresses_unavailable", problem=type(problem).__name__)
             return UNAVAILABLE
 
@@ -78,26 +88,34 @@ class Kartverket:
         return await to_thread.run_sync(get, abandon_on_cancel=True, limiter=self._seats)
 
 
-def _fetch(query: AddressQuery) -> tuple[str, dict[str, Any]]:
-    words = query.q.strip(" *,")
+def _is_bad_request(problem: Exception) -> bool:
+    """A 400 concerns one search, and says nothing about the service."""
+    response = problem.response if isinstance(problem, requests.HTTPError) else None
+    return response is not None and response.status_code == requests.codes.bad_request
+
+
+def _search(query: AddressQuery) -> tuple[str, dict[str, Any]] | None:
+    """Return the path and parameters; None if the query is only punctuation."""
+    words = [word for word in _OPERATORS.sub(" ", query.q).split() if any(map(str.isalnum, word))]
     if words:
-        ending = "" if words[-1].isdigit() or len(words.split()[-1]) == 1 else "*"
-        return "sok", {"sok": words.replace("*", " ") + ending}
-    if query.lat is not None:
+        *first, last = words
+        last = last.rstrip(".,;/-")
+        is_whole = last[-1].isdigit() or len(last) == 1
+        return "sok", {"sok": " ".join([*first, last if is_whole else f"{last}*"])}
+    if query.lat is not None and query.lon is not None:
         return "punktsok", {"lat": query.lat, "lon": query.lon, "radius": query.radius}
-    return "sok", {
-        "kommunenummer": query.kommunenr,
-        "gardsnummer": query.gnr,
-        "bruksnummer": query.bnr,
-    }
+    numbers = {"kommunenummer": query.kommunenr, "gardsnummer": query.gnr, "bruksnummer": query.bnr}
+    return None if None in numbers.values() else ("sok", numbers)
 
 
 def _answer(found: dict[str, Any]) -> AddressAnswer:
-    return AddressAnswer(
-        source="kartverket",
-        items=[_hit(address) for address in found["adresser"] if address["bruksnummer"]],
-        total=found["metadata"]["totaltAntallTreff"],
-    )
+    """Every field may be null in the API; an address without a whole property is left out."""
+    hits = []
+    for address in found["adresser"]:
+        with suppress(ValidationError, KeyError):
+            hits.append(_hit(address))
+    total = found["metadata"]["totaltAntallTreff"]
+    return AddressAnswer(source="kartverket", items=hits, total=total)
 
 
 def _hit(address: dict[str, Any]) -> AddressHit:

@@ -149,7 +149,7 @@ def look_up_waiting() -> int:
     One firm, asked for outside any transaction; 0 when none is due or the register is away.
     """
     with begin(SYSTEM) as work:
-        orgnr = firms.next_unchecked(work.session, work.now)
+        orgnr = firms.next_unchecked(work.session, work.now, skip=enhetsregisteret.paused_firms())
         answer = enhetsregisteret.recent_answer(work.session, orgnr, work.now) if orgnr else None
     if orgnr is None:
         return 0

@@ -13,6 +13,7 @@ from sqlalchemy.orm import Session
 
 from services.chassis import clock
 from services.chassis.logging import logger
+from services.chassis.retry_after import pause_after
 from services.identity.contract.types.registry import RegistryAnswer
 from services.identity.model import RegistryEntry
 from services.identity.settings import identity_settings
@@ -24,16 +25,18 @@ AT_ONCE = 3
 PLACES = ("forretningsadresse", "beliggenhetsadresse", "postadresse")
 """Where a unit is; a sub-unit has a place of its own."""
 PAUSE_SECONDS = 10.0
+FIRM_PAUSE_SECONDS = 600.0
 UNAVAILABLE = RegistryAnswer(source="unavailable")
 
 _seats = threading.BoundedSemaphore(AT_ONCE)
 
 
 class _Pause:
-    """After a failure the register is left alone for ten seconds."""
+    """Monotonic times before which the register is not asked: at all, and about single firms."""
 
     def __init__(self) -> None:
         self.until = float("-inf")
+        self.firms: dict[str, float] = {}
 
 
 _pause = _Pause()
@@ -45,17 +48,29 @@ def ask(orgnr: str) -> RegistryAnswer:
     At most three ask at once and nobody asks just after a failure: a slow register must not hold
     the workers that log people in.
     """
-    if clock.monotonic() < _pause.until or not _seats.acquire(blocking=False):
+    is_paused = clock.monotonic() < _pause.until or orgnr in paused_firms()
+    if is_paused or not _seats.acquire(blocking=False):
         return UNAVAILABLE
     ends = clock.monotonic() + identity_settings().registry_seconds
     try:
         return _asked(orgnr, ends)
-    except (requests.RequestException, ValueError, KeyError, TypeError, AttributeError) as problem:
-        _pause.until = clock.monotonic() + PAUSE_SECONDS
+    except requests.RequestException as problem:  # includes a body that is not JSON
+        _pause.until = clock.monotonic() + pause_after(problem, PAUSE_SECONDS)
         log.warning("registry_unavailable", problem=type(problem).__name__)
+        return UNAVAILABLE
+    except (ValueError, KeyError, TypeError, AttributeError) as problem:
+        _pause.firms[orgnr] = clock.monotonic() + FIRM_PAUSE_SECONDS
+        log.warning("registry_answer_unreadable", orgnr=orgnr, problem=type(problem).__name__)
         return UNAVAILABLE
     finally:
         _seats.release()
+
+
+def paused_firms() -> list[str]:
+    """Return the numbers whose last response was unreadable, and which are not asked again yet."""
+    now = clock.monotonic()
+    _pause.firms = {orgnr: until for orgnr, until in list(_pause.firms.items()) if until > now}
+    return list(_pause.firms)
 
 
 def last_answers(session: Session, orgnrs: list[str]) -> dict[str, RegistryAnswer]:
@@ -94,7 +109,7 @@ def _asked(orgnr: str, ends: float) -> RegistryAnswer:
     if response.status_code != requests.codes.not_found:
         return _answer(orgnr, response)
     response = _get("underenheter", orgnr, ends)
-    branch = _answer(orgnr, response)
+    branch = _answer(orgnr, response, is_branch=True)
     if not branch.found:
         return branch
     main = _answer(branch.main_orgnr, _get("enheter", branch.main_orgnr, ends))
@@ -116,22 +131,26 @@ def _get(kind: str, orgnr: str, ends: float) -> requests.Response:
     )
 
 
-def _answer(orgnr: str, response: requests.Response) -> RegistryAnswer:
+def _answer(orgnr: str, response: requests.Response, *, is_branch: bool = False) -> RegistryAnswer:
     """200 is a unit (a deleted one has only its date), 410 was removed, 404 is unknown."""
     if response.status_code == requests.codes.not_found:
         return RegistryAnswer(source="enhetsregisteret", orgnr=orgnr, warnings=["unknown"])
     if response.status_code == requests.codes.gone:
         return RegistryAnswer(source="enhetsregisteret", orgnr=orgnr, warnings=["deleted"])
-    response.raise_for_status()
-    return _unit(orgnr, response.json())
+    if response.status_code == requests.codes.bad_request:
+        raise ValueError("the register rejects this number")
+    if response.status_code != requests.codes.ok:
+        raise requests.HTTPError(response=response)
+    return _unit(orgnr, response.json(), is_branch=is_branch)
 
 
-def _unit(orgnr: str, unit: dict[str, Any]) -> RegistryAnswer:
+def _unit(orgnr: str, unit: dict[str, Any], *, is_branch: bool) -> RegistryAnswer:
     if unit.get("slettedato"):
         return RegistryAnswer(source="enhetsregisteret", orgnr=orgnr, warnings=["deleted"])
     place: dict[str, Any] = next((unit[kind] for kind in PLACES if unit.get(kind)), {})
     town = f"{place.get('postnummer', '')} {place.get('poststed', '')}".strip()
-    main_orgnr = unit.get("overordnetEnhet", "")
+    # A main unit in the public sector has `overordnetEnhet` too, but is a firm of its own.
+    main_orgnr = unit["overordnetEnhet"] if is_branch else ""
     return RegistryAnswer.model_validate(
         {
             "source": "enhetsregisteret",

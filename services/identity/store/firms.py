@@ -157,7 +157,7 @@ def page(
     return [(firm, at) for firm, at in session.execute(query).all()]
 
 
-def next_unchecked(session: Session, at: datetime) -> str | None:
+def next_unchecked(session: Session, at: datetime, *, skip: list[str]) -> str | None:
     """A firm to ask the register about: those never asked about first, then the oldest.
 
     One that waits is checked daily, one that is in before its answer is forgotten. Of the firms of
@@ -170,6 +170,7 @@ def next_unchecked(session: Session, at: datetime) -> str | None:
         .join(FirmAtUtility, FirmAtUtility.firm_id == Firm.firm_id)
         .where(
             lives,
+            Firm.orgnr.not_in(skip),
             is_no_practice(FirmAtUtility.utility),
             Firm.checked_at.is_(None)
             | (waits & (Firm.checked_at < at - DAILY))

@@ -41,6 +41,7 @@ def desk(database: str, databases: Databases, monkeypatch: pytest.MonkeyPatch) -
     identity_settings.cache_clear()
     signer.cache_clear()
     _pause.until = float("-inf")
+    _pause.firms.clear()
     made = Desk(databases.environment("notify")["SEAL_PRIVATE_KEY"], monkeypatch)
     made.utilities()
     yield made

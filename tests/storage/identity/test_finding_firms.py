@@ -192,7 +192,7 @@ def test_what_the_register_warns_of(
     assert (said.source, said.warnings) == ("enhetsregisteret", warnings)
 
 
-@pytest.mark.parametrize("answer", [(500, {}), (429, {}), (200, []), (200, {}), (302, {})])
+@pytest.mark.parametrize("answer", [(500, {}), (429, {}), (302, {})])
 def test_a_register_that_fails_is_unavailable_and_left_alone(
     desk: Desk, register: _Register, answer: tuple[int, object]
 ) -> None:

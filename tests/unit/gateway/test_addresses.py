@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import json
 import re
 import time
 from collections.abc import Iterator
@@ -11,6 +12,7 @@ import pytest
 from fastapi import FastAPI
 from httpx import AsyncClient
 
+from deploy.sandbox import address_book
 from gateway.addresses.answer import AddressQuery
 from gateway.addresses.kartverket import PAUSE_SECONDS, Kartverket
 from gateway.settings import GatewaySettings
@@ -21,7 +23,7 @@ from services.chassis import clock
 from tests.unit.gateway.bus import Bus
 from tests.unit.gateway.cases import WORDS, show_case
 from tests.unit.gateway.people import KARI, by_cookie, by_token
-from tests.unit.sandbox.outside import Sandbox
+from tests.unit.sandbox.outside import Portal, PortalServer, Sandbox
 
 pytestmark = pytest.mark.anyio
 
@@ -138,3 +140,53 @@ async def test_when_it_is_away_that_is_said_soon_and_it_is_left_alone(
 async def test_an_answer_that_makes_no_sense_is_no_answer() -> None:
     nowhere = Kartverket("http://127.0.0.1:1/adresser/v1", 0.5)
     assert (await nowhere.find(AddressQuery(q="Eksempelveien"))).source == "unavailable"
+
+
+@pytest.mark.parametrize("q", ["?", "??", "- -", "()", '"'])
+async def test_punctuation_has_no_hits_and_the_next_search_is_answered(
+    register: Kartverket, q: str
+) -> None:
+    found = await register.find(AddressQuery(q=q))
+    assert (found.source, found.items) == ("kartverket", [])
+    assert (await register.find(AddressQuery(q="Eksempelveien 14"))).total == 1
+
+
+async def test_trailing_punctuation_does_not_spoil_a_prefix(register: Kartverket) -> None:
+    assert (await register.find(AddressQuery(q="Grøftebr."))).total == 4
+
+
+async def test_half_a_point_beside_a_cadastral_number_is_ignored(register: Kartverket) -> None:
+    query = AddressQuery(kommunenr="4601", gnr=164, bnr=500, lat=60.4)
+    assert (await register.find(query)).total == 2
+
+
+@pytest.fixture(scope="module")
+def canned() -> Iterator[Portal]:
+    server = PortalServer()
+    yield server.portal
+    server.close()
+
+
+async def test_a_rejected_search_or_an_incomplete_address_affects_no_other(canned: Portal) -> None:
+    whole = address_book.load()[0]
+    incomplete = [whole | {name: None} for name in ("gardsnummer", "adressetekst", "kommunenummer")]
+    page = {"metadata": {"totaltAntallTreff": 4}, "adresser": [*incomplete, whole]}
+    canned.will_answer("/sok", (400, "{}"), json.dumps(page))
+    register, query = Kartverket(canned.url, 3), AddressQuery(q="Eksempelveien")
+    assert (await register.find(query)).source == "unavailable"
+    assert [hit.address for hit in (await register.find(query)).items] == [whole["adressetekst"]]
+
+
+async def test_retry_after_is_obeyed(
+    register: Kartverket, sandbox: Sandbox, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    query, now = AddressQuery(q="Eksempelveien 14"), time.monotonic()
+    monkeypatch.setattr(clock, "monotonic", lambda: now)
+    monkeypatch.setattr("deploy.sandbox.addresses.RETRY_AFTER", "60")
+    sandbox.fault("addresses", "429")
+    await register.find(query)
+    sandbox.fault("addresses", "none")
+    now += 30
+    assert (await register.find(query)).source == "unavailable"
+    now += 31
+    assert (await register.find(query)).source == "kartverket"

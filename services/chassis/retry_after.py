@@ -1,0 +1,25 @@
+"""How long to leave a web service alone after a failed request."""
+
+from __future__ import annotations
+
+from email.utils import parsedate_to_datetime
+
+import requests
+
+from services.chassis import clock
+
+LONGEST_SECONDS = 300.0
+
+
+def pause_after(problem: Exception, shortest: float) -> float:
+    """Return the seconds of the response's `Retry-After` (RFC 9110, 10.2.3), within bounds."""
+    response = problem.response if isinstance(problem, requests.HTTPError) else None
+    header = "" if response is None else response.headers.get("Retry-After", "")
+    try:
+        if header.isdecimal():
+            seconds = float(header)
+        else:
+            seconds = (parsedate_to_datetime(header) - clock.now()).total_seconds()
+    except (ValueError, TypeError):
+        return shortest
+    return min(max(seconds, shortest), LONGEST_SECONDS)

@@ -1,0 +1,59 @@
+"""The Enhetsregisteret client: one odd firm affects no other, and a rate limit is obeyed."""
+
+from __future__ import annotations
+
+import time
+
+import pytest
+
+from services.chassis import clock
+from services.identity.settings import identity_settings
+from services.identity.store.enhetsregisteret import ask
+from services.identity.sweeps import look_up_waiting
+from tests.storage.identity.desk import ORGNR, OTHER_ORGNR, Desk
+from tests.storage.identity.test_finding_firms import _Register, register
+from tests.unit.sandbox.outside import Sandbox
+
+__all__ = ["register"]
+
+
+@pytest.fixture
+def sandbox(desk: Desk, outside: Sandbox) -> Sandbox:
+    desk.monkeypatch.setenv("REGISTRY_URL", f"{outside.url}/enhetsregisteret/api")
+    identity_settings.cache_clear()
+    outside.fault("all", "none")
+    return outside
+
+
+@pytest.mark.parametrize("odd", [(400, {}), (200, {}), (200, [])], ids=str)
+def test_an_odd_response_for_one_firm_blocks_no_other(
+    desk: Desk, register: _Register, odd: tuple[int, object]
+) -> None:
+    desk.monkeypatch.setitem(register.others, f"enheter/{ORGNR}", odd)
+    for orgnr in (ORGNR, OTHER_ORGNR):
+        desk.firm(orgnr, status="waiting")
+    assert sum(look_up_waiting() for _ in range(4)) == 1
+    assert (desk.count("registry_entry"), register.asked) == (1, 2)
+    assert ask(ORGNR).source == "unavailable"
+    assert ask(OTHER_ORGNR).found
+
+
+@pytest.mark.usefixtures("sandbox")
+def test_a_municipal_enterprise_is_not_a_branch_of_its_municipality() -> None:
+    """A main unit in the public sector also has `overordnetEnhet`."""
+    enterprise, branch = ask("314036573"), ask("219136226")
+    assert (enterprise.name, enterprise.main_orgnr) == ("ØVINGSVANN KF", "")
+    assert (branch.main_orgnr, branch.main_name) == (ORGNR, "TRESTIEN RØR AS")
+
+
+def test_retry_after_is_obeyed(sandbox: Sandbox, monkeypatch: pytest.MonkeyPatch) -> None:
+    now = time.monotonic()
+    monkeypatch.setattr(clock, "monotonic", lambda: now)
+    monkeypatch.setattr("deploy.sandbox.registry.RETRY_AFTER", "60")
+    sandbox.fault("registry", "429")
+    ask(ORGNR)
+    sandbox.fault("registry", "none")
+    now += 30
+    assert ask(ORGNR).source == "unavailable"
+    now += 31
+    assert ask(ORGNR).found

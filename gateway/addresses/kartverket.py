@@ -26,8 +26,8 @@ log = logger(__name__)
 AT_ONCE = 8
 PAUSE_SECONDS = 10.0
 SHOWN = 10
-WGS84 = "4258"
-"""EPSG code of what the portal keeps points in."""
+EVERY_SEARCH = {"treffPerSide": SHOWN, "utkoordsys": 4258}
+"""EPSG 4258 is the system in which the portal stores points."""
 _BROKEN = (requests.RequestException, TimeoutError, ValueError, KeyError, TypeError, AttributeError)
 _OPERATORS = re.compile(r'[\\:!(){}\[\]^?+"~*&|]')
 """The API removes these or reads them as query syntax, and answers 400 if nothing is left."""
@@ -76,7 +76,7 @@ class Kartverket:
         def get() -> dict[str, Any]:
             answer = requests.get(
                 f"{self._url}/{path}",
-                params={**parameters, "treffPerSide": SHOWN, "utkoordsys": WGS84},
+                params=parameters | EVERY_SEARCH,
                 headers={"Accept": "application/json"},
                 timeout=(self._seconds / 3, self._seconds * 2 / 3),
                 allow_redirects=False,

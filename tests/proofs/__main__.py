@@ -31,6 +31,7 @@ FULL_SIZE = {
     "REPORTS": "1000",
     "SUBMISSIONS": "1000",
     "RINGS": "60",
+    "SINGLE_SIGN_ON": "1",
     "UPGRADE": "1",
     "MAIL_OUTAGE_SECONDS": "600",
     "CALLBACKS": "10000",

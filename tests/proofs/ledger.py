@@ -56,6 +56,16 @@ PROOFS = (
         ),
     ),
     Proof(
+        "single-sign-on",
+        "staff log in through an independent OpenID Connect provider, and a duty officer whose "
+        "sign-on has expired is still called",
+        (
+            "tests/proofs/test_single_sign_on.py",
+            "tests/storage/identity/test_independent_provider.py",
+            "tests/storage/identity/test_provider_on_call.py",
+        ),
+    ),
+    Proof(
         "stolen-password",
         "a stolen password enrols no phone, app or passkey and opens no case",
         (

@@ -8,6 +8,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
+from services.notify import lanes
 from services.notify.domain.delivery import (
     LEASE,
     MOST_ATTEMPTS,
@@ -18,7 +19,7 @@ from services.notify.domain.delivery import (
     next_step,
     pause_before_retry,
 )
-from services.notify.providers import post, telephone
+from services.notify.providers import post, smtp_session, telephone
 
 NOW = datetime(2026, 3, 2, 12, tzinfo=UTC)
 LATER, EARLIER = NOW + timedelta(minutes=5), NOW - timedelta(seconds=1)
@@ -103,4 +104,7 @@ def test_a_lease_outlasts_every_wait_of_its_providers() -> None:
     assert LEASE["sms"].total_seconds() > connect_and_read
     assert LEASE["call"].total_seconds() > connect_and_read
     steps = 8
-    assert LEASE["email"].total_seconds() > steps * post.TIMEOUT_SECONDS
+    assert LEASE["email"].total_seconds() > steps * smtp_session.TIMEOUT_SECONDS
+    last_of_a_batch = lanes.MOST_SECONDS + post.WAIT_SECONDS
+    hangs_twice = 2 * smtp_session.TIMEOUT_SECONDS  # on the open connection, and on a new one
+    assert LEASE["email"].total_seconds() > last_of_a_batch + hangs_twice

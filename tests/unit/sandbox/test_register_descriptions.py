@@ -1,6 +1,6 @@
 """The register stand-ins and the portal's address searches against the vendors' OpenAPI files.
 
-The files are not in the repository. docs/testing.md says where to get them for `VENDOR_SPECS`.
+The files are not in the repository. docs/testing.md says where to get them for `VENDOR_OPENAPI`.
 """
 
 from __future__ import annotations
@@ -21,9 +21,9 @@ from .outside import Sandbox
 
 
 def description(name: str) -> dict[str, Any]:
-    path = Path(os.environ.get("VENDOR_SPECS", "")) / name
-    if "VENDOR_SPECS" not in os.environ or not path.exists():
-        pytest.skip(f"VENDOR_SPECS names no folder with {name}")
+    path = Path(os.environ.get("VENDOR_OPENAPI", "")) / name
+    if "VENDOR_OPENAPI" not in os.environ or not path.exists():
+        pytest.skip(f"VENDOR_OPENAPI names no folder with {name}")
     return dict(json.loads(path.read_text()))
 
 

@@ -144,7 +144,6 @@ def view(call: Call, account_sid: str) -> dict[str, Any]:
     uri = f"/2010-04-01/Accounts/{account_sid}/Calls/{call.id}"
     return {
         "account_sid": account_sid,
-        "annotation": None,
         "answered_by": None,
         "api_version": "2010-04-01",
         "caller_name": None,

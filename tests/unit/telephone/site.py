@@ -39,15 +39,19 @@ class Site:
     sandbox: Sandbox
     gateway: Gateway
 
-    def twilio(self, **changed: Any) -> Twilio:
-        """Return the portal's Twilio client, with `changed` settings."""
+    def twilio_settings(self, **changed: Any) -> TwilioSettings:
+        """Return the settings of the account at the stand-in, except those that are `changed`."""
         settings = {
             "twilio_base_url": self.sandbox.url,
             "twilio_account_sid": ACCOUNT,
             "twilio_auth_token": SecretStr(TOKEN),
             "twilio_from": PORTAL_NUMBER,
         }
-        return Twilio(TwilioSettings(**settings | changed), self.url, pooled=False, timeout=10)
+        return TwilioSettings(**settings | changed)
+
+    def twilio(self, **changed: Any) -> Twilio:
+        """Return the portal's Twilio client, with `changed` settings."""
+        return Twilio(self.twilio_settings(**changed), self.url, pooled=False, timeout=10)
 
     def vonage(self, **changed: Any) -> Vonage:
         """Return the portal's Vonage client, with `changed` settings."""

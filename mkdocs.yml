@@ -41,6 +41,7 @@ nav:
       - Settings: configuration.md
       - Mail: providers/mail.md
       - Staff login and registers: providers/login.md
+      - Telephone: providers/telephone.md
       - Case types: case-types.md
   - Administer:
       - Reliability: reliability.md

@@ -16,4 +16,8 @@ CHECKS: tuple[Check, ...] = (
     Check("firm_register", "registers:check_firm_register", ("identity",)),
     Check("addresses", "registers:check_addresses", ("gateway",)),
     # Telephone
+    Check("twilio", "telephone:check_twilio", ("notify",)),
+    Check("vonage", "telephone:check_vonage", ("notify",)),
+    Check("test_sms", "telephone_trial:check_sms", ("notify",), needs_phone=True),
+    Check("test_call", "telephone_trial:check_call", ("notify",), needs_phone=True),
 )

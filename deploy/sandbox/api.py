@@ -188,7 +188,7 @@ async def set_accounts(accounts: TelephoneAccounts, world: TheWorld) -> Telephon
 
 def view(message: Message) -> dict[str, Any]:
     """A message as tests read it."""
-    common = {
+    common: dict[str, Any] = {
         "id": message.id,
         "to": message.to,
         "from": message.sender,

@@ -181,14 +181,13 @@ def _send(task: Task, values: dict[str, str]) -> Outcome:
     if task.channel == "sms":
         words = sms_of(task.message, task.language, values)
         urgent = task.urgency == "emergency"
-        left = task.expires_at and max(1, int((task.expires_at - clock.now()).total_seconds()))
         return telephone().text(
             task.recipient,
             words,
             task.delivery_id,
             urgent=urgent,
             attempt=task.attempt,
-            valid_for=left,
+            valid_for=_seconds_left(task),
         )
     if task.channel == "call":
         more = int(values.get("more", 0))
@@ -206,6 +205,12 @@ def _send(task: Task, values: dict[str, str]) -> Outcome:
     return post_office().send(
         task.recipient, mail, delivery_id=task.delivery_id, sender=task.sender
     )
+
+
+def _seconds_left(task: Task) -> int | None:
+    if task.expires_at is None:
+        return None
+    return max(1, int((task.expires_at - clock.now()).total_seconds()))
 
 
 def _look_up(task: Task, values: dict[str, str]) -> Outcome | NeverSeen:

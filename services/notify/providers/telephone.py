@@ -167,9 +167,14 @@ def _found(answers: Sequence[Found]) -> Found:
 
 
 def open_telephone(*, pooled: bool, timeout: float = TIMEOUT_SECONDS) -> Telephone:
-    """Twilio, and after it Vonage where the installation has an account there."""
+    """Return a telephone over the configured providers."""
+    return Telephone(open_providers(pooled=pooled, timeout=timeout))
+
+
+def open_providers(*, pooled: bool, timeout: float) -> list[Provider]:
+    """Return Twilio, and then Vonage if it is configured."""
     home = addresses().public_url
     providers: list[Provider] = [Twilio(twilio_settings(), home, pooled=pooled, timeout=timeout)]
     if account := vonage_account():
         providers.append(Vonage(account, home, timeout=timeout))
-    return Telephone(providers)
+    return providers

@@ -2,17 +2,28 @@
 
 from __future__ import annotations
 
-import pytest
+from datetime import timedelta
+from types import SimpleNamespace
+from typing import Any
 
+import pytest
+from pydantic import SecretStr
+from twilio.rest.api.v2010.account.message import MessageList
+
+from services.chassis import clock
 from services.notify import lanes
 from services.notify.contract.operations.deliveries import RecordDeliveryStatus
 from services.notify.domain.delivery import Urgency
 from services.notify.domain.outcome import Accepted, NotTaken
 from services.notify.domain.text_pace import BURST
-from services.notify.settings import text_pace
-from tests.storage.notify.desk import NORAS_MOBILE, Desk
+from services.notify.providers.telephone import Telephone
+from services.notify.providers.twilio import Twilio
+from services.notify.settings import TwilioSettings, text_pace
+from tests.storage.notify.desk import NORAS_MOBILE, Desk, code_issued
 from tests.storage.notify.test_account_faults import queue, wait
 from tests.unit.telephone.test_errors import alarm
+
+CREATED = SimpleNamespace(sid="SM1", status="queued")
 
 
 def callback(desk: Desk, status: str, error: str = "", delivery_id: str = "") -> None:
@@ -87,3 +98,18 @@ def test_many_ordinary_sms_leave_slowly_and_an_emergency_at_once(
     assert [to for to, _ in desk.telephone.texts] == [*phones[:BURST], NORAS_MOBILE]
     wait(desk, 8 * 60, step=30)
     assert [to for to, _ in desk.telephone.texts if to != NORAS_MOBILE] == phones[: BURST + 8]
+
+
+def test_a_code_expires_in_the_providers_queue_too(
+    desk: Desk, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    sent: list[dict[str, Any]] = []
+    monkeypatch.setattr(MessageList, "create", lambda _, **form: sent.append(form) or CREATED)
+    settings = TwilioSettings(twilio_account_sid="AC1", twilio_auth_token=SecretStr("token"))
+    twilio = Twilio(settings, "http://localhost:1", pooled=False, timeout=1)
+    monkeypatch.setattr(lanes, "telephone", lambda: Telephone([twilio]))
+    desk.know_nora()
+    desk.hear(code_issued(expires_at=clock.now() + timedelta(minutes=10)))
+    desk.deliver()
+    [form] = sent
+    assert 300 < form["validity_period"] <= 600

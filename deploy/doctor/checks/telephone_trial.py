@@ -1,0 +1,73 @@
+"""A real SMS and a real call through each provider, for `--test-phone`."""
+
+from __future__ import annotations
+
+import time
+from collections.abc import Callable, Iterator
+from typing import Any
+
+import requests
+from twilio.base.exceptions import TwilioException
+
+from deploy.doctor.check import TIMEOUT_SECONDS, Problem
+from services.chassis import clock
+from services.notify.contract.references import TEST
+from services.notify.domain.callback import meaning
+from services.notify.domain.outcome import Accepted, AccountFault, Outcome
+from services.notify.domain.telephone_errors import classify
+from services.notify.providers.telephone import Provider, open_providers
+from services.notify.providers.twilio import open_client
+from services.notify.settings import twilio_settings
+
+TEXT = "Prøve av varslingen fra Entreprenørportalen via {provider}."
+WAIT_SECONDS = 50
+"""For Twilio's final status. A call rings for 45 seconds."""
+
+
+def check_sms(phone: str) -> Iterator[Problem]:
+    """Each provider accepts an SMS, and Twilio reports it as delivered."""
+    client = open_client(twilio_settings(), pooled=False, timeout=TIMEOUT_SECONDS)
+    return _try_each(phone, lambda by, text: by.text(phone, text, ""), client.messages)
+
+
+def check_call(phone: str) -> Iterator[Problem]:
+    """Each provider accepts a call, and Twilio reports it as answered."""
+    client = open_client(twilio_settings(), pooled=False, timeout=TIMEOUT_SECONDS)
+    return _try_each(phone, lambda by, text: by.ring(phone, text, TEST, "", 0), client.calls)
+
+
+def _try_each(
+    phone: str, send: Callable[[Provider, str], Outcome], resources: Callable[[str], Any]
+) -> Iterator[Problem]:
+    for provider in open_providers(pooled=False, timeout=TIMEOUT_SECONDS):
+        name = provider.name.capitalize()
+        outcome = send(provider, TEXT.format(provider=name))
+        if not isinstance(outcome, Accepted):
+            yield _failure(name, outcome.problem, outcome)
+        elif provider.name == "twilio":
+            yield _final_status(resources(outcome.provider_id), phone)
+        else:  # Vonage reports the result only to the webhook
+            yield Problem("accepted", {"provider": name}, "ok")
+
+
+def _final_status(resource: Any, phone: str) -> Problem:
+    deadline = clock.monotonic() + WAIT_SECONDS
+    while clock.monotonic() < deadline:
+        try:
+            found = resource.fetch()
+        except (requests.RequestException, TwilioException):
+            break
+        if meaning(found.status) == "delivered":
+            return Problem("arrived", {"provider": "Twilio"}, "ok")
+        if meaning(found.status) == "failed":
+            code = str(getattr(found, "error_code", None) or found.status)
+            return _failure("Twilio", code, classify(code, phone, code))
+        time.sleep(0.5)
+    return Problem("unconfirmed", {"provider": "Twilio"}, "warning")
+
+
+def _failure(provider: str, error: str, outcome: Outcome | None) -> Problem:
+    values = {"provider": provider, "error": error}
+    if isinstance(outcome, AccountFault):
+        return Problem("account", {**values, "setting": outcome.setting})
+    return Problem("failed", values)

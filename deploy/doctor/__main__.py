@@ -70,7 +70,8 @@ def main() -> int:
     as_json = diagnosis.model_dump_json()
     sys.stdout.write(f"{as_json if chosen.json else report(diagnosis, chosen.language)}\n")
     try:
-        store_from(environments["gateway"]["OBJECT_STORE"]).put(LAST_DIAGNOSIS, [as_json.encode()])
+        store = store_from(environments["gateway"]["OBJECT_STORE"], create=False)
+        store.put(LAST_DIAGNOSIS, [as_json.encode()])
     except Exception as error:  # each store's client has its own exceptions
         notice = texts().text("report.not_stored", chosen.language, error=type(error).__name__)
         sys.stderr.write(f"{notice}\n")

@@ -1,12 +1,17 @@
 """Every check, in the order of the report."""
 
 from deploy.doctor.check import Check
+from deploy.local.processes import PROCESSES
 
 SERVICES = ("identity", "cases", "documents", "notify")
+BROKER_CLIENTS = tuple(process.name for process in PROCESSES if process.broker)
 
 CHECKS: tuple[Check, ...] = (
     # Servers
     Check("database", "database:check_database", SERVICES),
+    Check("broker", "broker:check_broker", BROKER_CLIENTS),
+    Check("store", "store:check_store", ("gateway", "documents", "documents-inspector", "backup")),
+    Check("fallback", "fallback:check_fallback", ("gateway",)),
     Check("scanner", "scanner:check_scanner", ("documents-inspector",)),
     # Mail
     Check("smtp", "mail:check_smtp", ("notify",)),

@@ -45,7 +45,7 @@ def test_a_caller_is_recorded_once_and_thanked(site: Site) -> None:
 
 
 class Proxy(SimpleHTTPRequestHandler):
-    """Serves the folder with the rule of deploy/proxy/Caddyfile. Like Caddy, it rejects POST."""
+    """Serves the folder with the rule of deploy/proxy/Caddyfile."""
 
     def do_GET(self) -> None:
         if "DialBridged=true" in self.path:

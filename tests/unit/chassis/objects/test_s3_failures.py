@@ -4,48 +4,21 @@ from __future__ import annotations
 
 import errno
 import os
-import threading
 from collections.abc import Iterator
 from contextlib import contextmanager
-from http.server import BaseHTTPRequestHandler, HTTPServer
 from pathlib import Path
 
 import pytest
 from prometheus_client import REGISTRY
 
 from services.chassis.objects import ObjectStore, StoreFailed, store_from
+from tests.support.s3_answers import DENIED, MISSING, THERE, s3_answering
 
 
 @contextmanager
 def answering(*answers: tuple[int, str]) -> Iterator[ObjectStore]:
-    """A store whose server gives these statuses and codes, one after the other."""
-    left = list(answers)
-
-    class Server(BaseHTTPRequestHandler):
-        def answer(self) -> None:
-            self.rfile.read(int(self.headers.get("Content-Length", 0)))
-            status, code = left.pop(0)
-            body = f"<Error><Code>{code}</Code></Error>".encode() if code else b""
-            self.send_response(status)
-            self.send_header("Content-Type", "application/xml")
-            self.send_header("Content-Length", str(len(body)))
-            self.end_headers()
-            self.wfile.write(body)
-
-        do_HEAD = do_GET = do_PUT = answer  # noqa: N815 - the names of http.server
-
-        def log_message(self, *_: object) -> None:
-            pass
-
-    with HTTPServer(("127.0.0.1", 0), Server) as server:
-        threading.Thread(target=server.serve_forever, args=(0.01,), daemon=True).start()
-        try:
-            yield store_from(f"s3://access:secret@127.0.0.1:{server.server_port}/files?secure=0")
-        finally:
-            server.shutdown()
-
-
-THERE, MISSING, DENIED = (200, ""), (404, ""), (403, "AccessDenied")
+    with s3_answering(*answers) as address:
+        yield store_from(address)
 
 
 def test_a_bucket_that_has_gone_is_not_reachable() -> None:

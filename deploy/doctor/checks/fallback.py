@@ -1,0 +1,45 @@
+"""The emergency fallback, fetched from PUBLIC_URL as Twilio would."""
+
+from __future__ import annotations
+
+import os
+from collections.abc import Iterator
+from pathlib import Path
+from urllib.parse import urlsplit
+
+import requests
+
+from deploy.doctor.check import TIMEOUT_SECONDS, Problem
+from services.chassis.settings import settings
+from services.notify.contract.telephony import fallback_name
+
+
+def check_fallback() -> Iterator[Problem]:
+    """The lifeline has written the utility's file, and the proxy serves it over TLS.
+
+    The file's name is secret, so no problem contains it.
+    """
+    base = os.environ["PUBLIC_URL"].rstrip("/")
+    if urlsplit(base).scheme != "https":
+        is_live = settings().environment == "production"
+        yield Problem("no_tls") if is_live else Problem("no_proxy", level="skipped")
+        return
+    utility = os.environ["UTILITY"]
+    name = fallback_name(os.environ["TWILIO_AUTH_TOKEN"], utility)
+    if not (Path(os.environ["LIFELINE_DIR"]) / "fallback" / name).exists():
+        yield Problem("not_written", {"utility": utility})
+        return
+    try:
+        answer = requests.get(
+            f"{base}/fallback/{name}", timeout=TIMEOUT_SECONDS, allow_redirects=False
+        )
+    except requests.exceptions.SSLError:
+        yield Problem("certificate", {"url": base})
+    except requests.RequestException:
+        yield Problem("unreachable", {"url": base})
+    else:
+        media_type = answer.headers.get("Content-Type", "").partition(";")[0]
+        if answer.status_code != requests.codes.ok or "<Response" not in answer.text:
+            yield Problem("not_served", {"url": base, "status": str(answer.status_code)})
+        elif media_type not in ("text/xml", "application/xml"):
+            yield Problem("not_xml", {"type": media_type})

@@ -41,6 +41,8 @@ class Visitor:
     cookies: dict[str, str] = field(default_factory=dict)
     compares: bool = True
     """Each answer with the description of the API; that of an earlier release may not be whole."""
+    transport: httpx.BaseTransport | None = None
+    """Replaces the direct connection to the gateway."""
 
     def __post_init__(self) -> None:
         self._url = self.bed.base_url if self.portal == "contractor" else self.bed.operator_url
@@ -48,7 +50,8 @@ class Visitor:
         self._http = httpx.Client(
             base_url=f"http://127.0.0.1:{self.bed.port}",
             timeout=30,
-            transport=httpx.HTTPTransport(NO_CERTIFICATES, local_address=self.address),
+            transport=self.transport
+            or httpx.HTTPTransport(NO_CERTIFICATES, local_address=self.address),
         )
 
     def __enter__(self) -> Self:

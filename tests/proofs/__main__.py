@@ -35,6 +35,7 @@ FULL_SIZE = {
     "UPGRADE": "1",
     "MAIL_OUTAGE_SECONDS": "600",
     "CALLBACKS": "10000",
+    "PINNED_SERVERS": "1",
 }
 """Sizes that replace the small defaults of the ordinary suite; see docs/reliability.md."""
 MEASURED = "measured: "

@@ -173,6 +173,18 @@ PROOFS = (
         "limits, external links are not followed, and the next file is previewed",
         ("tests/unit/documents/test_page_pictures.py", "tests/unit/documents/test_office_pages.py"),
     ),
+    Proof(
+        "real-servers",
+        "the main job and an emergency run through Caddy with TLS, RabbitMQ 4.2, SeaweedFS, "
+        "Postfix and Dovecot, and the emergency fallback is served while the gateway is down",
+        ("tests/proofs/test_real_servers.py", "tests/unit/local/test_proxy.py"),
+    ),
+    Proof(
+        "file-stores",
+        "the bundled S3 server needs a key and opens an earlier release's volume, and a folder "
+        "store syncs each file before it acknowledges it",
+        ("tests/proofs/test_bundled_store.py",),
+    ),
 )
 
 ALIASES = {

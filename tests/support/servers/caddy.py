@@ -27,10 +27,12 @@ TEST_OPTIONS = """
 class Caddy:
     """`folder` keeps the certificates between runs; `lifeline` is the volume of that name."""
 
-    def __init__(self, program: Path, folder: Path, lifeline: Path, gateway_port: int) -> None:
+    def __init__(
+        self, program: Path, folder: Path, lifeline: Path, gateway_port: int, https: int = 0
+    ) -> None:
         self._program, self._folder = program, folder
         ports = assign(("http", "https", "ask"), {}, (gateway_port,))
-        self.port = ports["https"]
+        self.port = ports["https"] = https or ports["https"]
         self.root_certificate = folder / "data/caddy/pki/authorities/local/root.crt"
         mounts = dict(each.split(":")[:2] for each in compose()["services"]["proxy"]["volumes"])
         site = CADDYFILE.read_text()

@@ -31,7 +31,7 @@ def names() -> dict[str, str]:
     """The image of each target, as compose.yaml names it when no variable overrides it."""
     services = compose()["services"]
     return {
-        target: re.sub(r"\$\{\w+:-(.*)\}", r"\1", services[service]["image"])
+        target: re.sub(r"\$\{\w{1,40}:-|\}", "", services[service]["image"])
         for target, service in SERVICES.items()
     }
 

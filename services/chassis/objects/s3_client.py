@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from collections.abc import Callable
+
 import urllib3
 from minio import Minio
 from minio.error import MinioException, S3Error
@@ -48,10 +50,12 @@ def connect(address: S3Address) -> Minio:
             ),
         ),
     )
-    if address.style == "virtual":
-        client.enable_virtual_style_endpoint()
-    elif address.style == "path":
-        client.disable_virtual_style_endpoint()
+    styles: dict[str, Callable[[], None]] = {
+        "virtual": client.enable_virtual_style_endpoint,
+        "path": client.disable_virtual_style_endpoint,
+    }
+    if address.style:
+        styles[address.style]()
     return client
 
 

@@ -14,7 +14,7 @@ from sqlalchemy import update
 from services.chassis import clock
 from services.chassis.db.transaction import begin
 from services.chassis.messages import RoleMissing
-from services.chassis.objects import NoSuchObject, ObjectStore
+from services.chassis.objects import NoSuchObject, ObjectStore, StoreFailed
 from services.documents.contract.operations import GetStoredFiles
 from services.documents.contract.stored_files import StoredFiles
 from services.documents.inspector import check_store
@@ -173,6 +173,21 @@ def test_a_round_goes_on_where_a_killed_one_was(
 
     assert {each.document.sha256 for each in night(0.01).faulty} == {*hashes}
     assert len(looked_at) < 30 + check_store.AT_ONCE + 1, "it did not begin anew"
+
+
+def test_a_file_that_the_key_may_not_read_is_not_reported_as_damaged(
+    store: ObjectStore, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    def denied(*_: object) -> None:
+        raise StoreFailed("denied", "AccessDenied")
+
+    [sha256] = keep(store, b"plan")
+    monkeypatch.setattr(type(store), "get", denied)
+
+    with pytest.raises(StoreFailed):
+        check_store.look_at(sha256)
+
+    assert trail("file_damaged") == []
 
 
 def test_a_store_that_is_away_has_lost_nothing(

@@ -37,6 +37,7 @@ nav:
       - Performance: performance.md
   - Install:
       - Deployment: deployment.md
+      - Checking an installation: doctor.md
   - Configure:
       - Settings: configuration.md
       - Mail: providers/mail.md

@@ -75,7 +75,7 @@ def _answer(connection: socket.socket, lie: Lie) -> None:
     with connection, suppress(OSError):
         said = connection.recv(4096)
         if said.startswith(b"zVERSION"):
-            connection.sendall(b"ClamAV 1.4/1/today\0")
+            connection.sendall(b"ClamAV 1.4.6/1/Sat Dec 26 09:00:00 2026\0")
             return
         while not said.endswith(END_OF_FILE):
             said = said[-4:] + connection.recv(65536)

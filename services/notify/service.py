@@ -5,7 +5,7 @@ from __future__ import annotations
 from services.chassis import housekeeping
 from services.chassis.transport import UnitOfWork, expose, listen, pump, sweep
 from services.chassis.transport.entrypoints import at_start
-from services.notify import account_alarms, lanes, returned, sweeps
+from services.notify.contact_points import operations as contact_points
 from services.notify.contract.operations.housekeeping import (
     Canary,
     ExportMine,
@@ -15,37 +15,27 @@ from services.notify.contract.operations.housekeeping import (
     ListTrail,
     ReplayParked,
 )
-from services.notify.messages.catalogue import messages
-from services.notify.operations import (
+from services.notify.delivery import account_alarms, lanes
+from services.notify.delivery import sweeps as delivery_sweeps
+from services.notify.delivery.inbound import mailbox
+from services.notify.delivery.messages.catalogue import messages
+from services.notify.delivery.operations import deliveries, practice, preferences
+from services.notify.incidents import sweeps as incidents_sweeps
+from services.notify.incidents.operations import (
+    acknowledging,
     closing,
-    contacts,
-    deliveries,
-    escalation,
     handling,
-    incidents,
-    issues,
     joining,
     logbook,
-    manual,
-    news,
-    news_readers,
-    on_call,
-    practice,
-    preferences,
-    public_files,
-    public_notices,
+    monitoring,
+    reading,
     reporting,
-    roster,
-    seminar_invitations,
-    seminar_remarks,
-    seminars,
     shift_notes,
-    sign_ups,
-    swaps,
-    taking,
-    watching,
 )
-from services.notify.reactions import (
+from services.notify.manual import operations as manual
+from services.notify.news import sweeps as news_sweeps
+from services.notify.news.operations import articles, subscribers
+from services.notify.notifications.reactions import (
     absences,
     cases,
     documents,
@@ -54,7 +44,16 @@ from services.notify.reactions import (
     handovers,
     identity,
 )
-from services.notify.store.personal_data import RECORDS
+from services.notify.on_call import sweeps as on_call_sweeps
+from services.notify.on_call.operations import escalation, phones, roster, swaps
+from services.notify.privacy.personal_data import RECORDS
+from services.notify.problem_reports import operations as problem_reports
+from services.notify.problem_reports import sweeps as problem_reports_sweeps
+from services.notify.public_files import operations as public_files
+from services.notify.public_notices import operations as public_notices
+from services.notify.public_notices import sweeps as public_notices_sweeps
+from services.notify.seminars import sweeps as seminars_sweeps
+from services.notify.seminars.operations import invitations, remarks, seminars, sign_ups
 
 messages()  # a message that cannot be sent keeps the service from starting
 
@@ -78,14 +77,14 @@ class NotifyService:
     follow_report = expose(reporting.follow_report, open_to="public")
     keep_recording = expose(reporting.keep_recording, open_to="public")
     acknowledge_incident = expose(
-        taking.acknowledge_incident, open_to=("public", "staff", "system")
+        acknowledging.acknowledge_incident, open_to=("public", "staff", "system")
     )
-    acknowledge_by_text = expose(taking.acknowledge_by_text, open_to="public")
-    hear_incident = expose(taking.hear_incident, open_to="public")
-    pass_on_incident = expose(taking.pass_on_incident, open_to="public")
-    take_over_incident = expose(taking.take_over_incident, open_to="staff")
-    ask_colleague = expose(taking.ask_colleague, open_to="staff")
-    ring_next = expose(taking.ring_next, open_to="staff")
+    acknowledge_by_text = expose(acknowledging.acknowledge_by_text, open_to="public")
+    hear_incident = expose(acknowledging.hear_incident, open_to="public")
+    pass_on_incident = expose(acknowledging.pass_on_incident, open_to="public")
+    take_over_incident = expose(acknowledging.take_over_incident, open_to="staff")
+    ask_colleague = expose(acknowledging.ask_colleague, open_to="staff")
+    ring_next = expose(acknowledging.ring_next, open_to="staff")
     join_incidents = expose(joining.join_incidents, open_to="staff")
     part_incident = expose(joining.part_incident, open_to="staff")
     write_shift_note = expose(shift_notes.write_shift_note, open_to="staff")
@@ -93,8 +92,8 @@ class NotifyService:
     resolve_incident = expose(closing.resolve_incident, open_to="staff")
     resolve_source = expose(closing.resolve_source, open_to="staff")
     reopen_incident = expose(closing.reopen_incident, open_to="staff")
-    list_incidents = expose(incidents.list_incidents, open_to="staff")
-    get_incident = expose(incidents.get_incident, open_to="staff")
+    list_incidents = expose(reading.list_incidents, open_to="staff")
+    get_incident = expose(reading.get_incident, open_to="staff")
     record_step = expose(handling.record_step, open_to="staff")
     write_incident_log = expose(handling.write_incident_log, open_to="staff")
     remove_photo = expose(handling.remove_photo, open_to="staff")
@@ -102,9 +101,9 @@ class NotifyService:
     read_logbook = expose(logbook.read_logbook, open_to="staff")
     count_incidents = expose(logbook.count_incidents, open_to="staff")
 
-    get_on_call = expose(on_call.get_on_call, open_to="staff")
-    set_on_call = expose(on_call.set_on_call, open_to=("staff", "system"))
-    ask_test_call = expose(on_call.ask_test_call, open_to="staff")
+    get_on_call = expose(phones.get_on_call, open_to="staff")
+    set_on_call = expose(phones.set_on_call, open_to=("staff", "system"))
+    ask_test_call = expose(phones.ask_test_call, open_to="staff")
     list_rosters = expose(roster.list_rosters, open_to="staff")
     list_own_shifts = expose(roster.list_own_shifts, open_to="staff")
     set_rotation = expose(roster.set_rotation, open_to="staff")
@@ -116,7 +115,7 @@ class NotifyService:
     list_escalation_plans = expose(escalation.list_escalation_plans, open_to="staff")
     set_escalation_plan = expose(escalation.set_escalation_plan, open_to="staff")
 
-    check_watch = expose(watching.check_watch, open_to="public")
+    check_watch = expose(monitoring.check_watch, open_to="public")
     record_delivery_status = expose(deliveries.record_delivery_status, open_to="public")
     list_deliveries = expose(deliveries.list_deliveries, open_to="staff")
     list_failed_deliveries = expose(deliveries.list_failed_deliveries, open_to="staff")
@@ -126,20 +125,20 @@ class NotifyService:
     list_practice_messages = expose(practice.list_practice_messages, open_to=("firm", "staff"))
     check_channels = expose(deliveries.check_channels, open_to="staff")
 
-    list_news = expose(news.list_news, open_to=("public", "firm", "staff"))
-    get_news = expose(news.get_news, open_to=("public", "firm", "staff"))
-    write_news = expose(news.write_news, open_to="staff")
-    publish_news = expose(news.publish_news, open_to="staff")
-    withdraw_news = expose(news.withdraw_news, open_to="staff")
+    list_news = expose(articles.list_news, open_to=("public", "firm", "staff"))
+    get_news = expose(articles.get_news, open_to=("public", "firm", "staff"))
+    write_news = expose(articles.write_news, open_to="staff")
+    publish_news = expose(articles.publish_news, open_to="staff")
+    withdraw_news = expose(articles.withdraw_news, open_to="staff")
 
     get_preferences = expose(preferences.get_preferences, open_to=("firm", "staff"))
     set_preferences = expose(preferences.set_preferences, open_to=("firm", "staff"))
     mute_case = expose(preferences.mute_case, open_to=("firm", "staff"))
 
-    ask_for_news = expose(news_readers.ask_for_news, open_to=("public", "firm", "staff"))
-    confirm_news = expose(news_readers.confirm_news, open_to=("public", "firm", "staff"))
-    end_news = expose(news_readers.end_news, open_to=("public", "firm", "staff"))
-    count_news_readers = expose(news_readers.count_news_readers, open_to="staff")
+    ask_for_news = expose(subscribers.ask_for_news, open_to=("public", "firm", "staff"))
+    confirm_news = expose(subscribers.confirm_news, open_to=("public", "firm", "staff"))
+    end_news = expose(subscribers.end_news, open_to=("public", "firm", "staff"))
+    count_news_readers = expose(subscribers.count_news_readers, open_to="staff")
 
     get_public_file = expose(public_files.get_public_file, open_to="staff")
     put_picture = expose(public_files.put_picture, open_to="staff")
@@ -161,16 +160,14 @@ class NotifyService:
     write_seminar = expose(seminars.write_seminar, open_to="staff")
     publish_seminar = expose(seminars.publish_seminar, open_to="staff")
     thank_for_seminar = expose(seminars.thank_for_seminar, open_to="staff")
-    give_feedback = expose(seminar_remarks.give_feedback, open_to="firm")
-    list_remarks = expose(seminar_remarks.list_remarks, open_to="staff")
-    answer_remark = expose(seminar_remarks.answer_remark, open_to="staff")
+    give_feedback = expose(remarks.give_feedback, open_to="firm")
+    list_remarks = expose(remarks.list_remarks, open_to="staff")
+    answer_remark = expose(remarks.answer_remark, open_to="staff")
     call_off_seminar = expose(seminars.call_off_seminar, open_to="staff")
-    invite_to_seminar = expose(seminar_invitations.invite_to_seminar, open_to="staff")
-    get_seminar_mail = expose(seminar_invitations.get_seminar_mail, open_to="firm")
-    choose_seminar_mail = expose(seminar_invitations.choose_seminar_mail, open_to="firm")
-    end_seminar_mail = expose(
-        seminar_invitations.end_seminar_mail, open_to=("public", "firm", "staff")
-    )
+    invite_to_seminar = expose(invitations.invite_to_seminar, open_to="staff")
+    get_seminar_mail = expose(invitations.get_seminar_mail, open_to="firm")
+    choose_seminar_mail = expose(invitations.choose_seminar_mail, open_to="firm")
+    end_seminar_mail = expose(invitations.end_seminar_mail, open_to=("public", "firm", "staff"))
     record_attendance = expose(sign_ups.record_attendance, open_to="staff")
     sign_up_for_seminar = expose(sign_ups.sign_up_for_seminar, open_to="firm")
     withdraw_sign_up = expose(sign_ups.withdraw_sign_up, open_to="firm")
@@ -184,19 +181,21 @@ class NotifyService:
     drop_manual_chapter = expose(manual.drop_manual_chapter, open_to="staff")
     list_manual_questions = expose(manual.list_manual_questions, open_to="staff")
     settle_manual_question = expose(manual.settle_manual_question, open_to="staff")
-    report_issue = expose(issues.report_issue, open_to=("public", "firm", "staff"))
-    follow_issue = expose(issues.follow_issue, open_to=("public", "firm", "staff"))
-    list_issues = expose(issues.list_issues, open_to="staff")
-    get_issue = expose(issues.get_issue, open_to="staff")
-    settle_issue = expose(issues.settle_issue, open_to="staff")
-    join_issues = expose(issues.join_issues, open_to="staff")
-    publish_issue = expose(issues.publish_issue, open_to="staff")
-    list_known_issues = expose(issues.list_known_issues, open_to=("public", "firm", "staff"))
+    report_issue = expose(problem_reports.report_issue, open_to=("public", "firm", "staff"))
+    follow_issue = expose(problem_reports.follow_issue, open_to=("public", "firm", "staff"))
+    list_issues = expose(problem_reports.list_issues, open_to="staff")
+    get_issue = expose(problem_reports.get_issue, open_to="staff")
+    settle_issue = expose(problem_reports.settle_issue, open_to="staff")
+    join_issues = expose(problem_reports.join_issues, open_to="staff")
+    publish_issue = expose(problem_reports.publish_issue, open_to="staff")
+    list_known_issues = expose(
+        problem_reports.list_known_issues, open_to=("public", "firm", "staff")
+    )
 
-    list_contacts = expose(contacts.list_contacts, open_to=("public", "firm", "staff"))
-    configure_contact = expose(contacts.configure_contact, open_to="system")
-    set_contact = expose(contacts.set_contact, open_to="staff")
-    remove_contact = expose(contacts.remove_contact, open_to="staff")
+    list_contacts = expose(contact_points.list_contacts, open_to=("public", "firm", "staff"))
+    configure_contact = expose(contact_points.configure_contact, open_to="system")
+    set_contact = expose(contact_points.set_contact, open_to="staff")
+    remove_contact = expose(contact_points.remove_contact, open_to="staff")
 
     on_code_issued = listen(identity.on_code_issued, ahead=True)
     on_link_issued = listen(identity.on_link_issued, ahead=True)
@@ -243,20 +242,20 @@ class NotifyService:
     deliver_ordinary = pump(lanes.deliver_ordinary, every=5.0, at_once=6)
     deliver_bulk = pump(lanes.deliver_bulk, every=5.0, at_once=2)
 
-    read_inbox = pump(returned.read_inbox, every=returned.poll_seconds(), at_once=1)
+    read_inbox = pump(mailbox.read_inbox, every=mailbox.poll_seconds(), at_once=1)
 
     probe_accounts = at_start(account_alarms.probe_accounts)
     report_account_faults = sweep(account_alarms.report_account_faults, every=15)
 
-    escalate_incidents = sweep(sweeps.escalate_incidents, every=2)
-    try_the_alarm = sweep(sweeps.try_the_alarm, every=30)
-    ring_for_notices = sweep(sweeps.ring_for_notices, every=30)
-    tell_coming_shifts = sweep(sweeps.tell_coming_shifts, every=3600)
-    mail_news = sweep(sweeps.mail_news, every=10)
-    send_digests = sweep(sweeps.send_digests, every=30)
-    forget_unconfirmed_readers = sweep(sweeps.forget_unconfirmed_readers, every=3600)
-    remind_of_seminars = sweep(sweeps.remind_of_seminars, every=600)
-    remind_invited_firms = sweep(sweeps.remind_invited_firms, every=600)
-    forget_seminar_guests = sweep(sweeps.forget_seminar_guests, every=3600)
-    forget_issues = sweep(sweeps.forget_issues, every=3600)
-    forget_stray_callbacks = sweep(sweeps.forget_stray_callbacks, every=600)
+    escalate_incidents = sweep(incidents_sweeps.escalate_incidents, every=2)
+    try_the_alarm = sweep(incidents_sweeps.try_the_alarm, every=30)
+    ring_for_notices = sweep(public_notices_sweeps.ring_for_notices, every=30)
+    tell_coming_shifts = sweep(on_call_sweeps.tell_coming_shifts, every=3600)
+    mail_news = sweep(news_sweeps.mail_news, every=10)
+    send_digests = sweep(delivery_sweeps.send_digests, every=30)
+    forget_unconfirmed_readers = sweep(news_sweeps.forget_unconfirmed_readers, every=3600)
+    remind_of_seminars = sweep(seminars_sweeps.remind_of_seminars, every=600)
+    remind_invited_firms = sweep(seminars_sweeps.remind_invited_firms, every=600)
+    forget_seminar_guests = sweep(seminars_sweeps.forget_seminar_guests, every=3600)
+    forget_issues = sweep(problem_reports_sweeps.forget_issues, every=3600)
+    forget_stray_callbacks = sweep(delivery_sweeps.forget_stray_callbacks, every=600)

@@ -9,7 +9,7 @@ import pytest
 from gateway.texts import texts
 from services.chassis.i18n import LANGUAGES, Catalogue
 from services.documents.letters.letter import catalogue as letter_texts
-from services.notify.messages.catalogue import FOLDER, messages, words
+from services.notify.delivery.messages.catalogue import FOLDER, messages, words
 from tests.architecture.checks.sources import files, python
 from tests.architecture.checks.wording import idle, literals, missing, unused
 from tests.architecture.put_together import PUT_TOGETHER

@@ -10,8 +10,8 @@ HEADING = "One word for one thing, in what people read"
 TEXTS = (
     "gateway/locales",
     "gateway/portals/shared/manual",
-    "services/notify/words",
-    "services/notify/messages",
+    "services/notify/delivery/messages/texts",
+    "services/notify/delivery/messages",
     "services/documents/letters/texts",
     "services/cases/catalogue",
     "deploy/local/demo",

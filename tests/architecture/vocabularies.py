@@ -89,7 +89,7 @@ from services.notify.contract.types.on_call import DutyLine
 from services.notify.contract.types.public_notices import PublicNoticeKind
 from services.notify.contract.types.roster import FlawView
 from services.notify.contract.types.seminars import SeminarState
-from services.notify.messages.catalogue import messages
+from services.notify.delivery.messages.catalogue import messages
 from tests.architecture.checks.meanings import recorded_in
 from tests.architecture.checks.sources import python
 from tests.architecture.services_map import every_event

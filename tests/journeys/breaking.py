@@ -11,7 +11,7 @@ from random import Random
 
 from deploy.local.description import Description
 from gateway.settings import Portal
-from services.notify.domain.paging import A_MINUTE
+from services.notify.delivery.rules.call_limits import A_MINUTE
 from tests.journeys.visitor import Visitor
 from tests.support.waiting import until
 

@@ -24,7 +24,7 @@ from twilio.request_validator import RequestValidator
 
 from deploy.local.description import Description
 from services.chassis import clock
-from services.notify.model import Attempt, Delivery
+from services.notify.delivery.model.deliveries import Attempt, Delivery
 from tests.proofs.test_emergencies import text_to
 from tests.support import seeded
 

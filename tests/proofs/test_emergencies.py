@@ -24,8 +24,8 @@ from sqlalchemy import create_engine, func, insert, select
 from deploy.local.description import Description
 from deploy.local.testbed import Testbed
 from services.chassis import clock
-from services.notify.domain.paging import A_MINUTE, MOST_CALLS, MOST_TEXTS
-from services.notify.model import Delivery
+from services.notify.delivery.model.deliveries import Delivery
+from services.notify.delivery.rules.call_limits import A_MINUTE, MOST_CALLS, MOST_TEXTS
 from tests.bench.report import quantile
 from tests.journeys.breaking import dying
 from tests.journeys.phones import NO_CERTIFICATES, Phones

@@ -8,11 +8,11 @@ from contextlib import closing, suppress
 from pydantic import SecretStr
 
 from deploy.doctor.check import Problem
-from services.notify.domain.outcome import AccountFault, NotTaken, Refused
-from services.notify.providers import mail_oauth
-from services.notify.providers.inbox import open_inbox
-from services.notify.providers.mail_tls import LoginFailed
-from services.notify.providers.smtp_session import announce, open_session
+from services.notify.delivery.providers import mail_oauth
+from services.notify.delivery.providers.imap import open_inbox
+from services.notify.delivery.providers.mail_tls import LoginFailed
+from services.notify.delivery.providers.smtp_session import announce, open_session
+from services.notify.delivery.rules.outcome import AccountFault, NotTaken, Refused
 from services.notify.settings import MailSettings, mail_settings, mailbox
 
 

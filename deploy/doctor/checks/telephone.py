@@ -13,9 +13,9 @@ from twilio.rest import Client
 
 from deploy.doctor.check import TIMEOUT_SECONDS, Problem
 from services.notify.contract.telephony import TWILIO_RETRIES, fallback_name
-from services.notify.domain.outcome import AccountFault
-from services.notify.providers.twilio import open_client
-from services.notify.providers.vonage import Vonage
+from services.notify.delivery.providers.twilio import open_client
+from services.notify.delivery.providers.vonage import Vonage
+from services.notify.delivery.rules.outcome import AccountFault
 from services.notify.settings import addresses, twilio_settings, vonage_account
 
 INCOMING = "/hooks/twilio/voice/incoming"

@@ -12,11 +12,11 @@ from twilio.base.exceptions import TwilioException
 from deploy.doctor.check import TIMEOUT_SECONDS, Problem
 from services.chassis import clock
 from services.notify.contract.references import TEST
-from services.notify.domain.callback import meaning
-from services.notify.domain.outcome import Accepted, AccountFault, Outcome
-from services.notify.domain.telephone_errors import classify
-from services.notify.providers.telephone import Provider, open_providers
-from services.notify.providers.twilio import open_client
+from services.notify.delivery.providers.telephone import Provider, open_providers
+from services.notify.delivery.providers.twilio import open_client
+from services.notify.delivery.rules.callback import meaning
+from services.notify.delivery.rules.outcome import Accepted, AccountFault, Outcome
+from services.notify.delivery.rules.telephone_errors import classify
 from services.notify.settings import twilio_settings
 
 TEXT = "Prøve av varslingen fra Entreprenørportalen via {provider}."

@@ -7,6 +7,8 @@ import threading
 
 from services.chassis import health
 from services.chassis.logging import logger, set_up
+from services.notify.delivery.messages.catalogue import messages
+from services.notify.delivery.providers.telephone import open_telephone
 from services.notify.lifeline.fallback import Fallback
 from services.notify.lifeline.listener import Listener
 from services.notify.lifeline.on_call import OnCallList
@@ -14,8 +16,6 @@ from services.notify.lifeline.ringing import Ringer
 from services.notify.lifeline.settings import LifelineSettings
 from services.notify.lifeline.spool import Spool
 from services.notify.lifeline.watch import Watch
-from services.notify.messages.catalogue import messages
-from services.notify.providers.telephone import open_telephone
 from services.notify.settings import twilio_settings
 
 log = logger(__name__)

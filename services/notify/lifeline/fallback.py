@@ -20,9 +20,9 @@ from services.chassis import clock
 from services.chassis.logging import logger
 from services.notify.contract.telephony import TWILIO_VOICE, fallback_name
 from services.notify.contract.types.on_call import MOST_AT_ONCE, RING_SECONDS
+from services.notify.delivery.messages.catalogue import word
 from services.notify.lifeline.disk import write_whole
 from services.notify.lifeline.on_call import OnCallList
-from services.notify.messages.catalogue import word
 
 log = logger(__name__)
 LOOK_EVERY_SECONDS = 5.0

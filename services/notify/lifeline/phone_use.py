@@ -9,7 +9,7 @@ from collections import defaultdict
 from datetime import datetime
 from threading import Lock
 
-from services.notify.domain.paging import A_MINUTE, free_at, has_own_text
+from services.notify.delivery.rules.call_limits import A_MINUTE, free_at, has_own_text
 
 
 class PhoneUse:

@@ -5,7 +5,7 @@ from __future__ import annotations
 from datetime import datetime, timedelta
 
 from services.notify.contract.types.emergencies import EmergencyReport
-from services.notify.domain.paging import is_gathered
+from services.notify.delivery.rules.call_limits import is_gathered
 
 GRACE = timedelta(seconds=3)
 """How long notify has, from the report, until the provider has accepted its ring."""

@@ -10,7 +10,7 @@ from typing import Any
 from pydantic import BaseModel
 
 from services.notify.contract.types.emergencies import EmergencyReport, Place, Reporter
-from services.notify.messages.catalogue import word
+from services.notify.delivery.messages.catalogue import word
 
 GRAVEST = 1
 

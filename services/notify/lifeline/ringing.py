@@ -7,16 +7,16 @@ from dataclasses import dataclass, field
 
 from services.chassis import clock, faults
 from services.chassis.logging import logger
-from services.notify import links
 from services.notify.contract.types.emergencies import EmergencyReport
-from services.notify.domain.outcome import Accepted, Unknown
+from services.notify.delivery import links
+from services.notify.delivery.messages.rendering import sms_of
+from services.notify.delivery.providers.telephone import Telephone
+from services.notify.delivery.rules.outcome import Accepted, Unknown
+from services.notify.incidents.texts import first_words, gathered_values, page_values
 from services.notify.lifeline.numbers import RINGS, TEXTS
 from services.notify.lifeline.on_call import OnCallList
 from services.notify.lifeline.phone_use import PhoneUse
 from services.notify.lifeline.spool import Spool
-from services.notify.messages.incidents import first_words, gathered_values, page_values
-from services.notify.messages.rendering import sms_of
-from services.notify.providers.telephone import Telephone
 
 log = logger(__name__)
 TRIES_TO_TEXT = 3

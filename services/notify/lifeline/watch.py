@@ -14,7 +14,7 @@ from services.chassis import clock
 from services.chassis.logging import logger
 from services.notify.contract.types.emergencies import EmergencyReport
 from services.notify.contract.types.on_call import VOUCHED
-from services.notify.domain.paging import call_order
+from services.notify.delivery.rules.call_limits import call_order
 from services.notify.lifeline.numbers import PENDING
 from services.notify.lifeline.policy import KEEP_MARKERS, is_due, is_late
 from services.notify.lifeline.ringing import Ringer

@@ -9,11 +9,11 @@ import pytest
 
 from services.chassis.clock import OSLO
 from services.identity.contract.events.people import PersonChanged
-from services.notify import lanes
 from services.notify.contract.events.on_call import OnCallChanged
 from services.notify.contract.operations.on_call import SetOnCall
 from services.notify.contract.operations.roster import SetRotation
 from services.notify.contract.types.on_call import OnCall
+from services.notify.delivery import lanes
 from services.notify.lifeline.on_call import OnCallList
 from services.notify.settings import addresses, seal_settings
 from tests.storage.conftest import Databases

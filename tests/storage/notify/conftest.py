@@ -7,7 +7,7 @@ from collections.abc import Iterator
 import pytest
 
 from services.identity.contract.events.people import PersonChanged
-from services.notify import lanes
+from services.notify.delivery import lanes
 from services.notify.settings import addresses, seal_settings, text_pace
 from tests.storage.notify.case_events import approved
 from tests.storage.notify.desk import Desk, PostOffice, Telephone

@@ -20,11 +20,11 @@ from services.chassis.transport.specs import ListenerSpec, OperationSpec, declar
 from services.identity.contract.events.people import PersonChanged
 from services.identity.contract.events.secrets import CodeIssued
 from services.identity.contract.events.utilities import UtilityConfigured
-from services.notify import lanes
 from services.notify.contract.operations.housekeeping import ListTrail
-from services.notify.domain.outcome import Accepted, Found, NeverSeen, Outcome
-from services.notify.messages.rendering import Mail
-from services.notify.model import Attempt, Delivery
+from services.notify.delivery import lanes
+from services.notify.delivery.messages.rendering import Mail
+from services.notify.delivery.model.deliveries import Attempt, Delivery
+from services.notify.delivery.rules.outcome import Accepted, Found, NeverSeen, Outcome
 from services.notify.service import NotifyService
 from tests.support import seeded
 

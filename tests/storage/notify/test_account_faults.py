@@ -11,14 +11,14 @@ from prometheus_client import REGISTRY
 from services.chassis import clock
 from services.chassis.db.transaction import begin
 from services.chassis.db.work import Work
-from services.notify import account_alarms
 from services.notify.contract.operations.deliveries import ListDeliveries
 from services.notify.contract.operations.watching import CheckWatch
+from services.notify.delivery import account_alarms
+from services.notify.delivery.enqueue import send
+from services.notify.delivery.messages.rendering import Mail
+from services.notify.delivery.rules.outcome import Accepted, AccountFault, Outcome
+from services.notify.delivery.store.deliveries import NewDelivery
 from services.notify.domain.delivery import KEEP_TRYING, Channel, Urgency
-from services.notify.domain.outcome import Accepted, AccountFault, Outcome
-from services.notify.messages.rendering import Mail
-from services.notify.messenger import send
-from services.notify.store.deliveries import NewDelivery
 from tests.storage.notify.desk import NORAS_MOBILE, SYSTEM, UTILITY, Desk, code_issued, staff
 from tests.support import seeded
 

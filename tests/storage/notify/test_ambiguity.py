@@ -7,7 +7,7 @@ from collections.abc import Callable
 
 import pytest
 
-from services.notify import lanes
+from services.notify.delivery import lanes
 from tests.storage.notify.desk import NORAS_MOBILE, Desk, code_issued
 from tests.storage.notify.outside import Outside
 from tests.storage.notify.test_incidents import FIRST, report, watch

@@ -19,15 +19,10 @@ from services.identity.contract.events.firms import FirmChanged
 from services.identity.contract.events.people import PersonChanged
 from services.identity.contract.events.secrets import MobileEnrolled
 from services.identity.contract.types.firms import FirmEmails
-from services.notify.messenger import NotHeardOfYet
-from services.notify.model import (
-    Base,
-    CaseParty,
-    Contact,
-    Delivery,
-    FirmContact,
-    FirmStanding,
-)
+from services.notify.delivery.enqueue import NotHeardOfYet
+from services.notify.delivery.model.deliveries import Delivery
+from services.notify.directory.base import Base
+from services.notify.directory.model import CaseParty, Contact, FirmContact, FirmStanding
 from tests.storage.notify.case_events import FIRM, ITEMS, approved, happened, local, registered
 from tests.storage.notify.desk import REACTIONS, SYSTEM, Desk, code_issued
 

@@ -12,7 +12,6 @@ from services.chassis.db.transaction import begin
 from services.chassis.messages import InvalidRequest
 from services.chassis.norway import at_local_time
 from services.documents.contract.events import PublicFileInspected
-from services.notify import sweeps
 from services.notify.contract.operations.housekeeping import ExportMine, ListTrail
 from services.notify.contract.operations.public_files import PutAttachment, PutPicture
 from services.notify.contract.operations.seminar_invitations import (
@@ -34,9 +33,10 @@ from services.notify.contract.operations.sign_ups import (
     SignUpForSeminar,
 )
 from services.notify.contract.types.seminars import OwnFeedback
-from services.notify.operations.seminars import get_seminar
-from services.notify.store import deliveries
-from services.notify.store.deliveries import NewDelivery
+from services.notify.delivery.store import deliveries
+from services.notify.delivery.store.deliveries import NewDelivery
+from services.notify.seminars import sweeps as seminars_sweeps
+from services.notify.seminars.operations.seminars import get_seminar
 from tests.storage.notify.case_events import approved, registered
 from tests.storage.notify.desk import OTHER_UTILITY, SYSTEM, UTILITY, Desk, staff
 from tests.storage.notify.seminars import (
@@ -136,7 +136,7 @@ def test_who_has_not_answered_is_reminded_once_and_says_no_from_the_mail(desk: D
 
     def reminded() -> list[tuple[str, str]]:
         with begin(SYSTEM) as work:
-            sweeps.remind_invited_firms(work)
+            seminars_sweeps.remind_invited_firms(work)
         return subjects(desk)
 
     assert reminded() == []
@@ -153,7 +153,7 @@ def test_who_was_invited_less_than_four_days_ago_is_not_reminded(known: Desk) ->
     for hours, reminded in ((95, 0), (2, 1)):
         known.later(hours=hours)
         with begin(SYSTEM) as work:
-            assert sweeps.remind_invited_firms(work) == reminded
+            assert seminars_sweeps.remind_invited_firms(work) == reminded
 
 
 def test_a_firm_has_the_seminars_it_has_seats_at(desk: Desk) -> None:
@@ -178,7 +178,9 @@ def test_who_has_seats_is_reminded_the_day_before_and_forgotten_after_three_mont
 
     def swept() -> tuple[int, int]:
         with begin(SYSTEM) as work:
-            return sweeps.remind_of_seminars(work), sweeps.forget_seminar_guests(work)
+            return seminars_sweeps.remind_of_seminars(work), seminars_sweeps.forget_seminar_guests(
+                work
+            )
 
     assert swept() == (0, 0)
     begins = at_local_time(DAY, MORNING["starts"])

@@ -12,10 +12,10 @@ from services.chassis.db.transaction import begin
 from services.chassis.seal import seal
 from services.identity.contract.events.secrets import CodeIssued
 from services.notify.contract.operations.deliveries import RecordDeliveryStatus
-from services.notify.domain.outcome import Accepted, Unknown
-from services.notify.lanes import claim, finish
-from services.notify.model import EarlyCallback
-from services.notify.sweeps import forget_stray_callbacks
+from services.notify.delivery.lanes import claim, finish
+from services.notify.delivery.model.deliveries import EarlyCallback
+from services.notify.delivery.rules.outcome import Accepted, Unknown
+from services.notify.delivery.sweeps import forget_stray_callbacks
 from tests.storage.notify.desk import SYSTEM, Desk, code_issued
 
 WORDS = ["queued", "sent", "delivered"]

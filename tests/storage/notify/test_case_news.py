@@ -32,8 +32,8 @@ from services.identity.contract.events.firms import (
     FirmRejected,
 )
 from services.identity.contract.types.firms import FirmEmails
-from services.notify.messenger import NotHeardOfYet
-from services.notify.model import CaseParty
+from services.notify.delivery.enqueue import NotHeardOfYet
+from services.notify.directory.model import CaseParty
 from tests.storage.notify.case_events import (
     CASE,
     FIRM,

@@ -10,8 +10,8 @@ from services.chassis import clock
 from services.chassis.seal import seal
 from services.chassis.wake import on_wake
 from services.identity.contract.events.secrets import LinkIssued
-from services.notify.domain.outcome import Accepted, NotTaken, Refused, Unknown
-from services.notify.lanes import carry_out, claim, finish
+from services.notify.delivery.lanes import carry_out, claim, finish
+from services.notify.delivery.rules.outcome import Accepted, NotTaken, Refused, Unknown
 from tests.storage.notify.desk import CODE, NORAS_EMAIL, NORAS_MOBILE, Desk, code_issued
 from tests.support.waiting import Worker
 

@@ -28,7 +28,7 @@ from services.notify.contract.operations.taking import (
     TakeOverIncident,
 )
 from services.notify.contract.types.incidents import IncidentView
-from services.notify.operations import joining
+from services.notify.incidents.operations import joining
 from tests.storage.notify.desk import OTHER_UTILITY, UTILITY, Desk, staff
 from tests.storage.notify.test_incidents import (
     DUTY,

@@ -10,7 +10,7 @@ from services.documents.contract.events import (
     DocumentRejected,
     DocumentWithdrawn,
 )
-from services.notify.messenger import NotHeardOfYet
+from services.notify.delivery.enqueue import NotHeardOfYet
 from tests.storage.notify.case_events import CASE, FIRM_EMAIL, NUMBER, happened
 from tests.storage.notify.desk import NORAS_EMAIL, Desk
 from tests.storage.notify.test_case_news import mailed

@@ -9,13 +9,13 @@ import pytest
 from services.chassis import clock
 from services.chassis.clock import OSLO
 from services.chassis.db.transaction import begin
-from services.notify import sweeps
 from services.notify.contract.operations.incidents import ListIncidents
 from services.notify.contract.operations.logbook import CountIncidents
 from services.notify.contract.operations.taking import AcknowledgeByText, AcknowledgeIncident
 from services.notify.contract.operations.watching import CheckWatch
 from services.notify.contract.types.incidents import IncidentRow
 from services.notify.domain.weekly_test import WeeklyTest
+from services.notify.incidents import sweeps
 from tests.storage.notify.desk import OTHER_UTILITY, SYSTEM, UTILITY, Desk
 from tests.storage.notify.duty_roster import ADA, BIRK, deliver, officer, roster, rotate, told
 from tests.storage.notify.test_incidents import REFERENCE, escalate, report

@@ -7,7 +7,7 @@ from concurrent.futures import ThreadPoolExecutor
 from services.chassis.db.transaction import begin
 from services.notify.contract.operations.escalation import ListEscalationPlans, SetEscalationPlan
 from services.notify.contract.types.escalation import EscalationStep
-from services.notify.sweeps import escalate_incidents
+from services.notify.incidents.sweeps import escalate_incidents
 from tests.storage.notify.desk import OTHER_UTILITY, SYSTEM, Desk, staff
 from tests.storage.notify.duty_roster import ADA, CATO, RESERVE, deliver, officer, roster
 from tests.storage.notify.test_incidents import escalate, report

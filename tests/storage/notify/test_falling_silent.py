@@ -10,8 +10,8 @@ from services.notify.contract.operations.closing import ResolveIncident
 from services.notify.contract.operations.deliveries import ListDeliveries, RecordDeliveryStatus
 from services.notify.contract.operations.joining import JoinIncidents
 from services.notify.contract.operations.taking import AcknowledgeByText, AcknowledgeIncident
-from services.notify.domain.outcome import Unknown
-from services.notify.model import Delivery
+from services.notify.delivery.model.deliveries import Delivery
+from services.notify.delivery.rules.outcome import Unknown
 from tests.storage.notify.desk import Desk, staff
 from tests.storage.notify.test_incidents import (
     DUTY,

@@ -28,8 +28,8 @@ from services.identity.contract.events.qualifications import (
     QualificationEnding,
 )
 from services.identity.contract.types.firms import FirmEmails
-from services.notify.domain.outcome import NotTaken, Outcome, Refused, Unknown
-from services.notify.model import FirmStanding
+from services.notify.delivery.rules.outcome import NotTaken, Outcome, Refused, Unknown
+from services.notify.directory.model import FirmStanding
 from tests.storage.notify.case_events import FIRM, FIRM_EMAIL, approved, registered
 from tests.storage.notify.desk import NORAS_EMAIL, SYSTEM, Desk
 

@@ -18,7 +18,7 @@ from services.notify.contract.operations.deliveries import (
     RecordDeliveryStatus,
 )
 from services.notify.contract.operations.housekeeping import Canary, ListParked, ReplayParked
-from services.notify.domain.outcome import Accepted, Refused
+from services.notify.delivery.rules.outcome import Accepted, Refused
 from tests.storage.notify.desk import (
     CODE,
     NORAS_EMAIL,

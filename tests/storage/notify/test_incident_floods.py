@@ -17,10 +17,10 @@ from services.notify.contract.operations.taking import AcknowledgeIncident
 from services.notify.contract.types.emergencies import EmergencyReport, Place, Reporter
 from services.notify.contract.types.incidents import IncidentRow
 from services.notify.contract.types.on_call import OnCall
-from services.notify.domain.outcome import NotTaken, Refused
-from services.notify.domain.paging import MOST_CALLS, MOST_GATHERED_CALLS
-from services.notify.store import incident_list, incidents
-from services.notify.sweeps import escalate_incidents
+from services.notify.delivery.rules.call_limits import MOST_CALLS, MOST_GATHERED_CALLS
+from services.notify.delivery.rules.outcome import NotTaken, Refused
+from services.notify.incidents.store import incident_list, incidents
+from services.notify.incidents.sweeps import escalate_incidents
 from tests.storage.notify.desk import OTHER_UTILITY, SYSTEM, UTILITY, Desk, code_issued, staff
 from tests.storage.notify.test_incidents import DUTY, FIRST, SECOND, SEED, watch
 from tests.storage.notify.test_incidents import report as burst_main

@@ -19,9 +19,9 @@ from services.notify.contract.operations.taking import AcknowledgeIncident
 from services.notify.contract.types.emergencies import EmergencyReport, Place, Reporter
 from services.notify.contract.types.incidents import IncidentRow
 from services.notify.contract.types.on_call import OnCall
-from services.notify.domain.outcome import Accepted, NotTaken, Refused, Unknown
-from services.notify.lanes import claim
-from services.notify.sweeps import escalate_incidents
+from services.notify.delivery.lanes import claim
+from services.notify.delivery.rules.outcome import Accepted, NotTaken, Refused, Unknown
+from services.notify.incidents.sweeps import escalate_incidents
 from tests.storage.notify.desk import OTHER_UTILITY, SYSTEM, UTILITY, Desk, staff
 
 FIRST, SECOND = "+4799900011", "+4799900012"

@@ -7,7 +7,6 @@ from typing import Any
 from services.chassis.db.transaction import begin
 from services.identity.contract.events.people import PersonChanged
 from services.identity.contract.events.privacy import PersonErased
-from services.notify import sweeps
 from services.notify.contract.operations.housekeeping import ExportMine
 from services.notify.contract.operations.issues import (
     FollowIssue,
@@ -20,6 +19,7 @@ from services.notify.contract.operations.issues import (
     SettleIssue,
 )
 from services.notify.contract.types.issues import Circumstances
+from services.notify.problem_reports import sweeps as problem_reports_sweeps
 from tests.storage.notify.desk import NORAS_EMAIL, OTHER_UTILITY, SYSTEM, UTILITY, Desk, staff
 from tests.storage.notify.seminars import firm
 
@@ -139,10 +139,10 @@ def test_what_was_settled_is_deleted_after_half_a_year_and_names_before_that(kno
     assert known.ask(GetIssue(reference=waiting), ADMINISTRATOR).reporter == ""
     known.later(days=179)
     with begin(SYSTEM) as work:
-        assert sweeps.forget_issues(work) == 0
+        assert problem_reports_sweeps.forget_issues(work) == 0
     known.later(days=2)
     with begin(SYSTEM) as work:
-        assert sweeps.forget_issues(work) == 1
+        assert problem_reports_sweeps.forget_issues(work) == 1
     assert known.emitted("issue_forgotten") == [{"reference": settled}]
     [left] = known.ask(ListIssues(), ADMINISTRATOR).items
     assert left.reference == waiting
@@ -166,7 +166,7 @@ def test_what_is_joined_is_listed_told_and_kept_only_with_the_whole(desk: Desk) 
         assert {each.reference for each in found} == listed
     desk.later(days=181)
     with begin(SYSTEM) as work:
-        sweeps.forget_issues(work)
+        problem_reports_sweeps.forget_issues(work)
     assert desk.emitted("issue_forgotten") == [{"reference": no_fault}]
 
 

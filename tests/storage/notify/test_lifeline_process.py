@@ -16,7 +16,7 @@ import pytest
 
 from services.chassis import clock
 from services.notify.contract.types.emergencies import EmergencyReport, Place, Reporter
-from services.notify.domain.paging import MOST_CALLS
+from services.notify.delivery.rules.call_limits import MOST_CALLS
 from services.notify.lifeline.disk import write_whole
 from services.notify.lifeline.policy import GRACE_GATHERED
 from tests.storage.notify.outside import Outside

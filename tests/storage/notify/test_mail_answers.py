@@ -12,8 +12,9 @@ from services.cases.contract.events.deficiencies import SupplementAccepted
 from services.cases.contract.events.mail_answers import MailAnswerSettled
 from services.cases.contract.operations.dialogue import SendMessage
 from services.documents.contract.parts import PART_SIZE
-from services.notify import reply_addresses, returned
-from services.notify.messages.rendering import Mail
+from services.notify.delivery import reply_addresses
+from services.notify.delivery.inbound import mailbox
+from services.notify.delivery.messages.rendering import Mail
 from services.notify.settings import MailboxAccount
 from tests.storage.notify.case_events import CASE, happened
 from tests.storage.notify.desk import NORAS_EMAIL, Desk
@@ -65,7 +66,7 @@ def settled(known: Desk, *, taken: bool) -> list[str]:
 def test_an_answer_is_handed_to_the_case_with_its_files(known: Desk, address: str) -> None:
     mail = answer(address.upper())
     for _ in range(2):  # read twice, it is the same
-        returned.handle(mail)
+        mailbox.handle(mail)
     first, again = known.emitted("mail_answered")
     assert first == again
     assert (first["case_id"], first["person_id"]) == (CASE, "nora")
@@ -77,7 +78,7 @@ def test_an_answer_is_handed_to_the_case_with_its_files(known: Desk, address: st
 
 
 def test_a_machine_that_answers_everything_is_answered_once(known: Desk, address: str) -> None:
-    returned.handle(answer(address))
+    mailbox.handle(answer(address))
     known.hear(
         MailAnswerSettled(taken=True, case_id=CASE, answer_id="a", delivery_id=delivery(address))
     )
@@ -87,26 +88,26 @@ def test_a_machine_that_answers_everything_is_answered_once(known: Desk, address
     echo = EmailMessage()
     echo["From"], echo["In-Reply-To"] = NORAS_EMAIL, f"<{about}@vann.example>"
     echo.set_content("Jeg er på ferie.")
-    returned.handle(echo.as_bytes())
+    mailbox.handle(echo.as_bytes())
     known.deliver()
     assert known.post.mails == []
 
 
 def test_what_proves_nothing_reaches_no_case(known: Desk, address: str) -> None:
     name, _, domain = address.partition("@")
-    returned.handle(answer(address, sender="x@y.example"))
+    mailbox.handle(answer(address, sender="x@y.example"))
     other = "ba" if name[-2] == "a" else "aa"
-    returned.handle(answer(f"{name[:-2]}{other}@{domain}"))
-    returned.handle(answer(f"portal@{domain}"))
+    mailbox.handle(answer(f"{name[:-2]}{other}@{domain}"))
+    mailbox.handle(answer(f"portal@{domain}"))
     known.later(days=31)
-    returned.handle(answer(address))
+    mailbox.handle(answer(address))
     assert known.emitted("mail_answered") == []
 
 
 def test_the_stored_original_does_not_reveal_the_reply_address(known: Desk, address: str) -> None:
     """Other parties can download it, and could otherwise write in the sender's name."""
     mail = answer(address.upper())
-    returned.handle(mail)
+    mailbox.handle(mail)
 
     stored = b64decode(known.emitted("file_mailed")[-1]["content"])
     secret = address.partition("@")[0].partition("+")[2].upper().encode()
@@ -115,7 +116,7 @@ def test_the_stored_original_does_not_reveal_the_reply_address(known: Desk, addr
 
 def test_the_original_is_the_last_file_and_travels_in_parts(known: Desk, address: str) -> None:
     mail = answer(address, more=[bytes(PART_SIZE * 3 // 4)])
-    returned.handle(mail)
+    mailbox.handle(mail)
     masked = reply_addresses.without_reply_address(mail, delivery(address))
     original = known.emitted("mail_answered")[0]["document_ids"][-1]
     parts = [each for each in known.emitted("file_mailed") if each["document_id"] == original]
@@ -133,19 +134,19 @@ def test_an_answer_inside_the_quote_of_our_real_mail_is_all_that_remains(
     reply = EmailMessage()
     reply["From"], reply["To"] = NORAS_EMAIL, sent.reply_to
     reply.set_content(heading + sent.html.replace("Hei!", "Hei!<p>32 mm\0 PE</p>"), subtype="html")
-    returned.handle(reply.as_bytes())
+    mailbox.handle(reply.as_bytes())
     assert [each["text"] for each in known.emitted("mail_answered")] == ["32 mm PE"]
 
 
 def test_a_reply_with_only_a_file_is_a_message(known: Desk, address: str) -> None:
-    returned.handle(answer(address, text=""))
+    mailbox.handle(answer(address, text=""))
     assert [each["text"] for each in known.emitted("mail_answered")] == [
         "(E-posten har ingen tekst.)"
     ]
 
 
 def test_what_exceeds_a_message_is_named_to_the_sender(known: Desk, address: str) -> None:
-    returned.handle(answer(address, text="x" * 4001, more=[b"", *[b"%PDF"] * 19]))
+    mailbox.handle(answer(address, text="x" * 4001, more=[b"", *[b"%PDF"] * 19]))
     [told] = known.emitted("mail_answered")
     SendMessage(case_id=CASE, text=told["text"], document_ids=told["document_ids"])
     assert told["text"].endswith("står i den opprinnelige e-posten.)")

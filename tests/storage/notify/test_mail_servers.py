@@ -8,10 +8,12 @@ from contextlib import ExitStack
 
 import pytest
 
-from services.notify import lanes, returned, settings
+from services.notify import settings
 from services.notify.contract.operations.deliveries import ListDeliveries
-from services.notify.providers import mail_oauth
-from services.notify.providers.post import PostOffice
+from services.notify.delivery import lanes
+from services.notify.delivery.inbound import mailbox
+from services.notify.delivery.providers import mail_oauth
+from services.notify.delivery.providers.smtp import PostOffice
 from tests.storage.notify.desk import Desk, staff
 from tests.storage.notify.test_account_faults import alarm, queue, wait
 from tests.support import seeded
@@ -73,8 +75,8 @@ def test_a_mail_arrives_and_its_reply_is_read(
     [letter] = until(lambda: mail_server.received(to))
     assert "with ESMTPSA" in letter["Received"], "encrypted and authenticated (RFC 3848)"
     mail_server.reply(letter, "Takk!")
-    assert until(returned.read_inbox) == 1
-    assert returned.read_inbox() == 0
+    assert until(mailbox.read_inbox) == 1
+    assert mailbox.read_inbox() == 0
 
 
 def test_a_real_bounce_marks_the_address(
@@ -83,7 +85,7 @@ def test_a_real_bounce_marks_the_address(
     configure(mail_server.environment())
     to = send(desk, "gone")
     assert desk.delivery().state == "sent"
-    until(returned.read_inbox)
+    until(mailbox.read_inbox)
     assert (desk.delivery().state, desk.delivery().problem) == ("failed", "smtp 5.1.1")
     assert [each["email"] for each in desk.emitted("address_bounced")] == [to]
 
@@ -143,10 +145,10 @@ def test_a_token_is_cached_and_renewed_before_it_expires(
     configure(mail_server.environment(oauth=True))
     send(desk)
     issued = mail_server.tokens.issued
-    returned.read_inbox()
+    mailbox.read_inbox()
     assert mail_server.tokens.issued == issued
     desk.later(minutes=56)
-    returned.read_inbox()
+    mailbox.read_inbox()
     assert (mail_server.tokens.issued, faults(desk)) == (issued + 1, [])
 
 
@@ -154,7 +156,7 @@ def test_a_revoked_token_is_replaced_at_the_next_probe(
     desk: Desk, mail_server: MailServers, configure: Configure
 ) -> None:
     configure(mail_server.environment(oauth=True))
-    returned.read_inbox()
+    mailbox.read_inbox()
     mail_server.tokens.valid.clear()
     send(desk)
     assert faults(desk) == [("email", "MAIL_OAUTH", "smtp 535 5.7.8")]
@@ -169,7 +171,7 @@ def test_an_expired_client_secret_is_named_for_both_protocols(
         changed(mail_server.environment(oauth=True), "MAIL_OAUTH", client_secret=EXPIRED_SECRET)
     )
     send(desk)
-    returned.read_inbox()
+    mailbox.read_inbox()
     assert faults(desk) == [(each, "MAIL_OAUTH", "secret expired") for each in ("email", "inbox")]
 
 
@@ -196,7 +198,7 @@ def test_imap_does_not_log_in_behind_a_wrong_certificate(
     setting: str,
 ) -> None:
     configure(changed(mail_server.environment() | ca, "INBOX", host=host))
-    returned.read_inbox()
+    mailbox.read_inbox()
     [(account, named, problem)] = faults(desk)
     assert (account, named, problem.split()[0]) == ("inbox", setting, "certificate")
 
@@ -205,13 +207,13 @@ def test_a_wrong_imap_password_raises_the_alarm_and_does_not_pause_mail(
     desk: Desk, mail_server: MailServers, configure: Configure
 ) -> None:
     configure(changed(mail_server.environment(), "INBOX", password="wrong"))
-    returned.read_inbox()
+    mailbox.read_inbox()
     assert alarm("inbox", "INBOX") == 1
     send(desk)
     assert desk.delivery().state == "sent"
     configure(mail_server.environment())
-    returned.read_inbox()
+    mailbox.read_inbox()
     assert alarm("inbox", "INBOX") == 1, "the next login waits for its probe"
     desk.later(seconds=16)
-    returned.read_inbox()
+    mailbox.read_inbox()
     assert alarm("inbox", "INBOX") is None

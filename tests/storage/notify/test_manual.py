@@ -18,7 +18,7 @@ from services.notify.contract.operations.manual import (
 )
 from services.notify.contract.operations.public_files import PutPicture
 from services.notify.contract.types.public_files import Caption
-from services.notify.store import manual
+from services.notify.manual import store as manual
 from tests.storage.notify.desk import OTHER_UTILITY, UTILITY, Desk, staff
 
 EDITOR = staff("editor")

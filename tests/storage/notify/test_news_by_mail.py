@@ -8,7 +8,6 @@ import pytest
 
 from services.chassis import clock
 from services.chassis.db.transaction import begin
-from services.notify import news_mail, sweeps
 from services.notify.contract.operations.housekeeping import ExportMine
 from services.notify.contract.operations.news import GetNews, PublishNews, WithdrawNews
 from services.notify.contract.operations.news_readers import (
@@ -18,6 +17,8 @@ from services.notify.contract.operations.news_readers import (
     EndNews,
 )
 from services.notify.contract.types.news import NewsReaders
+from services.notify.news import mail as news_mail
+from services.notify.news import sweeps as news_sweeps
 from tests.storage.notify.case_events import FIRM_EMAIL, approved, registered
 from tests.storage.notify.desk import NORAS_EMAIL, OTHER_UTILITY, SYSTEM, UTILITY, Desk, staff
 from tests.storage.notify.seminars import firm
@@ -30,7 +31,7 @@ ASK = AskForNews(utility=UTILITY, email=OLA, language="nn")
 def write_to_readers() -> int:
     """The next of them; how many."""
     with begin(SYSTEM) as work:
-        return sweeps.mail_news(work)
+        return news_sweeps.mail_news(work)
 
 
 def mailed(desk: Desk) -> list[tuple[str, str]]:
@@ -158,10 +159,10 @@ def test_an_address_nobody_confirmed_is_forgotten(desk: Desk) -> None:
     secret = secret_of(desk)
     desk.later(days=6)
     with begin(SYSTEM) as work:
-        assert sweeps.forget_unconfirmed_readers(work) == 0
+        assert news_sweeps.forget_unconfirmed_readers(work) == 0
     desk.later(days=2)
     with begin(SYSTEM) as work:
-        assert sweeps.forget_unconfirmed_readers(work) == 1
+        assert news_sweeps.forget_unconfirmed_readers(work) == 1
     assert desk.refused(ConfirmNews(secret=secret)) == "NewsReaderNotFound"
 
 
@@ -217,6 +218,6 @@ def test_who_has_confirmed_stays_on_the_list_and_has_no_post_anew(desk: Desk) ->
     desk.later(days=8)
 
     with begin(SYSTEM) as work:
-        assert sweeps.forget_unconfirmed_readers(work) == 0
+        assert news_sweeps.forget_unconfirmed_readers(work) == 0
     desk.ask(PublishNews(slug="nedetid"), EDITOR)
     assert mailed(desk) == [], "to whoever came later it is no news"

@@ -10,8 +10,8 @@ from services.cases.contract.events.waiting import LetterReminded
 from services.chassis import clock
 from services.chassis.norway.calendar import at_local_time
 from services.identity.contract.events.factors import PasswordChanged
-from services.notify import locked_delivery
-from services.notify.domain.outcome import NotTaken
+from services.notify.delivery import locked_delivery
+from services.notify.delivery.rules.outcome import NotTaken
 from services.notify.settings import TextHours
 from tests.storage.notify.case_events import happened
 from tests.storage.notify.desk import NORAS_EMAIL, NORAS_MOBILE, Desk

@@ -11,12 +11,12 @@ from services.chassis import clock
 from services.chassis.db.transaction import begin
 from services.identity.contract.events.secrets import MobileEnrolled
 from services.notify.contract.operations.deliveries import ListDeliveries
-from services.notify.domain.outcome import Accepted, NotTaken, Outcome, Refused, Unknown
-from services.notify.lanes import claim, finish
-from services.notify.messenger import tell
-from services.notify.model import Delivery
-from services.notify.store import deliveries
-from services.notify.store.contacts import Recipient
+from services.notify.delivery.enqueue import tell
+from services.notify.delivery.lanes import claim, finish
+from services.notify.delivery.model.deliveries import Delivery
+from services.notify.delivery.rules.outcome import Accepted, NotTaken, Outcome, Refused, Unknown
+from services.notify.delivery.store import deliveries
+from services.notify.directory.store import Recipient
 from tests.storage.notify.desk import NORAS_EMAIL, NORAS_MOBILE, SYSTEM, UTILITY, Desk, staff
 
 

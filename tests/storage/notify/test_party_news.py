@@ -16,7 +16,7 @@ from services.cases.contract.events.firms_on_case import (
 )
 from services.cases.contract.types.parties import FirmRef, PersonRef
 from services.identity.contract.types.firms import FirmEmails
-from services.notify.messenger import NotHeardOfYet
+from services.notify.delivery.enqueue import NotHeardOfYet
 from tests.storage.notify.case_events import CASE, FIRM_EMAIL, approved, happened
 from tests.storage.notify.desk import NORAS_EMAIL, Desk
 from tests.storage.notify.test_case_news import mailed

@@ -21,7 +21,7 @@ from services.identity.contract.events.standing import (
     PhoneReleased,
     StandingChanged,
 )
-from services.notify.model import Contact
+from services.notify.directory.model import Contact
 from tests.storage.notify.case_events import approved
 from tests.storage.notify.desk import NORA, NORAS_EMAIL, NORAS_MOBILE, SYSTEM, Desk
 

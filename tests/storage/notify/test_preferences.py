@@ -9,12 +9,12 @@ from services.cases.contract.events.dialogue import MessagesWaiting
 from services.cases.contract.events.endings import CaseClosed
 from services.chassis.db.transaction import begin
 from services.chassis.messages import Actor
-from services.notify import sweeps
 from services.notify.contract.operations.preferences import (
     GetPreferences,
     MuteCase,
     SetPreferences,
 )
+from services.notify.delivery import sweeps as delivery_sweeps
 from tests.storage.notify.case_events import CASE, NUMBER, happened
 from tests.storage.notify.desk import NORA, NORAS_EMAIL, OTHER_UTILITY, SYSTEM, UTILITY, Desk, staff
 from tests.storage.notify.test_nights import wait_until
@@ -68,11 +68,11 @@ def test_what_is_gathered_comes_in_one_mail_on_the_next_working_day(known: Desk)
         known.hear(happened(SupplementAccepted, letter=letter))
     assert told(known)[0] == []
     with begin(SYSTEM) as work:
-        assert sweeps.send_digests(work) == 0
+        assert delivery_sweeps.send_digests(work) == 0
     for _ in range(10):  # over Christmas and Easter as well
         wait_until(known, time(7, 0, 1))
         with begin(SYSTEM) as work:
-            if sweeps.send_digests(work):
+            if delivery_sweeps.send_digests(work):
                 break
     known.deliver()
     [(to, mail)] = known.post.mails

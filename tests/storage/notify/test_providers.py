@@ -12,7 +12,12 @@ from typing import Any
 import pytest
 from pydantic import SecretStr
 
-from services.notify.domain.outcome import (
+from services.notify.delivery.messages.rendering import Mail
+from services.notify.delivery.providers.smtp import PostOffice
+from services.notify.delivery.providers.telephone import Telephone
+from services.notify.delivery.providers.twilio import Twilio
+from services.notify.delivery.providers.vonage import Vonage
+from services.notify.delivery.rules.outcome import (
     Accepted,
     AccountFault,
     NeverSeen,
@@ -20,11 +25,6 @@ from services.notify.domain.outcome import (
     Refused,
     Unknown,
 )
-from services.notify.messages.rendering import Mail
-from services.notify.providers.post import PostOffice
-from services.notify.providers.telephone import Telephone
-from services.notify.providers.twilio import Twilio
-from services.notify.providers.vonage import Vonage
 from services.notify.settings import MailSettings, TwilioSettings, VonageAccount
 from tests.storage.notify.outside import ACCOUNT, FROM, TOKEN, Outside
 from tests.support import seeded
@@ -209,7 +209,7 @@ def connections(monkeypatch: pytest.MonkeyPatch) -> list[SMTP]:
         opened.append(SMTP(*where, **how))
         return opened[-1]
 
-    monkeypatch.setattr("services.notify.providers.smtp_session.smtplib.SMTP", connect)
+    monkeypatch.setattr("services.notify.delivery.providers.smtp_session.smtplib.SMTP", connect)
     return opened
 
 
@@ -268,7 +268,7 @@ def test_what_a_failing_mail_server_leaves_us_with(
 def test_a_mail_server_that_falls_silent_after_the_data_leaves_an_unknown_outcome(
     healed: Outside, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr("services.notify.providers.smtp_session.TIMEOUT_SECONDS", 0.5)
+    monkeypatch.setattr("services.notify.delivery.providers.smtp_session.TIMEOUT_SECONDS", 0.5)
     healed.fail("smtp", "hang")
     office = post_office(healed.smtp_port)
     answer = office.send("en@muffe.example", MAIL, delivery_id="d1", sender="Vann")

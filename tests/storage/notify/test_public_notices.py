@@ -22,7 +22,7 @@ from services.notify.contract.operations.public_notices import (
 )
 from services.notify.contract.references import NOTICE
 from services.notify.contract.types.public_notices import PublicNoticeView, WhichNotices
-from services.notify.sweeps import ring_for_notices
+from services.notify.public_notices.sweeps import ring_for_notices
 from tests.storage.notify.case_events import FIRM_EMAIL, approved, registered
 from tests.storage.notify.desk import OTHER_UTILITY, SYSTEM, UTILITY, Desk, staff
 from tests.storage.notify.duty_roster import deliver

@@ -16,9 +16,9 @@ from deploy.sandbox.portal_mailbox import PortalMailbox
 from deploy.sandbox.settings import Inbox
 from services.cases.contract.events.endings import CaseClosed
 from services.chassis.db import transaction
-from services.notify import returned
 from services.notify.contract.operations.deliveries import ListDeliveries, ListFailedDeliveries
-from services.notify.providers import inbox as imap
+from services.notify.delivery.inbound import mailbox
+from services.notify.delivery.providers import imap
 from services.notify.settings import MailboxAccount, MailSettings
 from tests.storage.notify.case_events import CASE, happened
 from tests.storage.notify.desk import NORAS_EMAIL, OTHER_UTILITY, Desk, staff
@@ -67,8 +67,8 @@ def mails(monkeypatch: pytest.MonkeyPatch) -> Iterator[PortalMailbox]:
         password=SecretStr("secret"),
         encrypted=False,
     )
-    monkeypatch.setattr(returned, "mailbox", lambda: account)
-    monkeypatch.setattr(returned, "mail_settings", lambda: MailSettings(environment="sandbox"))
+    monkeypatch.setattr(mailbox, "mailbox", lambda: account)
+    monkeypatch.setattr(mailbox, "mail_settings", lambda: MailSettings(environment="sandbox"))
     yield sandbox.ports.world.portal_mailbox
     sandbox.close()
 
@@ -85,16 +85,16 @@ def sent(known: Desk) -> str:
 def test_what_comes_back_later_is_marked_once(known: Desk, sent: str, mails: PortalMailbox) -> None:
     delayed = REPORT.format(delivery=sent, action="delayed", status="4.4.1")
     mails.deliver(delayed.encode())
-    assert returned.read_inbox() == 1
+    assert mailbox.read_inbox() == 1
     assert known.ask(ListFailedDeliveries(case_id=CASE), staff("caseworker")).items == []
     back = REPORT.format(delivery=sent, action="failed", status="5.1.1").encode()
     for _ in range(2):
         mails.deliver(back)
-    assert returned.read_inbox() == 2
+    assert mailbox.read_inbox() == 2
     [failed] = known.ask(ListFailedDeliveries(case_id=CASE), staff("caseworker")).items
     assert (failed.delivery_id, failed.problem) == (sent, "smtp 5.1.1")
     assert [told["email"] for told in known.emitted("address_bounced")] == [NORAS_EMAIL]
-    assert returned.read_inbox() == 0
+    assert mailbox.read_inbox() == 0
 
 
 def test_who_answers_is_told_where_to_write_and_a_machine_is_not(
@@ -110,7 +110,7 @@ def test_who_answers_is_told_where_to_write_and_a_machine_is_not(
         reply.set_content("Takk!")
         for _ in range(2):
             mails.deliver(reply.as_bytes())
-    returned.read_inbox()
+    mailbox.read_inbox()
     known.deliver()
     [(to, mail)] = known.post.mails
     assert to == NORAS_EMAIL
@@ -125,7 +125,7 @@ def test_an_invitation_that_did_not_arrive_waits_until_it_is_sent_again(
     desk.deliver()
     report = REPORT.format(delivery=desk.delivery().id, action="failed", status="5.1.1")
     mails.deliver(report.encode())
-    returned.read_inbox()
+    mailbox.read_inbox()
     failed = ListDeliveries(failed=True)
     [waits] = desk.ask(failed, staff("administrator")).items
     assert waits.message == "staff_invitation"
@@ -139,7 +139,7 @@ def test_a_server_that_gives_up_with_a_temporary_status_fails_the_delivery(
     known: Desk, sent: str, mails: PortalMailbox
 ) -> None:
     mails.deliver(REPORT.format(delivery=sent, action="failed", status="4.4.1").encode())
-    returned.read_inbox()
+    mailbox.read_inbox()
     [failed] = known.ask(ListFailedDeliveries(case_id=CASE), staff("caseworker")).items
     assert (failed.delivery_id, failed.problem) == (sent, "smtp 4.4.1")
     assert known.emitted("address_bounced") == []
@@ -152,14 +152,14 @@ def test_a_bounce_that_blames_our_domain_raises_the_alarm_and_is_sent_again(
     bounce = REPORT.format(delivery=sent, action="failed", status=status).encode()
     for hours in (1, 2, 4, 8, 16, 32):
         mails.deliver(bounce)
-        returned.read_inbox()
+        mailbox.read_inbox()
         assert alarm("sender", "MAIL_FROM") == 1
         known.later(hours=hours, seconds=1)
         known.deliver()
     assert [to for to, _ in known.post.mails] == [NORAS_EMAIL] * 6
     assert alarm("sender", "MAIL_FROM") is None
     mails.deliver(bounce)
-    returned.read_inbox()
+    mailbox.read_inbox()
     [failed] = known.ask(ListFailedDeliveries(case_id=CASE), staff("caseworker")).items
     assert (failed.may_be_resent, known.emitted("address_bounced")) == (True, [])
 
@@ -175,12 +175,12 @@ def test_an_unreadable_mail_is_set_aside_and_later_mails_are_processed(
     mails.deliver(HEADERS + multipart("mixed", odd_name))
     unreadable = mails.deliver(HEADERS + multipart("mixed", *[b"\nx"] * 1001))
     mails.deliver(bounce_of(sent))
-    assert [returned.read_inbox(), returned.read_inbox()] == [3, 0]
+    assert [mailbox.read_inbox(), mailbox.read_inbox()] == [3, 0]
     assert (mails.mails, unreadable.is_flagged) == ([unreadable], True)
     assert REGISTRY.get_sample_value("inbound_mails_set_aside") == 1
     assert len(known.emitted("address_bounced")) == 1
     unreadable.flags.clear()
-    assert returned.read_inbox() == 1, "an operator removes the flag to have it tried again"
+    assert mailbox.read_inbox() == 1, "an operator removes the flag to have it tried again"
 
 
 def test_a_mail_is_retried_when_the_database_is_down(
@@ -197,9 +197,9 @@ def test_a_mail_is_retried_when_the_database_is_down(
 
         outage.setattr(imap.Inbox, "waiting", search_and_fail)
         with pytest.raises(OperationalError):
-            returned.read_inbox()
+            mailbox.read_inbox()
     assert (mails.mails, bounce.flags) == ([bounce], set())
-    assert returned.read_inbox() == 1
+    assert mailbox.read_inbox() == 1
     assert (mails.mails, len(known.emitted("address_bounced"))) == ([], 1)
 
 
@@ -207,10 +207,10 @@ def test_a_reply_that_cannot_reach_its_case_is_set_aside_and_reported(
     known: Desk, mails: PortalMailbox, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     address = mail_with_reply_address(known, monkeypatch).reply_to
-    monkeypatch.setattr(returned, "MAX_BYTES", 2000)
+    monkeypatch.setattr(mailbox, "MAX_BYTES", 2000)
     mails.deliver(answer(address, more=[bytes(2000)]))
     mails.deliver(answer(address, sender="kollega@muffe.example"))
-    returned.read_inbox()
+    mailbox.read_inbox()
     known.deliver()
     assert [each.is_flagged for each in mails.mails] == [True, True]
     assert known.emitted("mail_answered") == []

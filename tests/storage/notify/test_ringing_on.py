@@ -10,7 +10,7 @@ from services.notify.contract.operations.on_call import SetOnCall
 from services.notify.contract.operations.taking import AcknowledgeIncident
 from services.notify.contract.types.escalation import EscalationStep
 from services.notify.contract.types.on_call import OnCall
-from services.notify.domain.escalation import MOST_HURRIED
+from services.notify.on_call.rules.escalation import MOST_HURRIED
 from tests.storage.notify.desk import OTHER_UTILITY, UTILITY, Desk, staff
 from tests.storage.notify.duty_roster import ADA, RESERVE, officer, roster
 from tests.storage.notify.test_incidents import (

@@ -22,7 +22,7 @@ from services.notify.contract.operations.roster import (
 )
 from services.notify.contract.types.on_call import OnCall
 from services.notify.lifeline.on_call import OnCallList
-from services.notify.sweeps import tell_coming_shifts
+from services.notify.on_call.sweeps import tell_coming_shifts
 from tests.storage.notify.desk import OTHER_UTILITY, SYSTEM, UTILITY, Desk, staff
 from tests.storage.notify.duty_roster import (
     ADA,

@@ -9,7 +9,6 @@ from services.chassis.db.transaction import begin
 from services.chassis.norway import at_local_time
 from services.identity.contract.events.firms import FirmMerged
 from services.identity.contract.types.firms import FirmEmails
-from services.notify import sweeps
 from services.notify.contract.operations.seminar_invitations import InviteToSeminar
 from services.notify.contract.operations.seminar_remarks import (
     AnswerRemark,
@@ -28,7 +27,8 @@ from services.notify.contract.operations.sign_ups import (
     SignUpForSeminar,
 )
 from services.notify.contract.types.seminars import OwnFeedback
-from services.notify.domain.outcome import Refused
+from services.notify.delivery.rules.outcome import Refused
+from services.notify.seminars import sweeps as seminars_sweeps
 from tests.storage.notify.case_events import FIRM_EMAIL, approved
 from tests.storage.notify.desk import OTHER_UTILITY, SYSTEM, UTILITY, Desk, staff
 from tests.storage.notify.seminars import DAY, EDITOR, MORNING, come, firm, plan, publish, slot
@@ -80,7 +80,7 @@ def test_nobody_is_reminded_to_answer_early_or_for_what_is_called_off(known: Des
     known.later(days=5)
 
     with begin(SYSTEM) as work:
-        assert sweeps.remind_invited_firms(work) == 0
+        assert seminars_sweeps.remind_invited_firms(work) == 0
 
 
 def test_who_waits_changes_freely_and_gets_no_seat_once_it_has_begun(desk: Desk) -> None:

@@ -10,7 +10,7 @@ from services.notify.contract.operations.deliveries import (
     PreviewMessage,
     ResendDelivery,
 )
-from services.notify.domain.outcome import Refused
+from services.notify.delivery.rules.outcome import Refused
 from tests.storage.notify.case_events import CASE, happened
 from tests.storage.notify.desk import OTHER_UTILITY, Desk, code_issued, staff
 

@@ -11,13 +11,13 @@ from pydantic import SecretStr
 from twilio.rest.api.v2010.account.message import MessageList
 
 from services.chassis import clock
-from services.notify import lanes
 from services.notify.contract.operations.deliveries import RecordDeliveryStatus
+from services.notify.delivery import lanes
+from services.notify.delivery.providers.telephone import Telephone
+from services.notify.delivery.providers.twilio import Twilio
+from services.notify.delivery.rules.outcome import Accepted, NotTaken
 from services.notify.domain.delivery import Urgency
-from services.notify.domain.outcome import Accepted, NotTaken
 from services.notify.domain.text_pace import BURST
-from services.notify.providers.telephone import Telephone
-from services.notify.providers.twilio import Twilio
 from services.notify.settings import TwilioSettings, text_pace
 from tests.storage.notify.desk import NORAS_MOBILE, Desk, code_issued
 from tests.storage.notify.test_account_faults import queue, wait

@@ -31,7 +31,7 @@ from services.notify.contract.operations.incidents import GetIncident, ListIncid
 from services.notify.contract.operations.on_call import SetOnCall
 from services.notify.contract.references import is_reference
 from services.notify.contract.types.on_call import OnCall
-from services.notify.messenger import NotHeardOfYet
+from services.notify.delivery.enqueue import NotHeardOfYet
 from tests.storage.notify.case_events import FIRM_EMAIL, happened, local
 from tests.storage.notify.desk import NORAS_EMAIL, NORAS_MOBILE, OTHER_UTILITY, UTILITY, Desk, staff
 from tests.storage.notify.test_incidents import report

@@ -26,7 +26,7 @@ from services.notify.contract.operations.taking import AcknowledgeIncident
 from services.notify.contract.references import is_reference, new_reference, reference_for
 from services.notify.contract.types.emergencies import EmergencyReport
 from services.notify.contract.types.incidents import IncidentRow
-from services.notify.messages.incidents import page_values
+from services.notify.incidents.texts import page_values
 from tests.unit.gateway.bus import Bus
 from tests.unit.gateway.conftest import NOBODY_THERE
 

@@ -13,7 +13,7 @@ from gateway.addresses.kartverket import Kartverket
 from gateway.hooks.speech import alarm
 from gateway.settings import GatewaySettings
 from services.chassis.norway import Property
-from services.notify.messages.incidents import page_values
+from services.notify.incidents.texts import page_values
 from tests.unit.gateway.bus import Bus
 from tests.unit.gateway.people import KARI, by_cookie
 from tests.unit.gateway.test_emergencies import kept

@@ -10,7 +10,7 @@ from services.chassis import clock
 from services.chassis.i18n import LANGUAGES
 from services.notify.contract.operations.deliveries import ListDeliveries, ResendDelivery
 from services.notify.contract.types.deliveries import AccountFaultView, Deliveries, DeliveryRow
-from services.notify.messages.catalogue import messages
+from services.notify.delivery.messages.catalogue import messages
 from tests.unit.gateway.bus import Bus
 from tests.unit.gateway.people import SIGRID, by_cookie
 

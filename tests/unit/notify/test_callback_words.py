@@ -9,7 +9,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from services.notify.domain.callback import furthest, meaning
+from services.notify.delivery.rules.callback import furthest, meaning
 from services.notify.domain.delivery import State
 
 STATES: list[State] = ["waiting", "sending", "sent", "delivered", "failed"]

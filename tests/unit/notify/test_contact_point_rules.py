@@ -5,9 +5,9 @@ from __future__ import annotations
 import pytest
 from pydantic import ValidationError
 
+from services.notify.contact_points.rules import editors_of, ensure_reachable, ensure_removable
 from services.notify.contract.errors import ContactUnreachable, EmergencyNumberStays
 from services.notify.contract.types.contacts import NewContactPoint
-from services.notify.domain.contact_point import editors_of, ensure_reachable, ensure_removable
 
 
 def point(purpose: str = "project", **said: str) -> NewContactPoint:

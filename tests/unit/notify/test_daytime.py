@@ -10,8 +10,8 @@ from hypothesis import strategies as st
 
 from services.chassis.clock import OSLO
 from services.chassis.norway.calendar import is_working_day
-from services.notify.domain.daytime import Daytime
-from services.notify.messages.catalogue import messages
+from services.notify.delivery.messages.catalogue import messages
+from services.notify.delivery.rules.daytime import Daytime
 
 DAYTIME = Daytime(7, 21)
 _NEW_YEAR = datetime(2026, 1, 1, tzinfo=UTC)

@@ -8,7 +8,8 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from services.notify import lanes
+from services.notify.delivery import lanes
+from services.notify.delivery.providers import smtp, smtp_session, telephone
 from services.notify.domain.delivery import (
     LEASE,
     MOST_ATTEMPTS,
@@ -19,7 +20,6 @@ from services.notify.domain.delivery import (
     next_step,
     pause_before_retry,
 )
-from services.notify.providers import post, smtp_session, telephone
 
 NOW = datetime(2026, 3, 2, 12, tzinfo=UTC)
 LATER, EARLIER = NOW + timedelta(minutes=5), NOW - timedelta(seconds=1)
@@ -105,6 +105,6 @@ def test_a_lease_outlasts_every_wait_of_its_providers() -> None:
     assert LEASE["call"].total_seconds() > connect_and_read
     steps = 8
     assert LEASE["email"].total_seconds() > steps * smtp_session.TIMEOUT_SECONDS
-    last_of_a_batch = lanes.MOST_SECONDS + post.WAIT_SECONDS
+    last_of_a_batch = lanes.MOST_SECONDS + smtp.WAIT_SECONDS
     hangs_twice = 2 * smtp_session.TIMEOUT_SECONDS  # on the open connection, and on a new one
     assert LEASE["email"].total_seconds() > last_of_a_batch + hangs_twice

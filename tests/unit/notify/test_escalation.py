@@ -6,7 +6,7 @@ from datetime import timedelta
 
 import pytest
 
-from services.notify.domain.escalation import (
+from services.notify.on_call.rules.escalation import (
     MOST_STEPS,
     Plan,
     Ring,

@@ -8,7 +8,7 @@ import pytest
 
 from services.notify.contract.errors import IncidentMovedOn
 from services.notify.contract.types.incidents import IncidentState, IncidentStep
-from services.notify.domain.incident_moves import next_step, open_steps, state_after
+from services.notify.incidents.rules.transitions import next_step, open_steps, state_after
 
 
 def test_the_usual_next_step_leads_from_the_report_until_water_is_on_again() -> None:

@@ -14,12 +14,12 @@ from deploy.sandbox import twiml
 from services.chassis import clock
 from services.notify.contract.events.on_call import OnCallChanged, PhonesFrom
 from services.notify.contract.types.emergencies import EmergencyReport, FoundPlace, Place, Reporter
+from services.notify.incidents.texts import describe_place, page_values
 from services.notify.lifeline.fallback import Fallback
 from services.notify.lifeline.on_call import OnCallList
 from services.notify.lifeline.report import read_report
 from services.notify.lifeline.settings import LifelineSettings
 from services.notify.lifeline.spool import Spool
-from services.notify.messages.incidents import describe_place, page_values
 
 AT = datetime(2026, 2, 1, 3, 30, tzinfo=UTC)
 LINK = "http://operator.localhost/hendelser/A-7K3M9Q"

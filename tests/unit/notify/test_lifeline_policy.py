@@ -7,7 +7,7 @@ from datetime import UTC, datetime, timedelta
 from hypothesis import given
 from hypothesis import strategies as st
 
-from services.notify.domain.paging import MOST_TEXTS
+from services.notify.delivery.rules.call_limits import MOST_TEXTS
 from services.notify.lifeline.policy import (
     GRACE,
     GRACE_GATHERED,

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from services.notify import links
+from services.notify.delivery import links
 
 OWN = ("https://e.vestvik.example", "https://o.vestvik.example")
 

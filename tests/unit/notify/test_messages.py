@@ -9,9 +9,15 @@ import pytest
 
 from deploy.sandbox.texting import segments
 from services.chassis.i18n import LANGUAGES
-from services.notify.messages.catalogue import FOLDER, FaultyMessages, load, messages, words
-from services.notify.messages.previews import examples
-from services.notify.messages.rendering import MAY_LINK, email_of, sms_of
+from services.notify.delivery.messages.catalogue import (
+    FOLDER,
+    FaultyMessages,
+    load,
+    messages,
+    words,
+)
+from services.notify.delivery.messages.previews import examples
+from services.notify.delivery.messages.rendering import MAY_LINK, email_of, sms_of
 
 ALL = sorted(messages())
 SAMPLE = {

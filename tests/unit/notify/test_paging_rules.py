@@ -9,7 +9,7 @@ from datetime import UTC, datetime, timedelta
 from hypothesis import given
 from hypothesis import strategies as st
 
-from services.notify.domain.paging import (
+from services.notify.delivery.rules.call_limits import (
     A_MINUTE,
     MOST_CALLS,
     MOST_GATHERED_CALLS,

@@ -7,7 +7,14 @@ from datetime import UTC, date, datetime, time, timedelta
 from random import Random
 
 from services.chassis.clock import OSLO
-from services.notify.domain.roster import Override, Roster, Rotation, Shift, flaws, next_holder
+from services.notify.on_call.rules.roster import (
+    Override,
+    Roster,
+    Rotation,
+    Shift,
+    flaws,
+    next_holder,
+)
 from tests.proofs import oslo_oracle as oslo
 
 PLANS = 10_000

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 import pytest
 
-from services.notify.domain.outcome import AccountFault, NotTaken, Refused
-from services.notify.domain.smtp_replies import (
+from services.notify.delivery.rules.outcome import AccountFault, NotTaken, Refused
+from services.notify.delivery.rules.smtp_replies import (
     Stage,
     classify_bounce,
     classify_login,

@@ -11,7 +11,8 @@ import pytest
 from prometheus_client import REGISTRY
 
 from services.chassis import clock
-from services.notify.domain.outcome import (
+from services.notify.delivery.providers.telephone import REST_SECONDS, Telephone
+from services.notify.delivery.rules.outcome import (
     Accepted,
     Found,
     NeverSeen,
@@ -20,7 +21,6 @@ from services.notify.domain.outcome import (
     Refused,
     Unknown,
 )
-from services.notify.providers.telephone import REST_SECONDS, Telephone
 
 DOWN, LOST, NO = NotTaken("not reached"), Unknown("answer lost"), Refused("no such number")
 PHONE = "+4799900001"

@@ -6,8 +6,8 @@ from collections import defaultdict
 
 import pytest
 
-from services.notify.domain.text_length import parts
-from services.notify.messages.rendering import sms_of
+from services.notify.delivery.messages.rendering import sms_of
+from services.notify.delivery.rules.text_length import parts
 
 
 @pytest.mark.parametrize(

@@ -9,8 +9,8 @@ from pydantic import SecretStr
 
 from deploy.sandbox.settings import Vonage as VonageApplication
 from gateway.state import Gateway
-from services.notify.providers.twilio import Twilio
-from services.notify.providers.vonage import Vonage
+from services.notify.delivery.providers.twilio import Twilio
+from services.notify.delivery.providers.vonage import Vonage
 from services.notify.settings import TwilioSettings, VonageAccount
 from tests.storage.notify.outside import SECOND_FROM, private_key
 from tests.unit.gateway.bus import Bus

@@ -7,15 +7,15 @@ import pytest
 from gateway.rpc import ServiceUnavailable
 from services.chassis import clock
 from services.chassis.messages import Nothing
-from services.notify import links
 from services.notify.contract.operations.deliveries import RecordDeliveryStatus
 from services.notify.contract.operations.taking import HearIncident
 from services.notify.contract.types.emergencies import EmergencyReport
 from services.notify.contract.types.incidents import Alarm
-from services.notify.domain.outcome import Accepted
-from services.notify.messages.incidents import page_values
-from services.notify.messages.rendering import sms_of
-from services.notify.providers.telephone import Provider
+from services.notify.delivery import links
+from services.notify.delivery.messages.rendering import sms_of
+from services.notify.delivery.providers.telephone import Provider
+from services.notify.delivery.rules.outcome import Accepted
+from services.notify.incidents.texts import page_values
 from tests.unit.gateway.test_emergencies import FACTS
 from tests.unit.sandbox.outside import PERSON, until
 from tests.unit.telephone.site import Site

@@ -18,7 +18,7 @@ from services.chassis.messages import Nothing
 from services.notify.contract.operations.deliveries import RecordDeliveryStatus
 from services.notify.contract.operations.taking import AcknowledgeByText
 from services.notify.contract.types.incidents import TextAnswer
-from services.notify.providers.telephone import Provider
+from services.notify.delivery.providers.telephone import Provider
 from tests.storage.notify.outside import SECOND_FROM
 from tests.unit.sandbox.outside import PERSON, until
 from tests.unit.telephone.descriptions import JSON, Description

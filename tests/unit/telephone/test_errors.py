@@ -8,8 +8,14 @@ import pytest
 from prometheus_client import REGISTRY
 from pydantic import SecretStr
 
-from services.notify.domain.outcome import Accepted, AccountFault, NotTaken, Outcome, Refused
-from services.notify.providers.telephone import Provider, Telephone
+from services.notify.delivery.providers.telephone import Provider, Telephone
+from services.notify.delivery.rules.outcome import (
+    Accepted,
+    AccountFault,
+    NotTaken,
+    Outcome,
+    Refused,
+)
 from tests.unit.sandbox.outside import PERSON
 from tests.unit.telephone.site import Site
 

@@ -9,11 +9,11 @@ from typing import get_args
 from deploy.local.demo.history.worker import Worker, serve
 from services.chassis import clock
 from services.chassis.wake import on_wake
-from services.notify import lanes
+from services.notify.delivery import lanes
+from services.notify.delivery.enqueue import LANES
+from services.notify.delivery.rules.outcome import Accepted
+from services.notify.delivery.store import deliveries
 from services.notify.domain.delivery import Urgency
-from services.notify.domain.outcome import Accepted
-from services.notify.messenger import LANES
-from services.notify.store import deliveries
 
 FINAL_STATUS = {"sms": "delivered", "call": "completed"}
 

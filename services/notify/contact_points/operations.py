@@ -1,0 +1,102 @@
+"""Whom one turns to at a utility: one contact point for each purpose."""
+
+from __future__ import annotations
+
+from typing import get_args
+
+from services.chassis.db.work import Work
+from services.chassis.messages import Nothing
+from services.notify.contact_points import rules, store
+from services.notify.contact_points.model import PublicContact
+from services.notify.contract.errors import ContactNotFound
+from services.notify.contract.events.contacts import ContactPointChanged
+from services.notify.contract.operations.contacts import (
+    ConfigureContact,
+    ListContacts,
+    RemoveContact,
+    SetContact,
+)
+from services.notify.contract.types.contacts import ContactPoint, ContactPoints, ContactPurpose
+from services.notify.directory.model import Utility
+from services.notify.domain.access import ensure_role
+
+ORDER: tuple[str, ...] = get_args(ContactPurpose)
+
+
+def list_contacts(request: ListContacts, work: Work) -> ContactPoints:
+    """In the order of the purposes; public. The duty centre is there though nobody has set it."""
+    points = _shown(work, work.session.get(Utility, request.utility), request.utility)
+    return ContactPoints(items=sorted(points, key=lambda point: ORDER.index(point.purpose)))
+
+
+def configure_contact(request: ConfigureContact, work: Work) -> Nothing:
+    """As a file says; what was set or taken away in the portal stays as it is."""
+    point = request.contact
+    if store.configure(work.session, utility=request.utility, **point.model_dump()):
+        work.record(
+            "contact_configured",
+            chain=f"contacts:{request.utility}",
+            facts={"purpose": point.purpose},
+            utility=request.utility,
+        )
+    return Nothing()
+
+
+def set_contact(request: SetContact, work: Work) -> ContactPoint:
+    """From now on, whatever a file says.
+
+    Refuses RoleMissing, ContactUnreachable, EmergencyNumberStays, Overtaken.
+    """
+    ensure_role(work.actor, *rules.editors_of(request.purpose))
+    rules.ensure_reachable(request)
+    utility, facts = work.actor.utility, request.model_dump(exclude={"seen"})
+    known = work.session.get(Utility, utility, with_for_update=True)  # one editor after the other
+    stands = {point.purpose: point.version for point in _shown(work, known, utility)}
+    request.ensure_newest(stands.get(request.purpose))
+    store.put(work.session, utility=utility, **facts, changed_at=work.now, removed=False)
+    work.emit(ContactPointChanged(utility_id=utility, **facts))
+    return ContactPoint(**facts, changed_at=work.now)
+
+
+def remove_contact(request: RemoveContact, work: Work) -> Nothing:
+    """It is shown nowhere any more; the duty centre's stays.
+
+    Refuses RoleMissing, EmergencyNumberStays, ContactNotFound.
+    """
+    ensure_role(work.actor, *rules.EDITORS)
+    rules.ensure_removable(request.purpose)
+    point = store.lock(work.session, work.actor.utility, request.purpose)
+    if point is None:
+        raise ContactNotFound
+    point.removed, point.changed_at = True, work.now
+    facts = _view(point).model_dump(exclude={"changed_at", "version"})
+    work.emit(ContactPointChanged(utility_id=point.utility, **facts, removed=True))
+    return Nothing()
+
+
+def _shown(work: Work, known: Utility | None, utility: str) -> list[ContactPoint]:
+    points = [_view(row) for row in store.for_utility(work.session, utility)]
+    return points if known is None else _with_duty_centre(points, known)
+
+
+def _with_duty_centre(points: list[ContactPoint], utility: Utility) -> list[ContactPoint]:
+    """Its number is the utility's own, until somebody sets another in the portal."""
+    emergency = rules.EMERGENCY
+    own = next((point for point in points if point.purpose == emergency), None)
+    if own is not None and own.changed_at is not None:
+        return points
+    shown = own or ContactPoint(purpose=emergency, name=utility.name)
+    others = [point for point in points if point.purpose != emergency]
+    facts = shown.model_dump(exclude={"phone", "version"})
+    return [*others, ContactPoint(**facts, phone=utility.duty_phone)]
+
+
+def _view(point: PublicContact) -> ContactPoint:
+    return ContactPoint(
+        purpose=point.purpose,
+        name=point.name,
+        phone=point.phone,
+        email=point.email,
+        hours=point.hours,
+        changed_at=point.changed_at,
+    )

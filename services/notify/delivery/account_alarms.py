@@ -1,0 +1,60 @@
+"""Report rejected provider accounts to Prometheus and, for mail, to administrators by SMS."""
+
+from __future__ import annotations
+
+from datetime import timedelta
+
+from prometheus_client import Gauge
+
+from services.chassis.db.work import Work
+from services.chassis.messages import is_practice
+from services.notify.delivery import links
+from services.notify.delivery.enqueue import tell
+from services.notify.delivery.model.deliveries import RejectedAccount
+from services.notify.delivery.rules.account_faults import ALERT_AFTER, SENDER_FAULT_LASTS
+from services.notify.delivery.store import account_faults
+from services.notify.directory import store as contacts
+
+FAULTS = Gauge(
+    "provider_account_fault", "1 while a provider rejects our account", ["account", "setting"]
+)
+REMIND_EVERY = timedelta(days=1)
+
+
+def report_account_faults(work: Work) -> int:
+    """Update the metric, and send the SMS that are due; returns how many."""
+    sender = account_faults.find(work.session, "sender")
+    if sender and work.now - sender.tried_at > SENDER_FAULT_LASTS:
+        account_faults.clear(work.session, "sender")
+    faults = account_faults.list_all(work.session)
+    FAULTS.clear()
+    for fault in faults:
+        FAULTS.labels(fault.account, fault.setting).set(1)
+    return sum(
+        _text_administrators(work, fault)
+        for fault in faults
+        if fault.account == "email" and work.now - fault.since >= ALERT_AFTER
+    )
+
+
+def probe_accounts(work: Work) -> int:
+    """Probe at once after a start, because a changed setting takes a restart."""
+    return account_faults.probe_now(work.session, work.now)
+
+
+def _text_administrators(work: Work, fault: RejectedAccount) -> int:
+    """Alertmanager may use the same mail account, in which case its alarm does not arrive."""
+    day = (work.now - fault.since) // REMIND_EVERY
+    values = {"setting": fault.setting, "link": links.operator("/drift")}
+    return sum(
+        tell(
+            work,
+            "mail_paused",
+            contacts.staff_with(work.session, utility, ["administrator"]),
+            lambda _: values,
+            about=f"{utility}:{fault.since.isoformat()}:{day}",
+            utility=utility,
+        )
+        for utility in contacts.utilities(work.session)
+        if not is_practice(utility)
+    )

@@ -1,0 +1,37 @@
+"""Several messages as one e-mail: what each is about, and where to go."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+
+from services.chassis.db.work import Work
+from services.notify.delivery import links
+from services.notify.delivery.enqueue import active_person, tell
+from services.notify.delivery.messages.rendering import email_of
+from services.notify.delivery.model.preferences import Gathered
+from services.notify.directory import store as contacts
+from services.notify.directory.model import Utility
+
+
+def send(work: Work, gathered: Sequence[Gathered]) -> int:
+    """To the one they are all for, at the address of today; returns how many there are."""
+    if not gathered:
+        return 0
+    first = gathered[0]
+    utility = contacts.find_utility(work.session, first.utility)
+    items = "\n\n".join(_line(each, utility) for each in gathered)
+    tell(
+        work,
+        "digest",
+        active_person(work, first.person_id),
+        lambda _: {"items": items},
+        about=first.id,
+        utility=first.utility,
+    )
+    return len(gathered)
+
+
+def _line(each: Gathered, utility: Utility | None) -> str:
+    portals = (utility.contractor_url, utility.operator_url) if utility else ("", "")
+    values = {**links.at_utility(each.values, portals), "utility": utility.name if utility else ""}
+    return f"{email_of(each.message, each.language, values).subject}\n{values['link']}"

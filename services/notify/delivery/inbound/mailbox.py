@@ -1,0 +1,130 @@
+"""Process the portal's mailbox: record bounces, pass replies on, and set aside what fails."""
+
+from __future__ import annotations
+
+from prometheus_client import Counter, Gauge
+from sqlalchemy.exc import DataError, IntegrityError, SQLAlchemyError
+
+from services.chassis.db.transaction import begin
+from services.chassis.logging import logger
+from services.chassis.messages import Actor
+from services.notify.delivery.inbound import receipts, replies
+from services.notify.delivery.locked_delivery import LockedDelivery
+from services.notify.delivery.providers.imap import Inbox, open_inbox
+from services.notify.delivery.providers.mail_tls import LoginFailed
+from services.notify.delivery.reply_addresses import delivery_of
+from services.notify.delivery.rules.outcome import AccountFault
+from services.notify.delivery.rules.smtp_replies import classify_bounce
+from services.notify.delivery.store import account_faults
+from services.notify.domain.returned_mail import Answered, Bounced, understand
+from services.notify.settings import Mailbox, mail_settings, mailbox
+
+ACTOR = Actor.system("notify")
+MOST_AT_ONCE = 20
+MAX_BYTES = 36 * 1024 * 1024
+"""Of a whole mail: 25 MiB of attachments in base64, the limit of the common mail providers."""
+
+MAILS = Counter("inbound_mails", "Mails taken from the mailbox, by outcome", ["outcome"])
+SET_ASIDE = Gauge("inbound_mails_set_aside", "Flagged mails that an operator must look at")
+log = logger(__name__)
+
+
+def poll_seconds() -> float:
+    """Return the pause between two rounds that find the mailbox empty."""
+    return Mailbox().inbox.poll_seconds
+
+
+def read_inbox() -> int:
+    """Process the oldest mails; returns how many.
+
+    A rejected login is recorded as an account fault, and repeated only when its probe is due.
+    """
+    account = mailbox()
+    with begin(ACTOR) as work:
+        if account is None:
+            account_faults.clear(work.session, "inbox")
+            return 0
+        fault = account_faults.find(work.session, "inbox")
+        if fault and fault.probe_at > work.now:
+            return 0
+    try:
+        with open_inbox(account, mail_settings()) as inbox:
+            if fault:
+                with begin(ACTOR) as work:
+                    account_faults.clear(work.session, "inbox")
+            return _process_oldest(inbox)
+    except LoginFailed as failure:
+        if not isinstance(failure.outcome, AccountFault):
+            raise
+        log.warning("inbox_rejected", problem=failure.outcome.problem)
+        with begin(ACTOR) as work:
+            account_faults.record(work.session, "inbox", failure.outcome, work.now)
+        return 0
+
+
+def _process_oldest(inbox: Inbox) -> int:
+    """A mail that fails because the database is unavailable stays for the next round, and the error
+    is raised after the other mails have been tried. Any other failure sets that mail aside.
+    """
+    outage = None
+    waiting = inbox.waiting()[:MOST_AT_ONCE]
+    for uid in waiting:
+        outage = _process(inbox, uid) or outage
+    SET_ASIDE.set(inbox.count_set_aside())
+    if outage:
+        raise outage
+    return len(waiting)
+
+
+def _process(inbox: Inbox, uid: str) -> Exception | None:
+    """Return the error if the mail is to be retried."""
+    is_too_large = inbox.size(uid) > MAX_BYTES
+    content = inbox.read(uid, only_headers=is_too_large)
+    if content is None:
+        return None
+    try:
+        problem = handle(content, is_too_large=is_too_large)
+    except Exception as error:
+        if _is_temporary(error):
+            return error
+        log.exception("mail_failed", uid=uid)
+        problem = type(error).__name__
+    if problem:
+        inbox.set_aside(uid)
+        log.warning("mail_set_aside", uid=uid, problem=problem)
+    else:
+        inbox.delete(uid)
+    MAILS.labels("set_aside" if problem else "processed").inc()
+    return None
+
+
+def _is_temporary(error: Exception) -> bool:
+    is_about_content = isinstance(error, DataError | IntegrityError)
+    return isinstance(error, SQLAlchemyError | OSError) and not is_about_content
+
+
+def handle(content: bytes, *, is_too_large: bool = False) -> str | None:
+    """Process one mail in its own transaction; a repetition changes nothing.
+
+    Returns the reason if the mail must be set aside. `is_too_large`: only the headers were read.
+    """
+    about = understand(content)
+    if about is None:
+        return None
+    proven = about.proven_by(delivery_of) if isinstance(about, Answered) else ""
+    with begin(ACTOR) as work:
+        delivery = LockedDelivery.load(work, proven or about.delivery_id)
+        if delivery is None:
+            return None
+        if isinstance(about, Bounced):
+            delivery.bounce(classify_bounce(about.status, about.diagnostic))
+            return None
+        is_recipient = about.sender.lower() == delivery.row.recipient.lower()
+        is_open = bool(proven) and replies.accepts_replies(work, delivery.row)
+        if is_open and is_recipient and not is_too_large:
+            replies.publish(work, delivery.row, about, content)
+            return None
+        if is_open or is_recipient:
+            receipts.tell_unread(work, delivery.row)
+    # Our mail promised that a reply reaches the case, so one that does not is never deleted.
+    return ("too large" if is_too_large else "other sender") if is_open else None

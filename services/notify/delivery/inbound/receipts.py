@@ -1,0 +1,41 @@
+"""Notify the sender of a reply of its outcome, always at the address that the portal has."""
+
+from __future__ import annotations
+
+from services.cases.contract.events.mail_answers import MailAnswerSettled
+from services.chassis.db.work import Work
+from services.notify.delivery import links
+from services.notify.delivery.enqueue import tell
+from services.notify.delivery.messages.catalogue import message, word
+from services.notify.delivery.model.deliveries import Delivery
+from services.notify.directory.store import Recipient
+
+OURS = ("reply_unread", "reply_taken", "reply_partly_taken")
+"""A reply to one of these is never answered, which prevents a loop with an auto-responder."""
+
+
+def tell_unread(work: Work, mail: Delivery) -> None:
+    """Say where to write instead; once per mail."""
+    is_open = message(mail.message).secret is None
+    link = mail.values.get("link", "") if is_open else ""
+    _tell(work, "reply_unread", mail, mail.id, link=link or links.contractor())
+
+
+def tell_taken(work: Work, mail: Delivery, reply: MailAnswerSettled) -> None:
+    """Confirm that the reply is on the case, and name what is only in the original mail.
+
+    This also alerts a person in whose name somebody else wrote.
+    """
+    link = links.contractor(f"/saker/{mail.case_id}")
+    ending = [word("reply.end_of_text", mail.language)] if reply.text_shortened else []
+    if left_out := "\n".join(f"– {each}" for each in (*ending, *reply.files_left_out)):
+        _tell(work, "reply_partly_taken", mail, reply.answer_id, link=link, left_out=left_out)
+    else:
+        _tell(work, "reply_taken", mail, reply.answer_id, link=link)
+
+
+def _tell(work: Work, key: str, mail: Delivery, about: str, **values: str) -> None:
+    if mail.message in OURS or not mail.recipient:
+        return
+    reader = Recipient(f"mail:{mail.recipient}", mail.language, mail.recipient)
+    tell(work, key, [reader], lambda _: values, about=about, utility=mail.utility)

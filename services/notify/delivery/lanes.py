@@ -1,0 +1,222 @@
+"""Send what is due: one lane an urgency, so that codes and emergencies never wait for news.
+
+Each delivery is claimed in one transaction, sent outside any, and finished in another. For a mail
+each of the two is a single statement.
+"""
+
+from __future__ import annotations
+
+from functools import lru_cache
+
+from services.chassis import clock, faults
+from services.chassis.db.transaction import begin
+from services.chassis.logging import logger, traced
+from services.chassis.messages import Actor
+from services.chassis.seal import unseal
+from services.notify.delivery import links
+from services.notify.delivery.locked_delivery import LockedDelivery
+from services.notify.delivery.messages.catalogue import message
+from services.notify.delivery.messages.rendering import email_of, sms_of
+from services.notify.delivery.providers.smtp import PostOffice
+from services.notify.delivery.providers.telephone import Telephone, open_telephone
+from services.notify.delivery.reply_addresses import reply_address
+from services.notify.delivery.rules.outcome import (
+    Accepted,
+    AccountFault,
+    NeverSeen,
+    Outcome,
+    Refused,
+    Unknown,
+)
+from services.notify.delivery.store import callbacks, deliveries
+from services.notify.delivery.store.deliveries import Task
+from services.notify.domain.delivery import Urgency
+from services.notify.incidents.texts import first_words
+from services.notify.settings import mail_settings, seal_settings
+
+log = logger(__name__)
+ACTOR = Actor.system("notify")
+MAILS_AT_ONCE = 25
+MOST_SECONDS = 45
+"""From claiming several mails to sending the last: shorter than their lease (`LEASE`)."""
+
+
+@lru_cache(maxsize=1)
+def telephone() -> Telephone:
+    """The telephone of this process."""
+    return open_telephone(pooled=True)
+
+
+@lru_cache(maxsize=1)
+def post_office() -> PostOffice:
+    """The mail server of this process."""
+    return PostOffice(mail_settings())
+
+
+def deliver_codes() -> int:
+    """Send a one-time code or link."""
+    return _deliver_next("code")
+
+
+def deliver_emergencies() -> int:
+    """Ring or text the person on call."""
+    return _deliver_next("emergency")
+
+
+def deliver_ordinary() -> int:
+    """Send one of all other messages."""
+    return _deliver_next("ordinary") or _rest()
+
+
+def deliver_bulk() -> int:
+    """Send some of what goes to many.
+
+    Two transactions serve all of them; a process that dies in between has them sent once more.
+    """
+    return _deliver_next("bulk", at_once=MAILS_AT_ONCE) or _rest()
+
+
+def _rest() -> int:
+    """Nothing was due."""
+    post_office().close_idle()
+    return 0
+
+
+def _deliver_next(urgency: Urgency, *, at_once: int = 1) -> int:
+    """Returns how many were due."""
+    tasks = claim(urgency, at_once)
+    claimed_at, mailed, untried = clock.monotonic(), [], list(tasks)
+    while untried and clock.monotonic() <= claimed_at + MOST_SECONDS:
+        task = untried.pop(0)
+        with traced(task.trace, delivery_id=task.delivery_id, message=task.message):
+            faults.point("between-claim-and-send")
+            outcome = carry_out(task)
+            faults.point("between-answer-and-status")
+            if isinstance(outcome, Accepted) and task.channel == "email" and not task.is_probe:
+                mailed.append(task)
+            else:
+                finish(task, outcome)
+            log.info(
+                "delivery_attempted",
+                channel=task.channel,
+                attempt=task.attempt,
+                step=task.step,
+                outcome=type(outcome).__name__,
+                problem=getattr(outcome, "problem", ""),
+            )
+        if isinstance(outcome, AccountFault):
+            break
+    if mailed:
+        deliveries.note_mails_sent(mailed, clock.now())
+    if untried:
+        with begin(ACTOR) as work:
+            deliveries.release(work.session, untried)
+    return len(tasks)
+
+
+def claim(urgency: Urgency, at_once: int = 1) -> list[Task]:
+    """The next tasks of a lane. What is worthless, unwanted or used up is ended on the way."""
+    while found := deliveries.take_next(urgency, clock.now(), at_once):
+        tasks = [task for each in found if (task := _decide(each))]
+        if tasks:
+            return tasks
+    return []
+
+
+def _decide(found: Task | str) -> Task | None:
+    """What the rules say of one that is due and was not taken yet."""
+    if isinstance(found, Task):
+        return found
+    with begin(ACTOR) as work:
+        delivery = LockedDelivery.load(work, found)
+        return delivery.claim() if delivery and delivery.is_due else None
+
+
+def finish(task: Task, outcome: Outcome | NeverSeen) -> None:
+    """Write down what came of it. A callback that came in the meantime is never undone."""
+    with begin(ACTOR, trace=task.trace) as work:
+        if isinstance(outcome, Accepted):
+            callbacks.lock_name(work.session, outcome.provider_id)
+            if callbacks.is_resent(work.session, outcome.provider_id):
+                return
+        delivery = LockedDelivery.load(work, task.delivery_id)
+        if delivery is not None:
+            delivery.finish(task, outcome)
+
+
+def carry_out(task: Task) -> Outcome | NeverSeen:
+    """One step. A message that cannot be made is refused, never a crash of the lane."""
+    if task.expires_at is not None and task.expires_at <= clock.now():
+        return Refused("too late")
+    try:
+        values = _fill_in(task)
+    except (KeyError, ValueError, OSError) as problem:
+        return Refused(f"cannot be made: {type(problem).__name__}")
+    try:
+        if task.step == "end_ringing":
+            return telephone().end_ringing(task.provider_id or "")
+        return _look_up(task, values) if task.step == "look_up" else _send(task, values)
+    except KeyError:
+        return Refused("cannot be made: a text or a value is missing")
+    except Exception:
+        log.exception("sending_failed")
+        return Unknown("sending broke")
+
+
+def _fill_in(task: Task) -> dict[str, str]:
+    """The values with the secret in its place; for this moment only."""
+    values = {**links.at_utility(task.values, task.portals), "utility": task.sender}
+    placeholder = message(task.message).secret
+    if placeholder is None or task.step == "look_up":
+        return values
+    if task.sealed is None:
+        raise ValueError("the secret is gone")
+    secret = unseal(task.sealed, seal_settings().seal_private_key)
+    if "link" in values:
+        values["link"] = values["link"].replace(f"{{{placeholder}}}", secret)
+    return {**values, placeholder: secret}
+
+
+def _send(task: Task, values: dict[str, str]) -> Outcome:
+    if task.channel == "sms":
+        words = sms_of(task.message, task.language, values)
+        urgent = task.urgency == "emergency"
+        return telephone().text(
+            task.recipient,
+            words,
+            task.delivery_id,
+            urgent=urgent,
+            attempt=task.attempt,
+            valid_for=_seconds_left(task),
+        )
+    if task.channel == "call":
+        more = int(values.get("more", 0))
+        reference = task.subject or values.get("reference", "")
+        return telephone().ring(
+            task.recipient,
+            reference,
+            task.delivery_id,
+            words=first_words(values),
+            more=more,
+            attempt=task.attempt,
+        )
+    reply_to = reply_address(task.delivery_id) if task.is_answerable else ""
+    mail = email_of(task.message, task.language, values, reply_to=reply_to)
+    return post_office().send(
+        task.recipient, mail, delivery_id=task.delivery_id, sender=task.sender
+    )
+
+
+def _seconds_left(task: Task) -> int | None:
+    if task.expires_at is None:
+        return None
+    return max(1, int((task.expires_at - clock.now()).total_seconds()))
+
+
+def _look_up(task: Task, values: dict[str, str]) -> Outcome | NeverSeen:
+    if task.provider_id:
+        return telephone().status_of(task.provider_id)
+    with begin(ACTOR) as work:
+        known = callbacks.provider_ids(work.session, task.recipient)
+    words = sms_of(task.message, task.language, values)
+    return telephone().find(task.recipient, words, known)

@@ -1,0 +1,47 @@
+"""Messages with made-up facts, for those who want to see what people are sent."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping
+from functools import lru_cache
+from pathlib import Path
+from typing import Any
+
+import yaml
+
+from services.chassis.i18n import Language
+from services.notify.contract.types.deliveries import PreviewedText
+from services.notify.delivery.messages.catalogue import Message
+from services.notify.delivery.messages.rendering import email_of, sms_of
+from services.notify.delivery.rules.text_length import parts
+
+
+def texts_of(
+    kind: Message, language: Language, utility: str, price_ore: int
+) -> Iterator[PreviewedText]:
+    """One for each channel that is read; the price is that of a text."""
+    named = {*kind.values, *([kind.secret] if kind.secret else [])}
+    values = {name: _example(name, language) for name in named} | {"utility": utility}
+    if "sms" in kind.channels:
+        body = sms_of(kind.key, language, values)
+        count = parts(body)
+        cost = count * price_ore
+        yield PreviewedText(language=language, channel="sms", body=body, parts=count, cost_ore=cost)
+    if "email" in kind.channels:
+        mail = email_of(kind.key, language, values)
+        yield PreviewedText(
+            language=language, channel="email", subject=mail.subject, body=mail.text
+        )
+
+
+def _example(name: str, language: Language) -> str:
+    """The same in all languages, or one for each."""
+    example = examples()[name]
+    return str(example[language] if isinstance(example, dict) else example)
+
+
+@lru_cache(maxsize=1)
+def examples() -> Mapping[str, Any]:
+    """By the name of the value."""
+    source = Path(__file__).with_name("examples.yaml").read_text(encoding="utf-8")
+    return dict(yaml.safe_load(source))

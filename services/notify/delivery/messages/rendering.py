@@ -1,0 +1,94 @@
+"""A message in one language with its values filled in: as a text, as an e-mail."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Mapping
+from dataclasses import dataclass
+from functools import lru_cache
+from pathlib import Path
+
+from jinja2 import Environment, FileSystemLoader, StrictUndefined
+
+from services.chassis.i18n import as_language
+from services.chassis.i18n.catalogue import fill
+from services.chassis.messages import holds_link
+from services.notify.delivery.messages.catalogue import OURS, message, word
+from services.notify.delivery.rules.text_length import with_gsm_punctuation
+
+MAY_LINK = OURS | {"link", "stop_link", "lead", "reason", "note", "items"}
+"""What the portal and the utility's staff write."""
+_ADDRESS = re.compile(r"[.\u3002\uff0e\uff61](?=[^\W\d_])|:(?=//)")
+TEMPLATES = Path(__file__).with_name("templates")
+
+
+@dataclass(frozen=True)
+class Mail:
+    """An e-mail ready to send: the same words as text and as HTML."""
+
+    subject: str
+    text: str
+    html: str
+    stop: str = ""
+    """Where its reader ends what they have by mail, with one press."""
+    reply_to: str = ""
+    """An answer there comes onto the case; empty: nobody reads answers."""
+
+
+def sms_of(key: str, language: str, values: Mapping[str, str]) -> str:
+    """Return the text of an SMS. Raises KeyError when the message or a value is missing."""
+    return with_gsm_punctuation(fill(message(key).texts[as_language(language)]["sms"], values))
+
+
+def email_of(key: str, language: str, values: Mapping[str, str], *, reply_to: str = "") -> Mail:
+    """The e-mail. KeyError when the message or a value is missing.
+
+    In HTML every value is escaped by the template, whatever it holds. What somebody outside the
+    utility may have written is no link in any mail program.
+    """
+    texts = message(key).texts[as_language(language)]
+    values = {name: _shown(name, value) for name, value in values.items()}
+    subject = " ".join(fill(texts["email.subject"], values).split())
+    paragraphs = [part for part in _paragraphs(fill(texts["email.body"], values)) if part]
+    action = fill(texts["email.action"], values) if "email.action" in texts else ""
+    facts = {
+        "subject": subject,
+        "paragraphs": paragraphs,
+        "action": action,
+        "link": values["link"] if action else "",
+        "regards": word("frame.regards", language),
+        "utility": values["utility"],
+        "no_reply": word("frame.reply" if reply_to else "frame.no_reply", language),
+        "stop": values.get("stop_link", ""),
+        "stop_words": texts.get("email.stop", ""),
+        "language": language,
+    }
+    text = "\n\n".join(
+        [
+            *("\n".join(lines) for lines in paragraphs),
+            *([f"{action}:\n{values['link']}"] if action else []),
+            f"{facts['regards']}\n{values['utility']}",
+            f"-- \n{facts['no_reply']}",
+            *([f"{facts['stop_words']}: {facts['stop']}"] if facts["stop"] else []),
+        ]
+    )
+    html = _templates().get_template("email.html").render(facts)
+    return Mail(subject, text + "\n", html, stop=values.get("stop_link", ""), reply_to=reply_to)
+
+
+def _shown(name: str, value: str) -> str:
+    """A space without width parts what would be read as an address."""
+    harmless = name in MAY_LINK or not holds_link(value)
+    return value if harmless else _ADDRESS.sub("\\g<0>\u200b", value)
+
+
+def _paragraphs(body: str) -> list[list[str]]:
+    """Blank lines part paragraphs; line breaks within one are kept. Empty ones fall away."""
+    return [part.strip().splitlines() for part in body.split("\n\n")]
+
+
+@lru_cache(maxsize=1)
+def _templates() -> Environment:
+    return Environment(
+        loader=FileSystemLoader(TEMPLATES), autoescape=True, undefined=StrictUndefined
+    )

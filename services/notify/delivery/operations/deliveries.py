@@ -1,0 +1,240 @@
+"""What was sent, and what the providers say of it."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from typing import Literal
+
+from services.chassis.db.work import Work
+from services.chassis.i18n import LANGUAGES
+from services.chassis.logging import logger
+from services.chassis.messages import Nothing
+from services.chassis.norway import mask_phone
+from services.notify.contract.errors import DeliveryNotFound, MessageNotFound, NotSentAgain
+from services.notify.contract.operations.deliveries import (
+    CheckChannels,
+    ListDeliveries,
+    ListFailedDeliveries,
+    ListMessages,
+    PreviewMessage,
+    RecordDeliveryStatus,
+    ResendDelivery,
+)
+from services.notify.contract.types.deliveries import (
+    AccountFaultView,
+    Channels,
+    ChannelView,
+    Deliveries,
+    DeliveryRow,
+    MessageKeys,
+    MessagePreview,
+)
+from services.notify.delivery.enqueue import send
+from services.notify.delivery.locked_delivery import LockedDelivery
+from services.notify.delivery.messages import previews
+from services.notify.delivery.messages.catalogue import messages
+from services.notify.delivery.model.deliveries import Delivery
+from services.notify.delivery.providers.rejected_accounts import note_rejected
+from services.notify.delivery.rules.callback import CALL_ENDED, meaning
+from services.notify.delivery.rules.outcome import AccountFault, NotTaken
+from services.notify.delivery.rules.telephone_errors import classify, provider_of
+from services.notify.delivery.store import account_faults, callbacks, deliveries, failed_deliveries
+from services.notify.delivery.store.deliveries import NewDelivery
+from services.notify.directory import store as contacts
+from services.notify.domain.access import ensure_role
+from services.notify.domain.delivery import KEEP_TRYING
+from services.notify.incidents import colleagues, pager
+from services.notify.settings import text_price_ore
+
+log = logger(__name__)
+HANDLERS = ("caseworker", "approver", "zone_operator", "administrator")
+"""Who sees to it that a firm hears of its case."""
+LATELY = 200
+"""Messages that say how the channels do."""
+ARRIVED = {"sms": {"delivered"}, "email": {"sent", "delivered"}}
+"""Nobody tells us more of a mail than that its server took it."""
+
+
+def record_delivery_status(request: RecordDeliveryStatus, work: Work) -> Nothing:
+    """Forward only: repeated, late and reordered callbacks end alike; unknown words do nothing.
+
+    A callback may overtake the provider's own answer, or come instead of it: `delivery_id` then
+    says which message it is, else it waits for the answer to name it.
+    """
+    state = meaning(request.status)
+    if state is None:
+        log.info("unknown_status", status_known=False)
+        return Nothing()
+    callbacks.lock_name(work.session, request.provider_id)
+    if callbacks.is_resent(work.session, request.provider_id):
+        return Nothing()
+    delivery = LockedDelivery.load_named(work, request.provider_id, request.delivery_id)
+    if delivery is not None:
+        if state == "failed" and _resend_if_our_fault(delivery, request):
+            return Nothing()
+        delivery.advance(state, request.error)
+        if request.status == CALL_ENDED:
+            pager.call_ended(work, delivery.row)
+            colleagues.call_ended(work, delivery.row)
+    else:
+        callbacks.add_early(work.session, request.provider_id, state, request.error, work.now)
+    return Nothing()
+
+
+def _resend_if_our_fault(delivery: LockedDelivery, request: RecordDeliveryStatus) -> bool:
+    """Raise the alarm for an account fault, and return whether the message is sent again.
+
+    The channel is not paused: the provider would accept the probe, and so end the pause.
+    """
+    row, provider = delivery.row, provider_of(request.error)
+    outcome = classify(request.error, row.recipient, f"{provider} {request.error}")
+    if isinstance(outcome, AccountFault):
+        note_rejected(provider, row.channel, outcome.setting)
+    return isinstance(outcome, NotTaken) and delivery.resend(request.provider_id, outcome.problem)
+
+
+def list_deliveries(request: ListDeliveries, work: Work) -> Deliveries:
+    """The utility's, newest first; no text, no secret, no whole address. Refuses RoleMissing."""
+    ensure_role(work.actor, "administrator")
+    rows = deliveries.list_page(
+        work.session,
+        work.actor.utility,
+        request.cursor,
+        request.limit + 1,
+        failed=request.failed,
+    )
+    shown = rows[: request.limit]
+    return Deliveries(
+        items=[_view(row) for row in shown],
+        next=shown[-1].id if len(rows) > request.limit else None,
+        faults=[
+            AccountFaultView(
+                account=fault.account,
+                setting=fault.setting,
+                problem=fault.problem,
+                since=fault.since,
+                waiting=account_faults.count_waiting(
+                    work.session, work.actor.utility, fault.account
+                ),
+            )
+            for fault in account_faults.list_all(work.session)
+        ],
+    )
+
+
+def list_failed_deliveries(request: ListFailedDeliveries, work: Work) -> Deliveries:
+    """Newest first; for whoever handles cases."""
+    if not work.actor.has(*HANDLERS):
+        return Deliveries(items=[])
+    failed = failed_deliveries.list_of_case(work.session, work.actor.utility, request.case_id)
+    return Deliveries(items=[_view(row) for row in failed])
+
+
+def resend_delivery(request: ResendDelivery, work: Work) -> Nothing:
+    """The same words to the address of today; the one that failed stays as it was.
+
+    Refuses RoleMissing, DeliveryNotFound, NotSentAgain.
+    """
+    ensure_role(work.actor, *HANDLERS)
+    row = deliveries.lock(work.session, request.delivery_id)
+    if row is None or row.utility != work.actor.utility:
+        raise DeliveryNotFound
+    if not _may_be_resent(row):
+        raise NotSentAgain
+    row.resent_at = work.now
+    key = deliveries.recipient_key(row)
+    again = NewDelivery(
+        cause=f"{row.cause}:again:{row.id}",
+        to=key,
+        utility=row.utility,
+        channel=row.channel,
+        message=row.message,
+        urgency=row.urgency,
+        recipient=_address_of_today(work, key, row),
+        language=row.language,
+        values=row.values,
+        trace=work.trace,
+        person_id=row.person_id,
+        case_id=row.case_id,
+        expires_at=work.now + KEEP_TRYING,
+    )
+    send(work, [again])
+    work.record("delivery_resent", chain=f"delivery:{row.id}", facts={"message": row.message})
+    return Nothing()
+
+
+def _may_be_resent(row: Delivery) -> bool:
+    """Once; never a code, which is worthless by then."""
+    kind = messages().get(row.message)
+    return row.state == "failed" and row.resent_at is None and kind is not None and not kind.secret
+
+
+def _address_of_today(work: Work, key: str, row: Delivery) -> str:
+    kind, _, id = key.partition(":")
+    person, firms = (id if kind == "person" else None), ([id] if kind == "firm" else [])
+    known = contacts.find(work.session, person=person, firms=firms)
+    return (known[0].address(row.channel) if known else "") or row.recipient
+
+
+def list_messages(request: ListMessages, work: Work) -> MessageKeys:
+    """Those that are read: calls have words of their own."""
+    del request, work
+    return MessageKeys(
+        items=[key for key, kind in messages().items() if {*kind.channels} - {"call"}]
+    )
+
+
+def preview_message(request: PreviewMessage, work: Work) -> MessagePreview:
+    """In each language over each channel, with made-up facts. Refuses MessageNotFound."""
+    kind = messages().get(request.key)
+    if kind is None:
+        raise MessageNotFound
+    utility = contacts.find_utility(work.session, work.actor.utility)
+    sender = utility.name if utility else ""
+    texts = [
+        text
+        for language in LANGUAGES
+        for text in previews.texts_of(kind, language, sender, text_price_ore())
+    ]
+    return MessagePreview(key=kind.key, can_wait=kind.can_wait, texts=texts)
+
+
+def check_channels(request: CheckChannels, work: Work) -> Channels:
+    """What became of the latest messages. Refuses RoleMissing."""
+    del request
+    ensure_role(work.actor, "administrator")
+    rows = deliveries.list_page(work.session, work.actor.utility, "", LATELY)
+    return Channels(items=[_channel("sms", rows), _channel("email", rows)])
+
+
+def _channel(channel: Literal["sms", "email"], newest_first: Sequence[Delivery]) -> ChannelView:
+    own = [row for row in newest_first if row.channel == channel]
+    arrived = next((n for n, row in enumerate(own) if row.state in ARRIVED[channel]), None)
+    return ChannelView(
+        channel=channel,
+        arrived_at=None if arrived is None else own[arrived].sent_at,
+        problem=next((row.problem for row in own[:arrived] if row.problem), None),
+    )
+
+
+def _view(delivery: Delivery) -> DeliveryRow:
+    return DeliveryRow(
+        delivery_id=delivery.id,
+        channel=delivery.channel,
+        message=delivery.message,
+        recipient_hint=_recipient_hint(delivery),
+        state=delivery.state,
+        attempts=delivery.attempts,
+        created_at=delivery.created_at,
+        sent_at=delivery.sent_at,
+        problem=delivery.problem,
+        may_be_resent=_may_be_resent(delivery),
+    )
+
+
+def _recipient_hint(delivery: Delivery) -> str:
+    """`*** ** 815` or `o***@rorlegger.example`."""
+    if delivery.channel != "email":
+        return mask_phone(delivery.recipient)
+    local, _, domain = delivery.recipient.rpartition("@")
+    return f"{local[:1]}***@{domain}"

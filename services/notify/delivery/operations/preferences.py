@@ -1,0 +1,65 @@
+"""How oneself wants to hear of what happens; what law or safety demands is not asked about."""
+
+from __future__ import annotations
+
+from services.chassis.db.work import Work
+from services.notify.contract.operations.preferences import (
+    GetPreferences,
+    MuteCase,
+    SetPreferences,
+)
+from services.notify.contract.types.preferences import MutedCase, Preferences, Wishes
+from services.notify.delivery.messages.catalogue import Message, messages
+from services.notify.delivery.store import preferences
+from services.notify.directory import store as contacts
+
+
+def get_preferences(request: GetPreferences, work: Work) -> Preferences:
+    """As chosen, or as it is for everybody."""
+    del request
+    own = preferences.of(work.session, [work.actor.user_id]).get(work.actor.user_id)
+    wishes = (
+        Wishes(**{name: getattr(own, name) for name in Wishes.model_fields}) if own else Wishes()
+    )
+    return Preferences(
+        wishes=wishes,
+        muted=[_muted(work, case_id) for case_id in (own.muted_cases if own else [])],
+        always=sorted(key for key, kind in messages().items() if _is_told_anyway(kind)),
+    )
+
+
+def set_preferences(request: SetPreferences, work: Work) -> Preferences:
+    """From the next message on."""
+    preferences.put(work.session, work.actor.user_id, **request.model_dump())
+    return _changed(work)
+
+
+def mute_case(request: MuteCase, work: Work) -> Preferences:
+    """Of other cases nothing changes."""
+    own = preferences.of(work.session, [work.actor.user_id]).get(work.actor.user_id)
+    others = [each for each in (own.muted_cases if own else []) if each != request.case_id]
+    muted = [*others, request.case_id] if request.muted else others
+    preferences.put(work.session, work.actor.user_id, muted_cases=muted)
+    return _changed(work)
+
+
+def _changed(work: Work) -> Preferences:
+    work.record("preferences_set", chain=f"preferences:{work.actor.user_id}", facts={})
+    work.session.expire_all()
+    return get_preferences(GetPreferences(), work)
+
+
+def _is_told_anyway(kind: Message) -> bool:
+    """Of what is told of cases."""
+    return not kind.can_wait and kind.urgency == "ordinary" and "number" in kind.values
+
+
+def _muted(work: Work, case_id: str) -> MutedCase:
+    """By its number, for those whose case it is."""
+    case, actor = contacts.case_party(work.session, case_id), work.actor
+    is_own = case is not None and (
+        case.firm_id == actor.firm_id
+        if actor.audience == "contractor"
+        else case.utility == actor.utility
+    )
+    return MutedCase(case_id=case_id, number=(case.number or "") if case and is_own else "")

@@ -1,0 +1,44 @@
+"""What can wait is told as its reader wishes: without a text, gathered, or not at all."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+
+from services.chassis.db.work import Work
+from services.chassis.ids import new_id
+from services.notify.delivery.rules.daytime import next_digest
+from services.notify.delivery.store import preferences
+from services.notify.delivery.store.deliveries import NewDelivery
+
+
+def heed(work: Work, new: Sequence[NewDelivery], case_id: str) -> list[NewDelivery]:
+    """Those that are sent now; what is to be gathered is kept until it is due."""
+    people = {each.person_id for each in new if each.person_id}
+    chosen = preferences.of(work.session, people) if people else {}
+    now: list[NewDelivery] = []
+    later: list[NewDelivery] = []
+    for each in new:
+        wishes = chosen.get(each.person_id or "")
+        if wishes is None:
+            now.append(each)
+        elif case_id in wishes.muted_cases:
+            continue
+        elif wishes.gathered:
+            later += [each] if each.channel == "email" else []
+        elif each.channel == "email" or wishes.texts:
+            now.append(each)
+    preferences.gather(work.session, [_kept(work, each) for each in later])
+    return now
+
+
+def _kept(work: Work, new: NewDelivery) -> dict[str, object]:
+    return {
+        "id": new_id(),
+        "told_as": new.row()["dedup_key"],
+        "person_id": new.person_id,
+        "utility": new.utility,
+        "message": new.message,
+        "language": new.language,
+        "values": dict(new.values),
+        "due_at": next_digest(work.now),
+    }

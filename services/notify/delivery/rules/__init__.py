@@ -1,0 +1,1 @@
+"""Delivery: pure rules."""

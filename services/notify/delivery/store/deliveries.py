@@ -1,0 +1,287 @@
+"""Deliveries and the attempts to send them."""
+
+from __future__ import annotations
+
+import json
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass
+from datetime import datetime, timedelta
+from typing import Any, Literal
+
+from sqlalchemy import func, or_, select, update
+from sqlalchemy.orm import Session
+
+from services.chassis.db.planned import PLANNED
+from services.chassis.db.transaction import plain_connection
+from services.chassis.ids import new_id
+from services.notify.delivery.model.deliveries import Attempt, Delivery
+from services.notify.delivery.rules.account_faults import SHORTEST_PAUSE
+from services.notify.domain.delivery import LEASE, Channel, Urgency
+
+
+@dataclass(frozen=True)
+class NewDelivery:
+    """A message to one recipient over one channel, not yet stored."""
+
+    cause: str
+    to: str
+    """Tells the recipients of one cause apart."""
+    utility: str
+    channel: Channel
+    message: str
+    urgency: Urgency
+    recipient: str
+    language: str
+    values: Mapping[str, str]
+    trace: str
+    person_id: str | None = None
+    sealed: str | None = None
+    subject: str | None = None
+    expires_at: datetime | None = None
+    case_id: str | None = None
+    while_case: str | None = None
+    while_status: str | None = None
+
+    def row(self) -> dict[str, Any]:
+        """Its columns; a cause reaches a recipient over a channel once."""
+        columns = {name: value for name, value in vars(self).items() if name != "to"}
+        key = f"{self.cause}:{self.to}:{self.channel}"
+        expires_at = self.expires_at and self.expires_at.isoformat()
+        return {**columns, "id": new_id(), "dedup_key": key, "expires_at": expires_at}
+
+
+TaskStep = Literal["send", "look_up", "end_ringing"]
+
+
+@dataclass(frozen=True)
+class Task:
+    """A delivery one worker may act on until its lease ends, and what is to be done with it."""
+
+    step: TaskStep
+    delivery_id: str
+    attempt: int
+    """The number of the attempt."""
+    urgency: Urgency
+    channel: Channel
+    message: str
+    recipient: str
+    language: str
+    values: Mapping[str, str]
+    sealed: str | None
+    subject: str | None
+    expires_at: datetime | None
+    provider_id: str | None
+    trace: str
+    sender: str
+    """The utility's name, as it stands in the texts."""
+    portals: Sequence[str]
+    """Where its portals for firms and for staff are; empty for the installation's own."""
+    is_answerable: bool
+    """It tells somebody of a firm, not staff, of a case that was sent in."""
+    is_probe: bool = False
+    """Its channel is paused, and resumes if the provider accepts it."""
+
+
+_ADD = """
+INSERT INTO delivery (id, dedup_key, cause, utility, channel, message, urgency, person_id,
+    recipient, language, "values", sealed, subject, case_id, while_case, while_status, expires_at,
+    trace, state, attempts, execute_after, created_at, updated_at)
+SELECT id, dedup_key, cause, utility, channel, message, urgency, person_id,
+    recipient, language, "values", sealed, subject, case_id, while_case, while_status, expires_at,
+    trace, 'waiting', 0, execute_after, %(at)s, %(at)s
+FROM json_populate_recordset(NULL::delivery, %(rows)s)
+WHERE NOT EXISTS (SELECT 1 FROM delivery WHERE cause = %(unless_told)s)
+ON CONFLICT (dedup_key) DO NOTHING
+"""
+
+
+def add(
+    session: Session, new: Sequence[NewDelivery], at: datetime, *, unless_told: str = ""
+) -> int:
+    """Store each once: one with the key of an earlier one is that one. Returns how many are new.
+
+    Nothing is stored when somebody was told of the cause `unless_told` before. They are sent in
+    the order given.
+    """
+    if not new:
+        return 0
+    rows = [
+        {**each.row(), "execute_after": (at + timedelta(microseconds=place)).isoformat()}
+        for place, each in enumerate(new)
+    ]
+    given = {"rows": json.dumps(rows), "at": at, "unless_told": unless_told}
+    return session.connection().exec_driver_sql(_ADD, given, PLANNED).rowcount
+
+
+_TAKE = """
+, taken AS (
+    UPDATE delivery SET updated_at = %(now)s,
+        execute_after = (%(lease_ends)s::json ->> channel)::timestamptz,
+        state = CASE %(step)s WHEN 'send' THEN 'sending' ELSE state END,
+        attempts = attempts + CASE %(step)s WHEN 'send' THEN 1 ELSE 0 END
+    FROM due WHERE delivery.id = due.delivery_id AND due.is_ready
+    RETURNING delivery.*
+), tried AS (
+    INSERT INTO attempt (delivery_id, number, started_at)
+    SELECT id, attempts, %(now)s FROM taken WHERE %(step)s = 'send'
+)
+SELECT due.is_ready, %(step)s, delivery_id, attempts, urgency, channel, message, recipient,
+    language, "values", sealed, subject, expires_at, provider_id, trace,
+    coalesce(utility.name, 'Entreprenørportalen'),
+    ARRAY[coalesce(contractor_url, ''), coalesce(operator_url, '')],
+    EXISTS (SELECT FROM case_party, contact
+        WHERE case_party.case_id = taken.case_id AND number IS NOT NULL
+            AND contact.person_id = taken.person_id AND posts = '[]')
+FROM due LEFT JOIN taken ON taken.id = due.delivery_id
+    LEFT JOIN utility ON utility.utility = taken.utility
+ORDER BY due_at
+"""
+_IS_ONE_DUE = """
+SELECT EXISTS (SELECT FROM delivery WHERE urgency = %(urgency)s AND execute_after <= %(now)s
+    AND (urgency = 'emergency' OR channel NOT IN (SELECT account FROM account_fault)))
+"""
+_IS_HELD = """
+EXISTS (SELECT FROM account_fault WHERE account = channel AND probe_at > %(now)s
+    AND urgency <> 'emergency' AND state = 'waiting'
+    AND (expires_at IS NULL OR expires_at > %(now)s) AND strpos(utility, '-') = 0
+    AND NOT (urgency = 'code' AND delivery.problem IS NULL AND tried_at <= %(rested)s))
+"""
+"""The delivery's channel is paused, and it is neither due as a probe nor expired."""
+_NEXT = f"""
+WITH due AS (
+    SELECT id AS delivery_id, state = 'waiting' AND expires_at > %(now)s
+        AND subject IS NULL AND while_case IS NULL
+        AND NOT EXISTS (SELECT FROM account_fault WHERE account = channel)
+        AND (channel = 'email' OR urgency = 'code') AND strpos(utility, '-') = 0 AS is_ready,
+        execute_after AS due_at
+    FROM delivery
+    WHERE urgency = %(urgency)s AND execute_after <= %(now)s AND NOT {_IS_HELD}
+    ORDER BY execute_after LIMIT %(at_once)s FOR UPDATE SKIP LOCKED
+)"""  # noqa: S608 - joins two constants
+_TAKE_NEXT = _NEXT + _TAKE
+_THIS = "WITH due AS (SELECT %(id)s AS delivery_id, true AS is_ready, now() AS due_at)"
+
+
+def is_one_due(urgency: Urgency, now: datetime) -> bool:
+    """Whether a delivery of the lane was due by then; paused channels do not count."""
+    with plain_connection() as connection:
+        asked = {"urgency": urgency, "now": now}
+        return bool(connection.exec_driver_sql(_IS_ONE_DUE, asked).scalar_one())
+
+
+def take_next(urgency: Urgency, now: datetime, at_once: int) -> Sequence[Task | str]:
+    """Take the deliveries of a lane that are longest overdue; what others hold is passed over.
+
+    Most mails and codes depend on nothing but the time: they are taken at once. For any other, and
+    all of a practice (whose code has a hyphen), the id is returned: whether it is to be sent now is
+    for the rules to say.
+    """
+    asked = {"urgency": urgency, "now": now, "at_once": at_once, "rested": now - SHORTEST_PAUSE}
+    given = {**asked, "step": "send", "lease_ends": _lease_ends(now)}
+    with plain_connection() as connection:
+        rows = connection.exec_driver_sql(_TAKE_NEXT, given, PLANNED).all()
+    return [Task(*row[1:]) if row.is_ready else str(row.delivery_id) for row in rows]
+
+
+def take(session: Session, delivery_id: str, step: TaskStep, now: datetime) -> Task:
+    """Take one that is locked; when it is to be sent, that is another attempt."""
+    given = {"id": delivery_id, "now": now, "step": step, "lease_ends": _lease_ends(now)}
+    return Task(*session.connection().exec_driver_sql(_THIS + _TAKE, given).one()[1:])
+
+
+def _lease_ends(now: datetime) -> str:
+    return json.dumps({channel: (now + lease).isoformat() for channel, lease in LEASE.items()})
+
+
+_MAILS_SENT = """
+WITH sent AS (
+    SELECT * FROM unnest(%(ids)s::text[], %(attempts)s::integer[]) AS sent (id, attempt)
+), tried AS (
+    UPDATE attempt SET ended_at = %(now)s, outcome = 'accepted'
+    FROM sent WHERE delivery_id = sent.id AND number = sent.attempt
+)
+UPDATE delivery SET sealed = NULL, execute_after = NULL, updated_at = %(now)s,
+    sent_at = coalesce(sent_at, %(now)s),
+    state = CASE state WHEN 'sending' THEN 'sent' ELSE state END,
+    problem = CASE state WHEN 'sending' THEN NULL ELSE problem END
+FROM sent WHERE delivery.id = sent.id AND attempts = sent.attempt
+"""
+
+
+def note_mails_sent(tasks: Sequence[Task], now: datetime) -> None:
+    """The mail server took them. No callback follows, and nothing else depends on a mail."""
+    ids, attempts = [task.delivery_id for task in tasks], [task.attempt for task in tasks]
+    given = {"ids": ids, "attempts": attempts, "now": now}
+    with plain_connection() as connection:
+        connection.exec_driver_sql(_MAILS_SENT, given, PLANNED)
+
+
+_RELEASE = """
+WITH released AS (
+    UPDATE delivery SET state = 'waiting', attempts = attempts - 1, execute_after = created_at
+    FROM unnest(%(ids)s::text[], %(attempts)s::integer[]) AS unsent (id, attempt)
+    WHERE delivery.id = unsent.id AND attempts = unsent.attempt AND state = 'sending'
+    RETURNING unsent.*
+)
+DELETE FROM attempt USING released WHERE delivery_id = released.id AND number = released.attempt
+"""
+
+
+def release(session: Session, tasks: Sequence[Task]) -> None:
+    """Undo the claims on deliveries that were not sent, so that they use no attempt."""
+    ids, attempts = [task.delivery_id for task in tasks], [task.attempt for task in tasks]
+    session.connection().exec_driver_sql(_RELEASE, {"ids": ids, "attempts": attempts})
+
+
+def lock(session: Session, delivery_id: str) -> Delivery | None:
+    """One delivery, locked until the transaction ends."""
+    return session.scalars(
+        select(Delivery).where(Delivery.id == delivery_id).with_for_update()
+    ).one_or_none()
+
+
+def note_attempt(session: Session, delivery_id: str, number: int, **result: Any) -> None:
+    """What came of an attempt, or what the provider calls it."""
+    session.execute(
+        update(Attempt)
+        .where(Attempt.delivery_id == delivery_id, Attempt.number == number)
+        .values(result),
+        execution_options={"synchronize_session": False},
+    )
+
+
+def keys_of_told(
+    session: Session, causes: Sequence[str], *, before: datetime | None = None
+) -> set[str]:
+    """Keys of everybody told of news that begins so, save where the sending failed; `before` leaves
+    out those told later."""
+    told = select(Delivery.dedup_key, Delivery.cause).where(
+        or_(*(Delivery.cause.startswith(cause, autoescape=True) for cause in causes)),
+        Delivery.state.not_in(["failed", "expired"]),
+    )
+    rows = session.execute(told.where(Delivery.created_at < before) if before else told)
+    return {key.removeprefix(f"{cause}:").rpartition(":")[0] for key, cause in rows}
+
+
+def count_told(session: Session, cause: str) -> int:
+    """To how many that news was sent, or is on its way."""
+    told = select(func.count()).select_from(Delivery).where(Delivery.cause == cause)
+    return session.scalar(told) or 0
+
+
+def recipient_key(delivery: Delivery) -> str:
+    """`person:<id>`, `firm:<id>` or another, as it was told."""
+    told = delivery.dedup_key.removeprefix(f"{delivery.cause}:")
+    return told.removesuffix(f":{delivery.channel}")
+
+
+def list_page(
+    session: Session, utility: str, before: str, limit: int, *, failed: bool = False
+) -> Sequence[Delivery]:
+    """The utility's, newest first, older than the id `before`; all, or what still fails."""
+    query = select(Delivery).where(Delivery.utility == utility)
+    if failed:
+        query = query.where(Delivery.state == "failed", Delivery.resent_at.is_(None))
+    if before:
+        query = query.where(Delivery.id < before)
+    return session.scalars(query.order_by(Delivery.id.desc()).limit(limit)).all()

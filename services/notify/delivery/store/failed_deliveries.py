@@ -1,0 +1,32 @@
+"""Deliveries that did not arrive, until they are sent again."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from datetime import datetime
+
+from sqlalchemy import select, update
+from sqlalchemy.orm import Session
+
+from services.notify.delivery.model.deliveries import Delivery
+
+
+def list_of_case(session: Session, utility: str, case_id: str) -> Sequence[Delivery]:
+    """What did not arrive and was not sent again, newest first."""
+    failed = select(Delivery).where(
+        Delivery.case_id == case_id,
+        Delivery.state == "failed",
+        Delivery.utility == utility,
+        Delivery.resent_at.is_(None),
+    )
+    return session.scalars(failed.order_by(Delivery.id.desc())).all()
+
+
+def mark_sent_again(
+    session: Session, utility: str, message: str, person_id: str, at: datetime
+) -> None:
+    """The same message goes to that person anew, perhaps to another address."""
+    failed = Delivery.state == "failed", Delivery.resent_at.is_(None)
+    theirs = Delivery.person_id == person_id, Delivery.message == message
+    here = update(Delivery).where(Delivery.utility == utility, *theirs, *failed)
+    session.execute(here.values(resent_at=at), execution_options={"synchronize_session": False})

@@ -1,0 +1,77 @@
+"""How people want to hear of what happens, and what waits for them."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Mapping, Sequence
+from datetime import datetime
+from typing import Any
+
+from sqlalchemy import delete, select
+from sqlalchemy.dialects.postgresql import insert
+from sqlalchemy.orm import Session
+
+from services.notify.delivery.model.preferences import Gathered, Preference
+from services.notify.delivery.rules.daytime import Daytime
+
+
+def of(session: Session, people: Collection[str]) -> Mapping[str, Preference]:
+    """Those of them who have chosen, by person."""
+    found = session.scalars(select(Preference).where(Preference.person_id.in_(people)))
+    return {each.person_id: each for each in found}
+
+
+def daytime_of(session: Session, person_id: str | None) -> Daytime | None:
+    """When somebody takes texts; None when they have not said."""
+    own = session.get(Preference, person_id) if person_id else None
+    if own is None:
+        return None
+    return Daytime(own.quiet_until, own.quiet_from, working_days_only=own.quiet_days_off)
+
+
+def put(session: Session, person_id: str, **values: Any) -> None:
+    """What somebody chooses; the rest stays, or is as for all who have not chosen."""
+    first = {**_UNCHOSEN, **values, "person_id": person_id}
+    new = insert(Preference).values(first)
+    session.execute(new.on_conflict_do_update(index_elements=["person_id"], set_=values))
+
+
+_UNCHOSEN: Mapping[str, Any] = {
+    "texts": True,
+    "gathered": False,
+    "quiet_until": 7,
+    "quiet_from": 21,
+    "quiet_days_off": False,
+    "muted_cases": [],
+}
+
+
+def gather(session: Session, rows: Sequence[Mapping[str, Any]]) -> None:
+    """Keep them until they are due; one that is there already is that one."""
+    if rows:
+        session.execute(insert(Gathered).values(rows).on_conflict_do_nothing())
+
+
+def take_due(session: Session, at: datetime) -> Sequence[Gathered]:
+    """All that waits for one person at one utility and is due, oldest first; taken once."""
+    first = session.scalars(
+        select(Gathered)
+        .where(Gathered.due_at <= at)
+        .order_by(Gathered.due_at, Gathered.id)
+        .limit(1)
+        .with_for_update(skip_locked=True)
+    ).one_or_none()
+    if first is None:
+        return []
+    theirs = (
+        Gathered.person_id == first.person_id,
+        Gathered.utility == first.utility,
+        Gathered.due_at <= at,
+    )
+    taken = session.scalars(delete(Gathered).where(*theirs).returning(Gathered)).all()
+    return sorted(taken, key=lambda each: each.id)
+
+
+def forget(session: Session, person_id: str) -> None:
+    """What somebody chose and what waited for them."""
+    session.execute(delete(Preference).where(Preference.person_id == person_id))
+    session.execute(delete(Gathered).where(Gathered.person_id == person_id))

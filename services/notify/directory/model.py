@@ -1,0 +1,105 @@
+"""People, firms, utilities and cases as other services last described them."""
+
+from __future__ import annotations
+
+from datetime import datetime
+from typing import Any
+
+from sqlalchemy import BigInteger, Index, text
+from sqlalchemy.orm import Mapped, mapped_column
+
+from services.notify.directory.base import Base
+
+
+class Contact(Base):
+    """A person as identity last described them."""
+
+    __tablename__ = "contact"
+
+    person_id: Mapped[str] = mapped_column(primary_key=True)
+    revision: Mapped[int]
+    name: Mapped[str]
+    email: Mapped[str]
+    mobile: Mapped[str | None]
+    language: Mapped[str]
+    posts: Mapped[list[Any]]
+    """At utilities, each with its roles: `StaffPost` of identity."""
+    active: Mapped[bool]
+
+
+class FirmContact(Base):
+    """A firm's address as identity last described it."""
+
+    __tablename__ = "firm_contact"
+
+    firm_id: Mapped[str] = mapped_column(primary_key=True)
+    revision: Mapped[int]
+    orgnr: Mapped[str]
+    name: Mapped[str]
+    email: Mapped[str]
+    professions: Mapped[list[Any]]
+    """Empty while no event has named them."""
+    language: Mapped[str]
+    language_revision: Mapped[int]
+    """Not every event about a firm names its language."""
+
+
+class FirmStanding(Base):
+    """How a firm stands with a utility; the approved ones are told of freezes."""
+
+    __tablename__ = "firm_standing"
+
+    utility: Mapped[str] = mapped_column(primary_key=True)
+    firm_id: Mapped[str] = mapped_column(primary_key=True)
+    revision: Mapped[int]
+    status: Mapped[str]
+
+
+class Utility(Base):
+    """A utility's names; `sequence` is that of identity's event."""
+
+    __tablename__ = "utility"
+
+    utility: Mapped[str] = mapped_column(primary_key=True)
+    sequence: Mapped[int] = mapped_column(BigInteger)
+    name: Mapped[str]
+    short_name: Mapped[str]
+    duty_phone: Mapped[str]
+    contractor_url: Mapped[str]
+    operator_url: Mapped[str]
+    training: Mapped[bool]
+
+
+class CaseParty(Base):
+    """Who is on a case, for events that name only the case."""
+
+    __tablename__ = "case_party"
+    __table_args__ = (
+        Index("ix_case_party_number", "number", postgresql_where=text("number IS NOT NULL")),
+    )
+
+    case_id: Mapped[str] = mapped_column(primary_key=True)
+    utility: Mapped[str]
+    revision: Mapped[int]
+    number: Mapped[str | None]
+    type_title: Mapped[dict[str, Any]]
+    place: Mapped[str]
+    firm_id: Mapped[str]
+    contact_id: Mapped[str | None]
+    caseworker_id: Mapped[str | None]
+    status: Mapped[str] = mapped_column(default="")
+
+
+class Freeze(Base):
+    """A freeze window as cases last described it."""
+
+    __tablename__ = "freeze_window"
+
+    freeze_id: Mapped[str] = mapped_column(primary_key=True)
+    utility: Mapped[str]
+    revision: Mapped[int]
+    starts_at: Mapped[datetime]
+    ends_at: Mapped[datetime]
+    blocks: Mapped[list[Any]]
+    reason: Mapped[dict[str, Any]]
+    state: Mapped[str]

@@ -1,0 +1,209 @@
+"""People, firms, utilities and cases as other services last described them (read models)."""
+
+from __future__ import annotations
+
+import json
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass, field
+from functools import cache
+from typing import Any
+
+from sqlalchemy import ColumnElement, and_, or_, select, update
+from sqlalchemy.orm import Session
+
+from services.chassis.db.planned import PLANNED
+from services.notify.directory.base import Base
+from services.notify.directory.model import (
+    CaseParty,
+    Contact,
+    FirmContact,
+    FirmStanding,
+    Freeze,
+    Utility,
+)
+from services.notify.domain.delivery import Channel
+
+
+@dataclass(frozen=True)
+class Recipient:
+    """Somebody and how to reach them; a channel without an address is passed over."""
+
+    key: str
+    """`person:<id>` or `firm:<id>`."""
+    language: str
+    email: str = ""
+    mobile: str = ""
+    person_id: str | None = None
+    active: bool = True
+    own: Mapping[str, str] = field(default_factory=dict, hash=False)
+    """Values of a message that only this one is told."""
+
+    def address(self, channel: Channel) -> str:
+        """Where a message over that channel goes; empty when it cannot."""
+        return self.email if channel == "email" else self.mobile
+
+
+_FIND = """
+SELECT 'person:' || person_id AS key, language, email, coalesce(mobile, ''), person_id, active
+FROM contact WHERE person_id = ANY(%(people)s)
+UNION ALL
+SELECT 'firm:' || firm_id, language, email, '', NULL, true
+FROM firm_contact WHERE firm_id = ANY(%(firms)s)
+ORDER BY person_id, key
+"""
+
+
+def find(
+    session: Session,
+    *,
+    person: str | None = None,
+    people: Sequence[str] = (),
+    firms: Sequence[str] = (),
+) -> list[Recipient]:
+    """Those of them that are known: people first, then the firms."""
+    asked = {"people": [person, *people] if person else list(people), "firms": list(firms)}
+    rows = session.connection().exec_driver_sql(_FIND, asked, PLANNED)
+    return [Recipient(*row) for row in rows]
+
+
+def is_staff(utility: str, *roles: str) -> ColumnElement[bool]:
+    """Somebody with a post there, and with those roles there."""
+    return and_(Contact.active, Contact.posts.contains([{"utility": utility, "roles": roles}]))
+
+
+def staff_by_mobile(session: Session, utility: str, mobile: str) -> Contact | None:
+    """Whoever of the utility's staff has that mobile; None when nobody does."""
+    found = select(Contact).where(Contact.mobile == mobile, is_staff(utility))
+    return session.scalar(found.order_by(Contact.person_id).limit(1))
+
+
+def duty_officers(session: Session, utility: str) -> Sequence[Contact]:
+    """Everybody of the utility's duty centre who can be texted, by name."""
+    found = select(Contact).where(Contact.mobile.is_not(None), is_staff(utility, "duty_officer"))
+    return session.scalars(found.order_by(Contact.name, Contact.person_id)).all()
+
+
+def mobiles_on_duty(session: Session, utility: str) -> dict[str, str]:
+    """How each of them is rung, by person."""
+    officers = duty_officers(session, utility)
+    return {each.person_id: each.mobile for each in officers if each.mobile}
+
+
+def mobile_of(session: Session, person_id: str) -> str | None:
+    """A person's mobile, if it is known."""
+    return session.scalar(select(Contact.mobile).where(Contact.person_id == person_id))
+
+
+def people(session: Session, ids: Sequence[str]) -> dict[str, Contact]:
+    """Those of them that are known, by id."""
+    found = session.scalars(select(Contact).where(Contact.person_id.in_(ids)))
+    return {each.person_id: each for each in found}
+
+
+def find_utility(session: Session, utility: str) -> Utility | None:
+    """Its names and its duty number; None until it is heard of."""
+    return session.get(Utility, utility)
+
+
+def utilities(session: Session) -> Sequence[str]:
+    """Return the codes of all known utilities."""
+    return session.scalars(select(Utility.utility).order_by(Utility.utility)).all()
+
+
+def staff_with(session: Session, utility: str, roles: Sequence[str]) -> list[Recipient]:
+    """Everybody who has one of the roles at the utility."""
+    has_one = or_(*(is_staff(utility, role) for role in roles))
+    people = session.scalars(select(Contact).where(has_one).order_by(Contact.person_id))
+    return [
+        Recipient(
+            f"person:{each.person_id}",
+            each.language,
+            each.email,
+            each.mobile or "",
+            person_id=each.person_id,
+        )
+        for each in people
+    ]
+
+
+def approved_firms(session: Session, utility: str) -> list[Recipient]:
+    """Every firm the utility has approved."""
+    approved = select(FirmStanding.firm_id).where(
+        FirmStanding.utility == utility, FirmStanding.status == "approved"
+    )
+    return find(session, firms=session.scalars(approved).all())
+
+
+def approved_firm(session: Session, utility: str, orgnr: str) -> FirmContact | None:
+    """The firm of that number, if the utility has approved it."""
+    approved = select(FirmStanding.firm_id).where(
+        FirmStanding.utility == utility, FirmStanding.status == "approved"
+    )
+    wanted = (FirmContact.orgnr == orgnr, FirmContact.firm_id.in_(approved))
+    return session.scalar(select(FirmContact).where(*wanted).order_by(FirmContact.firm_id).limit(1))
+
+
+def case_party(session: Session, case_id: str) -> CaseParty | None:
+    """Who is on a case, if it is known."""
+    return session.get(CaseParty, case_id, populate_existing=True)
+
+
+def numbered_case(session: Session, utility: str, number: str) -> CaseParty | None:
+    """The utility's case of that number."""
+    wanted = (CaseParty.number == number, CaseParty.utility == utility)
+    return session.scalar(select(CaseParty).where(*wanted).limit(1)) if number else None
+
+
+def freeze(session: Session, freeze_id: str) -> Freeze | None:
+    """A freeze window, if it is known."""
+    return session.get(Freeze, freeze_id, populate_existing=True)
+
+
+def upsert(
+    session: Session,
+    table: type[Base],
+    facts: Mapping[str, Any],
+    at_first: Mapping[str, Any] | None = None,
+) -> bool:
+    """Store what an event says; False when the same or something newer is stored already.
+
+    `at_first` is stored with a new row only.
+    """
+    first = at_first or {}
+    stored = session.connection().exec_driver_sql(
+        _upsert(table, tuple(facts), tuple(first)),
+        {"row": json.dumps({**facts, **first})},
+        PLANNED,
+    )
+    return stored.one_or_none() is not None
+
+
+@cache
+def _upsert(table: type[Base], names: tuple[str, ...], at_first: tuple[str, ...]) -> str:
+    own = table.__tablename__
+    key = [column.name for column in table.__table__.primary_key]
+    order = "sequence" if table is Utility else "revision"
+    columns = ", ".join((*names, *at_first))
+    changes = ", ".join(f"{name} = excluded.{name}" for name in names if name not in key)
+    return (
+        f"INSERT INTO {own} ({columns}) "  # noqa: S608 - made of the model's own names
+        f"SELECT {columns} FROM json_populate_record(NULL::{own}, %(row)s) "
+        f"ON CONFLICT ({', '.join(key)}) DO UPDATE SET {changes} "
+        f"WHERE {own}.{order} < excluded.{order} RETURNING true"
+    )
+
+
+def upsert_firm(session: Session, facts: Mapping[str, Any], language: str | None) -> None:
+    """Store a firm's address, and its language when the event names one."""
+    unknown = {"language": "nb", "language_revision": 0, "professions": ()}
+    at_first = {name: value for name, value in unknown.items() if name not in facts}
+    upsert(session, FirmContact, facts, at_first=at_first)
+    if language is not None:
+        session.execute(
+            update(FirmContact)
+            .where(
+                FirmContact.firm_id == facts["firm_id"],
+                FirmContact.language_revision < facts["revision"],
+            )
+            .values(language=language, language_revision=facts["revision"])
+        )

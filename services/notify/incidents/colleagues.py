@@ -1,0 +1,102 @@
+"""Who has an incident, and what colleagues of the duty centre text each other about it."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass, replace
+from typing import Self
+
+from services.chassis.db.work import Work
+from services.chassis.ids import new_id
+from services.chassis.norway import mask_phone
+from services.notify.contract.types.emergencies import EmergencyReport
+from services.notify.delivery import links
+from services.notify.delivery.enqueue import send
+from services.notify.delivery.model.deliveries import Delivery
+from services.notify.delivery.store.deliveries import NewDelivery
+from services.notify.directory import store as contacts
+from services.notify.directory.model import Contact
+from services.notify.incidents.model.incidents import Incident
+from services.notify.incidents.texts import page_values
+
+
+@dataclass(frozen=True)
+class Officer:
+    """Somebody who has an incident, or may take it."""
+
+    name: str
+    phone: str | None
+    person_id: str | None = None
+    """Empty for a phone that none of the utility's staff is known to have."""
+
+    @classmethod
+    def who_asks(cls, work: Work) -> Self:
+        """The actor, with the mobile identity told of."""
+        person_id = work.actor.user_id
+        return cls(work.actor.name, contacts.mobile_of(work.session, person_id), person_id)
+
+    @classmethod
+    def with_phone(cls, work: Work, utility: str, phone: str) -> Self:
+        """Whoever of the staff has it; else the phone, masked."""
+        person = contacts.staff_by_mobile(work.session, utility, phone)
+        if person is None:
+            return cls(mask_phone(phone), phone)
+        return cls(person.name, phone, person.person_id)
+
+
+def ask_to_take_over(work: Work, incident: Incident, colleague: Contact, by: str) -> None:
+    """A call and a text, at any hour; a 1 to either takes it over."""
+    report = EmergencyReport.model_validate(incident.report)
+    said = page_values(report, links.incident(incident.reference))
+    named = {name: said[name] for name in ("severity", "place", "description", "link")}
+    text = _text(work, incident, "incident_handed_on", colleague.mobile or "", {**named, "by": by})
+    call = replace(text, channel="call", message="incident_page", values={**said, "by": by})
+    send(work, [call, text])
+
+
+def tell_taken_over(work: Work, incident: Incident, phone: str, by: str) -> None:
+    """Whoever had it need not do more."""
+    report = EmergencyReport.model_validate(incident.report)
+    link = links.incident(incident.reference)
+    values = {"place": page_values(report, link)["place"], "by": by, "link": link}
+    send(work, [_text(work, incident, "incident_taken_over", phone, values)])
+
+
+def call_ended(work: Work, call: Delivery) -> None:
+    """Nobody answered, or somebody hung up: a colleague may have been asked in it."""
+    if call.channel == "call" and call.subject is not None:
+        tell_not_taken_over(work, call.subject, call.recipient, call.id)
+
+
+def tell_not_taken_over(work: Work, reference: str, asked: str, call: str) -> None:
+    """The call to a colleague is over, and whoever asked still has it: told once a call."""
+    incident = work.session.get(Incident, reference)
+    if incident is None or incident.asked_phone != asked:
+        return
+    whole = work.session.get(Incident, incident.part_of) if incident.part_of else None
+    row = whole or incident
+    if row.acknowledged_phone is None:
+        return
+    report, link = EmergencyReport.model_validate(row.report), links.incident(row.reference)
+    name = Officer.with_phone(work, row.utility, asked).name
+    values = {"place": page_values(report, link)["place"], "name": name, "link": link}
+    text = _text(work, row, "incident_not_taken_over", row.acknowledged_phone, values)
+    send(work, [replace(text, cause=f"{text.message}:{call}")])
+
+
+def _text(
+    work: Work, incident: Incident, message: str, phone: str, values: dict[str, str]
+) -> NewDelivery:
+    asked = message == "incident_handed_on"
+    return NewDelivery(
+        cause=f"{message}:{incident.reference}:{new_id()}",
+        to="colleague",
+        utility=incident.utility,
+        channel="sms",
+        message=message,
+        urgency="emergency",
+        recipient=phone,
+        language="nb",
+        values=values,
+        trace=work.trace,
+        subject=incident.reference if asked else None,
+    )

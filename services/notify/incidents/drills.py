@@ -1,0 +1,124 @@
+"""The weekly test alarm: an incident that says it is a test, rings whoever is on call, and then the
+leader.
+
+It is rung apart from real ones, so that no call tells of both.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from datetime import datetime, timedelta
+from typing import Literal
+
+from services.chassis.db.work import Work
+from services.chassis.logging import logger
+from services.notify.contract.events.incidents import IncidentReported, IncidentResolved
+from services.notify.contract.references import test_reference_for
+from services.notify.contract.types.emergencies import EmergencyReport, Place, Reporter
+from services.notify.delivery.enqueue import send
+from services.notify.delivery.messages.catalogue import word
+from services.notify.delivery.store.deliveries import NewDelivery
+from services.notify.directory import store as contacts
+from services.notify.domain.delivery import Channel
+from services.notify.incidents.model.incidents import Incident
+from services.notify.incidents.pager import new_incident
+from services.notify.incidents.store import incidents
+from services.notify.on_call.rules.escalation import CRITICAL
+from services.notify.on_call.store import escalation, roster
+
+log = logger(__name__)
+Message = Literal["test_alarm", "test_alarm_untaken"]
+CHANNELS: tuple[Channel, ...] = ("call", "sms")
+HARMLESS = 4
+"""The severity a test stands in the list with."""
+ESCALATE_AFTER = timedelta(minutes=10)
+"""How long whoever is on call has to take it before the leader hears that nobody did."""
+
+
+def begin(work: Work, utility: str, due: datetime) -> bool:
+    """Ring the test of that hour, once; not while a real incident waits for somebody."""
+    reference = test_reference_for(f"{utility}:{due.isoformat()}")
+    known = contacts.find_utility(work.session, utility)
+    is_rung = work.session.get(Incident, reference) is not None
+    if known is None or is_rung or incidents.is_one_open(work.session, utility):
+        return False
+    phones = _phones(work, utility)
+    if not phones:
+        log.error("nobody_to_ring", reference=reference, step=0)
+        return False
+    report = EmergencyReport(
+        reference=reference,
+        utility=utility,
+        reported_at=work.now,
+        place=Place(text=word("test_alarm.title", "nb")),
+        description=word("test_alarm.what_to_do", "nb"),
+        severity=HARMLESS,
+        reporter=Reporter(name=known.name, phone=phones[0], role="employee"),
+    )
+    if not incidents.add(work.session, new_incident(work, report)):
+        return False
+    work.emit(IncidentReported(reference=reference, severity=HARMLESS), utility=utility)
+    incident = work.session.get_one(Incident, reference)
+    incident.escalate_at = work.now + ESCALATE_AFTER
+    _ring(work, incident, phones[0], "test_alarm")
+    return True
+
+
+def tell_leaders(work: Work, untaken: Sequence[Incident]) -> int:
+    """Nobody took these: the leader hears of it, once. Returns how many there are."""
+    for incident in untaken:
+        incident.escalate_at = None
+        if phones := _phones(work, incident.utility):
+            _ring(work, incident, phones[-1], "test_alarm_untaken")
+    return len(untaken)
+
+
+def close_taken(work: Work) -> int:
+    """There is nothing more to do about a test that somebody took; returns how many were closed."""
+    taken = incidents.taken_tests(work.session)
+    for incident in taken:
+        by = incident.acknowledged_by or ""
+        note = word("test_alarm.worked", "nb")
+        incidents.close(
+            work.session,
+            incident,
+            by=by,
+            cause="nothing_wrong",
+            note=note,
+            at=work.now,
+        )
+        resolved = IncidentResolved(reference=incident.reference, by=by, at=work.now)
+        work.emit(resolved, utility=incident.utility)
+    return len(taken)
+
+
+def _phones(work: Work, utility: str) -> list[str]:
+    """First whoever a critical incident would ring now, last the leader, or who is rung last."""
+    mobiles = contacts.mobiles_on_duty(work.session, utility)
+    on_call = roster.roster(work.session, utility, work.now).phones(work.now, mobiles)
+    rounds = escalation.rounds(work.session, [utility], work.now)
+    phones = [ring.phone for ring in rounds[utility, CRITICAL]]
+    return [*phones, on_call["leader"]] if "leader" in on_call else phones
+
+
+def _ring(work: Work, incident: Incident, phone: str, message: Message) -> None:
+    """Call and text; a phone that is not reached brings the leader's turn at once."""
+    incident.called_with, incident.called_at = incident.reference, work.now
+    incident.rung_steps = incident.texted_steps = incident.rung_steps + 1
+    new = [
+        NewDelivery(
+            cause=f"{message}:{incident.reference}",
+            to="on_call",
+            utility=incident.utility,
+            channel=channel,
+            message=message,
+            urgency="emergency",
+            recipient=phone,
+            language="nb",
+            values={},
+            trace=work.trace,
+            subject=incident.reference,
+        )
+        for channel in CHANNELS
+    ]
+    send(work, new)

@@ -1,0 +1,148 @@
+"""An incident that is being changed: its state, its log and what is told of it go together."""
+
+from __future__ import annotations
+
+from datetime import datetime
+from typing import Self
+
+from services.chassis.db.work import Work
+from services.chassis.ids import new_id
+from services.notify.contract.errors import IncidentMovedOn, IncidentNotFound
+from services.notify.contract.events.incidents import IncidentAcknowledged, IncidentChanged
+from services.notify.contract.types.incidents import IncidentPhoto, IncidentRow, LogKind
+from services.notify.delivery.messages.catalogue import word
+from services.notify.domain.access import DUTY, ensure_role
+from services.notify.incidents.colleagues import Officer, tell_taken_over
+from services.notify.incidents.model.incidents import Incident, IncidentEntry
+from services.notify.incidents.pager import fall_silent
+from services.notify.incidents.reporters import tell_reporters
+from services.notify.incidents.store import incident_log, incidents
+from services.notify.incidents.views import view
+
+
+def write_log(
+    work: Work,
+    reference: str,
+    kind: LogKind,
+    *,
+    by: str,
+    at: datetime,
+    text: str = "",
+    photo: IncidentPhoto | None = None,
+) -> None:
+    """One more entry of an incident's log."""
+    entry = IncidentEntry(id=new_id(), reference=reference, at=at, kind=kind, by_name=by, text=text)
+    entry.photo = photo.model_dump(mode="json") if photo else None
+    work.append(entry)
+
+
+def find_incident(work: Work, reference: str, *roles: str) -> Incident:
+    """One of the actor's duty centre, as it stands now; for those with the roles, else the duty's.
+
+    Raises RoleMissing, and IncidentNotFound (also for another utility's).
+    """
+    ensure_role(work.actor, *(roles or DUTY))
+    found = work.session.get(Incident, reference)
+    if found is None or found.utility != work.actor.utility:
+        raise IncidentNotFound
+    return found
+
+
+class LockedIncident:
+    """Nobody else changes it until the transaction ends."""
+
+    def __init__(self, work: Work, row: Incident) -> None:
+        self.work = work
+        self.row = row
+
+    @classmethod
+    def load(cls, work: Work, reference: str, *, whole: bool = True) -> Self:
+        """For the duty centre; `whole`: what it was joined to, where all is done.
+
+        Raises RoleMissing, and IncidentNotFound (also for another utility's).
+        """
+        found = find_incident(work, reference)
+        row = incidents.lock(work.session, found.part_of or reference if whole else reference)
+        if row is None:
+            raise IncidentNotFound
+        return cls(work, row)
+
+    @property
+    def officer(self) -> Officer | None:
+        """Whoever has it."""
+        row = self.row
+        if row.acknowledged_by is None:
+            return None
+        return Officer(row.acknowledged_by, row.acknowledged_phone, row.acknowledged_by_id)
+
+    def take(self, at: datetime | None = None, officer: Officer | None = None) -> None:
+        """The actor, or the officer, has it from now on, and nobody more is rung.
+
+        Changes nothing when somebody has it already.
+        """
+        row, work = self.row, self.work
+        if row.state != incidents.OPEN:
+            return
+        officer, at = officer or Officer.who_asks(work), at or work.now
+        row.state, row.escalate_at, row.acknowledged_at = "acknowledged", None, at
+        self._give_to(officer)
+        write_log(work, row.reference, "acknowledge", by=officer.name, at=at)
+        work.emit(IncidentAcknowledged(reference=row.reference, by=officer.name, at=at))
+        tell_reporters(work, row.utility, [row.reference])
+        fall_silent(work, [row.reference])
+
+    def take_over(self, officer: Officer) -> None:
+        """They have it instead of whoever had it, who is told. Raises IncidentMovedOn."""
+        row = self.row
+        if row.state in (incidents.OPEN, "resolved"):
+            raise IncidentMovedOn(state=row.state)
+        former = self.officer
+        if officer == former:
+            return
+        self._give_to(officer)
+        fall_silent(self.work, [row.reference])
+        self.note("take_over", former.name if former else "", by=officer.name)
+        if former and former.phone and former.phone != officer.phone:
+            tell_taken_over(self.work, row, former.phone, officer.name)
+
+    def grade(self, severity: int) -> str:
+        """How grave it is from now on; what the log says of that, nothing when it stays."""
+        before, self.row.severity = self.row.severity, severity
+        if before == severity:
+            return ""
+        grades = [word(f"severity.{each}", "nb").lower() for each in (before, severity)]
+        return word("severity_changed", "nb", before=grades[0], now=grades[1])
+
+    def _give_to(self, officer: Officer) -> None:
+        row = self.row
+        row.acknowledged_by, row.acknowledged_by_id = officer.name, officer.person_id
+        row.acknowledged_phone = officer.phone
+        row.asked_phone = None
+
+    def note(
+        self,
+        what: LogKind,
+        text: str = "",
+        *,
+        by: str | None = None,
+        photo: IncidentPhoto | None = None,
+    ) -> None:
+        """Write down what somebody has done, by default the actor, and tell it."""
+        work, row = self.work, self.row
+        name, at = work.actor.name if by is None else by, work.now
+        write_log(work, row.reference, what, by=name, at=at, text=text, photo=photo)
+        changed = IncidentChanged(
+            reference=row.reference, what=what, state=row.state, by=name, at=at
+        )
+        work.emit(changed, utility=row.utility)
+
+    def is_water_off(self) -> bool:
+        """True when the crew shut it off, and has not turned it on since."""
+        session, reference = self.work.session, self.row.reference
+        parts = incidents.parts_of(session, [reference]).get(reference, ())
+        return incident_log.is_water_off(session, [reference, *(each.reference for each in parts)])
+
+    def view(self) -> IncidentRow:
+        """As the duty centre's list has it."""
+        reference = self.row.reference
+        return view(self.row, incidents.parts_of(self.work.session, [reference]).get(reference, ()))

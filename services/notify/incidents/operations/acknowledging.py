@@ -1,0 +1,257 @@
+"""Somebody takes an incident: in the portal, by a key press or by a text; or takes it over."""
+
+from __future__ import annotations
+
+from datetime import datetime, timedelta
+
+from services.chassis.db.work import Work
+from services.notify.contract.errors import ColleagueNotFound, IncidentMovedOn, IncidentNotFound
+from services.notify.contract.events.incidents import IncidentAcknowledged
+from services.notify.contract.operations.taking import (
+    AcknowledgeByText,
+    AcknowledgeIncident,
+    AskColleague,
+    HearIncident,
+    PassOnIncident,
+    RingNext,
+    TakeOverIncident,
+)
+from services.notify.contract.references import is_test
+from services.notify.contract.types.emergencies import EmergencyReport
+from services.notify.contract.types.incidents import Alarm, IncidentRow, TextAnswer
+from services.notify.delivery.enqueue import send
+from services.notify.delivery.messages.catalogue import word
+from services.notify.delivery.store.deliveries import NewDelivery
+from services.notify.directory import store as contacts
+from services.notify.incidents.colleagues import Officer, ask_to_take_over, tell_not_taken_over
+from services.notify.incidents.locked_incident import LockedIncident, write_log
+from services.notify.incidents.model.incidents import Incident
+from services.notify.incidents.pager import fall_silent, note_answered
+from services.notify.incidents.reporters import tell_reporters
+from services.notify.incidents.store import incidents
+from services.notify.incidents.texts import headline, written_phone
+from services.notify.incidents.views import public_view, view
+
+TEXTS_ANSWERED = timedelta(days=1)
+"""How long a text about an emergency can be answered."""
+ANSWER_WAITS = timedelta(minutes=10)
+"""Later than that nobody expects one."""
+
+
+def acknowledge_incident(request: AcknowledgeIncident, work: Work) -> IncidentRow:
+    """Somebody takes it as duty officer, or by a key press all that a call told of.
+
+    Nobody more is rung. The first who takes it stands, and the answer says who that was; a
+    repetition changes nothing. Refuses IncidentNotFound (also for another utility's) and
+    RoleMissing.
+    """
+    at = min(request.at or work.now, work.now)
+    if work.actor.audience not in ("public", "system") or not request.phone:
+        officer = LockedIncident.load(work, request.reference)
+        officer.take(at)
+        return officer.view()
+    incident = work.session.get(Incident, request.reference)
+    if incident is None or work.actor.utility not in ("", incident.utility):
+        raise IncidentNotFound
+    note_answered(work, incident.reference, request.phone)
+    _take_by_phone(work, incident, request.phone, at)
+    return _told_on_the_phone(work, incident)
+
+
+def _told_on_the_phone(work: Work, incident: Incident) -> IncidentRow:
+    """Nothing of the report, but who has it: another may have been first."""
+    whole = _whole(work, incident)
+    told = public_view(incident).model_copy(update={"state": whole.state})
+    if whole.acknowledged_by is None:
+        return told
+    has_it = {"acknowledged_by": _name(whole), "acknowledged_phone": whole.acknowledged_phone}
+    return told.model_copy(update=has_it)
+
+
+def _whole(work: Work, incident: Incident) -> Incident:
+    """What it was joined to, where all is done."""
+    whole = work.session.get(Incident, incident.part_of) if incident.part_of else None
+    return whole or incident
+
+
+def _name(incident: Incident) -> str:
+    """Of whoever has it; a phone nobody is known to have has none."""
+    known = incident.acknowledged_by if incident.acknowledged_by_id else None
+    return known or word("colleague", "nb")
+
+
+def acknowledge_by_text(request: AcknowledgeByText, work: Work) -> TextAnswer:
+    """A `1` takes the worst that the phone was told of and nobody has, with all of the same call.
+
+    It also takes over what a colleague has asked that phone to. The answer says what was taken and
+    what else waits, or who was first. Any other text takes nothing, and is answered only while
+    something waits. A phone that was told of nothing for a day is not on call: it learns nothing.
+    """
+    told, waiting = _told_and_waiting(work, request.phone)
+    if not told:
+        return TextAnswer(outcome="not_on_call")
+    if not request.is_one:
+        said = (
+            word("text_answer.not_understood", "nb", what=_headline(waiting[0])) if waiting else ""
+        )
+        answer = TextAnswer(outcome="not_understood", said=said)
+    elif waiting:
+        _take_by_phone(work, waiting[0], request.phone, min(request.at, work.now))
+        _, left = _told_and_waiting(work, request.phone)
+        answer = TextAnswer(outcome="taken", said=_thanks(waiting[0], left))
+    else:
+        answer = TextAnswer(outcome="nothing_open", said=_too_late(work, told[0], request.phone))
+    if request.answer and answer.said:
+        _text_back(work, request.phone, answer.said, (waiting or told)[0].utility)
+    return answer
+
+
+def _told_and_waiting(work: Work, phone: str) -> tuple[list[Incident], list[Incident]]:
+    """What the phone was told of, latest first; and what of that it may take, worst first."""
+    told = incidents.told_to(work.session, phone, work.now - TEXTS_ANSWERED)
+    waiting = [each for each in told if each.state == incidents.OPEN or each.asked_phone == phone]
+    return told, sorted(waiting, key=lambda each: (is_test(each.reference), each.severity))
+
+
+def _headline(incident: Incident) -> str:
+    if is_test(incident.reference):
+        return word("test_alarm.title", "nb")
+    return headline(EmergencyReport.model_validate(incident.report), incident.severity)
+
+
+def _thanks(incident: Incident, left: list[Incident]) -> str:
+    """What was taken, whom to ring, and what another `1` would take."""
+    if is_test(incident.reference):
+        return word("test_alarm.worked", "nb")
+    said = [word("text_answer.taken", "nb", what=_headline(incident))]
+    if phone := view(incident).reporter_phone:
+        said.append(word("text_answer.ring_back", "nb", phone=written_phone(phone)))
+    if left:
+        said.append(word("text_answer.more", "nb", count=len(left), what=_headline(left[0])))
+    return " ".join(said)
+
+
+def _too_late(work: Work, incident: Incident, phone: str) -> str:
+    """Who has it, when that is somebody else."""
+    whole = _whole(work, incident)
+    if whole.state == "resolved" or whole.acknowledged_phone == phone:
+        return word("text_answer.nothing_open", "nb")
+    return word("text_answer.taken_by", "nb", name=_name(whole), place=view(whole).place)
+
+
+def _text_back(work: Work, phone: str, said: str, utility: str) -> None:
+    text = NewDelivery(
+        cause=f"text_answer:{work.trace}",
+        to="on_call",
+        utility=utility,
+        channel="sms",
+        message="text_answer",
+        urgency="emergency",
+        recipient=phone,
+        language="nb",
+        values={"said": said},
+        trace=work.trace,
+        expires_at=work.now + ANSWER_WAITS,
+    )
+    send(work, [text])
+
+
+def _take_by_phone(work: Work, incident: Incident, phone: str, at: datetime) -> None:
+    """Whoever has the phone takes all that the latest call told of."""
+    officer = Officer.with_phone(work, incident.utility, phone)
+    taken = incidents.acknowledge_call(
+        work.session,
+        incident.reference,
+        by=officer.name,
+        phone=phone,
+        person_id=officer.person_id,
+        at=at,
+    )
+    for reference in taken:
+        write_log(work, reference, "acknowledge", by=officer.name, at=at)
+    if taken:
+        first, *also = sorted(taken, key=lambda reference: reference != incident.reference)
+        acknowledged = IncidentAcknowledged(reference=first, by=officer.name, at=at, also=also)
+        work.emit(acknowledged, utility=incident.utility)
+        tell_reporters(work, incident.utility, taken)
+        fall_silent(work, taken)
+        work.session.refresh(incident)
+    else:
+        asked = incidents.lock(work.session, incident.reference)
+        if asked is not None and asked.asked_phone == phone:
+            asked.asked_phone = None
+            whole = incidents.lock(work.session, asked.part_of) if asked.part_of else asked
+            LockedIncident(work, whole or asked).take_over(officer)
+
+
+def take_over_incident(request: TakeOverIncident, work: Work) -> IncidentRow:
+    """The actor has it instead of a colleague, who is told; their own changes nothing.
+
+    Refuses RoleMissing, IncidentNotFound, and IncidentMovedOn when nobody has it or it is closed.
+    """
+    incident = LockedIncident.load(work, request.reference)
+    incident.take_over(Officer.who_asks(work))
+    return incident.view()
+
+
+def ask_colleague(request: AskColleague, work: Work) -> IncidentRow:
+    """Somebody has it all the time: whoever has it keeps it until the colleague takes over.
+
+    Refuses RoleMissing, IncidentNotFound, IncidentMovedOn when it is closed, ColleagueNotFound.
+    """
+    incident = LockedIncident.load(work, request.reference)
+    if incident.row.state == "resolved":
+        raise IncidentMovedOn(state="resolved")
+    colleagues = contacts.duty_officers(work.session, work.actor.utility)
+    asked = next((each for each in colleagues if each.person_id == request.person_id), None)
+    if asked is None:
+        raise ColleagueNotFound
+    incident.row.asked_phone = asked.mobile
+    fall_silent(work, [incident.row.reference])  # whoever was asked before need not answer
+    incident.note("ask_colleague", asked.name)
+    ask_to_take_over(work, incident.row, asked, work.actor.name)
+    return incident.view()
+
+
+def hear_incident(request: HearIncident, work: Work) -> Alarm:
+    """The report, and whether there is anything left to take. Refuses IncidentNotFound."""
+    incident = work.session.get(Incident, request.reference)
+    if incident is None:
+        raise IncidentNotFound
+    waits = incidents.waits_for(work.session, incident.reference, request.phone)
+    return Alarm(
+        report=EmergencyReport.model_validate(incident.report),
+        taken_by="" if waits else _name(_whole(work, incident)),
+        asked_by=_name(incident) if incident.asked_phone == request.phone else "",
+    )
+
+
+def pass_on_incident(request: PassOnIncident, work: Work) -> IncidentRow:
+    """The next is rung at once about all that the call told of, or whoever asked hears the no.
+
+    Changes nothing when somebody has it. Refuses IncidentNotFound.
+    """
+    incident = work.session.get(Incident, request.reference)
+    if incident is None:
+        raise IncidentNotFound
+    officer = Officer.with_phone(work, incident.utility, request.phone)
+    for reference in incidents.ring_on(work.session, incident.reference, work.now):
+        write_log(work, reference, "ring_next", by=officer.name, at=work.now)
+    asked = incidents.lock(work.session, incident.reference)
+    if asked is not None and asked.asked_phone == request.phone:
+        tell_not_taken_over(work, asked.reference, request.phone, work.trace)
+        asked.asked_phone = None
+    return _told_on_the_phone(work, incident)
+
+
+def ring_next(request: RingNext, work: Work) -> IncidentRow:
+    """Whoever is next in line is rung now, not when the last one's time is over.
+
+    Refuses RoleMissing, IncidentNotFound, and IncidentMovedOn when somebody has it.
+    """
+    incident = LockedIncident.load(work, request.reference)
+    if incident.row.state != incidents.OPEN:
+        raise IncidentMovedOn(state=incident.row.state)
+    incident.row.escalate_at = work.now
+    incident.note("ring_next")
+    return incident.view()

@@ -1,0 +1,140 @@
+"""Incidents are closed, one or a flood; and a closing undone."""
+
+from __future__ import annotations
+
+from collections.abc import Collection
+
+from services.chassis.db.work import Work
+from services.chassis.messages import FieldError, InvalidRequest
+from services.notify.contract.errors import IncidentNotFound
+from services.notify.contract.events.incidents import (
+    FirmHandledIncident,
+    IncidentReopened,
+    IncidentResolved,
+    SourceResolved,
+)
+from services.notify.contract.operations.closing import (
+    ReopenIncident,
+    ResolveIncident,
+    ResolveSource,
+)
+from services.notify.contract.types.incidents import ClosedIncidents, IncidentFacts, IncidentRow
+from services.notify.incidents.locked_incident import LockedIncident, find_incident, write_log
+from services.notify.incidents.model.incidents import Incident
+from services.notify.incidents.pager import fall_silent
+from services.notify.incidents.store import incidents
+from services.notify.incidents.views import view
+
+MOST_OF_PLACE = 200
+
+
+def resolve_incident(request: ResolveIncident, work: Work) -> IncidentRow:
+    """Close it and what was joined to it. The first note stands; a second one goes into the log.
+
+    Refuses RoleMissing, IncidentNotFound (also for another utility's), and InvalidRequest while the
+    water is off and nobody says whether it stays so.
+    """
+    incident = LockedIncident.load(work, request.reference)
+    row = incident.row
+    if row.state != "resolved":
+        if incident.is_water_off():
+            _settle_water(incident, request)
+        _close(work, row, request)
+        work.session.refresh(row)
+        work.emit(IncidentResolved(reference=row.reference, by=work.actor.name, at=work.now))
+        _ask_the_firm(incident)
+    elif row.note != request.note:
+        incident.note("note", request.note)
+    return incident.view()
+
+
+def _settle_water(incident: LockedIncident, request: ResolveIncident) -> None:
+    if request.water is None:
+        raise InvalidRequest(errors=[FieldError(field="water", code="water_still_off")])
+    if request.water == "on":
+        incident.row.state = "water_on"
+        incident.note("turn_on")
+
+
+def _close(
+    work: Work,
+    incident: Incident,
+    request: ResolveIncident | ResolveSource,
+    *,
+    whole_source: bool = False,
+    only: Collection[str] | None = None,
+) -> list[str]:
+    """With the same note in the log of each; which they were."""
+    closed = incidents.close(
+        work.session,
+        incident,
+        whole_source=whole_source,
+        only=only,
+        by=work.actor.name,
+        cause=request.cause,
+        note=request.note,
+        at=work.now,
+    )
+    for reference in closed:
+        write_log(work, reference, "resolve", by=work.actor.name, at=work.now, text=request.note)
+    fall_silent(work, closed)
+    return closed
+
+
+def _ask_the_firm(incident: LockedIncident) -> None:
+    """Once: what a firm did without a case, it has to send in afterwards."""
+    row, facts = incident.row, IncidentFacts.model_validate(incident.row.facts)
+    if not facts.orgnr or facts.case_number or facts.case_id or facts.asked_firm == facts.orgnr:
+        return
+    row.facts = facts.model_copy(update={"asked_firm": facts.orgnr}).model_dump()
+    shown = incident.view()
+    handled = FirmHandledIncident(
+        reference=row.reference,
+        orgnr=facts.orgnr,
+        place=shown.place[:MOST_OF_PLACE],
+        description=shown.description,
+    )
+    incident.work.emit(handled)
+
+
+def resolve_source(request: ResolveSource, work: Work) -> ClosedIncidents:
+    """Close a flood: what is chosen of the source's open ones, and what was joined to it.
+
+    Refuses RoleMissing, and IncidentNotFound (also for another utility's, and for one whose source
+    is not known).
+    """
+    incident = find_incident(work, request.reference)
+    if not incident.source:
+        raise IncidentNotFound
+    closed = _close(work, incident, request, whole_source=True, only=request.only)
+    if closed:
+        work.emit(
+            SourceResolved(
+                reference=incident.reference,
+                by=work.actor.name,
+                at=work.now,
+                source=incident.source,
+                count=len(closed),
+                closed=closed,
+            )
+        )
+    return ClosedIncidents(count=len(closed))
+
+
+def reopen_incident(request: ReopenIncident, work: Work) -> IncidentRow:
+    """Undo a closing, of one or of a flood. Who undoes it takes what nobody had taken.
+
+    Changes nothing when it is open. Refuses RoleMissing, and IncidentNotFound (also for another
+    utility's).
+    """
+    incident, by = find_incident(work, request.reference), work.actor.name
+    opened = incidents.reopen(
+        work.session, incident, by=by, person_id=work.actor.user_id, at=work.now
+    )
+    for reference in opened:
+        write_log(work, reference, "reopen", by=by, at=work.now)
+    if opened:
+        reference, count = incident.reference, len(opened)
+        work.emit(IncidentReopened(reference=reference, by=by, at=work.now, count=count))
+        work.session.refresh(incident)
+    return view(incident)

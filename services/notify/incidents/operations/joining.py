@@ -1,0 +1,80 @@
+"""Several reports of one incident."""
+
+from __future__ import annotations
+
+from services.chassis.db.work import Work
+from services.notify.contract.errors import NotToBeJoined
+from services.notify.contract.operations.joining import JoinIncidents, PartIncident
+from services.notify.contract.types.incidents import IncidentFacts, IncidentRow
+from services.notify.incidents.colleagues import Officer, tell_taken_over
+from services.notify.incidents.locked_incident import LockedIncident, find_incident
+from services.notify.incidents.rules.transitions import furthest
+from services.notify.incidents.store import incidents
+
+
+def join_incidents(request: JoinIncidents, work: Work) -> IncidentRow:
+    """All is done in the other from now on, which has the worst and the furthest of both.
+
+    Whoever has the other keeps it, else whoever had this one; who joins them takes what nobody had.
+    An officer whose incident somebody else has now is told.
+
+    Refuses RoleMissing, IncidentNotFound (also for another utility's), and NotToBeJoined for one
+    that is closed, or the same.
+    """
+    whole, other = (
+        find_incident(work, each).part_of or each for each in (request.into, request.reference)
+    )
+    # In one order: who joins the same two the other way round waits for us, and we never for them.
+    locked = {each: LockedIncident.load(work, each, whole=False) for each in sorted({whole, other})}
+    into, joined = locked[whole], locked[other]
+    is_part = into.row.part_of or joined.row.part_of  # joined by somebody else a moment ago
+    if into is joined or is_part or "resolved" in (into.row.state, joined.row.state):
+        raise NotToBeJoined
+    _bring_along(into, joined)
+    for part in incidents.lock_parts(work.session, joined.row.reference):
+        part.part_of = into.row.reference
+    joined.row.part_of = into.row.reference
+    joined.note("join", into.row.reference)
+    into.note("join", joined.row.reference)
+    return into.view()
+
+
+def _bring_along(into: LockedIncident, joined: LockedIncident) -> None:
+    whole, part = into.row, joined.row
+    officers = into.officer, joined.officer
+    keeps = officers[0] or officers[1] or Officer.who_asks(into.work)
+    for each in (into, joined):
+        each.take(officer=keeps)
+    whole.severity = min(whole.severity, part.severity)
+    whole.state = furthest(whole.state, part.state)
+    known = [IncidentFacts.model_validate(each.facts) for each in (whole, part)]
+    whole.facts = _all_facts(*known).model_dump()
+    had = officers[1]
+    if had and had.phone and had.phone != keeps.phone:
+        tell_taken_over(into.work, whole, had.phone, keeps.name)
+
+
+def _all_facts(into: IncidentFacts, joined: IncidentFacts) -> IncidentFacts:
+    """Every street and crew of both; one firm with its case and order, the other's if it has none.
+
+    What does not fit stands in the log.
+    """
+    work = into if into.orgnr or into.case_number or into.order_id else joined
+    streets = dict.fromkeys([*into.streets.splitlines(), *joined.streets.splitlines()])
+    crews = dict.fromkeys(crew for crew in (into.crew, joined.crew) if crew)
+    gathered = {"streets": "\n".join(streets)[:1000], "crew": ", ".join(crews)[:200]}
+    return work.model_copy(update=gathered)
+
+
+def part_incident(request: PartIncident, work: Work) -> IncidentRow:
+    """It goes its own way again, in the hands of whoever parts them; one that was not joined stays.
+
+    Refuses RoleMissing, IncidentNotFound.
+    """
+    incident = LockedIncident.load(work, request.reference, whole=False)
+    if former := incident.row.part_of:
+        incident.row.part_of = None
+        incident.note("part", former)
+        if incident.row.state != "resolved":
+            incident.take_over(Officer.who_asks(work))
+    return incident.view()

@@ -1,0 +1,31 @@
+"""Whether emergencies ring in time."""
+
+from __future__ import annotations
+
+from datetime import timedelta
+
+from services.chassis.db.work import Work
+from services.notify.contract.operations.watching import CheckWatch, WatchState
+from services.notify.delivery.rules.account_faults import ALERT_AFTER
+from services.notify.delivery.store import account_faults, deliveries
+from services.notify.domain.delivery import Urgency
+from services.notify.incidents.store import incidents
+
+LATE = timedelta(seconds=60)
+URGENT: tuple[Urgency, ...] = ("emergency", "code")
+
+
+def check_watch(request: CheckWatch, work: Work) -> WatchState:
+    """Name what is late; any entry stops the heartbeat.
+
+    With both mail and SMS rejected, the heartbeat is the only way left to raise an alarm.
+    """
+    del request
+    before = work.now - LATE
+    late = [f"{urgency} messages" for urgency in URGENT if deliveries.is_one_due(urgency, before)]
+    if incidents.is_one_late(work.session, before):
+        late.append("incidents")
+    faults = account_faults.list_all(work.session)
+    if {"email", "sms"} <= {each.account for each in faults if work.now - each.since > ALERT_AFTER}:
+        late.append("provider accounts")
+    return WatchState(late=late)

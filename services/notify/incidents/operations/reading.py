@@ -1,0 +1,34 @@
+"""The duty centre's list, and one incident of it."""
+
+from __future__ import annotations
+
+from services.chassis.db.work import Work
+from services.notify.contract.operations.incidents import GetIncident, ListIncidents
+from services.notify.contract.types.incidents import Incidents, IncidentView
+from services.notify.domain.access import DUTY, SCREEN, ensure_role
+from services.notify.incidents.locked_incident import find_incident
+from services.notify.incidents.store import incident_list, incidents
+from services.notify.incidents.views import view, whole_view
+
+
+def list_incidents(request: ListIncidents, work: Work) -> Incidents:
+    """The utility's, the worst first, at most 200; a screen on a wall reads the open ones.
+
+    Refuses RoleMissing.
+    """
+    ensure_role(work.actor, *DUTY, *([SCREEN] if request.open_only else []))
+    rows = incident_list.for_utility(work.session, work.actor.utility, open_only=request.open_only)
+    counts = incident_list.count_unresolved(work.session, work.actor.utility)
+    parts = incidents.parts_of(work.session, [row.reference for row in rows])
+    return Incidents(
+        items=[view(row, parts.get(row.reference, ()), counts.get(row.source, 0)) for row in rows]
+    )
+
+
+def get_incident(request: GetIncident, work: Work) -> IncidentView:
+    """With everything that happened to it.
+
+    Refuses RoleMissing, and IncidentNotFound (also for another utility's).
+    """
+    incident = find_incident(work, request.reference)
+    return whole_view(work.session, incident, reader=work.actor.user_id, at=work.now)

@@ -1,0 +1,125 @@
+"""An emergency is reported."""
+
+from __future__ import annotations
+
+from typing import Any
+
+from services.chassis.db.work import Work
+from services.chassis.messages import Nothing
+from services.notify.contract.errors import IncidentNotFound
+from services.notify.contract.events.incidents import IncidentReported, PageAccepted
+from services.notify.contract.operations.reporting import (
+    FollowReport,
+    KeepRecording,
+    ReportEmergency,
+    WriteDownReport,
+)
+from services.notify.contract.references import new_reference
+from services.notify.contract.types.emergencies import EmergencyReport, ReportProgress
+from services.notify.contract.types.incidents import IncidentRow
+from services.notify.domain.access import DUTY, ensure_role
+from services.notify.incidents.locked_incident import LockedIncident, write_log
+from services.notify.incidents.model.incidents import Incident
+from services.notify.incidents.pager import new_incident, note_first_ring, page_first
+from services.notify.incidents.store import incident_log, incidents
+from services.notify.incidents.texts import describe_place
+from services.notify.incidents.views import public_view, version
+
+
+def report_emergency(request: ReportEmergency, work: Work) -> IncidentRow:
+    """Store it once by its reference, and ring the person on call.
+
+    What a source sends beyond its first few waits to be gathered. When the lifeline has rung
+    already, or somebody has taken it, nobody is rung now; the next phone is, as always, if nobody
+    acknowledges in time.
+    """
+    incident = new_incident(work, request.report)
+    is_new = incidents.add(work.session, incident)
+    incident = incidents.lock(work.session, request.report.reference) or incident
+    if is_new:
+        reported = IncidentReported(reference=incident.reference, severity=incident.severity)
+        work.emit(reported, utility=incident.utility)
+        if request.paged_by_lifeline or request.taken:
+            note_first_ring(work, incident)
+        else:
+            page_first(work, incident)
+    _note_ring_of_lifeline(incident, request, work)
+    return public_view(incident)
+
+
+def write_down_report(request: WriteDownReport, work: Work) -> IncidentRow:
+    """What somebody said on the phone: no source, so that no flood hides it, and nobody is rung.
+
+    Whoever writes it has what nobody had taken. What stood there of the call goes into the log.
+    Refuses RoleMissing, IncidentNotFound, Overtaken.
+    """
+    ensure_role(work.actor, *DUTY)
+    said = {name: getattr(request, name) for name in type(request).model_fields if name != "seen"}
+    if said.pop("reference"):
+        incident = LockedIncident.load(work, request.reference, whole=False)
+        request.ensure_newest(version(incident.row))
+        before = EmergencyReport.model_validate(incident.row.report)
+        report = before.model_copy(update={**said, "unwritten": False})
+        incident.row.report = report.model_dump(mode="json")
+        stood = f"{describe_place(before.place, 'nb')}. {before.description}"
+        graver = incident.grade(request.severity)
+        incident.take()
+        incident.note("write_down", f"{stood}\n{graver}".strip())
+        return incident.view()
+    incident = LockedIncident(work, _add_phoned(work, said))
+    incident.take()
+    return incident.view()
+
+
+def _add_phoned(work: Work, said: dict[str, Any]) -> Incident:
+    """Under a reference that is free."""
+    while True:
+        report = EmergencyReport(
+            reference=new_reference(),
+            utility=work.actor.utility,
+            reported_at=work.now,
+            **said,
+        )
+        if incidents.add(work.session, new_incident(work, report)):
+            break
+    work.emit(IncidentReported(reference=report.reference, severity=report.severity))
+    return work.session.get_one(Incident, report.reference)
+
+
+def follow_report(request: FollowReport, work: Work) -> ReportProgress:
+    """Whether somebody has taken it, without who. Refuses IncidentNotFound."""
+    reported = work.session.get(Incident, request.reference)
+    if reported is None:
+        raise IncidentNotFound
+    whole = work.session.get(Incident, reported.part_of) if reported.part_of else None
+    handled = whole or reported
+    reporter = EmergencyReport.model_validate(reported.report).reporter
+    return ReportProgress(
+        reported_at=reported.reported_at,
+        acknowledged_at=handled.acknowledged_at,
+        resolved_at=handled.resolved_at,
+        utility=reported.utility,
+        source=reported.source,
+        photos_refused=incident_log.count_refused_photos(
+            work.session, reported.reference, reporter.name
+        ),
+    )
+
+
+def keep_recording(request: KeepRecording, work: Work) -> Nothing:
+    """Into the incident's log. Refuses IncidentNotFound."""
+    incident = work.session.get(Incident, request.reference)
+    if incident is None:
+        raise IncidentNotFound
+    write_log(work, incident.reference, "recording", by="", at=work.now, text=request.recording)
+    return Nothing()
+
+
+def _note_ring_of_lifeline(incident: Incident, request: ReportEmergency, work: Work) -> None:
+    """Remember when the lifeline's ring was accepted, and tell it that we have the report."""
+    rung_at = request.paged_by_lifeline
+    if rung_at is not None and incident.paged_at is None:
+        incident.paged_at = rung_at
+        write_log(work, incident.reference, "ring_by_lifeline", by="", at=rung_at)
+        accepted = PageAccepted(reference=incident.reference, channel="lifeline", at=rung_at)
+        work.emit(accepted, utility=incident.utility)

@@ -1,0 +1,257 @@
+"""Call and text the person on call about incidents, within what a phone is used."""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Collection, Mapping, Sequence
+from typing import Literal
+
+from services.chassis.db.work import Work
+from services.chassis.logging import logger
+from services.chassis.wake import wake
+from services.notify.contract.events.incidents import PageAccepted
+from services.notify.contract.types.emergencies import EmergencyReport
+from services.notify.delivery import links
+from services.notify.delivery.enqueue import LANES, send
+from services.notify.delivery.model.deliveries import Delivery
+from services.notify.delivery.rules.call_limits import (
+    A_MINUTE,
+    GATHERING,
+    call_order,
+    free_at,
+    has_own_text,
+    is_gathered,
+)
+from services.notify.delivery.store import phone_use
+from services.notify.delivery.store.deliveries import NewDelivery
+from services.notify.incidents.model.incidents import Incident
+from services.notify.incidents.store import incidents
+from services.notify.incidents.texts import gathered_values, page_values
+from services.notify.on_call.rules.escalation import (
+    AFTER_A_CALL,
+    ESCALATE_AFTER,
+    NOBODY_YET,
+    Ring,
+    ring_at,
+)
+from services.notify.on_call.store import escalation
+
+log = logger(__name__)
+Rounds = Mapping[tuple[str, int], Sequence[Ring]]
+"""Whom incidents ring now, by utility and severity."""
+
+
+def new_incident(work: Work, report: EmergencyReport) -> Incident:
+    """A report nobody has been told of yet; not stored."""
+    return Incident(
+        reference=report.reference,
+        utility=report.utility,
+        reported_at=report.reported_at,
+        severity=report.severity,
+        report=report.model_dump(mode="json"),
+        source=report.source,
+        source_count=report.source_count,
+        state=incidents.OPEN,
+        rung_steps=0,
+        texted_steps=0,
+        facts={},
+        created_at=work.now,
+    )
+
+
+def page_first(work: Work, incident: Incident) -> None:
+    """At once, or, when the phone may not be called now or more are to be expected, soon."""
+    if is_gathered(incident.source_count):
+        incident.escalate_at = work.now + GATHERING
+    else:
+        incident.escalate_at = work.now
+        page(work, [incident])
+
+
+def note_first_ring(work: Work, incident: Incident) -> None:
+    """Somebody was rung by others than notify; the next is rung if nobody takes it in time."""
+    round_ = escalation.rounds(work.session, [incident.utility], work.now)
+    ring = ring_at(round_[incident.utility, incident.severity], 0)
+    incident.rung_steps = incident.texted_steps = 1
+    incident.escalate_at = work.now + (ring.wait if ring else ESCALATE_AFTER[incident.severity])
+
+
+def page(work: Work, waiting: Sequence[Incident]) -> int:
+    """Text about each at once, and call about all of a utility, as far as phones may be used now.
+
+    Returns how many were told of; the others stay due for the next call.
+    """
+    utilities = {each.utility for each in waiting}
+    rounds = escalation.rounds(work.session, utilities, work.now)
+    due: defaultdict[tuple[str, str], list[Incident]] = defaultdict(list)
+    for incident in waiting:
+        round_ = rounds[incident.utility, incident.severity]
+        if ring := ring_at(round_, incident.rung_steps):
+            due[ring.phone, incident.utility].append(incident)
+        else:
+            log.error("nobody_to_ring", reference=incident.reference, step=incident.rung_steps)
+            incident.escalate_at = None if round_ else work.now + NOBODY_YET
+    return sum(_tell(work, phone, due[phone, utility], rounds) for phone, utility in sorted(due))
+
+
+def _tell(work: Work, phone: str, due: list[Incident], rounds: Rounds) -> int:
+    phone_use.lock(work.session, phone)
+    since = work.now - A_MINUTE
+    due.sort(key=lambda each: call_order(each.source_count, each.reported_at))
+    new = _own_texts(work, phone, due)
+    texted = [each for each in due if _is_only_texted(each, rounds)]
+    for incident in texted:
+        _wait(work, incident, rounds)
+    if to_call := [each for each in due if each not in texted]:
+        calls = [
+            *phone_use.calls(work.session, phone, since),
+            *phone_use.planned_calls(work.session, phone, since),
+        ]
+        if free_at(to_call[0].source_count, calls) is None:
+            new = _call(work, phone, to_call, rounds) + new  # the ring goes out first
+        else:
+            due = texted
+    send(work, new)
+    return len(due)
+
+
+def _ring(incident: Incident, rounds: Rounds) -> Ring:
+    """The one that is due: there is one, or the incident would not have come here."""
+    round_ = rounds[incident.utility, incident.severity]
+    return round_[incident.rung_steps % len(round_)]
+
+
+def _is_only_texted(incident: Incident, rounds: Rounds) -> bool:
+    """True when the plan wants no call now, and the text was its own and not gathered."""
+    return not _ring(incident, rounds).calls and incident.texted_steps > incident.rung_steps
+
+
+def _wait(work: Work, incident: Incident, rounds: Rounds) -> None:
+    """The phone has been told; when its time is over the next one is."""
+    incident.escalate_at = work.now + _ring(incident, rounds).wait
+    incident.rung_steps += 1
+
+
+def _own_texts(work: Work, phone: str, due: Sequence[Incident]) -> list[NewDelivery]:
+    """One for each that has had none at this step and is not to be gathered."""
+    sent = phone_use.texts(work.session, phone, work.now - A_MINUTE)
+    new: list[NewDelivery] = []
+    for incident in due:
+        untold = incident.texted_steps <= incident.rung_steps
+        if untold and has_own_text(incident.source_count, sent + len(new)):
+            incident.texted_steps = incident.rung_steps + 1
+            new.append(_delivery(work, phone, incident, "sms", _values(incident)))
+    return new
+
+
+def _call(work: Work, phone: str, due: Sequence[Incident], rounds: Rounds) -> list[NewDelivery]:
+    """One call that begins with the first, and one text for those without a text of their own."""
+    lead = due[0]
+    waits = {
+        severity: ring.wait
+        for (utility, severity), round_ in rounds.items()
+        if utility == lead.utility and (ring := ring_at(round_, lead.rung_steps))
+        if ring.phone == phone
+    }
+    known = [each.reference for each in due]
+    joined = incidents.join_call(work.session, lead, known, waits, work.now)
+    values, more = _values(lead), len(due) - 1 + joined
+    new = [_delivery(work, phone, lead, "call", {**values, "more": str(more)})]
+    untold = [each for each in due if each.texted_steps <= each.rung_steps]
+    count = len(untold) + joined
+    if count == 1 and untold:
+        new.append(_delivery(work, phone, untold[0], "sms", _values(untold[0])))
+    elif count:
+        named = EmergencyReport.model_validate((untold or due)[0].report)
+        gathered = gathered_values(
+            named, count if untold else count + 1, links.incident(named.reference)
+        )
+        new.append(_delivery(work, phone, lead, "sms", gathered, message="incidents_gathered"))
+    for incident in due:
+        incident.called_with, incident.called_at = lead.reference, work.now
+        _wait(work, incident, rounds)
+    return new
+
+
+def page_accepted(work: Work, row: Delivery) -> None:
+    """The provider has the call: tell it once, so that the lifeline stands down.
+
+    The text counts too while the call has to wait for the phone.
+    """
+    if row.subject is None:
+        return
+    by_call = row.channel == "call"
+    if paged := incidents.note_paged(work.session, row.subject, work.now, by_call=by_call):
+        first, *also = paged
+        news = PageAccepted(reference=first, channel=row.channel, at=work.now, also=also)
+        work.emit(news, utility=row.utility)
+
+
+def page_failed(work: Work, row: Delivery) -> None:
+    """This phone was not reached: the next one is rung at once.
+
+    A text that was not delivered counts where no call went with it.
+    """
+    if row.subject is not None:
+        text_of = row.created_at if row.channel == "sms" else None
+        incidents.hurry(work.session, row.subject, work.now, text_of=text_of)
+
+
+def call_ended(work: Work, row: Delivery) -> None:
+    """Somebody hung up, or their voicemail did: what is critical and not taken rings on soon."""
+    if row.channel == "call" and row.subject is not None:
+        incidents.hurry(work.session, row.subject, work.now + AFTER_A_CALL, only_critical=True)
+
+
+def note_answered(work: Work, reference: str, phone: str) -> None:
+    """A key was pressed in the call about it, whether or not the provider has told us more yet."""
+    for call in phone_use.ringing(work.session, [reference]):
+        if call.recipient == phone:
+            call.state, call.execute_after = "delivered", None
+
+
+def fall_silent(work: Work, references: Collection[str]) -> None:
+    """End the calls about these that nobody has answered, unless they tell of more that waits.
+
+    The lane that rang does it: the calls are due once more, and not wanted.
+    """
+    ringing = phone_use.ringing(work.session, references)
+    in_vain = [each for each in ringing if not is_wanted(work, each)]
+    for call in in_vain:
+        call.execute_after = work.now
+    if in_vain:
+        work.after_commit.append(lambda: wake(LANES["emergency"], len(in_vain)))
+
+
+def is_wanted(work: Work, row: Delivery) -> bool:
+    """Until somebody takes all that it tells of; what is about no incident always is."""
+    return row.subject is None or incidents.waits_for(work.session, row.subject, row.recipient)
+
+
+def _values(incident: Incident) -> dict[str, str]:
+    report = EmergencyReport.model_validate(incident.report)
+    return page_values(report, links.incident(report.reference))
+
+
+def _delivery(
+    work: Work,
+    phone: str,
+    incident: Incident,
+    channel: Literal["call", "sms"],
+    values: dict[str, str],
+    *,
+    message: str = "incident_page",
+) -> NewDelivery:
+    return NewDelivery(
+        cause=f"{message}:{incident.reference}:{incident.rung_steps}",
+        to="on_call",
+        utility=incident.utility,
+        channel=channel,
+        message=message,
+        urgency="emergency",
+        recipient=phone,
+        language="nb",
+        values=values,
+        trace=work.trace,
+        subject=incident.reference,
+    )

@@ -1,0 +1,45 @@
+"""Tell those who reported an emergency that somebody has taken it."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+
+from services.chassis.db.work import Work
+from services.notify.contract.types.emergencies import EmergencyReport
+from services.notify.delivery.enqueue import send
+from services.notify.delivery.store.deliveries import NewDelivery
+from services.notify.directory import store as contacts
+from services.notify.incidents.rules.reporter_texts import LATELY, MOST, may_text
+from services.notify.incidents.store import incidents
+from services.notify.incidents.texts import written_phone
+
+MESSAGE = "report_taken"
+
+
+def tell_reporters(work: Work, utility: str, taken: Sequence[str]) -> None:
+    """Text the reporters of those incidents, as far as the rules for it allow."""
+    at = contacts.find_utility(work.session, utility)
+    if at is None:
+        return
+    told = incidents.reporters_told(work.session, utility, f"{MESSAGE}:", work.now - LATELY)
+    new: list[NewDelivery] = []
+    for incident in incidents.told_in_own_words(work.session, taken, MOST):
+        report = EmergencyReport.model_validate(incident.report)
+        if may_text(report, told):
+            told.append((report.reporter.phone, report.source))
+            new.append(
+                NewDelivery(
+                    cause=f"{MESSAGE}:{report.reference}",
+                    to="reporter",
+                    utility=utility,
+                    channel="sms",
+                    message=MESSAGE,
+                    urgency="ordinary",
+                    recipient=report.reporter.phone,
+                    language=report.language,
+                    values={"reference": report.reference, "phone": written_phone(at.duty_phone)},
+                    trace=work.trace,
+                    expires_at=work.now + LATELY,
+                )
+            )
+    send(work, new)

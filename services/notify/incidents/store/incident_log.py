@@ -1,0 +1,102 @@
+"""What happened to incidents, and whom the portal rang about them."""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Collection, Mapping, Sequence
+from dataclasses import dataclass
+from datetime import datetime
+
+from sqlalchemy import func, select
+from sqlalchemy.orm import Session
+
+from services.notify.delivery.model.deliveries import Delivery
+from services.notify.directory import store as contacts
+from services.notify.directory.model import Contact
+from services.notify.incidents.model.incidents import Incident, IncidentEntry
+
+PAGES = ("incident_page", "incidents_gathered", "test_alarm", "test_alarm_untaken")
+"""Messages to whoever is on call; a colleague who is asked to take over stands in the log."""
+
+
+@dataclass(frozen=True)
+class Ring:
+    """A call to a phone, the text that went with it, or both."""
+
+    phone: str
+    at: datetime
+    answered: bool | None
+    """None while nobody knows."""
+
+
+def entries(session: Session, references: Collection[str]) -> Sequence[IncidentEntry]:
+    """The logs of some incidents, oldest first."""
+    return session.scalars(
+        select(IncidentEntry)
+        .where(IncidentEntry.reference.in_(references))
+        .order_by(IncidentEntry.at, IncidentEntry.id)
+    ).all()
+
+
+def photos(session: Session, references: Collection[str]) -> dict[str, IncidentEntry]:
+    """The entries of photos that were not removed, by the document's id."""
+    kept: dict[str, IncidentEntry] = {}
+    for entry in entries(session, references):
+        if entry.kind == "photo" and entry.photo:
+            kept[entry.photo["document_id"]] = entry
+        elif entry.kind in ("remove_photo", "photo_refused") and entry.photo:
+            kept.pop(entry.photo["document_id"], None)
+    return kept
+
+
+def count_refused_photos(session: Session, reference: str, by: str) -> int:
+    """How many of somebody's did not pass inspection."""
+    refused = select(func.count()).where(
+        IncidentEntry.reference == reference,
+        IncidentEntry.kind == "photo_refused",
+        IncidentEntry.by_name == by,
+    )
+    return session.scalar(refused) or 0
+
+
+def is_water_off(session: Session, references: Collection[str]) -> bool:
+    """True when somebody shut it off, and nobody has turned it on since."""
+    steps = (
+        select(IncidentEntry.kind)
+        .where(
+            IncidentEntry.reference.in_(references), IncidentEntry.kind.in_(["shut_off", "turn_on"])
+        )
+        .order_by(IncidentEntry.at.desc(), IncidentEntry.id.desc())
+    )
+    return session.scalar(steps.limit(1)) == "shut_off"
+
+
+def rings(session: Session, incident: Incident) -> list[Ring]:
+    """Whom the portal rang or texted about it, oldest first; not what was never sent."""
+    sent = (
+        select(Delivery.recipient, Delivery.created_at, Delivery.channel, Delivery.state)
+        .where(
+            Delivery.subject.in_({incident.reference, incident.called_with}),
+            Delivery.message.in_(PAGES),
+            Delivery.created_at >= incident.created_at,
+            Delivery.sent_at.is_not(None),
+        )
+        .order_by(Delivery.created_at, Delivery.id)
+    )
+    told: defaultdict[tuple[str, datetime], dict[str, str]] = defaultdict(dict)
+    for phone, at, channel, state in session.execute(sent):
+        told[phone, at][channel] = state
+    return [Ring(phone, at, _answered(states)) for (phone, at), states in told.items()]
+
+
+def _answered(states: Mapping[str, str]) -> bool | None:
+    """A text that arrived does not say that somebody read it."""
+    return {"delivered": True, "failed": False}.get(states.get("call", ""))
+
+
+def names_of(session: Session, utility: str, phones: Collection[str]) -> dict[str, str]:
+    """The names of the utility's staff with those mobiles."""
+    found = select(Contact.mobile, Contact.name).where(
+        Contact.mobile.in_(phones), contacts.is_staff(utility)
+    )
+    return {mobile: name for mobile, name in session.execute(found) if mobile}

@@ -1,0 +1,133 @@
+"""Work of firms that cannot wait: it rings the duty centre, or follows from an emergency."""
+
+from __future__ import annotations
+
+from datetime import timedelta
+from itertools import count
+
+from services.cases.contract.events.orders import OrderFacts, OrderPlaced, UrgentOrderRegistered
+from services.cases.contract.events.urgent_work import ApplicationOwed, DocumentationOwed
+from services.chassis.db.work import Work
+from services.chassis.i18n import Language
+from services.chassis.norway import parse_phone
+from services.notify.contract.events.incidents import IncidentReported
+from services.notify.contract.references import reference_for
+from services.notify.contract.types.emergencies import EmergencyReport, Place, Reporter
+from services.notify.contract.types.incidents import IncidentFacts
+from services.notify.delivery import links
+from services.notify.delivery.enqueue import NotHeardOfYet, known_firm, tell
+from services.notify.delivery.messages.case_words import Words
+from services.notify.delivery.messages.catalogue import in_language
+from services.notify.directory import store as contacts
+from services.notify.incidents.locked_incident import LockedIncident
+from services.notify.incidents.model.incidents import Incident
+from services.notify.incidents.pager import new_incident, page_first
+from services.notify.incidents.store import incidents
+from services.notify.on_call.store import phones
+
+COUNTED_TOGETHER = timedelta(minutes=10)
+"""A firm's orders are gathered as a source's reports are."""
+URGENT_ORDER = 2
+"""Water runs or is gone, and a firm stands there: grave, though nobody has said it is dangerous."""
+
+
+def link_to_incident(work: Work, event: UrgentOrderRegistered | ApplicationOwed) -> None:
+    """The emergency's page leads to the order, and to the case, that followed from it."""
+    row = incidents.lock(work.session, event.incident) if event.incident else None
+    if row is None or row.utility != work.actor.utility:
+        return
+    firm = {"orgnr": event.firm.orgnr, "firm": event.firm.name}
+    row.facts = {**row.facts, **firm, "case_id": event.case_id}
+    incident = LockedIncident(work, row)
+    if isinstance(event, UrgentOrderRegistered):
+        order = event.order
+        row.facts = {**row.facts, "order_id": order.order_id}
+        incident.note("order", f"{in_language(order.kind_title, 'nb')}, {order.number}", by="")
+    else:
+        incident.note("application", event.firm.name, by="")
+
+
+def tell_of_documentation(work: Work, event: DocumentationOwed) -> None:
+    """The firm may not send it in itself: what it has to keep, and for whom."""
+
+    def values(language: Language) -> Words:
+        return {
+            "place": event.place,
+            "type": in_language(event.type_title, language),
+            "senders": in_language(event.for_whom, language),
+            "parts": "\n".join(f"– {in_language(part, language)}" for part in event.parts),
+            "link": links.contractor(event.manual),
+        }
+
+    tell(work, "documentation_kept", known_firm(work, event.firm.firm_id), values)
+    row = incidents.lock(work.session, event.incident)
+    if row is not None and row.utility == work.actor.utility:
+        LockedIncident(work, row).note("documentation", event.firm.name, by="")
+
+
+def ring_for_order(work: Work, event: OrderPlaced) -> None:
+    """What cannot wait does not lie in a calendar: it rings whoever is on call, as an emergency.
+
+    Raises NotHeardOfYet, and is tried again, until there is a number to ring back.
+    """
+    order, contact = event.order, event.order.contact
+    utility = contacts.find_utility(work.session, work.actor.utility)
+    if utility is None:
+        raise NotHeardOfYet
+    mobile = contacts.mobile_of(work.session, contact.person_id) if contact else None
+    duty = phones.phones(work.session, utility.utility)
+    phone = _first_number(mobile, utility.duty_phone, *duty)
+    if phone is None:
+        raise NotHeardOfYet
+    kind = in_language(order.kind_title, "nb")
+    said = " ".join(part for part in (event.description, event.on_site) if part)
+    source = f"firm:{order.firm.firm_id}"
+    earlier = incidents.count_from(
+        work.session, utility.utility, source, work.now - COUNTED_TOGETHER
+    )
+    report = EmergencyReport(
+        reference=_free_reference(work, order),
+        utility=utility.utility,
+        reported_at=work.cause.at if work.cause else work.now,
+        place=Place(address=event.place[:200]),
+        description=f"Hastebestilling: {kind}. {said}"[:2000],
+        severity=URGENT_ORDER,
+        source=source,
+        source_count=earlier + 1,
+        reporter=Reporter(
+            name=contact.name if contact else order.firm.name,
+            phone=phone,
+            orgnr=order.firm.orgnr,
+        ),
+    )
+    incident = new_incident(work, report)
+    incident.facts = IncidentFacts(
+        orgnr=order.firm.orgnr,
+        firm=order.firm.name,
+        case_number=event.number or "",
+        case_id=event.case_id,
+        order_id=order.order_id,
+    ).model_dump()
+    if incidents.add(work.session, incident):
+        work.emit(IncidentReported(reference=incident.reference, severity=incident.severity))
+        page_first(work, incident)
+
+
+def _free_reference(work: Work, order: OrderFacts) -> str:
+    """Like that of any emergency, and the same when the order is told again."""
+    for attempt in count():
+        reference = reference_for(f"{work.actor.utility}:{order.number}:{attempt}")
+        known = work.session.get(Incident, reference)
+        if known is None or known.facts.get("order_id") == order.order_id:
+            break
+    return reference
+
+
+def _first_number(*numbers: str | None) -> str | None:
+    """The first that can be rung."""
+    for number in numbers:
+        try:
+            return parse_phone(number or "")
+        except ValueError:
+            continue
+    return None

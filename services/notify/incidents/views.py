@@ -1,0 +1,216 @@
+"""Incidents as they are shown."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from datetime import datetime
+
+from sqlalchemy.orm import Session
+
+from services.chassis.messages import version_of
+from services.notify.contract.types.emergencies import EmergencyReport
+from services.notify.contract.types.incidents import (
+    Colleague,
+    IncidentFacts,
+    IncidentNotice,
+    IncidentPhoto,
+    IncidentRow,
+    IncidentView,
+    JoinedReport,
+    LogEntry,
+)
+from services.notify.contract.types.logbook import LoggedIncident
+from services.notify.directory import store as contacts
+from services.notify.incidents.model.incidents import Incident, IncidentEntry
+from services.notify.incidents.rules.transitions import next_step, open_steps
+from services.notify.incidents.store import incident_list, incident_log, incidents
+from services.notify.incidents.texts import describe_place, reporter_name
+from services.notify.public_notices import store as public_notices
+from services.notify.public_notices.rules import follow_ups
+
+WATER = ("no", "partly", "yes")
+"""From good to bad."""
+
+
+def view(incident: Incident, parts: Sequence[Incident] = (), same_source: int = 0) -> IncidentRow:
+    """For the duty centre, with what was joined to it; `same_source` counts those of its source."""
+    report = _report(incident)
+    dangers = [hazard for each in (incident, *parts) for hazard in _report(each).hazards]
+    return IncidentRow(
+        reference=incident.reference,
+        reported_at=incident.reported_at,
+        severity=incident.severity,
+        place=_place(report),
+        description=report.description,
+        reporter_name=reporter_name(report),
+        reporter_phone=report.reporter.phone,
+        state=incident.state,
+        paged_at=incident.paged_at,
+        acknowledged_at=incident.acknowledged_at,
+        acknowledged_by=incident.acknowledged_by,
+        acknowledged_phone=incident.acknowledged_phone,
+        acknowledged_by_id=incident.acknowledged_by_id,
+        called_at=incident.called_at,
+        calls=incident.rung_steps,
+        hazards=list(dict.fromkeys(dangers)),
+        water_off=max((_report(each).water_off for each in (incident, *parts)), key=WATER.index),
+        resolved_at=incident.resolved_at,
+        resolved_by=incident.resolved_by,
+        note=incident.note,
+        cause=incident.cause,
+        joined=[_joined(part) for part in parts],
+        source=incident.source,
+        same_source=same_source,
+    )
+
+
+def _report(incident: Incident) -> EmergencyReport:
+    return EmergencyReport.model_validate(incident.report)
+
+
+def _place(report: EmergencyReport) -> str:
+    return describe_place(report.place, "nb")
+
+
+def _joined(part: Incident) -> JoinedReport:
+    report = _report(part)
+    return JoinedReport(
+        reference=part.reference,
+        reported_at=part.reported_at,
+        place=_place(report),
+        description=report.description,
+        reporter_name=reporter_name(report),
+        reporter_phone=report.reporter.phone,
+    )
+
+
+def whole_view(session: Session, incident: Incident, *, reader: str, at: datetime) -> IncidentView:
+    """One incident with its log, for somebody of the duty centre."""
+    report, asked = _report(incident), incident.asked_phone or ""
+    parts = incidents.parts_of(session, [incident.reference]).get(incident.reference, [])
+    places = [_report(each).place for each in (incident, *parts)]
+    counts = incident_list.count_unresolved(session, incident.utility)
+    colleagues = contacts.duty_officers(session, incident.utility)
+    asked_of = next((each for each in colleagues if asked and each.mobile == asked), None)
+    return IncidentView(
+        **dict(view(incident, parts, counts.get(incident.source, 0))),
+        version=version(incident),
+        report=report,
+        lat=next((each.lat for each in places if each.lat is not None), None),
+        lon=next((each.lon for each in places if each.lon is not None), None),
+        reporter_role=report.reporter.role,
+        facts=_facts(session, incident),
+        part_of=incident.part_of,
+        asked=asked_of.name if asked_of else "",
+        asked_id=asked_of.person_id if asked_of else "",
+        asked_phone=asked,
+        colleagues=[
+            Colleague(person_id=each.person_id, name=each.name, phone=each.mobile or "")
+            for each in colleagues
+            if each.person_id not in (reader, incident.acknowledged_by_id)
+        ],
+        is_water_off=incident_log.is_water_off(
+            session, [each.reference for each in (incident, *parts)]
+        ),
+        steps=open_steps(incident.state),
+        next_step=next_step(incident.state),
+        log=_log(session, (incident, *parts)),
+        notices=_notices(session, [each.reference for each in (incident, *parts)], at),
+    )
+
+
+def _notices(session: Session, references: Sequence[str], at: datetime) -> list[IncidentNotice]:
+    return [
+        IncidentNotice(
+            notice_id=notice.notice_id,
+            title=notice.title,
+            is_published=notice.published_at is not None,
+            holds=holds,
+            may_end="water_back" in follow_ups(notice.kind),
+        )
+        for notice, holds in public_notices.about_incidents(session, references, at)
+    ]
+
+
+def version(incident: Incident) -> str:
+    """Of what people write anew."""
+    written = ("report", "severity", "facts")
+    return version_of({name: getattr(incident, name) for name in written})
+
+
+def _facts(session: Session, incident: Incident) -> IncidentFacts:
+    """With the number its case has by now; a draft has none, and only its firm sees it."""
+    facts = IncidentFacts.model_validate(incident.facts)
+    case = contacts.case_party(session, facts.case_id) if facts.case_id else None
+    return facts.model_copy(update={"case_number": case.number or ""}) if case else facts
+
+
+def _photo(entry: IncidentEntry, kept: Mapping[str, IncidentEntry]) -> IncidentPhoto | None:
+    if entry.kind != "photo" or entry.photo is None or entry.photo["document_id"] not in kept:
+        return None
+    return IncidentPhoto.model_validate(entry.photo)
+
+
+def logged(session: Session, incident: Incident, parts: Sequence[Incident]) -> LoggedIncident:
+    """One incident of the logbook."""
+    return LoggedIncident(
+        reference=incident.reference,
+        place=_place(_report(incident)),
+        severity=incident.severity,
+        cause=incident.cause,
+        log=_log(session, (incident, *parts)),
+    )
+
+
+def _log(session: Session, reports: Sequence[Incident]) -> list[LogEntry]:
+    """What was reported, who was rung and what was written, of all that is one incident.
+
+    What was done to several of them in one move stands there once.
+    """
+    whole = reports[0]
+    about = {each.reference: "" if each is whole else each.reference for each in reports}
+    written = incident_log.entries(session, list(about))
+    kept = incident_log.photos(session, list(about))
+    once: dict[tuple[object, ...], LogEntry] = {}
+    for entry in sorted(written, key=lambda each: each.reference != whole.reference):
+        if entry.kind != "join" or entry.reference == whole.reference:
+            once.setdefault(
+                (entry.at, entry.kind, entry.by_name, entry.text, str(entry.photo)),
+                LogEntry(
+                    at=entry.at,
+                    kind=entry.kind,
+                    by=entry.by_name,
+                    text=entry.text,
+                    report=about[entry.reference],
+                    photo=_photo(entry, kept),
+                ),
+            )
+    entries = list(once.values())
+    rings = [ring for each in reports for ring in incident_log.rings(session, each)]
+    names = incident_log.names_of(session, whole.utility, {ring.phone for ring in rings})
+    for ring in dict.fromkeys(rings):
+        name = names.get(ring.phone, "")
+        entries.append(
+            LogEntry(at=ring.at, kind="ring", by=name, phone=ring.phone, answered=ring.answered)
+        )
+    for each in reports:
+        told = _report(each)
+        entries.append(
+            LogEntry(
+                at=each.reported_at,
+                kind="report",
+                by=reporter_name(told),
+                phone=told.reporter.phone,
+                report=about[each.reference],
+            )
+        )
+    return sorted(entries, key=lambda entry: (entry.at, entry.kind != "report"))
+
+
+def public_view(incident: Incident) -> IncidentRow:
+    """The same without what only staff may know, for a caller nobody has proven."""
+    report = ("source", "place", "description", "reporter_name", "reporter_phone")
+    hidden = dict.fromkeys(report, "")
+    by = ("acknowledged_by", "acknowledged_phone", "acknowledged_by_id", "resolved_by")
+    unsaid = dict.fromkeys((*by, "note", "cause"))
+    return view(incident).model_copy(update={**hidden, **unsaid, "hazards": []})

@@ -1,0 +1,1 @@
+"""News: RPC operations."""

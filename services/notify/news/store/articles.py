@@ -1,0 +1,72 @@
+"""News posts."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Sequence
+from datetime import datetime
+
+from sqlalchemy import ColumnElement, and_, func, or_, select
+from sqlalchemy.orm import Session
+
+from services.notify.contract.errors import NewsNotFound
+from services.notify.news.model import News
+
+
+def get(session: Session, utility: str, slug: str) -> News | None:
+    """One post."""
+    return session.get(News, (utility, slug))
+
+
+def lock(session: Session, utility: str, slug: str) -> News | None:
+    """One post, locked to be changed."""
+    return session.get(News, (utility, slug), with_for_update=True)
+
+
+def slugs(session: Session, utility: str) -> Collection[str]:
+    """The addresses that are taken."""
+    return set(session.scalars(select(News.slug).where(News.utility == utility)))
+
+
+def lock_public_since(session: Session, utility: str, slug: str) -> datetime | None:
+    """Since when anybody may read the locked post; None for a draft. Raises NewsNotFound."""
+    post = lock(session, utility, slug)
+    if post is None:
+        raise NewsNotFound
+    return post.published_at
+
+
+def lock_to_mail(session: Session, at: datetime, published_after: datetime) -> News | None:
+    """A post that has become public since then, or is on its way, and has readers left; None when
+    there is none.
+    """
+    is_new = and_(News.mailed_at.is_(None), News.published_at > published_after)
+    is_left = or_(is_new, News.mailed_upto.is_not(None))
+    return session.scalars(
+        select(News)
+        .where(is_left, is_public(at))
+        .order_by(News.published_at)
+        .limit(1)
+        .with_for_update(skip_locked=True)
+    ).one_or_none()
+
+
+def is_public(at: datetime) -> ColumnElement[bool]:
+    """The one rule for what anybody may read."""
+    return and_(News.published_at.is_not(None), News.published_at <= at)
+
+
+def list_page(
+    session: Session, utility: str, *, public_at: datetime | None, cursor: str, limit: int
+) -> Sequence[News]:
+    """Newest first (drafts by when they were written); only public ones when an instant is given.
+
+    `cursor` is the slug of the last post of the page before.
+    """
+    dated = func.coalesce(News.published_at, News.created_at)
+    query = select(News).where(News.utility == utility)
+    if public_at is not None:
+        query = query.where(is_public(public_at))
+    if cursor:
+        last = select(dated).where(News.utility == utility, News.slug == cursor).scalar_subquery()
+        query = query.where(or_(dated < last, and_(dated == last, News.slug > cursor)))
+    return session.scalars(query.order_by(dated.desc(), News.slug).limit(limit)).all()

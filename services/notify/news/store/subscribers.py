@@ -1,0 +1,111 @@
+"""Addresses that news is mailed to."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Sequence
+from datetime import datetime
+
+from sqlalchemy import ColumnElement, Text, delete, func, or_, select
+from sqlalchemy.dialects.postgresql import array, insert
+from sqlalchemy.orm import Session
+
+from services.chassis.ids import secret
+from services.notify.directory.model import FirmContact, FirmStanding
+from services.notify.news.model import News, NewsReader
+
+
+def lock_or_add(session: Session, utility: str, email: str, language: str) -> NewsReader:
+    """The address, locked."""
+    _add(session, utility, [(email.lower(), language)])
+    return session.get_one(NewsReader, (utility, email.lower()), with_for_update=True)
+
+
+def lock(session: Session, known_by: str) -> NewsReader | None:
+    """The address whose links have that secret, locked."""
+    found = select(NewsReader).where(NewsReader.secret == known_by).with_for_update()
+    return session.scalars(found).one_or_none()
+
+
+def subscribers(session: Session, utility: str) -> set[str]:
+    """Addresses of those who asked for all news, and proved that the address is theirs."""
+    confirmed = NewsReader.confirmed_at.is_not(None) & NewsReader.ended_at.is_(None)
+    return set(
+        session.scalars(select(NewsReader.email).where(NewsReader.utility == utility, confirmed))
+    )
+
+
+def add_firms(session: Session, utility: str, professions: Collection[str]) -> None:
+    """Give approved firms of any of the professions a link by which they can say no."""
+    address = func.lower(FirmContact.email)
+    firms = session.execute(
+        select(address, func.min(FirmContact.language))
+        .join(FirmStanding, FirmStanding.firm_id == FirmContact.firm_id)
+        .where(*_firms(utility), _is_any_of(professions))
+        .group_by(address)
+    ).all()
+    _add(session, utility, [(email, language) for email, language in firms])
+
+
+def next_to_mail(session: Session, post: News, limit: int) -> Sequence[NewsReader]:
+    """Who is written to next of a post: subscribers who proved their address, and firms of its
+    professions; none that has said no.
+    """
+    has_profession = (
+        select(FirmContact.firm_id)
+        .join(FirmStanding, FirmStanding.firm_id == FirmContact.firm_id)
+        .where(*_firms(post.utility), _is_any_of(post.professions))
+        .where(func.lower(FirmContact.email) == NewsReader.email)
+    )
+    theirs = select(NewsReader).where(
+        NewsReader.utility == post.utility,
+        NewsReader.email > (post.mailed_upto or ""),
+        NewsReader.ended_at.is_(None),
+        or_(NewsReader.confirmed_at.is_not(None), has_profession.exists()),
+    )
+    return session.scalars(theirs.order_by(NewsReader.email).limit(limit)).all()
+
+
+def professions_of_firms(session: Session, utility: str) -> Sequence[tuple[str, Sequence[str]]]:
+    """Address and professions of every firm that may be written to."""
+    ended = select(NewsReader.email).where(
+        NewsReader.utility == utility, NewsReader.ended_at.is_not(None)
+    )
+    found = session.execute(
+        select(func.lower(FirmContact.email), FirmContact.professions)
+        .join(FirmStanding, FirmStanding.firm_id == FirmContact.firm_id)
+        .where(*_firms(utility), func.lower(FirmContact.email).not_in(ended))
+    )
+    return [(email, professions) for email, professions in found]
+
+
+def forget_unconfirmed(session: Session, asked_before: datetime) -> int:
+    """Addresses somebody wrote down, and nobody confirmed; returns how many."""
+    unproven = NewsReader.confirmed_at.is_(None) & NewsReader.ended_at.is_(None)
+    gone = delete(NewsReader).where(unproven, NewsReader.asked_at < asked_before)
+    return len(session.scalars(gone.returning(NewsReader.email)).all())
+
+
+def _firms(utility: str) -> tuple[ColumnElement[bool], ...]:
+    """Approved there, with an address."""
+    return (
+        FirmStanding.utility == utility,
+        FirmStanding.status == "approved",
+        FirmContact.email != "",
+    )
+
+
+def _is_any_of(professions: Collection[str]) -> ColumnElement[bool]:
+    has_any: ColumnElement[bool] = FirmContact.professions.has_any(
+        array(sorted(professions), type_=Text)
+    )
+    return has_any
+
+
+def _add(session: Session, utility: str, addresses: Sequence[tuple[str, str]]) -> None:
+    """Those that are not there yet."""
+    rows = [
+        {"utility": utility, "email": email, "language": language, "secret": secret()}
+        for email, language in addresses
+    ]
+    if rows:
+        session.execute(insert(NewsReader).values(rows).on_conflict_do_nothing())

@@ -1,0 +1,26 @@
+"""Periodic tasks of news articles."""
+
+from __future__ import annotations
+
+from datetime import timedelta
+
+from services.chassis.db.work import Work
+from services.notify.news import mail
+from services.notify.news.store import articles, subscribers
+
+CONFIRMED_WITHIN = timedelta(days=7)
+
+
+def mail_news(work: Work) -> int:
+    """Write to more of the readers of a post that is public; returns to how many."""
+    post = articles.lock_to_mail(work.session, work.now, work.now - mail.STAYS_NEW)
+    if post is None:
+        return 0
+    if post.mailed_at is None:  # it was dated ahead
+        mail.begin(work, post)
+    return mail.send_some(work, post)
+
+
+def forget_unconfirmed_readers(work: Work) -> int:
+    """Drop addresses that nobody has confirmed; returns how many."""
+    return subscribers.forget_unconfirmed(work.session, work.now - CONFIRMED_WITHIN)

@@ -1,0 +1,302 @@
+"""Whom each event of a case is news to, and the message it causes."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Sequence
+from dataclasses import dataclass
+from typing import Generic, TypeVar
+
+from services.cases.contract.events import (
+    appeals,
+    decisions,
+    deficiencies,
+    dialogue,
+    drafts,
+    endings,
+    exemptions,
+    firms_on_case,
+    life,
+    waiting,
+)
+from services.cases.contract.events.case_event import CaseEvent
+from services.cases.contract.types.parties import PersonRef
+from services.chassis.db.work import Work
+from services.chassis.i18n import Language, last_day, show_date, show_datetime, show_deadline
+from services.notify.delivery import enqueue, links
+from services.notify.delivery.messages import case_words
+from services.notify.delivery.messages.case_words import Words
+from services.notify.delivery.messages.catalogue import word
+from services.notify.directory import store as contacts
+from services.notify.directory.store import Recipient
+
+E = TypeVar("E", bound=CaseEvent)
+
+
+@dataclass(frozen=True)
+class News(Generic[E]):
+    """A message that an event of a case causes."""
+
+    event: type[E]
+    message: str
+    to: Callable[[Work, E], Sequence[Recipient]]
+    values: Callable[[E, Language], Words] = lambda _event, _language: {}
+    """What it says besides what all messages about cases do."""
+    when: Callable[[E], bool] = lambda _event: True
+    while_status: Callable[[E], str] | None = None
+    """Asked again just before sending: a case that has gone on is not nagged about."""
+
+
+def contact(work: Work, event: CaseEvent) -> Sequence[Recipient]:
+    """Whoever acts for the firm, else the firm."""
+    contact = event.contact.person_id if event.contact else None
+    return enqueue.contact_or_firm(work, contact, event.firm.firm_id)
+
+
+def firm(work: Work, event: CaseEvent) -> Sequence[Recipient]:
+    """Whoever acts for the firm, and the firm's own address."""
+    contact = event.contact.person_id if event.contact else None
+    return enqueue.contact_and_firm(work, contact, event.firm.firm_id)
+
+
+def caseworker(work: Work, event: CaseEvent) -> Sequence[Recipient]:
+    """Whoever handles it; a case nobody handles stands in the queue, where it is seen."""
+    return enqueue.active_person(work, event.caseworker.person_id if event.caseworker else None)
+
+
+def _name(person: PersonRef | None) -> str:
+    return person.name if person else ""
+
+
+def _approvers(work: Work, event: decisions.DecisionProposed) -> Sequence[Recipient]:
+    """All who may decide on it, which its author may not, and are there, if anybody is; a utility
+    without any sees it listed.
+    """
+    if event.proposed_by is None:
+        return []
+    found = contacts.staff_with(work.session, work.actor.utility, ["approver"])
+    others = [each for each in found if each.person_id != event.proposed_by.person_id]
+    return [each for each in others if each.person_id not in event.away] or others
+
+
+def _author(work: Work, event: decisions.ProposalDeclined) -> Sequence[Recipient]:
+    """Who proposed it; who handles the case when that is nobody here any more."""
+    if event.declined_by is None:
+        return []
+    author = event.proposed_by.person_id if event.proposed_by else None
+    return enqueue.active_person(work, author) or caseworker(work, event)
+
+
+def _former_caseworker(work: Work, event: life.CaseAssigned) -> Sequence[Recipient]:
+    return enqueue.active_person(work, event.former.person_id if event.former else None)
+
+
+def _is_taken(event: life.CaseAssigned) -> bool:
+    """From a colleague, who does not know it yet."""
+    knows = {each.person_id for each in (event.assigned_by, event.caseworker) if each}
+    alone = event.assigned_by and not event.with_others
+    return bool(alone and event.former and event.former.person_id not in knows)
+
+
+def _is_given(event: life.CaseAssigned) -> bool:
+    """To a colleague, who does not know it yet."""
+    knows = {each.person_id for each in (event.assigned_by, event.former) if each}
+    alone = event.assigned_by and not event.with_others
+    return bool(alone and event.caseworker and event.caseworker.person_id not in knows)
+
+
+def _firm_post(work: Work, firm_id: str) -> Sequence[Recipient]:
+    """A firm itself: nobody of it acts on the case, or not yet."""
+    return enqueue.known_firm(work, firm_id)
+
+
+def _former_firm(work: Work, event: firms_on_case.FirmChangedOnCase) -> Sequence[Recipient]:
+    """The firm the case was taken from, and whoever acted for it."""
+    contact = event.former_contact.person_id if event.former_contact else None
+    return enqueue.contact_and_firm(work, contact, event.former.firm_id)
+
+
+STAFF = (caseworker, _former_caseworker, _approvers, _author)
+"""Those who read it in the operator portal."""
+_UNANSWERED = "information_requested"
+NEWS = (
+    News(life.CaseReceived, "case_received", contact, case_words.received_and_expected),
+    News(
+        life.CaseAssigned,
+        "caseworker_replaced",
+        _former_caseworker,
+        case_words.new_caseworker,
+        when=_is_taken,
+    ),
+    News(
+        life.CaseAssigned,
+        "caseworker_chosen",
+        caseworker,
+        lambda event, _language: {"by": event.assigned_by.name if event.assigned_by else ""},
+        when=_is_given,
+    ),
+    News(  # a draft has no number and was never the utility's: nobody is told
+        life.CaseWithdrawn, "case_withdrawn", contact, when=lambda event: event.number is not None
+    ),
+    News(
+        life.CaseWithdrawn,
+        "case_withdrawn",
+        caseworker,
+        when=lambda event: event.number is not None,
+    ),
+    News(
+        deficiencies.InformationRequested,
+        "information_requested",
+        firm,
+        case_words.deficiency_letter,
+    ),
+    News(deficiencies.ItemsWaived, "items_waived", firm, case_words.waived),
+    News(
+        deficiencies.AnswerDateSet,
+        "answer_date_set",
+        firm,
+        lambda event, language: {"reason": event.reason, **case_words.due(event, language)},
+    ),
+    News(deficiencies.SupplementSent, "supplement_sent", caseworker, case_words.supplement),
+    News(life.CaseFollowed, "supplement_sent", caseworker, case_words.following),
+    News(deficiencies.SupplementAccepted, "supplement_accepted", contact),
+    News(
+        waiting.LetterReminded,
+        "letter_reminder",
+        firm,
+        case_words.due,
+        when=lambda event: event.when == "before",
+        while_status=lambda _: _UNANSWERED,
+    ),
+    News(
+        waiting.LetterReminded,
+        "letter_overdue",
+        firm,
+        lambda event, language: {
+            "closes": show_deadline(event.closes_after or event.due_at, language),
+            **case_words.due(event, language),
+        },
+        when=lambda event: event.when == "overdue",
+        while_status=lambda _: _UNANSWERED,
+    ),
+    News(
+        exemptions.FreezeComesUp,
+        "freeze_comes_up",
+        firm,
+        lambda event, language: {
+            "starts": show_datetime(event.starts_at, language),
+            "ends": show_datetime(event.ends_at, language),
+            **case_words.due(event, language),
+        },
+        while_status=lambda _: _UNANSWERED,
+    ),
+    News(
+        decisions.DecisionProposed,
+        "decision_proposed",
+        _approvers,
+        lambda event, language: {
+            "by": _name(event.proposed_by),
+            "outcome": word(f"outcome.{event.outcome}", language),
+        },
+        while_status=lambda event: event.status,
+    ),
+    News(
+        decisions.ProposalDeclined,
+        "proposal_declined",
+        _author,
+        lambda event, _language: {"by": _name(event.declined_by), "reason": event.reason},
+    ),
+    News(decisions.DecisionRecorded, "decision_recorded", firm, case_words.decision),
+    News(decisions.DecisionCorrected, "decision_corrected", firm, case_words.correction),
+    News(decisions.StatementGiven, "statement_given", firm),
+    News(appeals.CaseAppealed, "case_appealed", firm, case_words.appeal),
+    News(appeals.CaseAppealed, "case_appealed", caseworker, case_words.appeal),
+    News(
+        appeals.AppealHandled,
+        "appeal_handled",
+        firm,
+        lambda event, language: {
+            "step": word(f"appeal_step.{event.step}", language),
+            "reason": event.reason,
+        },
+    ),
+    News(waiting.InterimAnswerGiven, "interim_answer", firm, case_words.interim_answer),
+    News(
+        waiting.CaseExtended,
+        "case_extended",
+        firm,
+        lambda event, language: {
+            "expected": show_date(last_day(event.expected_by), language),
+            "reason": event.reason,
+        },
+    ),
+    News(
+        waiting.LapseWarned,
+        "lapse_warning",
+        firm,
+        lambda event, language: {"day": show_deadline(event.lapses_at, language)},
+        while_status=lambda event: event.status,
+    ),
+    News(waiting.CaseLapsed, "case_lapsed", firm),
+    News(
+        drafts.DraftExpiring,
+        "draft_expiring",
+        firm,
+        lambda event, language: {"day": show_date(event.expires_at, language)},
+        while_status=lambda _: "draft",
+    ),
+    News(endings.CaseClosed, "case_closed", firm, case_words.reason),
+    News(endings.CaseClosedUnanswered, "case_closed_unanswered", firm, case_words.reason),
+    News(endings.CaseReopened, "case_reopened", firm, case_words.reopened),
+    News(
+        dialogue.MessagesWaiting,
+        "messages_for_firm",
+        contact,
+        when=lambda event: event.to == "firm",
+    ),
+    News(
+        dialogue.MessagesWaiting,
+        "messages_for_caseworker",
+        caseworker,
+        when=lambda event: event.to != "firm",
+    ),
+    News(
+        firms_on_case.PartyInvited,
+        "party_invited",
+        lambda work, event: _firm_post(work, event.party.firm_id),
+        lambda _event, _language: {"link": links.contractor("/saker/invitasjoner")},
+    ),
+    News(firms_on_case.PartyAnswered, "party_answered", contact, case_words.party_answer),
+    News(
+        firms_on_case.PartyEnded,
+        "party_ended",
+        lambda work, event: _firm_post(work, event.party.firm_id),
+    ),
+    News(
+        firms_on_case.FirmChangedOnCase,
+        "case_given_away",
+        _former_firm,
+        case_words.reason,
+    ),
+    News(
+        firms_on_case.FirmChangedOnCase,
+        "case_taken_over",
+        lambda work, event: _firm_post(work, event.firm.firm_id),
+        lambda event, _language: {"former": event.former.name, "reason": event.reason},
+    ),
+    News(
+        firms_on_case.NewApplicationNeeded,
+        "new_application_to_begin",
+        lambda work, event: _firm_post(work, event.taken_by.firm_id),
+        lambda event, _language: {
+            "former": event.firm.name,
+            "reason": event.reason,
+            "link": links.contractor(f"/saker/{event.new_case_id}"),
+        },
+    ),
+    News(
+        firms_on_case.NewApplicationNeeded,
+        "new_application_elsewhere",
+        lambda work, event: _firm_post(work, event.firm.firm_id),
+        lambda event, _language: {"firm": event.taken_by.name, "reason": event.reason},
+    ),
+)

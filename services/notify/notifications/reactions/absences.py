@@ -1,0 +1,23 @@
+"""Approvers who are away: their stand-ins are told."""
+
+from __future__ import annotations
+
+from services.cases.contract.events.absences import StandInBegan
+from services.chassis.db.work import Work
+from services.chassis.i18n import last_day, show_date
+from services.notify.delivery import enqueue, links
+
+
+def on_stand_in_began(event: StandInBegan, work: Work) -> None:
+    """For whom, until when, and how many proposals wait."""
+    enqueue.tell(
+        work,
+        "stand_in_began",
+        enqueue.active_person(work, event.stand_in.person_id),
+        lambda language: {
+            "absent": event.name,
+            "day": show_date(last_day(event.ends_at), language),
+            "count": str(event.waiting),
+            "link": links.operator("/?vis=godkjenning"),
+        },
+    )

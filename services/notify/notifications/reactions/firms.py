@@ -1,0 +1,150 @@
+"""Firms, as identity tells of them: address and standing are stored, and the firm is told."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from typing import Any
+
+from services.chassis.db.work import Work
+from services.chassis.norway import format_orgnr
+from services.identity.contract.events.firms import (
+    FirmApproved,
+    FirmChanged,
+    FirmMerged,
+    FirmNameDecided,
+    FirmProfessionsDecided,
+    FirmRegistered,
+    FirmRejected,
+    FirmSuspended,
+    SuspensionLifted,
+)
+from services.notify.delivery import links
+from services.notify.delivery.enqueue import active_person, tell
+from services.notify.directory import store as contacts
+from services.notify.directory.model import FirmStanding
+from services.notify.directory.store import Recipient
+from services.notify.seminars.store import seminars
+
+_Judged = FirmRegistered | FirmApproved | FirmRejected | FirmSuspended | SuspensionLifted
+
+
+def on_firm_registered(event: FirmRegistered, work: Work) -> None:
+    """It waits for approval: nothing more is asked of it now."""
+    _store(work, event, "waiting")
+    _tell(work, event, "firm_registered")
+
+
+def on_firm_approved(event: FirmApproved, work: Work) -> None:
+    """It can begin; with the registrar's note."""
+    _store(work, event, "approved")
+    more = {"note": event.note, "link": links.contractor()}
+    _tell(work, event, "firm_approved", _who_registered(work, event), **more)
+
+
+def on_firm_rejected(event: FirmRejected, work: Work) -> None:
+    """With the reason."""
+    _store(work, event, "rejected")
+    _tell(work, event, "firm_rejected", _who_registered(work, event), reason=event.reason)
+
+
+def on_firm_suspended(event: FirmSuspended, work: Work) -> None:
+    """With the reason."""
+    _store(work, event, "suspended")
+    _tell(work, event, "firm_suspended", reason=event.reason)
+
+
+def on_suspension_lifted(event: SuspensionLifted, work: Work) -> None:
+    """It may go on."""
+    _store(work, event, "approved")
+    _tell(work, event, "suspension_lifted", link=links.contractor())
+
+
+def on_firm_changed(event: FirmChanged, work: Work) -> None:
+    """Another name, address or standing; nobody is told."""
+    _store(work, event, event.status)
+
+
+def on_firm_merged(event: FirmMerged, work: Work) -> None:
+    """The former firm is told of nothing more at the utility; the one that goes on is told, and
+    comes to the seminars both had signed up for."""
+    _store_standing(work, event, "merged")
+    into = {
+        "firm_id": event.into,
+        "firm_name": event.into_name,
+        "firm_orgnr": event.into_orgnr,
+    }
+    seminars.hand_over(work.session, work.actor.utility, event.firm_id, into)
+    values = {
+        "gone": event.name,
+        "gone_orgnr": format_orgnr(event.orgnr),
+        "firm": event.into_name,
+        "orgnr": format_orgnr(event.into_orgnr),
+    }
+    tell(work, "firm_merged", [_recipient(event)], lambda _: values)
+
+
+def on_firm_name_decided(event: FirmNameDecided, work: Work) -> None:
+    """With the reason when it keeps its old name."""
+    refused = {"wanted": event.wanted, "reason": event.reason} if event.state == "refused" else {}
+    values = {"firm": event.name, **refused}
+    tell(work, f"firm_name_{event.state}", [_recipient(event)], lambda _: values)
+
+
+def on_firm_professions_decided(event: FirmProfessionsDecided, work: Work) -> None:
+    """With the reason when it keeps those it has."""
+    refused = {"reason": event.reason} if event.state == "refused" else {}
+    tell(
+        work,
+        f"firm_professions_{event.state}",
+        [_recipient(event)],
+        lambda language: {
+            "professions": ", ".join(each.title[language] for each in event.wanted),
+            **refused,
+        },
+    )
+
+
+def _tell(
+    work: Work, event: _Judged, key: str, people: Sequence[Recipient] = (), **more: str
+) -> None:
+    """The people first; the firm's own address, unless it is one of theirs."""
+    values = {"firm": event.name, "orgnr": format_orgnr(event.orgnr), **more}
+    firm, told = _recipient(event), {each.email.lower() for each in people}
+    tell(work, key, [*people, *([] if firm.email.lower() in told else [firm])], lambda _: values)
+
+
+def _who_registered(work: Work, event: FirmApproved | FirmRejected) -> list[Recipient]:
+    """They were promised an answer, and may not read the firm's post."""
+    return [each for who in event.administrators for each in active_person(work, who)]
+
+
+def _recipient(
+    event: _Judged | FirmMerged | FirmNameDecided | FirmProfessionsDecided,
+) -> Recipient:
+    """The firm at the address the event itself carries."""
+    return Recipient(f"firm:{event.firm_id}", event.language, event.emails.post)
+
+
+def _store(work: Work, event: _Judged | FirmChanged, status: str) -> None:
+    """The firm's address, and how it stands with the utility the event belongs to."""
+    facts: dict[str, Any] = {
+        "firm_id": event.firm_id,
+        "revision": event.revision,
+        "orgnr": event.orgnr,
+        "name": event.name,
+        "email": event.emails.post,
+    }
+    if isinstance(event, FirmRegistered | FirmApproved | FirmChanged):
+        facts["professions"] = event.professions
+    contacts.upsert_firm(work.session, facts, event.language)
+    _store_standing(work, event, status)
+
+
+def _store_standing(work: Work, event: _Judged | FirmChanged | FirmMerged, status: str) -> None:
+    facts = {
+        "utility": work.actor.utility,
+        "firm_id": event.firm_id,
+        "revision": event.revision,
+        "status": status,
+    }
+    contacts.upsert(work.session, FirmStanding, facts)

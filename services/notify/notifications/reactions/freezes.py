@@ -1,0 +1,93 @@
+"""Freeze windows, which cases plans: firms are told of them, and told anew when they change."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Mapping
+
+from services.cases.contract.events.exemptions import ExemptionGranted
+from services.cases.contract.events.freezes import FreezeChanged
+from services.chassis.db.work import Work
+from services.chassis.i18n import Language, show_datetime
+from services.notify.delivery import links
+from services.notify.delivery.enqueue import known_firm, tell
+from services.notify.delivery.messages.catalogue import NO_NUMBER, in_language, word
+from services.notify.delivery.store import deliveries
+from services.notify.directory import store as contacts
+from services.notify.directory.model import Freeze
+from services.notify.directory.store import Recipient
+
+Values = Callable[[Language], Mapping[str, str]]
+
+
+def on_freeze_changed(event: FreezeChanged, work: Work) -> None:
+    """Who was told of a freeze is told when that is no longer true, approved now or not.
+
+    Approved firms that were not told before hear of an announced one like everybody.
+    """
+    before = contacts.freeze(work.session, event.freeze_id)
+    now = event.starts_at, event.ends_at, event.blocks, event.reason
+    is_other = before and (before.starts_at, before.ends_at, before.blocks, before.reason) != now
+    facts = {"utility": work.actor.utility, **event.model_dump(mode="json")}
+    if not contacts.upsert(work.session, Freeze, facts):
+        return
+    about = f"{event.freeze_id}:{event.revision}"
+    told = _told_before(work, event.freeze_id)
+    if event.state == "cancelled":
+        tell(work, "freeze_cancelled", told, _period(event), about=about)
+    if event.state in {"announced", "active"} and is_other:
+        tell(work, "freeze_moved", told, _everything(event), about=about)
+    if event.state == "announced":
+        approved = contacts.approved_firms(work.session, work.actor.utility)
+        new = [firm for firm in approved if firm not in told]
+        tell(work, "freeze_announced", new, _everything(event), about=about)
+
+
+def on_exemption_granted(event: ExemptionGranted, work: Work) -> None:
+    """A freeze does not stop a firm, or one of its cases: it is told, with reason and end."""
+    case = event.case
+    tell(
+        work,
+        "exemption_granted",
+        known_firm(work, event.firm_id),
+        lambda language: {
+            "what": word("exempted.case", language, number=case.number or NO_NUMBER)
+            if case
+            else word("exempted.firm", language),
+            "until": show_datetime(event.ends_at, language),
+            "reason": event.reason,
+            "link": links.contractor(f"/saker/{case.case_id}" if case else "/"),
+        },
+    )
+
+
+def _told_before(work: Work, freeze_id: str) -> list[Recipient]:
+    causes = [f"{key}:{freeze_id}:" for key in ("freeze_announced", "freeze_moved")]
+    keys = deliveries.keys_of_told(work.session, causes)
+    firms = [key.removeprefix("firm:") for key in keys if key.startswith("firm:")]
+    return contacts.find(work.session, firms=firms)
+
+
+def _everything(event: FreezeChanged) -> Values:
+    """When, what and why."""
+    return lambda language: {
+        **_period(event)(language),
+        "blocks": _list_blocks(event, language),
+        "reason": in_language(event.reason, language),
+    }
+
+
+def _period(event: FreezeChanged) -> Values:
+    """When, and where to look."""
+    return lambda language: {
+        "starts": show_datetime(event.starts_at, language),
+        "ends": show_datetime(event.ends_at, language),
+        "link": links.contractor(),
+    }
+
+
+def _list_blocks(event: FreezeChanged, language: Language) -> str:
+    """`nye saker, ettersendinger og bestillinger`."""
+    words = [word(f"blocks.{switch}", language) for switch in event.blocks]
+    if len(words) < 2:
+        return "".join(words)
+    return f"{', '.join(words[:-1])} {word('and', language)} {words[-1]}"

@@ -1,0 +1,23 @@
+"""Many cases change hands at once: those who get and lose them are told once."""
+
+from __future__ import annotations
+
+from services.cases.contract.events.handovers import CasesHandedOver
+from services.chassis.db.work import Work
+from services.notify.delivery import enqueue, links
+
+
+def on_cases_handed_over(event: CasesHandedOver, work: Work) -> None:
+    """Whoever gave them knows already."""
+    knows, receiver = event.given_by.person_id, event.given_to
+    if receiver and receiver.person_id != knows:
+        _tell(work, event, "cases_given", receiver.person_id, event.count)
+    for person_id, count in event.taken_from.items():
+        if person_id != knows:
+            _tell(work, event, "cases_taken", person_id, count)
+
+
+def _tell(work: Work, event: CasesHandedOver, message: str, person_id: str, count: int) -> None:
+    link = links.operator("/?vis=mine" if message == "cases_given" else "/?vis=alle")
+    values = {"by": event.given_by.name, "count": str(count), "link": link}
+    enqueue.tell(work, message, enqueue.active_person(work, person_id), lambda _: values)

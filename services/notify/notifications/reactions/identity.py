@@ -1,0 +1,297 @@
+"""Identity: addresses are stored, secrets are sent, and people are told what happens to them."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Mapping
+from dataclasses import dataclass
+from typing import Any, Generic, Protocol, TypeVar
+
+from services.chassis.db import ended_sessions
+from services.chassis.db.work import Work
+from services.chassis.i18n import Language, show_date, show_datetime, show_time
+from services.chassis.messages import Event
+from services.identity.contract.events import (
+    api_keys,
+    factors,
+    firms,
+    invitations,
+    people,
+    privacy,
+    qualifications,
+    secrets,
+    sessions,
+    standing,
+    utilities,
+)
+from services.identity.contract.events.practice import PracticeErased
+from services.notify.delivery import links
+from services.notify.delivery.enqueue import known_firm, tell
+from services.notify.delivery.messages.catalogue import message, word
+from services.notify.delivery.store import failed_deliveries
+from services.notify.directory import store as contacts
+from services.notify.directory.model import Contact, Utility
+from services.notify.directory.store import Recipient
+from services.notify.on_call import phone_schedule
+from services.notify.on_call.roster_changes import tell_if_unreachable
+from services.notify.privacy import personal_data, practice
+
+E = TypeVar("E", bound=Event)
+Words = Mapping[str, str]
+
+
+class _Addressed(Protocol):
+    """Carries the address it is to be told at."""
+
+    @property
+    def email(self) -> str: ...
+    @property
+    def language(self) -> Language: ...
+
+
+class _OfPerson(_Addressed, Protocol):
+    @property
+    def person_id(self) -> str: ...
+
+
+class _OfFirm(_Addressed, Protocol):
+    @property
+    def firm_id(self) -> str: ...
+
+
+def _person(event: _OfPerson, mobile: str | None = None) -> Recipient:
+    key = f"person:{event.person_id}"
+    return Recipient(key, event.language, event.email, mobile or "", event.person_id)
+
+
+def _firm(event: _OfFirm) -> Recipient:
+    return Recipient(f"firm:{event.firm_id}", event.language, event.email)
+
+
+@dataclass(frozen=True)
+class News(Generic[E]):
+    """A message to the owner of an account about what happened to it."""
+
+    event: type[E]
+    message: str
+    to: Callable[[E], Recipient]
+    values: Callable[[E, Language], Words] = lambda _event, _language: {}
+    """What it says besides when it happened."""
+
+
+def _standing(event: standing.StandingChanged, language: Language) -> Words:
+    roles = ", ".join(word(f"role.{role}", language) for role in event.roles)
+    return {"what": word(f"standing.{event.what}", language, place=event.place, roles=roles)}
+
+
+NEWS = (
+    News(
+        factors.FactorChanged,
+        "factor_changed",
+        _person,
+        lambda event, language: {"what": word(f"factor.{event.change}", language, name=event.name)},
+    ),
+    News(
+        factors.RecoveryCodeUsed,
+        "recovery_code_used",
+        _person,
+        lambda event, _: {"left": str(event.left)},
+    ),
+    News(  # a text too: after a reset the mailbox may be in the wrong hands
+        factors.PasswordChanged, "password_changed", lambda event: _person(event, event.mobile)
+    ),
+    News(
+        factors.DeviceSeen,
+        "device_seen",
+        _person,
+        lambda event, language: {
+            "at": show_datetime(event.seen_at, language),
+            "device": event.device or word("device.unknown", language),
+        },
+    ),
+    News(secrets.MobileEnrolled, "mobile_enrolled", lambda event: _person(event, event.old_mobile)),
+    News(  # to the phone that is said to be lost as well
+        standing.PhoneReleaseAsked,
+        "phone_release_asked",
+        lambda event: _person(event, event.mobile),
+    ),
+    News(standing.PhoneReleased, "phone_released", lambda event: _person(event, event.old_mobile)),
+    News(standing.StandingChanged, "standing_changed", _person, _standing),
+    News(
+        privacy.InactivityWarned,
+        "inactivity_warning",
+        _person,
+        lambda event, language: {
+            "day": show_date(event.rests_at, language),
+            "link": links.contractor("/logg-inn"),
+        },
+    ),
+)
+_NEWS_OF: Mapping[type[Event], News[Any]] = {news.event: news for news in NEWS}
+EVENTS = tuple(_NEWS_OF)
+
+
+def on_account_event(event: Event, work: Work) -> None:
+    """As `NEWS` says, at the address the event carries."""
+    news = _NEWS_OF[type(event)]
+    at = work.cause.at if work.cause else work.now
+
+    def values(language: Language) -> Words:
+        common = {"at": show_datetime(at, language)} if "at" in message(news.message).values else {}
+        return {**common, **news.values(event, language)}
+
+    tell(work, news.message, [news.to(event)], values)
+
+
+def on_qualification_decided(event: qualifications.QualificationDecided, work: Work) -> None:
+    """The firm is told, with the reason when it does not hold."""
+    reason = {"reason": event.reason} if event.state == "refused" else {}
+    key = f"qualification_{event.state}"
+    tell(work, key, [_firm(event)], lambda language: {**_qualification(event, language), **reason})
+
+
+def on_qualification_ending(event: qualifications.QualificationEnding, work: Work) -> None:
+    """The firm is told in time."""
+    tell(
+        work,
+        "qualification_ending",
+        [_firm(event)],
+        lambda language: {
+            "day": show_date(event.expires_on, language),
+            **_qualification(event, language),
+        },
+    )
+
+
+def _qualification(event: qualifications.QualificationEvent, language: Language) -> Words:
+    return {
+        "firm": event.firm_name,
+        "title": event.title[language],
+        "certificate": event.number,
+        "link": links.contractor("/foretaket/kompetanse"),
+    }
+
+
+def on_api_key_created(event: api_keys.ApiKeyCreated, work: Work) -> None:
+    """To the firm's own address, in case somebody else made it."""
+    _tell_of_key(event, work, "api_key_created", {"created_by": event.created_by})
+
+
+def on_api_key_expiring(event: api_keys.ApiKeyExpiring, work: Work) -> None:
+    """While there is time to change it."""
+    _tell_of_key(event, work, "api_key_expiring", {})
+
+
+def _tell_of_key(
+    event: api_keys.ApiKeyCreated | api_keys.ApiKeyExpiring, work: Work, key: str, more: Words
+) -> None:
+    tell(
+        work,
+        key,
+        known_firm(work, event.firm_id),
+        lambda language: {
+            "name": event.name,
+            "expires_at": show_datetime(event.expires_at, language),
+            "link": links.contractor("/foretak/api-nokler"),
+            **more,
+        },
+    )
+
+
+def on_code_issued(event: secrets.CodeIssued, work: Work) -> None:
+    """By SMS to the number it carries; the code stays sealed until the moment of sending."""
+    key = f"person:{event.person_id}"
+    to = Recipient(key, event.language, mobile=event.mobile, person_id=event.person_id)
+    tell(
+        work,
+        f"{event.purpose}_code",
+        [to],
+        lambda language: {"until": show_time(event.expires_at, language)},
+        sealed=event.sealed_code,
+        expires_at=event.expires_at,
+    )
+
+
+def on_link_issued(event: secrets.LinkIssued, work: Work) -> None:
+    """By e-mail to the address it carries."""
+    page = links.operator if event.portal == "operator" else links.contractor
+    _send_link(work, f"{event.purpose}_link", _person(event), event, link=page(event.path))
+
+
+def on_firm_link_issued(event: firms.FirmLinkIssued, work: Work) -> None:
+    """To an address of a firm."""
+    key, link = f"firm_{event.purpose}_link", links.contractor(event.path)
+    _send_link(work, key, _firm(event), event, link=link, firm=event.firm_name)
+
+
+def on_invitation_sent(event: invitations.InvitationSent, work: Work) -> None:
+    """To the address a place is offered to; one that did not arrive waits for nobody any more."""
+    staff = event.portal == "operator"
+    key = "staff_invitation" if staff else "firm_invitation"
+    utility = work.actor.utility
+    failed_deliveries.mark_sent_again(work.session, utility, key, event.person_id, work.now)
+    link = (links.operator if staff else links.contractor)(event.path)
+    offer = {"inviter": event.inviter, "place": event.place}
+    _send_link(work, key, _person(event), event, link=link, **offer)
+
+
+def _send_link(
+    work: Work,
+    key: str,
+    to: Recipient,
+    event: secrets.LinkIssued | firms.FirmLinkIssued | invitations.InvitationSent,
+    *,
+    link: str,
+    **more: str,
+) -> None:
+    """The token in the link stays sealed until the moment of sending."""
+    tell(
+        work,
+        key,
+        [to],
+        lambda language: {
+            "link": link,
+            "until": show_datetime(event.expires_at, language),
+            **more,
+        },
+        sealed=event.sealed_token,
+        expires_at=event.expires_at,
+    )
+
+
+def on_person_changed(event: people.PersonChanged, work: Work) -> None:
+    """Store how somebody is reached; where they are on call, others may have to stand in."""
+    needed = {column.name for column in Contact.__table__.columns}
+    if contacts.upsert(work.session, Contact, event.model_dump(include=needed)):
+        phone_schedule.tell_of_person(work, event.person_id)
+        tell_if_unreachable(work, event.person_id)
+
+
+def on_person_erased(event: privacy.PersonErased, work: Work) -> None:
+    """The contact keeps its id and revision, deliveries keep that something was sent."""
+    personal_data.forget(work.session, event.person_id, event.revision, work.now)
+    phone_schedule.tell_of_person(work, event.person_id)
+
+
+def on_session_ended(event: sessions.SessionEnded, work: Work) -> None:
+    """Refuse its service tokens for as long as they live."""
+    ended_sessions.end(work.session, event.session_id, work.now)
+
+
+def on_utility_configured(event: utilities.UtilityConfigured, work: Work) -> None:
+    """Store what messages need; identity's sequence tells older from newer."""
+    facts = {
+        "utility": event.utility_id,
+        "sequence": work.cause.sequence if work.cause else 0,
+        "name": event.name,
+        "short_name": event.short_name,
+        "duty_phone": event.duty_phone,
+        "training": event.training,
+        "contractor_url": event.contractor_url.rstrip("/"),
+        "operator_url": event.operator_url.rstrip("/"),
+    }
+    contacts.upsert(work.session, Utility, facts)
+
+
+def on_practice_erased(event: PracticeErased, work: Work) -> None:
+    """Nothing of it is kept but the trail."""
+    practice.erase(work.session, event.utility_id)

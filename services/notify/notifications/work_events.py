@@ -1,0 +1,318 @@
+"""What follows an approval, as news: orders, completion, papers on what was built, and duties."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from datetime import datetime
+
+from services.cases.contract.events import completion, duties, orders, urgent_work
+from services.chassis.db.work import Work
+from services.chassis.i18n import Language, last_day, show_date, show_deadline, show_time
+from services.notify.delivery import enqueue
+from services.notify.delivery.messages import case_words
+from services.notify.delivery.messages.case_words import Words
+from services.notify.delivery.messages.catalogue import in_language, word
+from services.notify.directory.store import Recipient
+from services.notify.notifications.case_events import News, caseworker, contact, firm
+
+
+def zone(
+    _work: Work,
+    event: orders.OrderPlaced
+    | orders.OrderRouted
+    | orders.OrderCancelled
+    | orders.UrgentOrderRegistered,
+) -> Sequence[Recipient]:
+    """The zone's own address; the order stands in its calendar in any case."""
+    if not event.zone_email:
+        return []
+    return [Recipient(key=f"zone:{event.order.zone}", language="nb", email=event.zone_email)]
+
+
+def _orderer(work: Work, event: orders.OrderEvent) -> Sequence[Recipient]:
+    """Whoever ordered, who may be of another firm than the applicant's."""
+    ordered_by = event.order.contact.person_id if event.order.contact else None
+    return enqueue.contact_or_firm(work, ordered_by, event.order.firm.firm_id)
+
+
+def urgent_order(event: orders.OrderEvent, language: Language) -> Words:
+    """What the crew was sent for."""
+    about = event.order
+    return {"order": about.number, "kind": in_language(about.kind_title, language)}
+
+
+def order(event: orders.OrderEvent, language: Language) -> Words:
+    """What was ordered, and when somebody comes."""
+    about = event.order
+    if about.starts_at and about.ends_at:
+        window = _window(about.starts_at, about.ends_at, language)
+    else:
+        window = word("order.urgent" if about.urgent else "order.untimed", language)
+    return {**urgent_order(event, language), "window": window}
+
+
+def _window(starts_at: datetime, ends_at: datetime, language: Language) -> str:
+    hours = f"{show_time(starts_at, language)}–{show_time(ends_at, language)}"
+    return f"{show_date(starts_at, language, 'full')} {hours}"
+
+
+def moved_order(event: orders.OrderPlanned, language: Language) -> Words:
+    """The same, with the time that does not hold any more."""
+    before = event.before
+    earlier = _window(before.starts_at, before.ends_at, language) if before else ""
+    return {**order_with_reason(event, language), "before": earlier}
+
+
+def order_with_reason(event: orders.OrderEvent, language: Language) -> Words:
+    """The same, with why."""
+    return {**order(event, language), "reason": event.reason}
+
+
+def cancelled_order(event: orders.OrderCancelled, language: Language) -> Words:
+    """The same, with who ordered, and why they do not need it."""
+    return {**order_of_firm(event, language), "reason": event.reason}
+
+
+def order_of_firm(event: orders.OrderEvent, language: Language) -> Words:
+    """The same, with who ordered: it may be another firm than the applicant's."""
+    return {**order(event, language), "firm": event.order.firm.name}
+
+
+CALLED_OFF_BECAUSE = {
+    "closed": "order.called_off.closed",
+    "completion_reported": "order.called_off.done",
+}
+"""What has become of the case, by its status."""
+
+
+def order_called_off(event: orders.OrderCancelled, language: Language) -> Words:
+    """What was ordered, and what has become of its case."""
+    why = CALLED_OFF_BECAUSE.get(event.status, "order.called_off.anew")
+    if event.nothing_to_turn_on:
+        why = "order.called_off.nothing_to_turn_on"
+    return {**order_with_reason(event, language), "why": word(why, language)}
+
+
+def missing_parts(event: completion.DocumentationReminded, language: Language) -> Words:
+    """How much has not come; everything may be there, and not be sent."""
+    if not event.missing:
+        return {"missing": word("documentation_unsent", language)}
+    return {"missing": word("documentation_missing", language, count=event.missing)}
+
+
+def returned_parts(event: completion.DocumentationReturned, language: Language) -> Words:
+    """Each part on a line of its own, with what is wrong."""
+    parts = [f"– {in_language(part.label, language)}: {part.reason}" for part in event.parts]
+    return {"parts": "\n".join(parts), "due": show_deadline(event.due_at, language)}
+
+
+def returned_part(event: completion.ItemChecked, language: Language) -> Words:
+    """The same of one part."""
+    return {
+        "parts": f"– {in_language(event.label or {'nb': event.item}, language)}: {event.reason}"
+    }
+
+
+def visited_order(event: orders.OrderProgressed, language: Language) -> Words:
+    """What the crew was sent for, and what it says."""
+    return {**urgent_order(event, language), "reason": event.reason}
+
+
+def _has_words(event: orders.OrderProgressed) -> bool:
+    """Of an inspection the firm hears in any case."""
+    about = event.order
+    return about.status == "done" and about.kind != "inspection" and bool(event.reason)
+
+
+def duty(event: duties.DutyReminded, language: Language) -> Words:
+    """What is to be done, and its last day."""
+    day = show_date(last_day(event.due_at), language)
+    return {"duty": in_language(event.label, language), "day": day}
+
+
+WORK_NEWS = (
+    News(completion.NoticeAccepted, "notice_accepted", firm, case_words.reason),
+    News(
+        completion.CompletionReported,
+        "documentation_delivered",
+        caseworker,
+        when=lambda event: event.missing == 0,
+    ),
+    News(completion.DocumentationDelivered, "documentation_delivered", caseworker),
+    News(completion.DocumentationReturned, "documentation_returned", firm, returned_parts),
+    News(
+        completion.ItemDelivered,
+        "part_delivered_anew",
+        caseworker,
+        when=lambda event: event.anew,
+    ),
+    News(
+        completion.ItemChecked,
+        "part_returned",
+        firm,
+        returned_part,
+        when=lambda event: event.at_once,
+    ),
+    News(completion.DocumentationApproved, "documentation_approved", firm, case_words.reason),
+    News(
+        completion.DocumentationReminded,
+        "documentation_reminder",
+        contact,
+        lambda event, language: {
+            **missing_parts(event, language),
+            "due": show_deadline(event.due_at, language),
+        },
+        when=lambda event: not event.late,
+        while_status=lambda event: event.status,
+    ),
+    News(
+        completion.DocumentationReminded,
+        "documentation_overdue",
+        firm,
+        lambda event, language: {
+            **missing_parts(event, language),
+            "day": show_date(last_day(event.due_at), language),
+        },
+        when=lambda event: event.late,
+        while_status=lambda event: event.status,
+    ),
+    News(
+        completion.DocumentationReminded,
+        "documentation_late",
+        caseworker,
+        missing_parts,
+        when=lambda event: event.late,
+        while_status=lambda event: event.status,
+    ),
+    News(duties.DutyReminded, "duty_reminder", contact, duty, when=lambda event: not event.late),
+    News(duties.DutyReminded, "duty_overdue", firm, duty, when=lambda event: event.late),
+    News(
+        orders.OrderPlaced,
+        "order_placed",
+        zone,
+        order_of_firm,
+        when=lambda event: not event.changed,
+    ),
+    News(
+        orders.OrderPlaced,
+        "order_changed",
+        zone,
+        order_of_firm,
+        when=lambda event: event.changed,
+    ),
+    News(orders.OrderRouted, "order_placed", zone, order_of_firm),
+    News(
+        orders.OrderCancelled,
+        "order_cancelled",
+        zone,
+        cancelled_order,
+        when=lambda event: not event.turn_on_missing,
+    ),
+    News(
+        orders.OrderCancelled,
+        "turn_on_cancelled",
+        zone,
+        cancelled_order,
+        when=lambda event: event.turn_on_missing,
+    ),
+    News(
+        orders.OrderCancelled,
+        "turn_on_missing",
+        _orderer,
+        when=lambda event: event.turn_on_missing,
+    ),
+    News(
+        orders.OrderCancelled,
+        "order_called_off",
+        _orderer,
+        order_called_off,
+        when=lambda event: event.called_off,
+    ),
+    News(orders.UrgentOrderRegistered, "urgent_order_registered", _orderer, urgent_order),
+    News(orders.UrgentOrderRegistered, "order_placed", zone, order_of_firm),
+    News(urgent_work.ApplicationOwed, "application_owed", firm),
+    News(
+        orders.OrderPlanned,
+        "order_planned",
+        _orderer,
+        order_with_reason,
+        when=lambda event: event.before is None and not event.told_wrong_time,
+    ),
+    News(
+        orders.OrderPlanned,
+        "order_moved",
+        _orderer,
+        moved_order,
+        when=lambda event: event.before is not None and not event.told_wrong_time,
+    ),
+    News(
+        orders.OrderPlanned,
+        "order_to_tell_anew",
+        _orderer,
+        order_with_reason,
+        when=lambda event: event.told_wrong_time,
+    ),
+    News(
+        orders.OrderProgressed,
+        "turn_on_missing",
+        _orderer,
+        when=lambda event: event.turn_on_missing,
+    ),
+    News(orders.OrderProgressed, "order_done", _orderer, visited_order, when=_has_words),
+    News(
+        orders.OrderProgressed,
+        "inspection_passed",
+        _orderer,
+        visited_order,
+        when=lambda event: event.order.kind == "inspection" and event.order.status == "done",
+    ),
+    News(
+        orders.OrderProgressed,
+        "inspection_failed",
+        _orderer,
+        visited_order,
+        when=lambda event: event.order.status == "not_in_order",
+    ),
+    News(
+        orders.OrderReopened,
+        "order_reopened",
+        _orderer,
+        order_with_reason,
+        when=lambda event: event.order.kind != "inspection",
+    ),
+    News(
+        orders.OrderReopened,
+        "inspection_taken_back",
+        _orderer,
+        order_with_reason,
+        when=lambda event: event.order.kind == "inspection",
+    ),
+    News(
+        orders.OrderRejected,
+        "order_rejected",
+        _orderer,
+        order_with_reason,
+        when=lambda event: not event.turn_on_missing,
+    ),
+    News(
+        orders.OrderRejected,
+        "turn_on_rejected",
+        _orderer,
+        order_with_reason,
+        when=lambda event: event.turn_on_missing,
+    ),
+    News(
+        orders.OrderPostponed,
+        "order_postponed",
+        _orderer,
+        order_with_reason,
+        when=lambda event: not event.wasted,
+    ),
+    News(
+        orders.OrderPostponed,
+        "order_wasted",
+        _orderer,
+        order_with_reason,
+        when=lambda event: event.wasted,
+    ),
+)

@@ -1,0 +1,63 @@
+"""How incidents ring on until somebody takes them."""
+
+from __future__ import annotations
+
+from datetime import timedelta
+
+from services.chassis.db.work import Work
+from services.chassis.messages import FieldError, InvalidRequest
+from services.notify.contract.errors import CriticalIsCalled
+from services.notify.contract.operations.escalation import ListEscalationPlans, SetEscalationPlan
+from services.notify.contract.types.escalation import (
+    EscalationPlans,
+    EscalationPlanView,
+    EscalationStep,
+)
+from services.notify.domain.access import DUTY, ensure_role
+from services.notify.on_call.rules.escalation import CRITICAL, LONGEST_CRITICAL, Plan, Step
+from services.notify.on_call.store import escalation, roster
+
+A_MINUTE = timedelta(minutes=1)
+
+
+def list_escalation_plans(request: ListEscalationPlans, work: Work) -> EscalationPlans:
+    """The utility's own, or the usual one. Refuses RoleMissing."""
+    del request
+    ensure_role(work.actor, *DUTY)
+    plans = escalation.plans(work.session, work.actor.utility)
+    return EscalationPlans(items=[_view(severity, plan) for severity, plan in plans.items()])
+
+
+def set_escalation_plan(request: SetEscalationPlan, work: Work) -> EscalationPlanView:
+    """Incidents that wait ring by it too, from their next step on.
+
+    Refuses RoleMissing, CriticalIsCalled, Overtaken, and InvalidRequest for a step of a critical
+    plan that waits too long.
+    """
+    ensure_role(work.actor, *DUTY)
+    if request.severity == CRITICAL and not all(step.calls for step in request.steps):
+        raise CriticalIsCalled
+    if request.severity == CRITICAL and any(
+        step.minutes * A_MINUTE > LONGEST_CRITICAL for step in request.steps
+    ):
+        raise InvalidRequest(errors=[FieldError(field="steps", code="critical_waits")])
+    roster.lock(work.session, work.actor.utility)
+    stands = escalation.plans(work.session, work.actor.utility)[request.severity]
+    request.ensure_newest(_view(request.severity, stands).version)
+    steps = (Step(step.line, step.calls, step.minutes * A_MINUTE) for step in request.steps)
+    plan = Plan(tuple(steps), request.times)
+    escalation.set_plan(work.session, work.actor.utility, request.severity, plan)
+    facts = request.model_dump(exclude={"seen"})
+    work.record("escalation_plan_set", chain=f"on_call:{work.actor.utility}", facts=facts)
+    return _view(request.severity, plan)
+
+
+def _view(severity: int, plan: Plan) -> EscalationPlanView:
+    return EscalationPlanView(
+        severity=severity,
+        steps=[
+            EscalationStep(line=step.line, calls=step.calls, minutes=step.wait // A_MINUTE)
+            for step in plan.steps
+        ],
+        times=plan.times,
+    )

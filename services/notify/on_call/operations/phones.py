@@ -1,0 +1,92 @@
+"""Whose phone rings."""
+
+from __future__ import annotations
+
+from datetime import timedelta
+
+from services.chassis.db.work import Work
+from services.chassis.messages import Nothing, RoleMissing
+from services.notify.contract.errors import NoMobileKnown
+from services.notify.contract.operations.on_call import AskTestCall, GetOnCall, SetOnCall
+from services.notify.contract.references import TEST
+from services.notify.contract.types.on_call import OnCall, OnCallNow
+from services.notify.delivery.enqueue import send
+from services.notify.delivery.store.deliveries import NewDelivery
+from services.notify.directory import store as contacts
+from services.notify.domain.access import DUTY, SCREEN, ensure_role
+from services.notify.on_call import phone_schedule
+from services.notify.on_call.rules.roster import next_holder
+from services.notify.on_call.store import phones, roster
+from services.notify.on_call.views import duty_officers, watch, with_former
+
+LOOKED_AHEAD = timedelta(weeks=8)
+TEST_CALL_WAITS = timedelta(minutes=5)
+"""Later than that nobody expects it any more."""
+
+
+def set_on_call(request: SetOnCall, work: Work) -> OnCall:
+    """Who is rung from now on when nobody on the roster takes it; the lifeline is told.
+
+    Refuses RoleMissing, Overtaken.
+    """
+    if work.actor.audience != "system":
+        ensure_role(work.actor, *DUTY)
+        if work.actor.utility != request.utility:
+            raise RoleMissing(needs="duty_officer")
+    roster.lock(work.session, request.utility)
+    request.ensure_newest(phones.phones_version(work.session, request.utility))
+    phones.set_phones(work.session, request.utility, request.on_call.phones, work.now)
+    phone_schedule.tell(work, request.utility)
+    return request.on_call
+
+
+def get_on_call(request: GetOnCall, work: Work) -> OnCallNow:
+    """By line; `next` leaves out a line that stays with whoever has it. Refuses RoleMissing."""
+    del request
+    ensure_role(work.actor, *DUTY, SCREEN)
+    plan = roster.roster(work.session, work.actor.utility, work.now)
+    shifts = {line: plan.shifts(line, work.now, work.now + LOOKED_AHEAD) for line in plan.lines}
+    present = {line: found[0] for line, found in shifts.items()}
+    following = {line: next_holder(found) for line, found in shifts.items()}
+    named = [each.person for each in (*present.values(), *following.values()) if each]
+    known = duty_officers(work.session, work.actor.utility) if shifts else {}
+    known = with_former(work.session, known, named)
+    return OnCallNow(
+        now=[
+            watch(line, shift, known).model_copy(
+                update={"ends_at": later.starts_at if (later := following[line]) else None}
+            )
+            for line, shift in present.items()
+        ],
+        next=[watch(line, shift, known) for line, shift in following.items() if shift],
+    )
+
+
+def ask_test_call(request: AskTestCall, work: Work) -> Nothing:
+    """A call and a text that say they are a test, to whoever asks. Refuses RoleMissing,
+    NoMobileKnown.
+    """
+    del request
+    ensure_role(work.actor, *DUTY)
+    actor = work.actor
+    mobile = contacts.mobile_of(work.session, actor.user_id)
+    if not mobile:
+        raise NoMobileKnown
+    for channel in ("call", "sms"):
+        test = NewDelivery(
+            cause=f"test_call:{work.trace}",
+            to=f"person:{actor.user_id}",
+            utility=actor.utility,
+            channel=channel,
+            message="test_call",
+            urgency="emergency",
+            recipient=mobile,
+            language=actor.language,
+            values={"reference": TEST},
+            trace=work.trace,
+            person_id=actor.user_id,
+            expires_at=work.now + TEST_CALL_WAITS,
+        )
+        send(work, [test])
+    work.record("test_call", chain=f"on_call:{actor.utility}", facts={"person": actor.user_id})
+    return Nothing()

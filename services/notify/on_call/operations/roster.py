@@ -1,0 +1,226 @@
+"""The roster of the duty centre: who takes turns, and who takes over for a while."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+from datetime import timedelta
+from typing import Any
+
+from services.chassis import ids
+from services.chassis.clock import OSLO
+from services.chassis.db.work import Work
+from services.chassis.messages import FieldError, InvalidRequest, Nothing
+from services.notify.contract.errors import BadInterval, NotADutyOfficer, RosterEntryNotFound
+from services.notify.contract.operations.roster import (
+    ListOwnShifts,
+    ListRosters,
+    MakeOverride,
+    RemoveOverride,
+    RemoveRotation,
+    SetRotation,
+)
+from services.notify.contract.types.on_call import Watches
+from services.notify.contract.types.roster import (
+    FlawView,
+    OverrideView,
+    Rosters,
+    RosterView,
+    RotationView,
+)
+from services.notify.domain.access import DUTY, ensure_role
+from services.notify.on_call import phone_schedule
+from services.notify.on_call.model import DutyOverride, DutyRotation
+from services.notify.on_call.roster_changes import tell_of_change, tell_of_turns
+from services.notify.on_call.rules.roster import LINES, Roster, flaws
+from services.notify.on_call.store import phones, roster
+from services.notify.on_call.views import People, duty_officers, swap_view, watch, with_former
+
+FURTHEST = timedelta(days=366)
+"""A rotation begins, and an override ends, no further from today; so no shift is longer."""
+
+
+def list_rosters(request: ListRosters, work: Work) -> Rosters:
+    """From now on. Refuses RoleMissing."""
+    ensure_role(work.actor, *DUTY)
+    session, utility, now = work.session, work.actor.utility, work.now
+    plan = roster.roster(session, utility, now)
+    until = now + timedelta(weeks=request.weeks)
+    shifts = {line: plan.shifts(line, now, until) for line in LINES if plan.lines}
+    rotations = roster.list_rotations(session, utility, now.astimezone(OSLO).date())
+    overrides = roster.list_overrides(session, utility, now)
+    swaps = roster.list_swaps(session, utility, now)
+    named = [
+        *(shift.person for found in shifts.values() for shift in found),
+        *(person for row in rotations for person in row.people),
+        *(row.person_id for row in overrides),
+        *(person for row in swaps for person in (row.asked_by, row.asked)),
+    ]
+    officers = duty_officers(session, utility)
+    known = with_former(session, officers, named)
+    mobiles = {person for person, each in known.items() if each.phone}
+    return Rosters(
+        items=[
+            RosterView(
+                roster_id=line,
+                rotations=[_rotation(row, known) for row in rotations if row.line == line],
+                overrides=[_override(row, known) for row in overrides if row.line == line],
+                shifts=[watch(line, shift, known) for shift in shifts.get(line, ())],
+            )
+            for line in LINES
+        ],
+        flaws=[
+            FlawView(
+                fault=flaw.fault,
+                line=flaw.line,
+                starts_at=flaw.starts_at,
+                ends_at=flaw.ends_at,
+                person=known[flaw.person] if flaw.person else None,
+            )
+            for flaw in flaws(shifts, mobiles)
+        ],
+        swaps=[swap_view(row, known, plan, now) for row in swaps],
+        people=list(officers.values()),
+        rotations_version=roster.rotations_version(session, utility),
+        phones=phones.phones(session, utility),
+        phones_version=phones.phones_version(session, utility),
+    )
+
+
+def list_own_shifts(request: ListOwnShifts, work: Work) -> Watches:
+    """Each whole, also one that is going on; none for who is not on the roster."""
+    actor = work.actor
+    start, end = request.after - FURTHEST, min(request.before, request.after + FURTHEST)
+    plan = roster.roster(work.session, actor.utility, start)
+    known = with_former(work.session, {}, [actor.user_id])
+    own = [
+        watch(line, shift, known)
+        for line in plan.lines
+        for shift in plan.shifts(line, start, end)
+        if shift.person == actor.user_id and shift.ends_at > request.after
+    ]
+    return Watches(items=sorted(own, key=lambda each: each.starts_at))
+
+
+def set_rotation(request: SetRotation, work: Work) -> RotationView:
+    """From that hand-over on these people take turns.
+
+    Refuses RoleMissing, NotADutyOfficer, Overtaken.
+    """
+    ensure_role(work.actor, *DUTY)
+    if abs(request.begins_on - work.now.date()) > FURTHEST:
+        raise InvalidRequest(errors=[FieldError(field="begins_on", code="date_invalid")])
+    known = _duty_officers(work, request.people)
+    before = _lock(request, work)
+    turns = {name: value for name, value in request if name != "seen"}
+    row = work.session.merge(DutyRotation(utility=work.actor.utility, **turns))
+    work.record("rotation_set", chain=_chain(work), facts=_facts(request))
+    _tell(work)
+    tell_of_turns(work, before, request.line)
+    return _rotation(row, known)
+
+
+def remove_rotation(request: RemoveRotation, work: Work) -> Nothing:
+    """What was planned before it goes on. Refuses RoleMissing, RosterEntryNotFound, Overtaken."""
+    ensure_role(work.actor, *DUTY)
+    before = _lock(request, work)
+    row = roster.get_rotation(work.session, work.actor.utility, request.line, request.begins_on)
+    if row is None:
+        raise RosterEntryNotFound
+    work.session.delete(row)
+    work.record("rotation_removed", chain=_chain(work), facts=_facts(request))
+    _tell(work)
+    tell_of_turns(work, before, request.line)
+    return Nothing()
+
+
+def make_override(request: MakeOverride, work: Work) -> OverrideView:
+    """From now at the earliest: who was on call stays true.
+
+    Refuses RoleMissing, BadInterval, NotADutyOfficer.
+    """
+    ensure_role(work.actor, *DUTY)
+    starts_at = max(request.starts_at, work.now)
+    if not starts_at < request.ends_at <= work.now + FURTHEST:
+        raise BadInterval
+    known = _duty_officers(work, [request.person_id])
+    before = roster.roster(work.session, work.actor.utility, work.now)
+    override = DutyOverride(
+        id=ids.new_id(),
+        utility=work.actor.utility,
+        line=request.line,
+        starts_at=starts_at,
+        ends_at=request.ends_at,
+        person_id=request.person_id,
+        made_by=work.actor.name,
+    )
+    work.session.add(override)
+    work.record("override_made", chain=_chain(work), facts=request.model_dump(mode="json"))
+    _tell(work)
+    tell_of_change(work, before, request.line, starts_at, request.ends_at)
+    return _override(override, known)
+
+
+def remove_override(request: RemoveOverride, work: Work) -> Nothing:
+    """Whose turn it is has the line again from now on. Refuses RoleMissing, RosterEntryNotFound."""
+    ensure_role(work.actor, *DUTY)
+    row = work.session.get(DutyOverride, request.override_id)
+    if row is None or row.utility != work.actor.utility or row.ends_at <= work.now:
+        raise RosterEntryNotFound
+    before = roster.roster(work.session, work.actor.utility, work.now)
+    line, starts_at, ends_at = row.line, max(row.starts_at, work.now), row.ends_at
+    if row.starts_at < work.now:
+        row.ends_at = work.now
+    else:
+        work.session.delete(row)
+    facts = {"line": row.line, "person_id": row.person_id}
+    work.record("override_removed", chain=_chain(work), facts=facts)
+    _tell(work)
+    tell_of_change(work, before, line, starts_at, ends_at)
+    return Nothing()
+
+
+def _lock(request: SetRotation | RemoveRotation, work: Work) -> Roster:
+    """The plan as it stands, and as whoever changes it saw it. Raises Overtaken."""
+    roster.lock(work.session, work.actor.utility)
+    request.ensure_newest(roster.rotations_version(work.session, work.actor.utility))
+    return roster.roster(work.session, work.actor.utility, work.now)
+
+
+def _facts(request: SetRotation | RemoveRotation) -> dict[str, Any]:
+    return request.model_dump(mode="json", exclude={"seen"})
+
+
+def _chain(work: Work) -> str:
+    return f"on_call:{work.actor.utility}"
+
+
+def _tell(work: Work) -> None:
+    work.session.flush()
+    phone_schedule.tell(work, work.actor.utility)
+
+
+def _duty_officers(work: Work, wanted: Iterable[str]) -> People:
+    """Everybody who may be on call, `wanted` among them. Refuses NotADutyOfficer."""
+    known = duty_officers(work.session, work.actor.utility)
+    if not known.keys() >= set(wanted):
+        raise NotADutyOfficer
+    return known
+
+
+def _rotation(row: DutyRotation, known: People) -> RotationView:
+    return RotationView(
+        begins_on=row.begins_on,
+        hand_over=row.hand_over,
+        days=row.days,
+        people=[known[person] for person in row.people],
+    )
+
+
+def _override(row: DutyOverride, known: People) -> OverrideView:
+    return OverrideView(
+        override_id=row.id,
+        starts_at=row.starts_at,
+        ends_at=row.ends_at,
+        person=known[row.person_id],
+        made_by=row.made_by,
+    )

@@ -1,0 +1,101 @@
+"""Tells colleagues what they must know of the roster: a shift is theirs, or theirs no more, as
+somebody else decided, or whoever has one can be rung no more.
+"""
+
+from __future__ import annotations
+
+from datetime import datetime, timedelta
+
+from services.chassis.db.work import Work
+from services.chassis.i18n import Language, show_datetime
+from services.notify.delivery import links
+from services.notify.delivery.enqueue import tell
+from services.notify.delivery.messages.catalogue import word
+from services.notify.directory import store as contacts
+from services.notify.domain.access import DUTY
+from services.notify.on_call.rules.roster import Handover, Line, Roster, Shift, handovers
+from services.notify.on_call.store import roster
+
+PAGE = "/vaktplan"
+LOOKED_AHEAD = timedelta(weeks=8)
+SOON = timedelta(days=2)
+"""A shift that begins later is read of in the plan, when others take turns."""
+
+
+def tell_of_change(
+    work: Work, before: Roster, line: Line, starts_at: datetime, ends_at: datetime
+) -> None:
+    """Who has the line now, and who had it `before`; not whoever changed it, who knows."""
+    after = roster.roster(work.session, work.actor.utility, work.now)
+    shifts = [plan.shifts(line, starts_at, ends_at) for plan in (before, after)]
+    for change in handovers(*shifts):
+        _tell_both(work, line, change)
+
+
+def tell_of_turns(work: Work, before: Roster, line: Line) -> None:
+    """The same when others take turns from some day on: of the shifts that begin soon."""
+    after = roster.roster(work.session, work.actor.utility, work.now)
+    until = work.now + LOOKED_AHEAD
+    shifts = [plan.shifts(line, work.now, until) for plan in (before, after)]
+    for change in handovers(*shifts):
+        if change.starts_at < work.now + SOON:
+            _tell_both(work, line, change)
+
+
+def _tell_both(work: Work, line: Line, change: Handover) -> None:
+    _tell(work, "shift_given", line, change, to=change.taker)
+    _tell(work, "shift_taken", line, change, to=change.holder)
+
+
+def _tell(work: Work, key: str, line: Line, change: Handover, *, to: str | None) -> None:
+    if to in (None, work.actor.user_id):
+        return
+    names = roster.names(work.session, [change.taker] if change.taker else [])
+
+    def values(language: Language) -> dict[str, str]:
+        said = {
+            "line": word(f"duty_line.{line}", language),
+            "starts": show_datetime(change.starts_at, language),
+            "ends": show_datetime(change.ends_at, language),
+            "link": links.operator(PAGE),
+        }
+        if key == "shift_given":
+            return {**said, "by": work.actor.name}
+        nobody = word("duty_line.nobody", language)
+        return {**said, "name": names.get(change.taker or "", nobody)}
+
+    about = f"{work.trace}:{change.starts_at.isoformat()}"
+    tell(work, key, contacts.find(work.session, person=to), values, about=about)
+
+
+def tell_if_unreachable(work: Work, person_id: str) -> None:
+    """Somebody lost the role or the mobile they are rung by: of their next shift of each line,
+    whoever else plans the roster is told, once.
+    """
+    for utility in roster.utilities_of(work.session, person_id, work.now):
+        if person_id in contacts.mobiles_on_duty(work.session, utility):
+            continue
+        plan = roster.roster(work.session, utility, work.now)
+        for line in plan.lines:
+            shifts = plan.shifts(line, work.now, work.now + LOOKED_AHEAD)
+            if shift := next((each for each in shifts if each.person == person_id), None):
+                _tell_unmanned(work, utility, person_id, line, shift)
+
+
+def _tell_unmanned(work: Work, utility: str, person_id: str, line: Line, shift: Shift) -> None:
+    planners = contacts.staff_with(work.session, utility, DUTY)
+    name = roster.names(work.session, [person_id]).get(person_id, "")
+    tell(
+        work,
+        "shift_unmanned",
+        [each for each in planners if each.person_id != person_id],
+        lambda language: {
+            "name": name,
+            "line": word(f"duty_line.{line}", language),
+            "starts": show_datetime(shift.starts_at, language),
+            "ends": show_datetime(shift.ends_at, language),
+            "link": links.operator(PAGE),
+        },
+        about=f"{person_id}:{line}:{shift.ends_at.isoformat()}",
+        utility=utility,
+    )

@@ -1,0 +1,61 @@
+"""Whom incidents ring at a utility, and the plans it has chosen."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+from datetime import datetime, timedelta
+from typing import Any
+
+from sqlalchemy import select
+from sqlalchemy.orm import Session
+
+from services.notify.directory import store as contacts
+from services.notify.on_call.model import EscalationPlan
+from services.notify.on_call.rules.escalation import (
+    ESCALATE_AFTER,
+    Plan,
+    Ring,
+    Step,
+    rings,
+    usual_plan,
+)
+from services.notify.on_call.store import phones as on_call
+from services.notify.on_call.store import roster
+
+
+def rounds(
+    session: Session, utilities: Iterable[str], at: datetime
+) -> dict[tuple[str, int], list[Ring]]:
+    """By utility and severity, the phones an incident rings in turn, as people are on call then."""
+    found = {}
+    for utility in utilities:
+        mobiles = contacts.mobiles_on_duty(session, utility)
+        phones = roster.roster(session, utility, at).phones(at, mobiles)
+        others = on_call.phones(session, utility)
+        for severity, plan in plans(session, utility).items():
+            found[utility, severity] = rings(plan, phones, others)
+    return found
+
+
+def plans(session: Session, utility: str) -> dict[int, Plan]:
+    """The plan of each severity: the utility's own, else the usual one."""
+    chosen = select(EscalationPlan).where(EscalationPlan.utility == utility)
+    own = {row.severity: _read(row) for row in session.scalars(chosen)}
+    return {severity: usual_plan(severity) for severity in ESCALATE_AFTER} | own
+
+
+def set_plan(session: Session, utility: str, severity: int, plan: Plan) -> None:
+    """Ring so from now on."""
+    steps: list[Any] = [
+        {"line": step.line, "calls": step.calls, "minutes": step.wait // timedelta(minutes=1)}
+        for step in plan.steps
+    ]
+    chosen = EscalationPlan(utility=utility, severity=severity, steps=steps, times=plan.times)
+    session.merge(chosen)
+
+
+def _read(row: EscalationPlan) -> Plan:
+    steps = (
+        Step(step["line"], step["calls"], timedelta(minutes=step["minutes"])) for step in row.steps
+    )
+    return Plan(tuple(steps), row.times)

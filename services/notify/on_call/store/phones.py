@@ -1,0 +1,59 @@
+"""The phones that are rung when nobody on the roster takes it, and what the lifeline was told."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from datetime import datetime
+
+from sqlalchemy import select
+from sqlalchemy.dialects.postgresql import insert
+from sqlalchemy.orm import Session
+
+from services.chassis.messages import version_of
+from services.notify.on_call.model import OnCallPhones
+
+
+def phones(session: Session, utility: str) -> list[str]:
+    """In the order they are rung; empty when nobody has been named."""
+    named = select(OnCallPhones.phones).where(OnCallPhones.utility == utility)
+    return list(session.scalar(named) or ())
+
+
+def phones_version(session: Session, utility: str) -> str:
+    """Another one when others are named."""
+    return version_of({"phones": phones(session, utility)})
+
+
+def set_phones(session: Session, utility: str, wanted: Sequence[str], at: datetime) -> None:
+    """Ring these from now on."""
+    fresh = insert(OnCallPhones).values(
+        utility=utility, revision=0, phones=list(wanted), changed_at=at
+    )
+    session.execute(
+        fresh.on_conflict_do_update(
+            index_elements=[OnCallPhones.utility],
+            set_={"phones": fresh.excluded.phones, "changed_at": fresh.excluded.changed_at},
+        )
+    )
+
+
+def next_revision(session: Session, utility: str, told_until: datetime | None, at: datetime) -> int:
+    """The number of what is told now; who tells next waits for this transaction."""
+    fresh = insert(OnCallPhones).values(
+        utility=utility, revision=1, phones=[], changed_at=at, told_until=told_until
+    )
+    return session.execute(
+        fresh.on_conflict_do_update(
+            index_elements=[OnCallPhones.utility],
+            set_={
+                "revision": OnCallPhones.revision + 1,
+                "told_until": fresh.excluded.told_until,
+            },
+        ).returning(OnCallPhones.revision)
+    ).scalar_one()
+
+
+def running_out(session: Session, before: datetime) -> Sequence[str]:
+    """Utilities whose roster was told no further than that."""
+    told = select(OnCallPhones.utility).where(OnCallPhones.told_until < before)
+    return session.scalars(told.order_by(OnCallPhones.utility)).all()

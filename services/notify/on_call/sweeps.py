@@ -1,0 +1,15 @@
+"""Periodic tasks of the on-call roster."""
+
+from __future__ import annotations
+
+from services.chassis.db.work import Work
+from services.notify.on_call import phone_schedule
+from services.notify.on_call.store import phones
+
+
+def tell_coming_shifts(work: Work) -> int:
+    """Before what the lifeline knows of a roster runs out; returns at how many utilities."""
+    utilities = phones.running_out(work.session, work.now + phone_schedule.TOLD_AGAIN)
+    for utility in utilities:
+        phone_schedule.tell(work, utility)
+    return len(utilities)

@@ -1,1 +1,0 @@
-"""What notify does when it is asked: one module a topic, one function an RPC method."""

@@ -1,0 +1,18 @@
+"""Practices that ended."""
+
+from __future__ import annotations
+
+from sqlalchemy import select
+from sqlalchemy.orm import Session
+
+from services.chassis.db.erasing import erase_practice
+from services.notify.directory.base import Base
+from services.notify.directory.model import FirmStanding
+from services.notify.incidents.model.incidents import Incident
+
+
+def erase(session: Session, utility: str) -> None:
+    """Its messages, incidents, roster and firms."""
+    references = session.scalars(select(Incident.reference).where(Incident.utility == utility))
+    firms = session.scalars(select(FirmStanding.firm_id).where(FirmStanding.utility == utility))
+    erase_practice(session, Base.metadata, utility, reference=references.all(), firm_id=firms.all())

@@ -1,0 +1,71 @@
+"""The files of a page that staff publish: shown with it, and readable by whoever may read it."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from datetime import datetime
+
+from sqlalchemy.orm import Session
+
+from services.chassis.db.work import Work
+from services.notify.contract.events.public_files import PublicFilesChanged
+from services.notify.contract.types.public_files import FileState
+from services.notify.contract.types.public_files import PublicFile as PublicFileView
+from services.notify.public_files import store
+from services.notify.public_files.model import InspectedFile, PublicFile
+
+
+def files_of(
+    session: Session, utility: str, shown_on: str, *, to_editor: bool = False
+) -> list[PublicFileView]:
+    """As they were put there; readers see those that passed inspection."""
+    files = [view(*found) for found in store.of_page(session, utility, shown_on)]
+    return [file for file in files if to_editor or file.state == "accepted"]
+
+
+def tell_documents(
+    work: Work, shown_on: str, public_since: datetime | None, *, removed: Sequence[str] = ()
+) -> None:
+    """What stands on the locked page, and since when anybody may read it; None: editors alone.
+
+    To be called whenever either has changed: documents lets nobody else read the files.
+    """
+    files = store.of_page(work.session, work.actor.utility, shown_on)
+    if files or removed:
+        changed = PublicFilesChanged(
+            shown_on=shown_on,
+            document_ids=[file.document_id for file, _ in files],
+            removed=list(removed),
+            public_since=public_since,
+        )
+        work.emit(changed)
+
+
+def remove_all(work: Work, shown_on: str) -> None:
+    """With their page, which is gone."""
+    files = store.of_page(work.session, work.actor.utility, shown_on)
+    for file, _ in files:
+        work.session.delete(file)
+    tell_documents(work, shown_on, None, removed=[file.document_id for file, _ in files])
+
+
+def view(file: PublicFile, inspected: InspectedFile | None) -> PublicFileView:
+    """With what is known of it."""
+    return PublicFileView(
+        document_id=file.document_id,
+        shown_on=file.shown_on,
+        kind=file.kind,
+        caption=file.caption,
+        alt=file.alt,
+        credit=file.credit,
+        state=_state(inspected),
+        reason=(inspected.reason or "") if inspected else "",
+        filename=inspected.filename if inspected else "",
+        size=inspected.size if inspected else 0,
+    )
+
+
+def _state(inspected: InspectedFile | None) -> FileState:
+    if inspected is None:
+        return "waiting"
+    return "rejected" if inspected.reason else "accepted"

@@ -1,0 +1,86 @@
+"""A notice that one person wrote and another must release: who may, and how they are told.
+
+Whoever may release it is told at once. While nobody does, those on call are rung in turn.
+"""
+
+from __future__ import annotations
+
+from datetime import timedelta
+from typing import Literal
+
+from sqlalchemy.orm import Session
+
+from services.chassis.db.work import Work
+from services.notify.contract.references import NOTICE
+from services.notify.contract.types.incidents import Colleague
+from services.notify.delivery import links
+from services.notify.delivery.enqueue import send, tell
+from services.notify.delivery.store.deliveries import NewDelivery
+from services.notify.directory import store as contacts
+from services.notify.domain.access import PUBLIC_VOICES
+from services.notify.on_call.store import roster
+from services.notify.public_notices.model import PublicNotice
+
+RING_AFTER = timedelta(minutes=5)
+"""Between two calls, and before the first."""
+MOST_CALLS = 6
+CHANNELS: tuple[Literal["call", "sms"], ...] = ("call", "sms")
+
+
+def who_may(session: Session, notice: PublicNotice) -> list[Colleague]:
+    """Everybody but who wrote it last, who can be rung."""
+    may = contacts.staff_with(session, notice.utility, PUBLIC_VOICES)
+    mobiles = {each.person_id: each.mobile for each in may if each.person_id and each.mobile}
+    mobiles.pop(notice.writer_id, None)
+    names = roster.names(session, list(mobiles))
+    return [
+        Colleague(person_id=person, name=names[person], phone=phone)
+        for person, phone in mobiles.items()
+    ]
+
+
+def ask(work: Work, draft: PublicNotice) -> None:
+    """By text and mail, after every change: another may release it than before."""
+    may = contacts.staff_with(work.session, draft.utility, PUBLIC_VOICES)
+    link = _link(draft)
+    tell(
+        work,
+        "notice_waits",
+        [each for each in may if each.person_id != draft.writer_id],
+        lambda language: {"title": draft.title[language], "by": draft.written_by, "link": link},
+        about=f"{draft.notice_id}:{draft.revision}",
+    )
+
+
+def ring(work: Work, draft: PublicNotice) -> bool:
+    """Call and text the next of those who may release it, when it is time; False when it is not."""
+    if draft.written_at is None:
+        return False
+    calls = min((work.now - draft.written_at) // RING_AFTER, MOST_CALLS)
+    on_call = roster.roster(work.session, draft.utility, work.now).holders(work.now).values()
+    may = {each.person_id: each.phone for each in who_may(work.session, draft)}
+    phones = [may[person] for person in dict.fromkeys([*on_call, *may]) if person in may]
+    if calls < 1 or not phones:
+        return False
+    values = {"title": draft.title["nb"], "by": draft.written_by, "link": _link(draft)}
+    new = [
+        NewDelivery(
+            cause=f"notice_still_waits:{draft.notice_id}:{draft.revision}:{calls}",
+            to="on_call",
+            utility=draft.utility,
+            channel=channel,
+            message="notice_still_waits",
+            urgency="emergency",
+            recipient=phones[(calls - 1) % len(phones)],
+            language="nb",
+            values={**values, "reference": NOTICE},
+            trace=work.trace,
+            expires_at=work.now + RING_AFTER,
+        )
+        for channel in CHANNELS
+    ]
+    return send(work, new) > 0
+
+
+def _link(draft: PublicNotice) -> str:
+    return links.operator(f"/driftsmeldinger/{draft.notice_id}")

@@ -1,0 +1,14 @@
+"""Periodic tasks of public notices."""
+
+from __future__ import annotations
+
+from services.chassis.db.work import Work
+from services.notify.public_notices import approval, store
+from services.notify.public_notices.rules import RULES
+
+
+def ring_for_notices(work: Work) -> int:
+    """A boil-water notice waits for a second person: the next who may release it is rung."""
+    kinds = [kind for kind, rule in RULES.items() if rule.two_persons]
+    waiting = store.unreleased(work.session, kinds, work.now - approval.RING_AFTER)
+    return sum(approval.ring(work, draft) for draft in waiting)

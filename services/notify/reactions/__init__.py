@@ -1,1 +1,0 @@
-"""What notify does when another service tells something: one module a service."""

@@ -1,0 +1,117 @@
+"""What firms are told of a seminar: invited, reminded, signed up."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Sequence
+from dataclasses import replace
+
+from sqlalchemy.orm import Session
+
+from services.chassis.db.work import Work
+from services.chassis.i18n import Language, show_date, show_time
+from services.chassis.keyed_hash import keyed_hash, same
+from services.notify.delivery import links
+from services.notify.delivery.enqueue import tell
+from services.notify.delivery.messages.catalogue import in_language, message, word
+from services.notify.directory import store as contacts
+from services.notify.directory.store import Recipient
+from services.notify.seminars.model import Seminar, SeminarSignUp, SeminarSlot
+
+
+def tell_slot(
+    work: Work,
+    key: str,
+    seminar: Seminar,
+    slot: SeminarSlot,
+    to: Sequence[SeminarSignUp],
+    *,
+    about: str,
+    **more: str,
+) -> int:
+    """A message about a slot, once for each thing it is `about`; returns how many are new."""
+    return tell(
+        work,
+        key,
+        speakers(work.session, [(each.contact_id, each.firm_id) for each in to]),
+        lambda language: {
+            "title": in_language(seminar.title, language),
+            "when": when(slot, language),
+            "place": place(seminar),
+            "link": links.contractor(f"/fagdager/{seminar.slug}"),
+            **more,
+        },
+        about=f"{seminar.seminar_id}:{slot.number}:{about}",
+        utility=seminar.utility,
+    )
+
+
+def invite(
+    work: Work,
+    key: str,
+    seminar: Seminar,
+    slots: Sequence[SeminarSlot],
+    firms: Iterable[Recipient],
+    *,
+    about: str,
+) -> int:
+    """An invitation, or a reminder of one, from which a firm can end them all; how many are new."""
+    utility, named = seminar.utility, message(key).values
+
+    def values(language: Language) -> dict[str, str]:
+        whole = {
+            "title": in_language(seminar.title, language),
+            "note": in_language(seminar.about, language),
+            "items": "\n".join(when(slot, language) for slot in slots),
+            "place": place(seminar),
+            "day": show_date(seminar.answer_by, language, "full"),
+            "link": links.contractor(f"/fagdager/{seminar.slug}"),
+        }
+        return {name: value for name, value in whole.items() if name in named}
+
+    to = [replace(each, own={"stop_link": _stop_link(utility, each.key)}) for each in firms]
+    return tell(work, key, to, values, about=about, utility=utility)
+
+
+def _stop_link(utility: str, firm: str) -> str:
+    """Good for ending the firm's invitations from the utility, and no more."""
+    whose = f"{utility}.{firm.removeprefix('firm:')}"
+    return links.contractor(f"/fagdager/invitasjoner/avslutt/{whose}.{_proof(whose)}")
+
+
+def whose_invitations(secret: str) -> tuple[str, str] | None:
+    """The utility and the firm of such a link; None when nobody was sent it."""
+    whose, _, proof = secret.rpartition(".")
+    if not same(proof, _proof(whose)):
+        return None
+    utility, _, firm_id = whose.partition(".")
+    return utility, firm_id
+
+
+def _proof(whose: str) -> str:
+    return keyed_hash("seminar_mail", whose)[:32]
+
+
+def when(slot: SeminarSlot, language: Language) -> str:
+    """`tirsdag 2. mars 2027 kl. 08:00–11:00`."""
+    return word(
+        "seminar.when",
+        language,
+        day=show_date(slot.starts_at, language, "full"),
+        starts=show_time(slot.starts_at, language),
+        ends=show_time(slot.ends_at, language),
+    )
+
+
+def place(seminar: Seminar) -> str:
+    """The venue with its address."""
+    venue = seminar.venue
+    return ", ".join(filter(None, (venue["name"], venue["address"])))
+
+
+def speakers(session: Session, who: Sequence[tuple[str, str]]) -> list[Recipient]:
+    """Of each person and firm the person; the firm itself when they are no longer there."""
+    people, firms = ([each[part] for each in who] for part in (0, 1))
+    found = contacts.find(session, people=people, firms=firms)
+    known = {each.key: each for each in found if each.active}
+    told = (known.get(f"person:{person}") or known.get(f"firm:{firm}") for person, firm in who)
+    return list(dict.fromkeys(each for each in told if each))

@@ -1,0 +1,1 @@
+"""Seminars: RPC operations."""

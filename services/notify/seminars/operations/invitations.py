@@ -1,0 +1,69 @@
+"""Invitations to seminars."""
+
+from __future__ import annotations
+
+from services.chassis.db.work import Work
+from services.chassis.messages import Nothing, RoleMissing
+from services.notify.contract.errors import InvitationLinkUnknown, SignUpClosed
+from services.notify.contract.operations.seminar_invitations import (
+    ChooseSeminarMail,
+    EndSeminarMail,
+    GetSeminarMail,
+    InviteToSeminar,
+)
+from services.notify.contract.types.seminars import SeminarMail, SeminarView
+from services.notify.domain.access import ensure_role
+from services.notify.seminars.locked_seminar import LockedSeminar
+from services.notify.seminars.mail import invite, whose_invitations
+from services.notify.seminars.rules import PLANNER, SIGNS_UP
+from services.notify.seminars.store import invitations
+
+
+def invite_to_seminar(request: InviteToSeminar, work: Work) -> SeminarView:
+    """Each firm once, however often it is asked: later only those who have become approved since.
+
+    Refuses RoleMissing, SeminarNotFound, and SignUpClosed when nobody could answer.
+    """
+    ensure_role(work.actor, PLANNER)
+    seminar = LockedSeminar.load(work, request.slug)
+    if seminar.state != "open":
+        raise SignUpClosed
+    row = seminar.row
+    firms = invitations.to_invite(work.session, row, seminar.slots, seminar.sign_ups)
+    about = f"{row.seminar_id}:{work.trace}"
+    invite(work, "seminar_invitation", row, seminar.slots, firms, about=about)
+    seminar.record("seminar_invitation", firms=len(firms))
+    return seminar.view()
+
+
+def get_seminar_mail(request: GetSeminarMail, work: Work) -> SeminarMail:
+    """Wanted until the firm says no."""
+    del request
+    actor = work.actor
+    said_no = invitations.has_said_no(work.session, actor.utility, actor.firm_id)
+    return SeminarMail(wanted=not said_no)
+
+
+def choose_seminar_mail(request: ChooseSeminarMail, work: Work) -> SeminarMail:
+    """For all of the firm, at this utility. Refuses RoleMissing."""
+    actor = work.actor
+    if not actor.firm_id or not actor.has(*SIGNS_UP):
+        raise RoleMissing(needs=SIGNS_UP[0])
+    choose = invitations.want if request.wanted else invitations.say_no
+    choose(work.session, actor.utility, actor.firm_id)
+    facts = {"wanted": request.wanted}
+    work.record("seminar_mail_chosen", chain=f"firm:{actor.firm_id}", facts=facts)
+    return SeminarMail(wanted=request.wanted)
+
+
+def end_seminar_mail(request: EndSeminarMail, work: Work) -> Nothing:
+    """A second press changes nothing. Refuses InvitationLinkUnknown."""
+    whose = whose_invitations(request.secret)
+    if whose is None:
+        raise InvitationLinkUnknown
+    utility, firm_id = whose
+    if not invitations.has_said_no(work.session, utility, firm_id):
+        invitations.say_no(work.session, utility, firm_id)
+        facts = {"wanted": False}
+        work.record("seminar_mail_chosen", chain=f"firm:{firm_id}", facts=facts, utility=utility)
+    return Nothing()

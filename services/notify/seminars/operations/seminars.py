@@ -1,0 +1,163 @@
+"""Seminars (fagdager): planned, published, called off."""
+
+from __future__ import annotations
+
+from services.chassis.clock import OSLO
+from services.chassis.db.work import Work
+from services.chassis.messages import Nothing
+from services.notify.contract.errors import (
+    SeminarNotFound,
+    SeminarNotHeld,
+    SeminarOver,
+)
+from services.notify.contract.events.seminars import SeminarCalledOff, SeminarPublished
+from services.notify.contract.operations.seminars import (
+    CallOffSeminar,
+    GetSeminar,
+    ListSeminars,
+    PublishSeminar,
+    ThankForSeminar,
+    WriteSeminar,
+)
+from services.notify.contract.types.seminars import SeminarList, SeminarView
+from services.notify.delivery import links
+from services.notify.delivery.enqueue import tell
+from services.notify.delivery.messages.catalogue import in_language
+from services.notify.domain.access import ensure_role, is_editor
+from services.notify.public_files.pages import remove_all, tell_documents
+from services.notify.seminars import views
+from services.notify.seminars.locked_seminar import LockedSeminar
+from services.notify.seminars.mail import speakers, tell_slot
+from services.notify.seminars.rules import PLANNER, ensure_bokmal, ensure_sound
+from services.notify.seminars.store import seminars
+
+
+def list_seminars(request: ListSeminars, work: Work) -> SeminarList:
+    """There are no drafts but for an editor of the utility."""
+    if request.which == "drafts" and not is_editor(work.actor, request.utility):
+        return SeminarList(items=[])
+    found = seminars.list_page(
+        work.session,
+        request.utility,
+        which=request.which,
+        today=work.now.astimezone(OSLO).date(),
+        cursor=request.cursor,
+        limit=request.limit + 1,
+    )
+    shown = found[: request.limit]
+    slots = seminars.slots_of(work.session, [each.seminar_id for each in shown])
+    return SeminarList(
+        items=[views.row(each, slots[each.seminar_id], work.now) for each in shown],
+        next=shown[-1].slug if len(found) > request.limit else None,
+    )
+
+
+def get_seminar(request: GetSeminar, work: Work) -> SeminarView:
+    """Public when published; an editor of the utility sees drafts. Refuses SeminarNotFound."""
+    session, reader = work.session, work.actor
+    found = seminars.get(session, request.utility, request.slug)
+    if found is None or not (found.published_at or is_editor(reader, request.utility)):
+        raise SeminarNotFound
+    slots = seminars.slots_of(session, [found.seminar_id])[found.seminar_id]
+    sign_ups = seminars.sign_ups_of(session, found.seminar_id) if reader.user_id else []
+    return views.view(work, found, slots, sign_ups)
+
+
+def write_seminar(request: WriteSeminar, work: Work) -> SeminarView:
+    """A new draft, or a seminar that is changed and stays as public as it was.
+
+    Who has signed up is told of another time or place. Refuses RoleMissing, SeminarNotFound,
+    Overtaken, SlotInUse, and InvalidRequest for a plan that does not hold.
+    """
+    ensure_role(work.actor, PLANNER)
+    texts = request.model_dump(include={"title", "about"})
+    ensure_sound(texts, request.slots)
+    seminar = (
+        LockedSeminar.load(work, request.slug)
+        if request.slug
+        else LockedSeminar.begin(work, request.title["nb"], request.day)
+    )
+    row, venue = seminar.row, request.venue.model_dump()
+    if request.slug:
+        request.ensure_newest(f"{row.revision}")
+    is_elsewhere = row.revision > 0 and row.venue != venue
+    row.title, row.about = texts["title"], texts["about"]
+    row.venue, row.day, row.answer_by = venue, request.day, request.answer_by
+    row.revision, row.changed_at = row.revision + 1, work.now
+    moved = seminar.divide(request.day, request.slots)
+    for slot in seminar.slots if is_elsewhere else moved:
+        if slot.starts_at > work.now:
+            who, about = seminar.of_slot(slot), f"{row.revision}"
+            tell_slot(work, "seminar_moved", row, slot, who, about=about)
+    seminar.record("seminar_written", day=f"{row.day}")
+    return seminar.view()
+
+
+def publish_seminar(request: PublishSeminar, work: Work) -> SeminarView:
+    """From now on anybody reads it. Refuses RoleMissing and SeminarNotFound."""
+    ensure_role(work.actor, PLANNER)
+    seminar = LockedSeminar.load(work, request.slug)
+    row = seminar.row
+    if row.published_at is None:
+        row.published_at = work.now
+        tell_documents(work, views.page_of(row), row.published_at)
+        work.emit(SeminarPublished(slug=row.slug, title=row.title, day=row.day))
+    return seminar.view()
+
+
+def thank_for_seminar(request: ThankForSeminar, work: Work) -> SeminarView:
+    """Those who came are told once; the words on the page may be changed afterwards.
+
+    Refuses RoleMissing, SeminarNotFound, SeminarNotHeld, Overtaken, and InvalidRequest without
+    bokmål.
+    """
+    ensure_role(work.actor, PLANNER)
+    thanks = request.model_dump(include={"thanks"})
+    ensure_bokmal(thanks)
+    seminar = LockedSeminar.load(work, request.slug)
+    if seminar.state != "held":
+        raise SeminarNotHeld
+    row = seminar.row
+    request.ensure_newest(f"{row.revision}")
+    is_correction = bool(row.thanks)
+    row.thanks = thanks["thanks"]
+    row.revision, row.changed_at = row.revision + 1, work.now
+    came = [each for each in seminar.sign_ups if each.seated_at and each.came != 0]
+    told = tell(
+        work,
+        "seminar_thanks",
+        speakers(work.session, [(each.contact_id, each.firm_id) for each in came]),
+        lambda language: {
+            "title": in_language(row.title, language),
+            "note": in_language(row.thanks, language),
+            "link": links.contractor(f"/fagdager/{row.slug}"),
+        },
+        about=row.seminar_id,
+    )
+    if is_correction:
+        seminar.record("seminar_thanks_corrected", told=told)
+    else:
+        seminar.record("seminar_thanks", told=told)
+    return seminar.view()
+
+
+def call_off_seminar(request: CallOffSeminar, work: Work) -> Nothing:
+    """Who has signed up is told why; a draft is gone. Refuses RoleMissing, SeminarNotFound,
+    SeminarOver."""
+    ensure_role(work.actor, PLANNER)
+    seminar = LockedSeminar.load(work, request.slug)
+    row, state = seminar.row, seminar.state
+    if state == "draft":
+        remove_all(work, views.page_of(row))
+        seminars.discard(work.session, row)
+        seminar.record("seminar_discarded")
+        return Nothing()
+    if state in ("held", "called_off"):
+        raise SeminarOver
+    row.called_off_at, row.called_off_why = work.now, request.reason
+    row.revision, row.changed_at = row.revision + 1, work.now
+    work.emit(SeminarCalledOff(slug=row.slug, title=row.title, day=row.day))
+    for slot in seminar.slots:
+        who = seminar.of_slot(slot)
+        tell_slot(work, "seminar_called_off", row, slot, who, about="", reason=request.reason)
+    return Nothing()

@@ -1,0 +1,42 @@
+"""What was asked before a seminar and said of it afterwards."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+
+from sqlalchemy import select
+from sqlalchemy.orm import Session
+
+from services.notify.seminars.model import SeminarRemark, SeminarSignUp
+
+
+def said(session: Session, seminar_id: str) -> Sequence[SeminarRemark]:
+    """Feedback, and the questions somebody has answered, in the order they came."""
+    found = select(SeminarRemark).where(SeminarRemark.seminar_id == seminar_id)
+    return session.scalars(found.order_by(SeminarRemark.remark_id)).all()
+
+
+def with_questions(
+    session: Session, seminar_id: str, sign_ups: Sequence[SeminarSignUp]
+) -> list[SeminarRemark]:
+    """The same with the questions nobody has answered, which stand in the sign-ups; they are stored
+    as remarks when they are."""
+    known = {each.remark_id: each for each in said(session, seminar_id)}
+    asked = [each for each in sign_ups if each.questions and each.sign_up_id not in known]
+    every = [*known.values(), *map(_question, asked)]
+    return sorted(every, key=lambda each: each.remark_id)
+
+
+def _question(sign_up: SeminarSignUp) -> SeminarRemark:
+    return SeminarRemark(
+        remark_id=sign_up.sign_up_id,
+        seminar_id=sign_up.seminar_id,
+        firm_id=sign_up.firm_id,
+        firm_name=sign_up.firm_name,
+        person_id=sign_up.contact_id,
+        useful=None,
+        text=sign_up.questions,
+        answer="",
+        settled_by="",
+        is_public=False,
+    )

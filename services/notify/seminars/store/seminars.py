@@ -1,0 +1,158 @@
+"""Seminars with their slots and sign-ups."""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Collection, Mapping, Sequence
+from datetime import date, datetime, timedelta
+
+from sqlalchemy import ColumnElement, and_, delete, exists, literal, or_, select, tuple_, update
+from sqlalchemy.dialects.postgresql import JSONB
+from sqlalchemy.orm import Session, aliased
+
+from services.notify.contract.errors import SeminarNotFound
+from services.notify.contract.types.seminars import WhichSeminars
+from services.notify.seminars.model import Seminar, SeminarSignUp, SeminarSlot
+
+REMINDED_BEFORE = timedelta(days=1)
+_IS_PUBLIC = Seminar.published_at.is_not(None)
+
+
+def get(session: Session, utility: str, slug: str) -> Seminar | None:
+    """One seminar."""
+    found = select(Seminar).where(Seminar.utility == utility, Seminar.slug == slug)
+    return session.scalars(found).one_or_none()
+
+
+def lock(session: Session, utility: str, slug: str) -> Seminar | None:
+    """One seminar, locked until the transaction ends: whoever changes it or signs up waits here."""
+    found = select(Seminar).where(Seminar.utility == utility, Seminar.slug == slug)
+    return session.scalars(found.with_for_update()).one_or_none()
+
+
+def lock_public_since(session: Session, utility: str, slug: str) -> datetime | None:
+    """Since when anybody may read the locked seminar; None for a draft. Raises SeminarNotFound."""
+    seminar = lock(session, utility, slug)
+    if seminar is None:
+        raise SeminarNotFound
+    return seminar.published_at
+
+
+def slots_of(session: Session, seminars: Collection[str]) -> Mapping[str, list[SeminarSlot]]:
+    """Of each seminar, in their order."""
+    found = select(SeminarSlot).where(SeminarSlot.seminar_id.in_(seminars))
+    slots: defaultdict[str, list[SeminarSlot]] = defaultdict(list)
+    for slot in session.scalars(found.order_by(SeminarSlot.number)):
+        slots[slot.seminar_id].append(slot)
+    return slots
+
+
+def sign_ups_of(session: Session, seminar_id: str) -> list[SeminarSignUp]:
+    """In the order they came."""
+    found = select(SeminarSignUp).where(SeminarSignUp.seminar_id == seminar_id)
+    return list(session.scalars(found.order_by(SeminarSignUp.sign_up_id)))
+
+
+def addresses(session: Session, utility: str, begin: str) -> set[str]:
+    """What the utility's seminars are called in addresses, of those that begin so."""
+    found = select(Seminar.slug).where(Seminar.utility == utility, Seminar.slug.startswith(begin))
+    return set(session.scalars(found))
+
+
+def discard(session: Session, seminar: Seminar) -> None:
+    """Nobody has heard of it, so nothing but its slots hangs on it."""
+    session.execute(delete(SeminarSlot).where(SeminarSlot.seminar_id == seminar.seminar_id))
+    session.delete(seminar)
+
+
+def hand_over(session: Session, utility: str, gone: str, into: Mapping[str, str]) -> None:
+    """A firm's sign-ups are another's, save where that one has signed up itself; `into` has its
+    `firm_id`, `firm_name` and `firm_orgnr`."""
+    theirs = aliased(SeminarSignUp)
+    has_own = exists().where(
+        theirs.seminar_id == SeminarSignUp.seminar_id,
+        theirs.slot == SeminarSignUp.slot,
+        theirs.firm_id == into["firm_id"],
+    )
+    here = select(Seminar.seminar_id).where(Seminar.utility == utility)
+    session.execute(
+        update(SeminarSignUp)
+        .where(SeminarSignUp.firm_id == gone, SeminarSignUp.seminar_id.in_(here), ~has_own)
+        .values(into),
+        execution_options={"synchronize_session": False},
+    )
+
+
+def to_remind(session: Session, now: datetime) -> list[tuple[Seminar, SeminarSlot]]:
+    """Slots that begin within a day and whose firms have not been reminded."""
+    due = (
+        SeminarSlot.reminded_at.is_(None),
+        SeminarSlot.starts_at.between(now, now + REMINDED_BEFORE),
+        _IS_PUBLIC,
+        Seminar.called_off_at.is_(None),
+    )
+    found = select(Seminar, SeminarSlot).join(
+        SeminarSlot, SeminarSlot.seminar_id == Seminar.seminar_id
+    )
+    rows = session.execute(found.where(*due).with_for_update(of=SeminarSlot, skip_locked=True))
+    return [(row[0], row[1]) for row in rows]
+
+
+def list_closing(session: Session, first: date, last: date) -> Sequence[Seminar]:
+    """Those one can still sign up for whose last day to do so lies between the two."""
+    closing = select(Seminar).where(
+        _IS_PUBLIC, Seminar.called_off_at.is_(None), Seminar.answer_by.between(first, last)
+    )
+    return session.scalars(closing.order_by(Seminar.seminar_id)).all()
+
+
+def list_of_firm(
+    session: Session, utility: str, firm_id: str, after: date, before: date
+) -> Sequence[Seminar]:
+    """Those between the days in which the firm has seats, by day."""
+    seated = select(SeminarSignUp.seminar_id).where(
+        SeminarSignUp.firm_id == firm_id, SeminarSignUp.seated_at.is_not(None)
+    )
+    theirs = select(Seminar).where(
+        Seminar.utility == utility,
+        Seminar.day.between(after, before),
+        Seminar.seminar_id.in_(seated),
+    )
+    return session.scalars(theirs.order_by(Seminar.day, Seminar.seminar_id)).all()
+
+
+def forget_guests(session: Session, before: date) -> int:
+    """Names and needs of seminars held before that day; how many firms had told of them."""
+    held = select(Seminar.seminar_id).where(Seminar.day < before)
+    told = or_(SeminarSignUp.names != literal([], JSONB), SeminarSignUp.needs != "")
+    forgotten = session.execute(
+        update(SeminarSignUp)
+        .where(SeminarSignUp.seminar_id.in_(held), told)
+        .values(names=[], needs="")
+        .returning(SeminarSignUp.sign_up_id),
+        execution_options={"synchronize_session": False},
+    )
+    return len(forgotten.all())
+
+
+def list_page(
+    session: Session, utility: str, *, which: WhichSeminars, today: date, cursor: str, limit: int
+) -> Sequence[Seminar]:
+    """By day, those held the latest first; `cursor` is the last slug of the page before."""
+    chosen: Mapping[WhichSeminars, ColumnElement[bool]] = {
+        "coming": and_(_IS_PUBLIC, Seminar.day >= today),
+        "held": and_(_IS_PUBLIC, Seminar.day < today, Seminar.called_off_at.is_(None)),
+        "drafts": ~_IS_PUBLIC,
+    }
+    query = select(Seminar).where(Seminar.utility == utility, chosen[which])
+    place = tuple_(Seminar.day, Seminar.seminar_id)
+    latest_first = which == "held"
+    if last := get(session, utility, cursor):
+        here = tuple_(literal(last.day), literal(last.seminar_id))
+        query = query.where(place < here if latest_first else place > here)
+    order = (
+        (Seminar.day.desc(), Seminar.seminar_id.desc())
+        if latest_first
+        else (Seminar.day, Seminar.seminar_id)
+    )
+    return session.scalars(query.order_by(*order).limit(limit)).all()

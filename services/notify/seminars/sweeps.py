@@ -1,0 +1,53 @@
+"""Periodic tasks of seminars."""
+
+from __future__ import annotations
+
+from datetime import timedelta
+
+from services.chassis.clock import OSLO
+from services.chassis.db.work import Work
+from services.notify.seminars.mail import invite, tell_slot
+from services.notify.seminars.store import invitations, seminars
+
+GUESTS_KEPT = timedelta(days=90)
+"""How long after a seminar the names of those who came, and what they needed, are kept."""
+ANSWERS_ARE_DUE = timedelta(days=3)
+"""How long before the last day to sign up for a seminar invited firms are reminded."""
+TIME_TO_ANSWER = timedelta(days=4)
+"""A firm that was invited later than this is left in peace."""
+
+
+def remind_of_seminars(work: Work) -> int:
+    """Who has seats hears of it the day before; returns of how many slots."""
+    due = seminars.to_remind(work.session, work.now)
+    for seminar, slot in due:
+        slot.reminded_at = work.now
+        every = seminars.sign_ups_of(work.session, seminar.seminar_id)
+        coming = [each for each in every if each.slot == slot.number and each.seated_at]
+        about = slot.starts_at.isoformat()
+        tell_slot(work, "seminar_reminder", seminar, slot, coming, about=about)
+    return len(due)
+
+
+def remind_invited_firms(work: Work) -> int:
+    """Firms that have not answered an invitation hear once more of it, while there are free seats
+    and a few days left; returns how many."""
+    today, told = work.now.astimezone(OSLO).date(), 0
+    for seminar in seminars.list_closing(work.session, today, today + ANSWERS_ARE_DUE):
+        slots = seminars.slots_of(work.session, [seminar.seminar_id])[seminar.seminar_id]
+        if all(slot.taken >= slot.capacity for slot in slots):
+            continue
+        silent = invitations.unanswered(
+            work.session,
+            seminar,
+            seminars.sign_ups_of(work.session, seminar.seminar_id),
+            invited_before=work.now - TIME_TO_ANSWER,
+        )
+        key, about = "seminar_invitation_again", seminar.seminar_id
+        told += invite(work, key, seminar, slots, silent, about=about)
+    return told
+
+
+def forget_seminar_guests(work: Work) -> int:
+    """What nobody needs to know any more of who came; returns of how many firms."""
+    return seminars.forget_guests(work.session, (work.now - GUESTS_KEPT).date())

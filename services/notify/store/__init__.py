@@ -1,1 +1,0 @@
-"""Reading and writing notify's tables; nothing here decides."""

@@ -4,36 +4,43 @@ from __future__ import annotations
 
 from services.chassis import housekeeping
 from services.chassis.transport import UnitOfWork, expose, listen, pump, sweep
-from services.identity import sweeps
+from services.identity.accounts import reactions as accounts_reactions
+from services.identity.accounts import sweeps as accounts_sweeps
+from services.identity.accounts.operations import (
+    audit_log,
+    invitations,
+    people,
+    privacy,
+    staff,
+    user_import,
+    users,
+)
+from services.identity.api_keys import operations as api_keys
+from services.identity.api_keys import sweeps as api_keys_sweeps
 from services.identity.contract.operations.housekeeping import Canary, ListParked, ReplayParked
-from services.identity.operations import (
-    api_keys,
-    calendars,
-    factors,
+from services.identity.firms import sweeps as firms_sweeps
+from services.identity.firms.operations import (
     firm_import,
     firm_profile,
     firms,
-    invitations,
-    login,
-    login_provider,
-    mobile,
-    passwords,
-    people,
-    practice,
-    privacy,
     qualifications,
     registration,
-    screens,
-    sessions,
-    staff,
-    step_up,
     trades,
-    trail,
-    user_import,
-    users,
-    utilities,
 )
-from services.identity.reactions import notify
+from services.identity.login import sweeps as login_sweeps
+from services.identity.login.operations import (
+    factors,
+    login,
+    mobile,
+    oidc,
+    passwords,
+    sessions,
+    step_up,
+)
+from services.identity.practice import operations as practice
+from services.identity.practice import sweeps as practice_sweeps
+from services.identity.secret_links.operations import calendars, screens
+from services.identity.utilities import operations as utilities
 
 
 class IdentityService:
@@ -118,7 +125,7 @@ class IdentityService:
     import_users = expose(user_import.import_users, open_to="staff")
     export_me = expose(privacy.export_me, open_to=("firm", "staff"))
     erase_me = expose(privacy.erase_me, open_to=("firm", "staff"))
-    list_trail = expose(trail.list_trail, open_to="staff")
+    list_trail = expose(audit_log.list_trail, open_to="staff")
 
     open_invitation_link = expose(invitations.open_invitation_link, open_to="public")
     accept_invitation = expose(invitations.accept_invitation, open_to=("firm", "staff"))
@@ -141,9 +148,9 @@ class IdentityService:
     ask_password_reset = expose(passwords.ask_password_reset, open_to="public")
     reset_password = expose(passwords.reset_password, open_to="public")
 
-    get_staff_login = expose(login_provider.get_staff_login, open_to="public")
-    begin_provider_login = expose(login_provider.begin_provider_login, open_to="public")
-    complete_provider_login = expose(login_provider.complete_provider_login, open_to="public")
+    get_staff_login = expose(oidc.get_staff_login, open_to="public")
+    begin_provider_login = expose(oidc.begin_provider_login, open_to="public")
+    complete_provider_login = expose(oidc.complete_provider_login, open_to="public")
 
     check_session = expose(sessions.check_session, open_to="public")
     end_session = expose(sessions.end_session, open_to=("firm", "staff"))
@@ -187,17 +194,17 @@ class IdentityService:
     begin_mobile_change = expose(mobile.begin_mobile_change, open_to=("firm", "staff"))
     confirm_mobile_change = expose(mobile.confirm_mobile_change, open_to=("firm", "staff"))
 
-    send_reset_links = sweep(sweeps.send_reset_links, every=10)
-    expire_sessions = sweep(sweeps.expire_sessions, every=15)
-    recheck_provider_accounts = pump(sweeps.recheck_provider_accounts, every=10)
-    warn_of_expiring_keys = sweep(sweeps.warn_of_expiring_keys, every=600)
-    erase_due = sweep(sweeps.erase_due, every=60)
-    deactivate_inactive = sweep(sweeps.deactivate_inactive, every=3600)
-    look_up_waiting = pump(sweeps.look_up_waiting, every=5)
-    remind_firms = sweep(sweeps.remind_firms, every=600)
-    end_yesterdays_practices = sweep(sweeps.end_yesterdays_practices, every=600)
-    erase_ended_practices = sweep(sweeps.erase_ended_practices, every=60)
-    remind_of_qualifications = sweep(sweeps.remind_of_qualifications, every=600)
+    send_reset_links = sweep(login_sweeps.send_reset_links, every=10)
+    expire_sessions = sweep(login_sweeps.expire_sessions, every=15)
+    recheck_provider_accounts = pump(login_sweeps.recheck_provider_accounts, every=10)
+    warn_of_expiring_keys = sweep(api_keys_sweeps.warn_of_expiring_keys, every=600)
+    erase_due = sweep(accounts_sweeps.erase_due, every=60)
+    deactivate_inactive = sweep(accounts_sweeps.deactivate_inactive, every=3600)
+    look_up_waiting = pump(firms_sweeps.look_up_waiting, every=5)
+    remind_firms = sweep(firms_sweeps.remind_firms, every=600)
+    end_yesterdays_practices = sweep(practice_sweeps.end_yesterdays_practices, every=600)
+    erase_ended_practices = sweep(practice_sweeps.erase_ended_practices, every=60)
+    remind_of_qualifications = sweep(firms_sweeps.remind_of_qualifications, every=600)
 
-    on_address_bounced = listen(notify.on_address_bounced)
-    on_contact_point_changed = listen(notify.on_contact_point_changed)
+    on_address_bounced = listen(accounts_reactions.on_address_bounced)
+    on_contact_point_changed = listen(accounts_reactions.on_contact_point_changed)

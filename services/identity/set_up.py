@@ -19,15 +19,15 @@ from pydantic import ValidationError
 from services.chassis.db.transaction import begin
 from services.chassis.db.work import Work
 from services.chassis.messages import Actor, Refusal
+from services.identity.accounts.invitation import offer_place
 from services.identity.catalogue.trades import offered
 from services.identity.contract.operations.utilities import ConfigureUtility
 from services.identity.contract.types.enums import Language
 from services.identity.contract.types.utilities import UtilityView
-from services.identity.invited_place import offer_place
-from services.identity.operations.utilities import configure_utility
+from services.identity.people.views import configured_view
 from services.identity.settings import identity_settings
 from services.identity.store import staff, utilities
-from services.identity.views import configured_view
+from services.identity.utilities.operations import configure_utility
 
 CODE = re.compile(r"[a-z][a-z0-9]{1,29}")
 LANGUAGES: tuple[Language, ...] = get_args(Language)

@@ -10,7 +10,7 @@ from pydantic_settings import BaseSettings, NoDecode, SettingsConfigDict
 
 from services.identity.contract.types.enums import Portal
 from services.identity.contract.types.utilities import InactivityTimes
-from services.identity.domain.login_provider import LoginProvider
+from services.identity.login.rules.oidc import LoginProvider
 
 
 class IdentitySettings(BaseSettings):

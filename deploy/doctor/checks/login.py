@@ -11,11 +11,11 @@ from urllib.parse import parse_qs, urlsplit
 import requests
 
 from deploy.doctor.check import TIMEOUT_SECONDS, Problem
-from services.identity.domain.login_provider import OFFLINE, LoginProvider
-from services.identity.domain.provider_errors import TokenError
+from services.identity.login.rules.oidc import OFFLINE, LoginProvider
+from services.identity.login.rules.oidc_errors import TokenError
+from services.identity.login.store import oidc_endpoints
+from services.identity.login.store.oidc_client import ALGORITHMS
 from services.identity.settings import identity_settings
-from services.identity.store import provider_endpoints
-from services.identity.store.login_provider import ALGORITHMS
 
 Description = dict[str, Any]
 _OBJECT_ID = re.compile(r"[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}")
@@ -38,16 +38,16 @@ def _check(provider: LoginProvider) -> Iterator[Problem]:
     if not any(provider.roles.values()):
         yield Problem("no_roles")
     try:
-        description = provider_endpoints.discover(provider)
+        description = oidc_endpoints.discover(provider)
         yield from _keys(description)
         yield from _scopes(provider, description)
         if _is_entra(description):
             yield from _entra(provider)
         rejected = _client(provider, description)
         yield rejected or _authorization(provider, description)
-    except provider_endpoints.WrongIssuerError as error:
+    except oidc_endpoints.WrongIssuerError as error:
         yield Problem("wrong_issuer", {"issuer": provider.issuer, "found": str(error)})
-    except provider_endpoints.FAILURES as error:
+    except oidc_endpoints.FAILURES as error:
         yield Problem("no_answer", {"issuer": provider.issuer, "error": type(error).__name__})
 
 
@@ -56,7 +56,7 @@ def _is_entra(description: Description) -> bool:
 
 
 def _keys(description: Description) -> Iterator[Problem]:
-    keys = provider_endpoints.signing_keys(description).values()
+    keys = oidc_endpoints.signing_keys(description).values()
     if not any(
         key.get("kty") in ("RSA", "EC") and key.get("alg", ALGORITHMS[0]) in ALGORITHMS
         for key in keys
@@ -99,13 +99,13 @@ def _client(provider: LoginProvider, description: Description) -> Problem | None
         "grant_type": "authorization_code",
         "code": "doctor",
         "code_verifier": "v" * 43,
-        "redirect_uri": provider_endpoints.redirect_uri(),
+        "redirect_uri": oidc_endpoints.redirect_uri(),
     }
     if _is_entra(description):
         scope = f"https://{description['msgraph_host']}/.default"
         grant = {"grant_type": "client_credentials", "scope": scope}
     try:
-        provider_endpoints.request_tokens(provider, description, **grant)
+        oidc_endpoints.request_tokens(provider, description, **grant)
     except TokenError as error:
         if error.cause in ("secret", "client"):
             return Problem("client_rejected", {"error": str(error)})
@@ -116,7 +116,7 @@ def _client(provider: LoginProvider, description: Description) -> Problem | None
 
 def _authorization(provider: LoginProvider, description: Description) -> Problem:
     """Begin a login without a user. A provider shows an error page for an unknown redirect URI."""
-    redirect_uri = provider_endpoints.redirect_uri()
+    redirect_uri = oidc_endpoints.redirect_uri()
     query = {
         "response_type": "code",
         "client_id": provider.client_id,

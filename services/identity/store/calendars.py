@@ -12,7 +12,7 @@ from services.chassis.db.work import Work
 from services.chassis.keyed_hash import keyed_hash
 from services.identity.contract.errors import CalendarAddressNotFound
 from services.identity.contract.types.enums import Portal
-from services.identity.model import CalendarAddress, Person
+from services.identity.model.people import CalendarAddress, Person
 
 
 def secret_hash(secret: str) -> str:

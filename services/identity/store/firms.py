@@ -12,18 +12,17 @@ from sqlalchemy.orm import Session
 from services.chassis.ids import new_id
 from services.identity.contract.errors import FirmNotFound
 from services.identity.contract.types.enums import FirmStatus
-from services.identity.model import (
+from services.identity.login.model.sessions import LoginSession
+from services.identity.model.firms import (
     AddressBounce,
     AddressChange,
     ApiKey,
     Firm,
     FirmAtUtility,
-    Invitation,
-    LoginSession,
-    Membership,
     Qualification,
     RegistryEntry,
 )
+from services.identity.model.people import Invitation, Membership
 from services.identity.store.users import contains_text
 from services.identity.store.utilities import is_no_practice
 

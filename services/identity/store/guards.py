@@ -14,7 +14,7 @@ from sqlalchemy.orm import Session
 from services.chassis.keyed_hash import keyed_hash
 from services.identity.contract.errors import CodeExpired, TooManyTries
 from services.identity.domain import waits
-from services.identity.model import Guard
+from services.identity.model.limits import Guard
 
 FORGOTTEN_AFTER = timedelta(days=90)
 PasswordGiven = Literal["password", "known-password", "own-password"]

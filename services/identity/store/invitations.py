@@ -9,7 +9,7 @@ from sqlalchemy.orm import Session
 
 from services.chassis.keyed_hash import keyed_hash
 from services.identity.contract.errors import InvitationNotFound, LinkExpired
-from services.identity.model import Invitation
+from services.identity.model.people import Invitation
 from services.identity.store import guards
 
 KEPT = timedelta(days=90)

@@ -12,7 +12,8 @@ from sqlalchemy.orm import Session
 
 from services.chassis.ids import new_id
 from services.identity.contract.types.enums import Language
-from services.identity.model import Firm, FirmAtUtility, Membership, Person, Staff
+from services.identity.model.firms import Firm, FirmAtUtility
+from services.identity.model.people import Membership, Person, Staff
 
 
 @dataclass(frozen=True)

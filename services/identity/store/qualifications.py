@@ -10,7 +10,7 @@ from sqlalchemy.orm import Session
 
 from services.identity.contract.errors import QualificationNotFound
 from services.identity.domain.qualifications import REMINDERS
-from services.identity.model import FirmAtUtility, Qualification
+from services.identity.model.firms import FirmAtUtility, Qualification
 
 Row = tuple[Qualification, FirmAtUtility]
 MOST = 100

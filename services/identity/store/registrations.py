@@ -9,7 +9,7 @@ from sqlalchemy.orm import Session
 
 from services.chassis.keyed_hash import keyed_hash
 from services.identity.contract.errors import RegistrationNotFound
-from services.identity.model import Registration
+from services.identity.model.people import Registration
 from services.identity.store import guards
 
 

@@ -14,7 +14,7 @@ from services.chassis.ids import new_id
 from services.chassis.keyed_hash import keyed_hash
 from services.chassis.logging import logger
 from services.identity.contract.errors import TooManySends
-from services.identity.model import Send
+from services.identity.model.limits import Send
 from services.identity.settings import identity_settings
 
 KEPT = timedelta(days=1)

@@ -11,7 +11,7 @@ from sqlalchemy.orm import Session
 from services.identity.contract.errors import ReleaseNotFound, UserNotFound
 from services.identity.contract.types.enums import StaffRole
 from services.identity.contract.types.users import UserState
-from services.identity.model import Person, PhoneRelease, Staff
+from services.identity.model.people import Person, PhoneRelease, Staff
 from services.identity.store.users import contains_text, shares_mobile
 
 

@@ -20,7 +20,8 @@ from sqlalchemy.orm import Session, aliased
 from services.identity.contract.errors import UserNotFound
 from services.identity.contract.types.enums import FirmRole
 from services.identity.contract.types.users import UserState
-from services.identity.model import FirmAtUtility, Membership, Person
+from services.identity.model.firms import FirmAtUtility
+from services.identity.model.people import Membership, Person
 
 _ESCAPE = "\\"
 

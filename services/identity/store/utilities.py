@@ -8,7 +8,7 @@ from sqlalchemy import ColumnElement, select
 from sqlalchemy.orm import InstrumentedAttribute, Session
 
 from services.identity.contract.errors import NoTraining, UnknownUtility
-from services.identity.model import Utility
+from services.identity.model.firms import Utility
 
 
 def list_all(session: Session) -> Sequence[Utility]:

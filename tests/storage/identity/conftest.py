@@ -9,10 +9,11 @@ import pytest
 from argon2 import PasswordHasher
 
 from services.chassis.messages import Actor
-from services.identity.actors import signer
+from services.identity.firms.store.enhetsregisteret import _pause
+from services.identity.login.store import oidc_client
+from services.identity.people.actors import signer
 from services.identity.settings import identity_settings
-from services.identity.store import hashing, login_provider
-from services.identity.store.enhetsregisteret import _pause
+from services.identity.store import hashing
 from tests.storage.conftest import Databases
 from tests.storage.identity.desk import BERGEN, Desk
 from tests.storage.identity.provider import OPERATOR, SIRI, Provider
@@ -86,7 +87,7 @@ def provider(desk: Desk, outside: Sandbox, monkeypatch: pytest.MonkeyPatch) -> I
     monkeypatch.setenv("OIDC_CLIENT_SECRETS", json.dumps({BERGEN: "a-made-up-secret"}))
     monkeypatch.setenv("OPERATOR_URL", OPERATOR)
     identity_settings.cache_clear()
-    login_provider.forget()
+    oidc_client.forget()
     outside.fault("all", "none")
     made = Provider(outside, desk)
     made.change(
@@ -98,4 +99,4 @@ def provider(desk: Desk, outside: Sandbox, monkeypatch: pytest.MonkeyPatch) -> I
         consented=True,
     )
     yield made
-    login_provider.forget()
+    oidc_client.forget()

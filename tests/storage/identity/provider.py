@@ -12,7 +12,6 @@ from prometheus_client import REGISTRY
 
 from services.chassis import clock
 from services.chassis.messages import Refusal
-from services.identity import sweeps
 from services.identity.contract.errors import SessionEnded
 from services.identity.contract.operations.login import CompleteFactor
 from services.identity.contract.operations.login_provider import (
@@ -22,6 +21,7 @@ from services.identity.contract.operations.login_provider import (
 from services.identity.contract.operations.sessions import CheckSession
 from services.identity.contract.types.login import OpenedSession
 from services.identity.contract.types.login_provider import BackFromProvider, SentToProvider
+from services.identity.login import sweeps
 from services.identity.settings import identity_settings
 from tests.storage.identity.desk import BERGEN, Desk
 from tests.unit.sandbox.outside import Sandbox

@@ -9,8 +9,8 @@ from services.identity.contract.errors import TooManySends
 from services.identity.contract.operations.mobile import BeginMobileChange
 from services.identity.contract.operations.origin import Caller
 from services.identity.contract.operations.passwords import AskPasswordReset
+from services.identity.login.sweeps import send_reset_links
 from services.identity.settings import identity_settings
-from services.identity.sweeps import send_reset_links
 from tests.storage.identity.desk import BERGEN, NORA, NORAS_MOBILE, SYSTEM, Desk, registration
 
 

@@ -6,7 +6,6 @@ import pytest
 
 from services.chassis.db.transaction import begin
 from services.chassis.messages import Actor
-from services.identity.account import Account
 from services.identity.contract.errors import CalendarAddressNotFound, StepUpNeeded
 from services.identity.contract.operations.calendars import (
     CheckCalendarAddress,
@@ -17,6 +16,7 @@ from services.identity.contract.operations.calendars import (
 from services.identity.contract.operations.privacy import EraseMe, ExportMe
 from services.identity.contract.operations.users import LeaveFirm, LockUser, RemoveUser, UnlockUser
 from services.identity.contract.types.enums import Portal
+from services.identity.people.account import Account
 from tests.storage.identity.desk import BERGEN, NORA, OTHER_ORGNR, SYSTEM, TRAINING, Desk
 
 OLA, OLAS_MOBILE = "ola@muffe.example", "+4799900002"

@@ -12,6 +12,7 @@ import pytest
 
 from services.chassis.db.transaction import begin
 from services.chassis.messages import Actor
+from services.identity.accounts.sweeps import erase_due
 from services.identity.contract.operations.firm_profile import UpdateFirm
 from services.identity.contract.operations.firms import (
     FindFirms,
@@ -23,9 +24,9 @@ from services.identity.contract.operations.firms import (
 )
 from services.identity.contract.operations.practice import OpenPractice
 from services.identity.contract.types.registry import RegistryAnswer
+from services.identity.firms.store.enhetsregisteret import _pause
+from services.identity.firms.sweeps import look_up_waiting
 from services.identity.settings import identity_settings
-from services.identity.store.enhetsregisteret import _pause
-from services.identity.sweeps import erase_due, look_up_waiting
 from tests.storage.identity.desk import (
     BERGEN,
     ORGNR,

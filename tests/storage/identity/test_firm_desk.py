@@ -16,7 +16,7 @@ from services.identity.contract.operations.firms import (
     SuspendFirm,
 )
 from services.identity.contract.types.registry import RegistryAnswer
-from services.identity.firm_record import apply_registry_answer
+from services.identity.firms.firm_record import apply_registry_answer
 from tests.storage.identity.desk import BERGEN, NORA, ORGNR, OTHER_ORGNR, SYSTEM, TRAINING, Desk
 
 ODD, ODDS_MOBILE = "odd@kobling.example", "+4799900005"

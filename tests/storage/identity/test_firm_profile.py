@@ -9,6 +9,8 @@ import pytest
 from services.chassis.db.transaction import begin
 from services.chassis.messages import Actor, InvalidRequest, RoleMissing
 from services.chassis.seal import unseal
+from services.identity.accounts.reactions import on_address_bounced
+from services.identity.accounts.sweeps import erase_due
 from services.identity.contract.errors import (
     FirmKnown,
     FirmNotFound,
@@ -27,8 +29,7 @@ from services.identity.contract.operations.firm_profile import (
 from services.identity.contract.operations.firms import GetFirm, ListFirms, RejectFirm
 from services.identity.contract.operations.sessions import ActFor
 from services.identity.contract.types.firm_profile import NewEmails
-from services.identity.reactions.notify import on_address_bounced
-from services.identity.sweeps import erase_due, remind_firms
+from services.identity.firms.sweeps import remind_firms
 from services.notify.contract.events.contacts import AddressBounced
 from tests.storage.identity.desk import BERGEN, NORA, OTHER_ORGNR, SYSTEM, TRAINING, Desk
 

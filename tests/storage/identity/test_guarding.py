@@ -7,11 +7,11 @@ from sqlalchemy import update
 
 from services.chassis.db.transaction import begin
 from services.chassis.messages import Actor
-from services.identity.caller import ensure_not_on_hold, ensure_stepped_up
 from services.identity.contract.errors import OnHold, StepUpNeeded
 from services.identity.contract.operations.sessions import EndSession
 from services.identity.domain.lifetimes import HOLD
-from services.identity.model import Person
+from services.identity.model.people import Person
+from services.identity.people.caller import ensure_not_on_hold, ensure_stepped_up
 from tests.storage.identity.desk import SYSTEM, Desk
 
 

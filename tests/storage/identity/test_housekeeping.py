@@ -9,8 +9,9 @@ from services.chassis.db.tables import Inbox
 from services.chassis.db.transaction import begin
 from services.chassis.messages import Actor, Envelope, RoleMissing
 from services.chassis.settings import settings
+from services.identity.accounts.sweeps import erase_due
 from services.identity.contract.operations.housekeeping import Canary, ListParked, ReplayParked
-from services.identity.sweeps import erase_due, expire_sessions
+from services.identity.login.sweeps import expire_sessions
 from tests.storage.identity.desk import SYSTEM, Desk
 from tests.storage.identity.provider import Provider
 

@@ -10,6 +10,7 @@ from pydantic import ValidationError
 from services.chassis import clock
 from services.chassis.db.transaction import begin
 from services.chassis.messages import Actor, RoleMissing
+from services.identity.accounts.sweeps import deactivate_inactive
 from services.identity.contract.errors import LinkExpired
 from services.identity.contract.operations.passwords import AskPasswordReset, ResetPassword
 from services.identity.contract.operations.utilities import (
@@ -17,8 +18,8 @@ from services.identity.contract.operations.utilities import (
     SetInactivityTimes,
 )
 from services.identity.contract.types.utilities import InactivityTimes
+from services.identity.login.sweeps import send_reset_links
 from services.identity.settings import usual_inactivity
-from services.identity.sweeps import deactivate_inactive, send_reset_links
 from tests.storage.identity.desk import BERGEN, NORA, OTHER_ORGNR, SYSTEM, TRAINING, Desk
 
 DAY = 86400

@@ -14,7 +14,7 @@ from services.identity.contract.operations.login_provider import (
     CompleteProviderLogin,
 )
 from services.identity.contract.types.login import OpenedSession
-from services.identity.store import login_provider
+from services.identity.login.store import oidc_client
 from tests.storage.identity.desk import BERGEN, Desk
 from tests.storage.identity.provider import (
     OPERATOR,
@@ -54,9 +54,9 @@ def server(running: OidcServer, desk: Desk) -> Iterator[OidcServer]:
     running.set_account("kari", KARI)
     desk.firm()
     desk.person(EMAIL, mobile=MOBILE, name="Kari Vakt")
-    login_provider.forget()
+    oidc_client.forget()
     yield running
-    login_provider.forget()
+    oidc_client.forget()
 
 
 def callback(server: OidcServer, desk: Desk) -> CompleteProviderLogin:
@@ -126,7 +126,7 @@ def test_a_wrong_client_secret_changes_nothing(server: OidcServer, desk: Desk) -
 
 def test_a_rotated_signing_key_is_fetched(server: OidcServer, desk: Desk) -> None:
     opened = log_in(server, desk)
-    desk.monkeypatch.setattr(login_provider, "PAUSE_SECONDS", 0)
+    desk.monkeypatch.setattr(oidc_client, "PAUSE_SECONDS", 0)
     server.rotate_key()
     server.set_account("kari", KARI | {"roles": ["sak"]})
     recheck(desk)

@@ -5,6 +5,7 @@ from __future__ import annotations
 from services.chassis import clock
 from services.chassis.db.transaction import begin
 from services.chassis.messages import Actor, RoleMissing
+from services.identity.accounts.reactions import on_address_bounced
 from services.identity.contract.errors import (
     AlreadyMember,
     FirmNotOpen,
@@ -26,7 +27,6 @@ from services.identity.contract.operations.invitations import (
     WithdrawInvitation,
 )
 from services.identity.contract.operations.users import ChangeUserRoles, RemoveUser
-from services.identity.reactions.notify import on_address_bounced
 from services.notify.contract.events.contacts import AddressBounced
 from tests.storage.identity.desk import BERGEN, NORA, OTHER_ORGNR, TRAINING, Desk
 from tests.storage.identity.invited import HOURS, PER, PERS_MOBILE, invited, joining, token

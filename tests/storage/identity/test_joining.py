@@ -6,6 +6,7 @@ import pytest
 
 from services.chassis.db.transaction import begin
 from services.chassis.messages import Actor, RoleMissing
+from services.identity.accounts.sweeps import erase_due
 from services.identity.contract.errors import (
     AccountExists,
     InvitationForAnother,
@@ -28,7 +29,6 @@ from services.identity.contract.operations.invitations import (
 )
 from services.identity.contract.operations.login import BeginMobileEnrolment, CompleteFactor
 from services.identity.contract.operations.users import RemoveUser
-from services.identity.sweeps import erase_due
 from tests.storage.identity.desk import NORA, OTHER_ORGNR, PASSWORD, SYSTEM, Desk
 from tests.storage.identity.invited import HOURS, PER, PERS_MOBILE, invited, joining, token
 

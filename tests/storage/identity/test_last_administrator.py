@@ -12,10 +12,10 @@ from sqlalchemy.exc import OperationalError
 
 from services.chassis.db.transaction import begin
 from services.chassis.messages import Actor, Command, Refusal, RoleMissing
-from services.identity.account import Account
 from services.identity.contract.errors import LastAdministrator
 from services.identity.contract.operations.staff import RemoveStaff
 from services.identity.contract.operations.users import LeaveFirm, ListUsers, RemoveUser
+from services.identity.people.account import Account
 from services.identity.store import users
 from tests.storage.identity.desk import BERGEN, OTHER_ORGNR, SYSTEM, Desk
 

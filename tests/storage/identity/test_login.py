@@ -8,6 +8,7 @@ from sqlalchemy import text, update
 from services.chassis import ids
 from services.chassis.db.transaction import begin
 from services.chassis.messages import InvalidRequest, Refusal
+from services.identity.accounts.sweeps import erase_due
 from services.identity.contract.errors import (
     CodeExpired,
     LoginExpired,
@@ -20,11 +21,10 @@ from services.identity.contract.errors import (
 from services.identity.contract.operations.login import BeginLogin, CompleteFactor, ResendCode
 from services.identity.contract.operations.users import LockUser
 from services.identity.contract.types.enums import Portal
-from services.identity.model import Guard
+from services.identity.model.limits import Guard
 from services.identity.settings import identity_settings
 from services.identity.store import guards, people
 from services.identity.store.hashing import hash_password
-from services.identity.sweeps import erase_due
 from tests.storage.identity.desk import BERGEN, NORA, NORAS_MOBILE, PASSWORD, SYSTEM, Desk
 from tests.storage.identity.invited import PER, PERS_MOBILE
 

@@ -28,10 +28,11 @@ from services.identity.contract.operations.factors import (
 )
 from services.identity.contract.operations.login import AskLoginPasskey, CompleteFactor
 from services.identity.contract.operations.step_up import AskStepUpPasskey, StepUp
-from services.identity.domain.factors import MOST_PASSKEYS
-from services.identity.model import Passkey, Person
+from services.identity.login.model.factors import Passkey
+from services.identity.login.rules.factors import MOST_PASSKEYS
+from services.identity.login.store import passkeys
+from services.identity.model.people import Person
 from services.identity.settings import identity_settings
-from services.identity.store import passkeys
 from tests.storage.identity.desk import SYSTEM, Desk
 from tests.support.authenticator import Authenticator
 

@@ -32,7 +32,7 @@ from services.identity.contract.operations.passwords import (
 )
 from services.identity.contract.operations.sessions import CheckSession
 from services.identity.contract.types.enums import Portal
-from services.identity.sweeps import send_reset_links
+from services.identity.login.sweeps import send_reset_links
 from tests.storage.identity.desk import BERGEN, NORA, NORAS_MOBILE, PASSWORD, SYSTEM, Desk
 from tests.storage.identity.invited import PER, PERS_MOBILE
 

@@ -9,7 +9,6 @@ import phonenumbers
 from services.chassis.db.transaction import begin
 from services.chassis.db.work import Work
 from services.chassis.messages import Actor, RoleMissing, is_practice
-from services.identity import sweeps
 from services.identity.contract.errors import (
     FirmNotFound,
     LoginExpired,
@@ -29,7 +28,8 @@ from services.identity.contract.operations.practice import (
 from services.identity.contract.operations.sessions import ActFor, CheckSession
 from services.identity.contract.operations.utilities import ConfigureUtility, ListUtilities
 from services.identity.contract.types.enums import Portal
-from services.identity.domain.practice import MOST_BEGUN
+from services.identity.practice import sweeps as practice_sweeps
+from services.identity.practice.rules import MOST_BEGUN
 from tests.storage.identity.desk import BERGEN, NORA, PASSWORD, SYSTEM, TRAINING, Desk
 from tests.storage.identity.invited import PER, PERS_MOBILE
 
@@ -97,7 +97,7 @@ def test_it_begins_anew_when_one_likes_and_every_night(desk: Desk, nora: Actor) 
     assert desk.refused(old).code == "SessionEnded"
 
     desk.later(DAY)
-    assert run(sweeps.end_yesterdays_practices) == 1
+    assert run(practice_sweeps.end_yesterdays_practices) == 1
     assert desk.ask(OpenPractice(), nora).cast, "a new day, a new practice"
 
 
@@ -126,9 +126,9 @@ def test_what_has_ended_is_erased_and_nothing_else(desk: Desk, nora: Actor) -> N
     assert isinstance(desk.refused(CountPractices(), nora), RoleMissing)
     assert desk.ask(EndPractices(), ADMINISTRATOR).count == 1
     assert desk.recorded("practices_ended") == [{"count": 0}, {"count": 1}]
-    assert run(sweeps.erase_ended_practices) == 0, "what is under way comes to rest first"
+    assert run(practice_sweeps.erase_ended_practices) == 0, "what is under way comes to rest first"
     desk.later(HOUR + 1)
-    assert run(sweeps.erase_ended_practices) == 1
+    assert run(practice_sweeps.erase_ended_practices) == 1
     assert {table: desk.count(table) for table in before} == before
     assert is_practice(desk.told("practice_erased")[0]["utility_id"])
 

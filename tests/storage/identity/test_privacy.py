@@ -12,6 +12,7 @@ from services.chassis.db import audit
 from services.chassis.db.tables import Outbox
 from services.chassis.db.transaction import begin
 from services.chassis.messages import Actor
+from services.identity.accounts.sweeps import deactivate_inactive
 from services.identity.contract.errors import LastAdministrator, SessionEnded, StepUpNeeded
 from services.identity.contract.operations.invitations import InviteUser
 from services.identity.contract.operations.people import UpdateMe
@@ -20,7 +21,6 @@ from services.identity.contract.operations.sessions import CheckSession
 from services.identity.contract.operations.staff import ListStaff
 from services.identity.contract.operations.users import LockUser, UnlockUser
 from services.identity.settings import IdentitySettings, identity_settings
-from services.identity.sweeps import deactivate_inactive
 from tests.storage.identity.desk import NORA, NORAS_MOBILE, SYSTEM, Desk
 
 PER, PERS_MOBILE = "per@muffe.example", "+4799900002"

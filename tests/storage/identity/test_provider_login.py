@@ -10,7 +10,6 @@ from urllib.parse import parse_qs, urlsplit
 import pytest
 
 from services.chassis.db.transaction import begin
-from services.identity.account import Account
 from services.identity.contract.errors import (
     LoginExpired,
     NoLoginProvider,
@@ -25,9 +24,10 @@ from services.identity.contract.operations.login_provider import (
     GetStaffLogin,
 )
 from services.identity.contract.operations.sessions import CheckSession
+from services.identity.login.store import oidc_client
+from services.identity.login.sweeps import recheck_provider_accounts
+from services.identity.people.account import Account
 from services.identity.settings import identity_settings
-from services.identity.store import login_provider
-from services.identity.sweeps import recheck_provider_accounts
 from tests.storage.identity.desk import BERGEN, PASSWORD, SYSTEM, TRAINING, Desk
 from tests.storage.identity.provider import ADA, EGIL, NILS, SIRI, UTA, Provider
 from tests.unit.sandbox.outside import Portal, PortalServer
@@ -247,7 +247,7 @@ def test_a_wrong_id_token_lets_nobody_in(provider: Provider, desk: Desk, mode: s
     assert isinstance(provider.refuses(SIRI), ProviderDenied)
     assert desk.count("person") == 0
     provider.sandbox.fault("oidc", "none")
-    login_provider.forget()
+    oidc_client.forget()
     assert provider.opened(SIRI).secret
 
 
@@ -262,7 +262,7 @@ def test_without_the_checks_the_wrong_id_token_would_let_somebody_in(
         claims: dict[str, object] = json.loads(base64.urlsafe_b64decode(body + "=="))
         return claims
 
-    monkeypatch.setattr(login_provider, "_believed", read)
+    monkeypatch.setattr(oidc_client, "_believed", read)
     assert provider.opened(SIRI).secret
 
 

@@ -19,7 +19,7 @@ from services.identity.contract.operations.qualifications import (
     VerifyQualification,
 )
 from services.identity.contract.types.login import OpenedSession
-from services.identity.sweeps import remind_of_qualifications
+from services.identity.firms.sweeps import remind_of_qualifications
 from tests.storage.identity.desk import OTHER_ORGNR, SYSTEM, TRAINING, Desk
 from tests.storage.identity.invited import PER, PERS_MOBILE
 

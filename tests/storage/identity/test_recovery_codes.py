@@ -11,7 +11,7 @@ from services.identity.contract.errors import StepUpNeeded, WrongCode
 from services.identity.contract.operations.factors import GetFactors, MakeRecoveryCodes
 from services.identity.contract.operations.login import CompleteFactor
 from services.identity.contract.operations.step_up import StepUp
-from services.identity.model import RecoveryCode
+from services.identity.login.model.factors import RecoveryCode
 from tests.storage.identity.desk import NORA, SYSTEM, Desk
 from tests.storage.identity.test_parallel_guesses import outcome_of, together
 

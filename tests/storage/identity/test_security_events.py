@@ -16,7 +16,7 @@ from services.identity.contract.operations.sessions import (
     ListSecurityEvents,
 )
 from services.identity.contract.types.login import OpenedSession
-from services.identity.store import devices
+from services.identity.login.store import devices
 from tests.storage.identity.desk import BERGEN, NORA, SYSTEM, Desk
 
 

@@ -24,8 +24,8 @@ from services.identity.contract.operations.sessions import (
     ListSessions,
 )
 from services.identity.contract.types.login import OpenedSession
+from services.identity.login.sweeps import expire_sessions
 from services.identity.store import people
-from services.identity.sweeps import expire_sessions
 from tests.storage.identity.desk import BERGEN, NORA, OTHER_ORGNR, SYSTEM, TRAINING, Desk
 
 

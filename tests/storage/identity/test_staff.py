@@ -6,7 +6,6 @@ import pytest
 
 from services.chassis.db.transaction import begin
 from services.chassis.messages import Actor, Overtaken, RoleMissing
-from services.identity.account import Account
 from services.identity.contract.errors import (
     LastAdministrator,
     OwnAccount,
@@ -27,6 +26,7 @@ from services.identity.contract.operations.staff import (
     RemoveStaff,
     UnlockStaff,
 )
+from services.identity.people.account import Account
 from tests.storage.identity.desk import BERGEN, SYSTEM, TRAINING, Desk
 
 CHECKED = "Ringte tilbake på husets eget nummer"

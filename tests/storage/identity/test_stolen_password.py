@@ -16,7 +16,7 @@ from services.identity.contract.operations.login import (
 from services.identity.contract.operations.mobile import BeginMobileChange
 from services.identity.contract.operations.passwords import AskPasswordReset, ResetPassword
 from services.identity.contract.types.enums import FactorMethod
-from services.identity.sweeps import send_reset_links
+from services.identity.login.sweeps import send_reset_links
 from tests.storage.identity.desk import BERGEN, NORA, SYSTEM, Desk
 from tests.storage.identity.test_parallel_guesses import outcome_of
 
@@ -44,7 +44,7 @@ def test_a_phone_is_not_enrolled_without_the_mailed_proof(desk: Desk) -> None:
 def test_without_the_proof_it_would_be(desk: Desk, monkeypatch: pytest.MonkeyPatch) -> None:
     desk.firm()
     desk.person(mobile=None)
-    module = import_module("services.identity.pending_login")
+    module = import_module("services.identity.login.pending_login")
     monkeypatch.setattr(module, "same", lambda *_: True)
     assert enrols_by_password_alone(desk) == "right"
 
@@ -76,7 +76,7 @@ def test_without_the_step_up_it_would(desk: Desk, monkeypatch: pytest.MonkeyPatc
     desk.person()
     nora = desk.actor(desk.log_in())
     desk.later(601)
-    module = import_module("services.identity.operations.factors")
+    module = import_module("services.identity.login.operations.factors")
     monkeypatch.setattr(module, "ensure_stepped_up", lambda *_, **__: None)
     assert outcome_of(lambda: desk.ask(BeginTotp(), nora)) == "right"
 

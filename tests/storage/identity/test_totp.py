@@ -27,10 +27,11 @@ from services.identity.contract.operations.factors import (
 )
 from services.identity.contract.operations.login import CompleteFactor
 from services.identity.contract.operations.sessions import CheckSession
-from services.identity.domain.totp import step_at
-from services.identity.model import Person, Totp
+from services.identity.login.model.factors import Totp
+from services.identity.login.rules.totp import step_at
+from services.identity.login.store import at_rest, totps
+from services.identity.model.people import Person
 from services.identity.settings import identity_settings
-from services.identity.store import at_rest, totps
 from tests.storage.identity.desk import NORA, NORAS_MOBILE, SYSTEM, Desk
 from tests.storage.identity.invited import PER, PERS_MOBILE
 from tests.storage.identity.test_parallel_guesses import compared, outcome_of, together

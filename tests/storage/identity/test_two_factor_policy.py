@@ -19,7 +19,7 @@ from services.identity.contract.operations.utilities import (
     SetTwoFactorPolicy,
 )
 from services.identity.contract.types.utilities import TwoFactorPolicy
-from services.identity.model import LoginSession
+from services.identity.login.model.sessions import LoginSession
 from tests.architecture.checks.sources import files
 from tests.storage.identity.desk import BERGEN, NORA, SYSTEM, TRAINING, Desk
 
@@ -108,7 +108,7 @@ def test_nothing_that_opens_a_session_reads_the_day() -> None:
     assert readers == {
         "services/identity/contract/types/utilities.py",
         "services/identity/model/firms.py",
-        "services/identity/operations/utilities.py",
+        "services/identity/utilities/operations.py",
         "services/identity/service.py",
-        "services/identity/views.py",
+        "services/identity/people/views.py",
     }

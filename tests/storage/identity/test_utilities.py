@@ -7,9 +7,9 @@ from typing import Any
 
 from services.chassis.db.transaction import begin
 from services.chassis.messages import Actor
+from services.identity.accounts.reactions import on_contact_point_changed
 from services.identity.contract.operations.utilities import ConfigureUtility, ListUtilities
 from services.identity.contract.types.utilities import TwoFactorPolicy, UtilityView
-from services.identity.reactions.notify import on_contact_point_changed
 from services.notify.contract.events.contacts import ContactPointChanged
 from tests.storage.identity.desk import SYSTEM, Desk
 

@@ -40,7 +40,7 @@ from services.identity.contract.operations.sessions import (
 )
 from services.identity.contract.operations.step_up import SendStepUpCode, StepUp
 from services.identity.contract.types.login import OpenedSession
-from services.identity.sweeps import recheck_provider_accounts
+from services.identity.login.sweeps import recheck_provider_accounts
 from tests.storage.identity.desk import BERGEN, OTHER_ORGNR, TRAINING, Desk
 from tests.storage.identity.invited import invited, joining, token
 from tests.storage.identity.provider import ADA, SIRI, Provider

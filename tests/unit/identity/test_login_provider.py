@@ -8,8 +8,8 @@ import pytest
 from pydantic import ValidationError
 
 from services.identity.contract.errors import ProviderDenied
-from services.identity.domain.login_provider import LoginProvider
-from services.identity.domain.provider_errors import TokenError
+from services.identity.login.rules.oidc import LoginProvider
+from services.identity.login.rules.oidc_errors import TokenError
 
 GIVEN: dict[str, Any] = {
     "utility": "fjordby",

@@ -6,7 +6,7 @@ import pytest
 
 from services.identity.catalogue.common_passwords import is_common, words
 from services.identity.contract.errors import WeakPassword
-from services.identity.domain.passwords import ensure_good
+from services.identity.login.rules.passwords import ensure_good
 
 PERSONAL = ("Nora Nordvik", "nora.nordvik@firma.example")
 

@@ -6,7 +6,7 @@ from datetime import datetime
 
 import pytest
 
-from services.identity.domain.practice import last_night
+from services.identity.practice.rules import last_night
 
 
 @pytest.mark.parametrize(

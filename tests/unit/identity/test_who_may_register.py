@@ -7,7 +7,7 @@ from pydantic import TypeAdapter, ValidationError
 
 from services.identity.contract.errors import PrivatePerson
 from services.identity.contract.types.registration import FirmNumber
-from services.identity.domain.firm_names import ensure_firms
+from services.identity.firms.rules import ensure_firms
 
 NUMBER: TypeAdapter[str] = TypeAdapter(FirmNumber)
 

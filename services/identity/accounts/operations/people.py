@@ -1,0 +1,120 @@
+"""People: oneself, and those known from before."""
+
+from __future__ import annotations
+
+from services.chassis.db.work import Work
+from services.chassis.messages import Nothing
+from services.identity.catalogue.common_passwords import is_common
+from services.identity.contract.errors import FirmNotFound
+from services.identity.contract.operations.people import (
+    EndIntroduction,
+    GetMe,
+    ImportPerson,
+    UpdateMe,
+)
+from services.identity.contract.types.enums import Portal
+from services.identity.contract.types.people import PersonView
+from services.identity.domain.acting import Acting
+from services.identity.login.rules.passwords import ensure_good
+from services.identity.login.store import sessions
+from services.identity.model.people import Person
+from services.identity.people.account import Account
+from services.identity.people.caller import ensure_owner
+from services.identity.people.memberships import Places, open_places, person_view
+from services.identity.store import firms, hashing, people, utilities
+
+
+def get_me(request: GetMe, work: Work) -> PersonView:
+    """Name, address, masked mobile, firms and roles."""
+    del request
+    return _me(work)
+
+
+def update_me(request: UpdateMe, work: Work) -> PersonView:
+    """Change language or name. What is not named stays; nothing is published when nothing changed.
+
+    A name is the person's at every utility: raises StepUpNeeded as `export_me` does.
+    """
+    if request.name:
+        ensure_owner(work)
+    account = Account.lock(work, work.actor.user_id)
+    person = account.person
+    before = (person.language, person.name)
+    person.language = request.language or person.language
+    person.name = request.name or person.name
+    if (person.language, person.name) != before:
+        account.publish(work.actor.utility)
+    return _me(work)
+
+
+def end_introduction(request: EndIntroduction, work: Work) -> Nothing:
+    """It is not shown again by itself; twice is the same as once."""
+    del request
+    person = Account.lock(work, work.actor.user_id).person
+    portal: Portal = "operator" if work.actor.audience == "operator" else "contractor"
+    person.introduced = sorted({*person.introduced, portal})
+    return Nothing()
+
+
+def import_person(request: ImportPerson, work: Work) -> PersonView:
+    """Bring in a person known from before, or set the places of one who is here by the address.
+
+    What the person has set themselves (name, language, mobile, password) is never overwritten.
+    Repeating it changes and tells nothing. Raises UnknownUtility, FirmNotFound, WeakPassword.
+    """
+    session, utility = work.session, request.utility
+    utilities.get(session, utility)
+    person = people.find_by_email(session, request.email) or _create(request, work)
+    before = _places(work, person)
+    if person.mobile is None and person.revision == 0:
+        person.mobile = request.mobile
+    acting = Acting(utility)
+    if request.firm_orgnr:
+        firm = firms.lock_by_orgnr(session, request.firm_orgnr)
+        if firms.find(session, firm.firm_id, utility) is None:
+            raise FirmNotFound
+        people.join_firm(session, person.person_id, firm.firm_id, utility, request.firm_roles)
+        acting = Acting(utility, firm.firm_id)
+    if request.staff_roles:
+        roles = sorted(set(request.staff_roles))
+        people.take_post(session, person.person_id, utility, roles)
+    if person.revision == 0 or _places(work, person) != before:
+        Account(work, person).publish(utility)
+    places = Places(
+        people.firms_of(session, person.person_id), people.posts_of(session, person.person_id)
+    )
+    return person_view(person, places, acting)
+
+
+def _me(work: Work) -> PersonView:
+    """The proven caller with what they act for."""
+    actor = work.actor
+    session = sessions.find(work.session, actor.user_id, actor.session_id, work.now)
+    places = open_places(work, actor.user_id, session.vouched_by if session else "")
+    person = people.get(work.session, actor.user_id)
+    return person_view(person, places, Acting(actor.utility, actor.firm_id))
+
+
+def _create(request: ImportPerson, work: Work) -> Person:
+    password = None
+    if request.password is not None:
+        ensure_good(request.password, personal=(request.name, request.email), common=is_common)
+        password = hashing.hash_password(request.password)
+    return people.create(
+        work.session,
+        work.now,
+        email=request.email,
+        name=request.name,
+        language=request.language,
+        password=password,
+    )
+
+
+def _places(work: Work, person: Person) -> list[tuple[str, ...]]:
+    """To see whether they changed."""
+    places = people.firms_of(work.session, person.person_id)
+    posts = people.posts_of(work.session, person.person_id)
+    return [
+        *((p.firm.firm_id, p.firm.utility, *p.membership.roles) for p in places),
+        *((post.utility, *post.roles) for post in posts),
+    ]

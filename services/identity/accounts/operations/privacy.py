@@ -1,0 +1,129 @@
+"""One's own data: taken out, and erased."""
+
+from __future__ import annotations
+
+from services.chassis.db.work import Work
+from services.chassis.messages import Nothing
+from services.identity.contract.operations.privacy import EraseMe, ExportMe
+from services.identity.contract.types.privacy import (
+    ExportedCalendar,
+    ExportedEntry,
+    ExportedInvitation,
+    ExportedPlace,
+    ExportedProfile,
+    ExportedSession,
+    PersonExport,
+)
+from services.identity.people.access_changes import leave_every_place
+from services.identity.people.account import Account
+from services.identity.people.caller import ensure_not_on_hold, ensure_owner, ensure_stepped_up
+from services.identity.people.store import personal_data
+from services.identity.store import people
+
+
+def export_me(request: ExportMe, work: Work) -> PersonExport:
+    """All that identity knows of somebody but hashes and keys. That it was taken out goes into the
+    trail.
+
+    Raises StepUpNeeded for one whom only a utility's own login has vouched for.
+    """
+    del request
+    ensure_owner(work)
+    person = people.get(work.session, work.actor.user_id)
+    work.record("data_exported", chain=f"person:{person.person_id}", facts={})
+    found = personal_data.collect(work.session, person)
+    return PersonExport(
+        made_at=work.now,
+        profile=ExportedProfile(
+            person_id=person.person_id,
+            name=person.name,
+            email=person.email,
+            mobile=person.mobile,
+            language=person.language,
+            created_at=person.created_at,
+            seen_at=person.seen_at,
+            mobile_changed_at=person.mobile_changed_at,
+            has_password=person.password is not None,
+        ),
+        places=[*_firms(found), *_posts(found)],
+        sessions=[
+            ExportedSession(
+                portal=session.portal,
+                device=session.device,
+                opened_at=session.opened_at,
+                seen_at=session.seen_at,
+                ended_at=session.ended_at,
+            )
+            for session in found.sessions
+        ],
+        invitations=[
+            ExportedInvitation(
+                to=invitation.email,
+                roles=list(invitation.roles),
+                sent_at=invitation.sent_at,
+                invited_by=invitation.inviter_name,
+                accepted_at=invitation.accepted_at,
+            )
+            for invitation in found.invitations
+        ],
+        calendars=[
+            ExportedCalendar(
+                utility=address.utility,
+                zone=address.zone,
+                made_at=address.made_at,
+                fetched_at=address.fetched_at,
+            )
+            for address in found.calendars
+        ],
+        second_factors=[*(["sms"] if person.mobile else []), *found.factors],
+        trail=[
+            ExportedEntry(
+                at=entry.at,
+                tag=entry.tag,
+                by=entry.actor.get("name") or entry.actor.get("audience", ""),
+                utility=entry.utility,
+            )
+            for entry in found.trail
+        ],
+    )
+
+
+def erase_me(request: EraseMe, work: Work) -> Nothing:
+    """Delete one's account for good. Every place is left first, so that no firm and no utility
+    loses its last administrator.
+
+    Raises StepUpNeeded, OnHold, LastAdministrator.
+    """
+    del request
+    ensure_owner(work)
+    ensure_stepped_up(work)
+    ensure_not_on_hold(work)
+    leave_every_place(work, work.actor.user_id)
+    Account.lock(work, work.actor.user_id).erase(work.actor.utility)
+    return Nothing()
+
+
+def _firms(found: personal_data.PersonalData) -> list[ExportedPlace]:
+    return [
+        ExportedPlace(
+            utility=membership.utility,
+            firm=name,
+            orgnr=orgnr,
+            roles=list(membership.roles),
+            locked_at=membership.locked_at,
+        )
+        for membership, name, orgnr in found.memberships
+    ]
+
+
+def _posts(found: personal_data.PersonalData) -> list[ExportedPlace]:
+    return [
+        ExportedPlace(
+            utility=post.utility,
+            firm="",
+            orgnr="",
+            roles=list(post.roles),
+            locked_at=post.locked_at,
+        )
+        for post in found.posts
+    ]

@@ -1,0 +1,169 @@
+"""The utility's own people, for its administrators."""
+
+from __future__ import annotations
+
+from services.chassis import ids
+from services.chassis.db import cursors
+from services.chassis.db.work import Work
+from services.chassis.messages import Nothing
+from services.identity.contract.events.standing import PhoneReleaseAsked
+from services.identity.contract.operations.staff import (
+    AskStaffPhoneRelease,
+    ChangeStaffRoles,
+    ConfirmStaffPhoneRelease,
+    ListStaff,
+    ListStaffPhoneReleases,
+    LockStaff,
+    RemoveStaff,
+    UnlockStaff,
+)
+from services.identity.contract.types.users import (
+    PhoneReleaseRow,
+    PhoneReleases,
+    StaffPage,
+    StaffRow,
+)
+from services.identity.domain.roles import (
+    RELEASE,
+    ensure_administrator,
+    ensure_may_read_staff,
+    ensure_somebody_else,
+)
+from services.identity.model.people import PhoneRelease
+from services.identity.people.access_changes import post_to_change
+from services.identity.people.account import Account
+from services.identity.people.caller import ensure_not_on_hold, ensure_stepped_up
+from services.identity.people.views import next_cursor, staff_row
+from services.identity.store import staff
+
+
+def list_staff(request: ListStaff, work: Work) -> StaffPage:
+    """By name, for administrators and auditors. Raises RoleMissing."""
+    ensure_may_read_staff(work.actor)
+    wanted = staff.Wanted(
+        q=request.q, person_id=request.person_id, role=request.role, state=request.state
+    )
+    found = staff.page(
+        work.session,
+        work.actor.utility,
+        wanted,
+        after=cursors.read(request.cursor, 2),
+        limit=request.limit + 1,
+    )
+    shown = found[: request.limit]
+    return StaffPage(items=[staff_row(post) for post in shown], next=next_cursor(found, shown))
+
+
+def change_staff_roles(request: ChangeStaffRoles, work: Work) -> StaffRow:
+    """Give somebody other roles at the utility, from the next check of their sessions on.
+
+    Raises RoleMissing, StepUpNeeded, OnHold, UserNotFound, LastAdministrator, Overtaken.
+    """
+    standing = post_to_change(work, request.person_id)
+    ensure_stepped_up(work)
+    ensure_not_on_hold(work)
+    request.ensure_newest(staff_row(standing.place).version)
+    standing.set_roles(request.roles)
+    return staff_row(standing.place)
+
+
+def lock_staff(request: LockStaff, work: Work) -> StaffRow:
+    """Keep somebody from working at the utility; all their sessions end.
+
+    Raises RoleMissing, UserNotFound, OwnAccount, LastAdministrator.
+    """
+    standing = post_to_change(work, request.person_id)
+    ensure_somebody_else(work.actor, request.person_id)
+    standing.lock()
+    return staff_row(standing.place)
+
+
+def unlock_staff(request: UnlockStaff, work: Work) -> StaffRow:
+    """Let somebody work at the utility again. Raises RoleMissing, UserNotFound."""
+    standing = post_to_change(work, request.person_id)
+    standing.unlock()
+    return staff_row(standing.place)
+
+
+def remove_staff(request: RemoveStaff, work: Work) -> Nothing:
+    """End somebody's post; the account stays.
+
+    Raises RoleMissing, UserNotFound, OwnAccount, LastAdministrator.
+    """
+    standing = post_to_change(work, request.person_id)
+    ensure_somebody_else(work.actor, request.person_id)
+    standing.end("removed")
+    return Nothing()
+
+
+def ask_staff_phone_release(request: AskStaffPhoneRelease, work: Work) -> PhoneReleaseRow:
+    """Ask another administrator to release a lost phone; how the person was recognised is written
+    down. They are notified at once, by mail and phone.
+
+    Nothing changes until somebody confirms. Raises RoleMissing, StepUpNeeded, OnHold, UserNotFound,
+    OwnAccount.
+    """
+    person = post_to_change(work, request.person_id).person
+    ensure_stepped_up(work)
+    ensure_not_on_hold(work)
+    ensure_somebody_else(work.actor, request.person_id)
+    release = PhoneRelease(
+        release_id=ids.new_id(),
+        person_id=request.person_id,
+        utility=work.actor.utility,
+        asked_by=work.actor.user_id,
+        asker_name=work.actor.name,
+        checked=request.checked,
+        asked_at=work.now,
+        expires_at=work.now + RELEASE,
+    )
+    work.session.add(release)
+    Account(work, person).tell_owner(
+        PhoneReleaseAsked,
+        release_id=release.release_id,
+        mobile=person.mobile,
+        checked=request.checked,
+    )
+    return _release_row(release, person.name, work.actor.user_id)
+
+
+def list_staff_phone_releases(request: ListStaffPhoneReleases, work: Work) -> PhoneReleases:
+    """Lost phones that wait for a second person, oldest first. Raises RoleMissing."""
+    del request
+    ensure_administrator(work.actor)
+    waiting = staff.waiting_phone_releases(work.session, work.actor.utility, work.now)
+    return PhoneReleases(
+        items=[_release_row(release, name, work.actor.user_id) for release, name in waiting]
+    )
+
+
+def confirm_staff_phone_release(request: ConfirmStaffPhoneRelease, work: Work) -> Nothing:
+    """The second administrator releases a lost phone: the old mobile counts no longer.
+
+    Raises RoleMissing, StepUpNeeded, OnHold, ReleaseNotFound, OwnAccount for the one who asked and
+    the one it is about, and UserNotFound when the post has ended meanwhile.
+    """
+    ensure_administrator(work.actor)
+    ensure_stepped_up(work)
+    ensure_not_on_hold(work)
+    release = staff.lock_phone_release(
+        work.session, request.release_id, work.actor.utility, work.now
+    )
+    ensure_somebody_else(work.actor, release.asked_by, release.person_id)
+    standing = post_to_change(work, release.person_id)
+    release.confirmed_by, release.confirmed_at = work.actor.user_id, work.now
+    Account(work, standing.person).release_mobile(release.checked)
+    return Nothing()
+
+
+def _release_row(release: PhoneRelease, name: str, reader: str) -> PhoneReleaseRow:
+    return PhoneReleaseRow(
+        release_id=release.release_id,
+        person_id=release.person_id,
+        name=name,
+        asked_by=release.asker_name,
+        asked_at=release.asked_at,
+        expires_at=release.expires_at,
+        checked=release.checked,
+        own=reader in (release.asked_by, release.person_id),
+    )

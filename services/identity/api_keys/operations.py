@@ -1,0 +1,146 @@
+"""Keys of a firm's own software, for the firm's administrators."""
+
+from __future__ import annotations
+
+from datetime import datetime, timedelta
+
+from services.chassis import ids
+from services.chassis.db import ended_sessions
+from services.chassis.db.work import Work
+from services.chassis.messages import Nothing
+from services.identity.api_keys import store
+from services.identity.contract.errors import FirmNotOpen
+from services.identity.contract.events.api_keys import ApiKeyCreated, ApiKeyRevoked, ApiKeyUsed
+from services.identity.contract.events.sessions import SessionEnded
+from services.identity.contract.operations.api_keys import (
+    CheckApiKey,
+    CreateApiKey,
+    ListApiKeys,
+    RevokeApiKey,
+)
+from services.identity.contract.types.api_keys import ApiKeys, ApiKeyView, NewApiKey
+from services.identity.contract.types.login import CheckedSession
+from services.identity.domain.api_keys import (
+    SEEN_EVERY,
+    TOLD_EVERY,
+    WARNED_BEFORE,
+    ensure_may_keep_keys,
+    ensure_room,
+)
+from services.identity.model.firms import ApiKey
+from services.identity.people.actors import machine, signer
+from services.identity.people.caller import ensure_stepped_up
+from services.identity.store import firms
+
+
+def create_api_key(request: CreateApiKey, work: Work) -> NewApiKey:
+    """The secret is answered once; a hash is kept, and the firm is told of its new key.
+
+    Raises RoleMissing, StepUpNeeded, FirmNotFound, FirmNotOpen (not approved), TooManyApiKeys.
+    """
+    ensure_may_keep_keys(work.actor)
+    ensure_stepped_up(work)
+    _firm, known = firms.get(work.session, work.actor.firm_id, work.actor.utility, lock=True)
+    if known.status != "approved":
+        raise FirmNotOpen(status=known.status)
+    ensure_room(len(store.for_firm(work.session, known.firm_id, known.utility, work.now)))
+    secret = store.new_secret()
+    key = ApiKey(
+        key_id=ids.new_id(),
+        firm_id=work.actor.firm_id,
+        utility=work.actor.utility,
+        name=request.name,
+        prefix=store.prefix_of(secret),
+        secret_hash=store.secret_hash(secret),
+        scopes=sorted(set(request.scopes)),
+        created_at=work.now,
+        created_by=work.actor.name,
+        expires_at=work.now + timedelta(days=request.valid_days),
+        last_address="",
+    )
+    work.session.add(key)
+    work.emit(
+        ApiKeyCreated(
+            key_id=key.key_id,
+            firm_id=key.firm_id,
+            name=key.name,
+            created_by=key.created_by,
+            scopes=list(key.scopes),
+            expires_at=key.expires_at,
+        )
+    )
+    return NewApiKey(**dict(_view(key, work.now)), secret=secret)
+
+
+def list_api_keys(_request: ListApiKeys, work: Work) -> ApiKeys:
+    """Those that can be used now, at the utility acted at. Raises RoleMissing."""
+    ensure_may_keep_keys(work.actor)
+    found = store.for_firm(work.session, work.actor.firm_id, work.actor.utility, work.now)
+    return ApiKeys(items=[_view(key, work.now) for key in found])
+
+
+def revoke_api_key(request: RevokeApiKey, work: Work) -> Nothing:
+    """From now on nobody gets in with it; open streams and tokens end as those of a session do.
+
+    Raises RoleMissing, ApiKeyNotFound (also for another firm's).
+    """
+    ensure_may_keep_keys(work.actor)
+    actor = work.actor
+    key = store.lock(work.session, request.key_id, actor.firm_id, actor.utility, work.now)
+    key.ended_at = work.now
+    ended_sessions.end(work.session, key.key_id, work.now)
+    work.emit(ApiKeyRevoked(key_id=key.key_id, firm_id=key.firm_id, name=key.name))
+    work.emit(
+        SessionEnded(
+            person_id=key.key_id, session_id=key.key_id, portal="contractor", why="key_revoked"
+        )
+    )
+    return Nothing()
+
+
+def check_api_key(request: CheckApiKey, work: Work) -> CheckedSession:
+    """Whose key it is, with the firm's standing as it is now; notes when and whence it called.
+
+    Raises SessionEnded for a key that is unknown, ended or run out, and while its firm is not
+    approved.
+    """
+    key, firm, known = store.get_by_secret(work.session, request.secret, work.now)
+    if request.caller.address:
+        _record_use(work, key, request.caller.address)
+    actor = machine(work, key, firm, known)
+    return CheckedSession(
+        token=signer().sign(actor),
+        actor=actor,
+        session_id=key.key_id,
+        portal="contractor",
+        idle_until=key.expires_at,
+        ends_at=key.expires_at,
+        scopes=frozenset(key.scopes),
+    )
+
+
+def _record_use(work: Work, key: ApiKey, address: str) -> None:
+    """To the minute in the table; a new address, or the first use of a day, in the trail."""
+    if key.last_used_at is None or work.now - key.last_used_at >= SEEN_EVERY:
+        key.last_used_at = work.now
+    told_lately = key.told_at is not None and work.now - key.told_at < TOLD_EVERY
+    if told_lately and key.last_address == address:
+        return
+    key.last_address, key.told_at = address, work.now
+    used = ApiKeyUsed(key_id=key.key_id, firm_id=key.firm_id, name=key.name, address=address)
+    work.emit(used, utility=key.utility)
+
+
+def _view(key: ApiKey, at: datetime) -> ApiKeyView:
+    """Without its secret, which nobody here knows."""
+    return ApiKeyView(
+        key_id=key.key_id,
+        name=key.name,
+        prefix=key.prefix,
+        scopes=key.scopes,
+        created_at=key.created_at,
+        created_by=key.created_by,
+        expires_at=key.expires_at,
+        expires_soon=key.expires_at <= at + WARNED_BEFORE,
+        last_used_at=key.last_used_at,
+    )

@@ -1,0 +1,20 @@
+"""Periodic tasks of API keys."""
+
+from __future__ import annotations
+
+from services.chassis.db.work import Work
+from services.identity.api_keys import store
+from services.identity.contract.events.api_keys import ApiKeyExpiring
+from services.identity.domain.api_keys import WARNED_BEFORE
+
+
+def warn_of_expiring_keys(work: Work) -> int:
+    """Tell a firm two weeks before a key of its software runs out; each key once. How many."""
+    expiring = store.lock_expiring(work.session, work.now, WARNED_BEFORE)
+    for key in expiring:
+        key.warned_at = work.now
+        event = ApiKeyExpiring(
+            key_id=key.key_id, firm_id=key.firm_id, name=key.name, expires_at=key.expires_at
+        )
+        work.emit(event, utility=key.utility)
+    return len(expiring)

@@ -1,0 +1,348 @@
+"""A firm as one utility knows it: status, profile and name change here, and are published."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from datetime import datetime
+from hashlib import sha256
+from typing import Any, Self, TypeVar
+from urllib.parse import urlencode
+
+from services.chassis.db.work import Work
+from services.chassis.keyed_hash import keyed_hash
+from services.chassis.messages import RoleMissing
+from services.chassis.seal import seal
+from services.identity.catalogue.trades import with_titles
+from services.identity.contract.errors import (
+    FirmKnown,
+    FirmNotFound,
+    FirmNotOpen,
+    FirmProfileChanged,
+    NameNotWaiting,
+    ProfessionsNotWaiting,
+)
+from services.identity.contract.events.aggregates import FirmEvent
+from services.identity.contract.events.firms import (
+    FirmChanged,
+    FirmLinkIssued,
+    FirmLinkPurpose,
+    FirmNameAsked,
+    FirmNameDecided,
+    FirmProfessionsAsked,
+    FirmProfessionsDecided,
+)
+from services.identity.contract.types.enums import FirmRole, FirmStatus
+from services.identity.contract.types.firms import (
+    FirmDetails,
+    FirmEmails,
+    FirmPerson,
+    FirmRow,
+    FirmView,
+)
+from services.identity.contract.types.registry import RegistryAnswer
+from services.identity.domain.roles import ensure_registrar
+from services.identity.firms.rules import ensure_firm_name, is_registered
+from services.identity.firms.store import enhetsregisteret, firm_search
+from services.identity.model.firms import Firm, FirmAtUtility
+from services.identity.store import firms, people, sends
+
+E = TypeVar("E", bound=FirmEvent)
+FIRST_ROLES: tuple[FirmRole, ...] = ("firm_admin", "applicant")
+"""Of who registers a firm, or asks one more utility."""
+MAY_ASK = (None, "rejected")
+ADMITTED = ("approved", "suspended")
+LINK_PAGES: dict[FirmLinkPurpose, str] = {
+    "address": "/foretak/epost",
+    "confirmation": "/foretak/bekreft",
+}
+
+
+class FirmRecord:
+    """`firm` is what all utilities share, `known` what this one knows; nobody sees across."""
+
+    def __init__(self, work: Work, firm: Firm, known: FirmAtUtility) -> None:
+        self.work = work
+        self.firm = firm
+        self.known = known
+
+    @classmethod
+    def load(
+        cls, work: Work, firm_id: str, utility: str | None = None, *, lock: bool = False
+    ) -> Self:
+        """The firm at the utility, or at the caller's. Raises FirmNotFound."""
+        here = work.actor.utility if utility is None else utility
+        return cls(work, *firms.get(work.session, firm_id, here, lock=lock))
+
+    @classmethod
+    def own(cls, work: Work, *, lock: bool = False, administrator: bool = False) -> Self:
+        """The firm the caller acts for. Raises FirmNotFound while none is chosen, RoleMissing."""
+        if not work.actor.firm_id:
+            raise FirmNotFound
+        if administrator and not work.actor.has("firm_admin"):
+            raise RoleMissing
+        return cls.load(work, work.actor.firm_id, lock=lock)
+
+    @classmethod
+    def for_registrar(cls, work: Work, firm_id: str) -> Self:
+        """The firm, locked, for the one who decides on it. Raises RoleMissing, FirmNotFound."""
+        ensure_registrar(work.actor)
+        return cls.load(work, firm_id, lock=True)
+
+    @classmethod
+    def ask_admission(cls, work: Work, firm: Firm, utility: str, profile: dict[str, Any]) -> Self:
+        """The firm, locked by the caller, waits at the utility with this profile.
+
+        One that was rejected starts afresh. Raises FirmKnown.
+        """
+        ensure_may_register(work, firm.orgnr, utility)
+        known = firms.find(work.session, firm.firm_id, utility)
+        if known is None:
+            known = FirmAtUtility(firm_id=firm.firm_id, utility=utility)
+        for name, value in profile.items():
+            setattr(known, name, value)
+        known.status, known.reason = "waiting", ""
+        known.asked_at = known.confirmed_at = work.now
+        known.decided_at = known.decided_by = None
+        work.session.add(known)
+        work.session.flush()
+        return cls(work, firm, known)
+
+    def emit(self, event: type[E], **facts: Any) -> None:
+        """Publish the event with what it says of the firm, which only grows newer.
+
+        The caller holds the firm's lock.
+        """
+        firm, known = self.firm, self.known
+        firm.revision += 1
+        said = {
+            "firm_id": firm.firm_id,
+            "orgnr": firm.orgnr,
+            "name": known.name,
+            "revision": firm.revision,
+            "status": known.status,
+            "municipality": known.municipality,
+            "professions": known.professions,
+            "emails": self.emails,
+            "language": known.language,
+            "reason": known.reason,
+            **facts,
+        }
+        self.work.emit(event(**said), utility=known.utility)
+
+    def decide(
+        self, status: FirmStatus, *, instead_of: FirmStatus, reason: str = "", edition: str = ""
+    ) -> None:
+        """The registrar's word, on the edition that was read if it names one.
+
+        Raises FirmNotOpen for a firm that stands otherwise, and FirmProfileChanged.
+        """
+        if self.known.status != instead_of:
+            raise FirmNotOpen(status=self.known.status)
+        if edition and edition != edition_of(self.row):
+            raise FirmProfileChanged
+        self.set_status(status, reason=reason)
+
+    def set_status(self, status: FirmStatus, *, reason: str = "") -> None:
+        """With who decided it, and when."""
+        self.known.status, self.known.reason = status, reason
+        self.known.decided_at, self.known.decided_by = self.work.now, self.work.actor.user_id
+
+    def rename(self, name: str) -> bool:
+        """Whether the firm is called so at once. The old one ends the waiting of a new one.
+
+        Everybody finds an admitted firm under its name, so a new one waits for the registrar unless
+        it is the registered one. Raises InvalidRequest for a web address that is not.
+        """
+        known, registered = self.known, self._registered_name()
+        ensure_firm_name(name, registered, "name")
+        if name != known.name and known.status in ADMITTED and not is_registered(name, registered):
+            if name != known.wanted_name:
+                known.wanted_name = name
+                self.emit(FirmNameAsked, wanted=name)
+            return False
+        changed = name != known.name
+        known.name, known.wanted_name = name, None
+        return changed
+
+    def decide_name(self, name: str, *, approved: bool, reason: str = "") -> None:
+        """The registrar's word on a name that waits. Raises NameNotWaiting."""
+        if self.known.status not in ADMITTED or self.known.wanted_name != name:
+            raise NameNotWaiting
+        self.known.wanted_name = None
+        if approved:
+            self.known.name = name
+            self.emit(FirmChanged)
+        state = "approved" if approved else "refused"
+        self.emit(FirmNameDecided, wanted=name, state=state, reason=reason)
+
+    def take_up(self, professions: list[str]) -> bool:
+        """Whether the firm has these professions at once; without a new one the waiting ends.
+
+        Case types are open to some alone, so a new one of an admitted firm waits for the registrar.
+        """
+        known = self.known
+        if known.status in ADMITTED and not set(professions) <= set(known.professions):
+            if professions != known.wanted_professions:
+                known.wanted_professions = professions
+                self.emit(FirmProfessionsAsked, wanted=with_titles(professions))
+            return False
+        changed = professions != known.professions
+        known.professions, known.wanted_professions = professions, None
+        return changed
+
+    def decide_professions(
+        self, professions: Sequence[str], *, approved: bool, reason: str = ""
+    ) -> None:
+        """The registrar's word on professions that wait. Raises ProfessionsNotWaiting."""
+        known, wanted = self.known, sorted(professions)
+        if known.status not in ADMITTED or known.wanted_professions != wanted:
+            raise ProfessionsNotWaiting
+        known.wanted_professions = None
+        if approved:
+            known.professions = wanted
+            self.emit(FirmChanged)
+        state = "approved" if approved else "refused"
+        titled = with_titles(wanted)
+        self.emit(FirmProfessionsDecided, wanted=titled, state=state, reason=reason)
+
+    def send_link(
+        self, purpose: FirmLinkPurpose, email: str, token: str, expires_at: datetime, **query: str
+    ) -> None:
+        """To an address of the firm; only the token's hash stays here. Raises TooManySends."""
+        known = self.known
+        sends.claim_mail(self.work, email, "named")
+        asked = urlencode({"foretak": known.firm_id, "verk": known.utility, **query})
+        link = FirmLinkIssued(
+            firm_id=known.firm_id,
+            purpose=purpose,
+            email=email,
+            path=f"{LINK_PAGES[purpose]}?{asked}&token={{token}}",
+            sealed_token=seal(token),
+            expires_at=expires_at,
+            language=known.language,
+            firm_name=known.name,
+        )
+        self.work.emit(link, utility=known.utility)
+
+    def token_hash(self, purpose: str, token: str) -> str:
+        """What is stored of a token; worth nothing for another firm, utility or purpose."""
+        known = self.known
+        return keyed_hash("firm-link", f"{known.firm_id}:{known.utility}:{purpose}:{token}")
+
+    @property
+    def emails(self) -> FirmEmails:
+        """Its addresses by purpose."""
+        known = self.known
+        return FirmEmails(
+            post=known.email_post, invoice=known.email_invoice, contact=known.email_contact
+        )
+
+    @property
+    def administrators(self) -> list[str]:
+        """Who administers it; while it waits, who registered it."""
+        members = people.members(self.work.session, self.firm.firm_id, self.known.utility)
+        return [person.person_id for person, roles in members if "firm_admin" in roles]
+
+    @property
+    def row(self) -> FirmRow:
+        """As in the registrar's queue, with what the register last said."""
+        answers = enhetsregisteret.last_answers(self.work.session, [self.firm.orgnr])
+        return firm_row(self.firm, self.known, answers.get(self.firm.orgnr))
+
+    def view(self, *, with_people: bool = True) -> FirmView:
+        """Profile, what the register last said, and the firm's people for who may see them."""
+        session, firm, known, row = self.work.session, self.firm, self.known, self.row
+        members = people.members(session, firm.firm_id, known.utility) if with_people else []
+        staff = self.work.actor.audience == "operator"
+        return FirmView(
+            **dict(row),
+            edition=edition_of(row),
+            phone=known.phone,
+            emails=self.emails,
+            people=[
+                FirmPerson(
+                    name=person.name, email=person.email, mobile=person.mobile or "", roles=roles
+                )
+                for person, roles in members
+            ],
+            reason=known.reason,
+            language=known.language,
+            main_orgnr=firm.main_orgnr,
+            merged_into=known.merged_into,
+            similar=firm_search.find_similar(session, firm, known.utility) if staff else [],
+        )
+
+    def _registered_name(self) -> str:
+        return registered_name(self.work, self.firm.orgnr)
+
+
+def profile_of(firm: FirmDetails, emails: FirmEmails, professions: Sequence[str]) -> dict[str, Any]:
+    """What a firm says of itself, by column."""
+    return {
+        "name": firm.name,
+        "municipality": firm.municipality,
+        "phone": firm.phone,
+        "email_post": emails.post,
+        "email_invoice": emails.invoice,
+        "email_contact": emails.contact,
+        "professions": list(professions),
+    }
+
+
+def ensure_may_register(work: Work, orgnr: str, utility: str) -> None:
+    """Raises FirmKnown for a firm that waits, is in, or was suspended at this utility."""
+    if firms.status_of(work.session, orgnr, utility) not in MAY_ASK:
+        raise FirmKnown
+
+
+def registered_name(work: Work, orgnr: str) -> str:
+    """What the register last called the number; empty when it has not answered."""
+    answer = enhetsregisteret.last_answers(work.session, [orgnr]).get(orgnr)
+    return answer.name if answer else ""
+
+
+def take_over_answer(work: Work, firm: Firm, answer: RegistryAnswer) -> None:
+    """Main unit and address, as the register has them."""
+    firm.main_orgnr, firm.address = answer.main_orgnr or None, answer.address
+    firm.checked_at = work.now
+
+
+def apply_registry_answer(work: Work, answer: RegistryAnswer) -> None:
+    """A firm that was taken at its word is checked at every utility.
+
+    Its language follows the register's målform until it has chosen one itself, and a new name that
+    the register has too waits for nobody.
+    """
+    firm = firms.lock_by_orgnr(work.session, answer.orgnr)
+    take_over_answer(work, firm, answer)
+    for known in firms.at_every_utility(work.session, firm.firm_id, lock=True):
+        renamed = known.wanted_name and is_registered(known.wanted_name, answer.name)
+        if renamed:
+            known.name, known.wanted_name = known.wanted_name or known.name, None
+        follows = answer.found and not known.language_chosen and known.language != answer.language
+        if follows:
+            known.language = answer.language
+        if renamed or follows:
+            FirmRecord(work, firm, known).emit(FirmChanged)
+
+
+def firm_row(firm: Firm, known: FirmAtUtility, answer: RegistryAnswer | None) -> FirmRow:
+    """A firm in the registrar's queue."""
+    return FirmRow(
+        firm_id=firm.firm_id,
+        name=known.name,
+        orgnr=firm.orgnr,
+        municipality=known.municipality,
+        status=known.status,
+        professions=known.professions,
+        trades=with_titles(known.professions),
+        waiting_since=known.asked_at if known.status == "waiting" else None,
+        registry=answer,
+        wanted_name=known.wanted_name or "",
+        wanted_trades=with_titles(known.wanted_professions or []),
+    )
+
+
+def edition_of(row: FirmRow) -> str:
+    """Another one as soon as the firm or the register says something else."""
+    return sha256(row.model_dump_json().encode()).hexdigest()[:16]

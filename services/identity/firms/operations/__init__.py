@@ -1,0 +1,1 @@
+"""Firms: RPC operations."""

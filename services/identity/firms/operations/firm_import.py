@@ -1,0 +1,74 @@
+"""Firms a utility knows from before."""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Iterator
+
+from services.chassis.db.work import Work
+from services.chassis.messages import InvalidRequest
+from services.chassis.tables import folded
+from services.identity.catalogue.trades import ensure_professions, offered, trades
+from services.identity.contract.operations.firm_import import ImportFirms
+from services.identity.contract.types.firm_import import (
+    FirmImportLine,
+    FirmImportOutcome,
+    FirmImportReport,
+    ImportedFirm,
+)
+from services.identity.contract.types.user_import import LineProblem
+from services.identity.domain import firm_file
+from services.identity.domain.roles import ensure_registrar
+from services.identity.firms.firm_record import profile_of
+from services.identity.firms.imported_firms import take_in
+from services.identity.people.caller import ensure_not_on_hold, ensure_stepped_up
+from services.identity.store import utilities
+
+
+def import_firms(request: ImportFirms, work: Work) -> FirmImportReport:
+    """Line by line; a line that cannot be used is refused and the others are carried out.
+
+    One that was stopped stays so. Raises RoleMissing, StepUpNeeded, OnHold, UnreadableFile.
+    """
+    ensure_registrar(work.actor)
+    ensure_stepped_up(work)
+    ensure_not_on_hold(work)
+    words = {each.code: (each.code, *each.title.values()) for each in trades().professions}
+    lines = firm_file.read(
+        request.content,
+        {code: [folded(w) for w in said] for code, said in words.items()},
+        request.options,
+    )
+    with work.savepoint(undo=request.dry_run):  # a dry run does everything, and undoes it
+        done = list(_each(work, lines))
+        counts: dict[FirmImportOutcome, int] = dict(Counter(line.outcome for line in done))
+        work.record(
+            "firms_imported",
+            chain=f"utility:{work.actor.utility}",
+            facts={str(outcome): number for outcome, number in counts.items()},
+        )
+    return FirmImportReport(dry_run=request.dry_run, lines=done, counts=counts)
+
+
+def _each(work: Work, lines: list[firm_file.Line]) -> Iterator[FirmImportLine]:
+    seen: set[str] = set()
+    for line in lines:
+        firm, problems = line.firm, line.problems
+        outcome: FirmImportOutcome = "refused"
+        if firm is not None and firm.orgnr in seen:
+            problems = [LineProblem(field="orgnr", code="repeated")]
+        elif firm is not None:
+            seen.add(firm.orgnr)
+            outcome, problems = _one(work, firm)
+        yield FirmImportLine(line=line.number, name=line.name, outcome=outcome, problems=problems)
+
+
+def _one(work: Work, firm: ImportedFirm) -> tuple[FirmImportOutcome, list[LineProblem]]:
+    try:
+        chosen = utilities.get(work.session, work.actor.utility).professions
+        professions = ensure_professions(firm.professions, offered(chosen))
+    except InvalidRequest:
+        return "refused", [LineProblem(field="professions", code="literal_error")]
+    profile = profile_of(firm, firm.emails, professions)
+    _, outcome = take_in(work, work.actor.utility, firm.orgnr, profile, approve=True)
+    return outcome, []

@@ -1,0 +1,232 @@
+"""A firm looks after its own profile."""
+
+from __future__ import annotations
+
+from datetime import timedelta
+
+from services.chassis import ids
+from services.chassis.db.work import Work
+from services.chassis.keyed_hash import same
+from services.identity.catalogue.trades import ensure_professions, offered
+from services.identity.contract.errors import LinkExpired
+from services.identity.contract.events.firms import FirmChanged, FirmRegistered
+from services.identity.contract.operations.firm_profile import (
+    AskUtility,
+    ConfirmFirm,
+    GetFirmProfile,
+    ListFirmStandings,
+    ProveAddress,
+    UpdateFirm,
+)
+from services.identity.contract.types.firm_profile import (
+    AddressPurpose,
+    AddressUnderWay,
+    FirmProfile,
+    FirmStanding,
+    FirmStandings,
+    ProvenAddress,
+    UndeliverableAddress,
+)
+from services.identity.firms.firm_record import FIRST_ROLES, FirmRecord
+from services.identity.firms.store import addresses
+from services.identity.model.firms import AddressChange, FirmAtUtility
+from services.identity.people.account import Account
+from services.identity.store import firms, people, utilities
+
+PROOF = timedelta(days=7)
+"""So long a link to a new address is good: firms read their mail on Mondays."""
+PLAIN = ("municipality", "phone")
+OPTIONAL: tuple[AddressPurpose, ...] = ("invoice", "contact")
+CARRIED = (
+    "name",
+    "municipality",
+    "phone",
+    "email_post",
+    "email_invoice",
+    "email_contact",
+    "professions",
+    "language",
+    "language_chosen",
+)
+"""The profile as it is where the firm asks from; from then on each utility has its own."""
+
+
+def get_firm_profile(request: GetFirmProfile, work: Work) -> FirmProfile:
+    """With the addresses under way and those mail does not reach. Raises FirmNotFound."""
+    del request
+    return _profile(work, FirmRecord.own(work))
+
+
+def update_firm(request: UpdateFirm, work: Work) -> FirmProfile:
+    """Every change is published; looking through the profile without a change confirms it too.
+    A new name or profession of a firm that is in waits for the registrar.
+
+    Raises FirmNotFound, RoleMissing, TooManySends, and InvalidRequest for an unknown profession or
+    a web address as a name.
+    """
+    record = FirmRecord.own(work, lock=True, administrator=True)
+    changed = _describe(request, record.known)
+    if request.name is not None:
+        changed |= record.rename(request.name)
+    if request.professions is not None:
+        chosen = utilities.get(work.session, record.known.utility).professions
+        may_be = offered(chosen, record.known.professions)
+        changed |= record.take_up(ensure_professions(request.professions, may_be))
+    changed |= _change_addresses(request, work, record)
+    record.known.confirmed_at, record.known.confirm_hash = work.now, None
+    if changed:
+        record.emit(FirmChanged)
+    return _profile(work, record)
+
+
+def prove_address(request: ProveAddress, work: Work) -> ProvenAddress:
+    """Somebody opened the link sent to a new address: it is used from now on. Works once.
+
+    Raises FirmNotFound, and LinkExpired for a wrong, used, old or overtaken link.
+    """
+    record = FirmRecord.load(work, request.firm_id, request.utility, lock=True)
+    known = record.known
+    change = addresses.lock_change(work.session, known, request.purpose, work.now)
+    if not same(change.token_hash, record.token_hash(f"address:{request.purpose}", request.token)):
+        raise LinkExpired
+    setattr(known, addresses.COLUMNS[request.purpose], change.email)
+    work.session.delete(change)
+    addresses.clear_bounce(work.session, known, request.purpose)
+    work.session.flush()
+    record.emit(FirmChanged)
+    return ProvenAddress(firm=known.name, utility=known.utility)
+
+
+def confirm_firm(request: ConfirmFirm, work: Work) -> ProvenAddress:
+    """The link of the yearly reminder: all the utility knows of the firm is right.
+
+    That the link arrived shows that the address works. Raises FirmNotFound, and LinkExpired for a
+    wrong or used link.
+    """
+    record = FirmRecord.load(work, request.firm_id, request.utility, lock=True)
+    known = record.known
+    given = record.token_hash("confirmation", request.token)
+    if known.confirm_hash is None or not same(known.confirm_hash, given):
+        raise LinkExpired
+    known.confirmed_at, known.confirm_hash = work.now, None
+    addresses.clear_bounce(work.session, known, "post")
+    work.record(
+        "firm_confirmed",
+        chain=f"firm:{known.firm_id}",
+        facts={"firm_id": known.firm_id},
+        utility=known.utility,
+    )
+    return ProvenAddress(firm=known.name, utility=known.utility)
+
+
+def list_firm_standings(request: ListFirmStandings, work: Work) -> FirmStandings:
+    """Every utility, with the firm's status there. Raises FirmNotFound."""
+    del request
+    return _standings(work, FirmRecord.own(work))
+
+
+def ask_utility(request: AskUtility, work: Work) -> FirmStandings:
+    """The firm waits at one more utility with today's profile, less what that utility does not
+    work with; who asked administers it there.
+
+    Raises FirmNotFound, RoleMissing, UnknownUtility, and FirmKnown where it waits or is in already.
+    """
+    record = FirmRecord.own(work, administrator=True)
+    chosen = utilities.get(work.session, request.utility).professions
+    firm = firms.lock_by_orgnr(work.session, record.firm.orgnr)
+    profile = {name: getattr(record.known, name) for name in CARRIED}
+    profile["professions"] = sorted(offered(chosen).intersection(record.known.professions))
+    there = FirmRecord.ask_admission(work, firm, request.utility, profile)
+    person_id = work.actor.user_id
+    people.join_firm(work.session, person_id, firm.firm_id, request.utility, FIRST_ROLES)
+    there.emit(FirmRegistered)
+    Account.lock(work, person_id).publish(request.utility)
+    return _standings(work, record)
+
+
+def _describe(request: UpdateFirm, known: FirmAtUtility) -> bool:
+    wanted = {name: getattr(request, name) for name in PLAIN}
+    if request.language is not None:
+        wanted["language"], known.language_chosen = request.language, True
+    new = {
+        name: value
+        for name, value in wanted.items()
+        if value is not None and value != getattr(known, name)
+    }
+    for name, value in new.items():
+        setattr(known, name, value)
+    return bool(new)
+
+
+def _change_addresses(request: UpdateFirm, work: Work, record: FirmRecord) -> bool:
+    """New ones are to be proven; an optional one that is left empty goes at once."""
+    dropped, known = False, record.known
+    for purpose, column in addresses.COLUMNS.items():
+        if purpose not in request.emails.model_fields_set:
+            continue
+        email, used = getattr(request.emails, purpose), getattr(known, column)
+        if email is None and purpose in OPTIONAL:
+            setattr(known, column, None)
+            addresses.drop_change(work.session, known, purpose)
+            addresses.clear_bounce(work.session, known, purpose)
+            dropped |= used is not None
+        elif email == used:
+            addresses.drop_change(work.session, known, purpose)
+        elif email is not None:
+            _ask_for_proof(work, record, purpose, email)
+    return dropped
+
+
+def _ask_for_proof(work: Work, record: FirmRecord, purpose: AddressPurpose, email: str) -> None:
+    """Send the link to the new address; the old one is used until it is opened."""
+    token, expires_at = ids.secret(), work.now + PROOF
+    change = AddressChange(
+        firm_id=record.known.firm_id,
+        utility=record.known.utility,
+        purpose=purpose,
+        email=email,
+        token_hash=record.token_hash(f"address:{purpose}", token),
+        asked_at=work.now,
+        expires_at=expires_at,
+    )
+    addresses.save_change(work.session, change)
+    record.send_link("address", email, token, expires_at, formal=purpose)
+
+
+def _profile(work: Work, record: FirmRecord) -> FirmProfile:
+    """With what is under way and what does not arrive; people for administrators."""
+    known = record.known
+    return FirmProfile(
+        **dict(record.view(with_people=work.actor.has("firm_admin"))),
+        under_way=[
+            AddressUnderWay(
+                purpose=change.purpose, email=change.email, expires_at=change.expires_at
+            )
+            for change in addresses.changes(work.session, known, work.now)
+        ],
+        undeliverable=[
+            UndeliverableAddress(purpose=bounce.purpose, email=bounce.email, since=bounce.at)
+            for bounce in addresses.bounces(work.session, known)
+        ],
+        confirmed_at=known.confirmed_at,
+    )
+
+
+def _standings(work: Work, record: FirmRecord) -> FirmStandings:
+    """Only the firm's own, wherever it has asked."""
+    session = work.session
+    known = {at.utility: at for at in firms.at_every_utility(session, record.firm.firm_id)}
+    return FirmStandings(
+        items=[
+            FirmStanding(utility=utility.utility, name=utility.name)
+            if (here := known.get(utility.utility)) is None
+            else FirmStanding(
+                utility=utility.utility,
+                name=utility.name,
+                status=here.status,
+                asked_at=here.asked_at,
+                reason=here.reason,
+            )
+            for utility in utilities.list_all(session)
+        ]
+    )

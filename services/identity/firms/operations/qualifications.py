@@ -1,0 +1,135 @@
+"""A firm states what it can prove, and a registrar looks at the proof."""
+
+from __future__ import annotations
+
+from services.chassis import clock, ids
+from services.chassis.db.work import Work
+from services.chassis.messages import Nothing
+from services.identity.catalogue.trades import qualification_type, title_of
+from services.identity.contract.errors import QualificationNotOpen
+from services.identity.contract.events.qualifications import (
+    QualificationDecided,
+    QualificationStated,
+)
+from services.identity.contract.operations.qualifications import (
+    DropQualification,
+    ListQualifications,
+    RefuseQualification,
+    StateQualification,
+    VerifyQualification,
+)
+from services.identity.contract.types.qualifications import (
+    Qualifications,
+    QualificationState,
+    QualificationView,
+)
+from services.identity.domain.qualifications import counts, ensure_sensible
+from services.identity.domain.roles import ensure_may_read_firms, ensure_registrar
+from services.identity.firms.firm_record import FirmRecord
+from services.identity.model.firms import FirmAtUtility, Qualification
+from services.identity.people.views import qualification_event
+from services.identity.store import firms, qualifications
+
+
+def list_qualifications(request: ListQualifications, work: Work) -> Qualifications:
+    """One's own firm's; for a registrar those of a firm, or all that wait at the utility.
+
+    Raises FirmNotFound, RoleMissing.
+    """
+    actor = work.actor
+    if actor.audience == "contractor":
+        FirmRecord.own(work)
+        rows = qualifications.for_firm(work.session, actor.firm_id, actor.utility)
+    else:
+        ensure_may_read_firms(actor)
+        if request.firm_id:
+            firms.get(work.session, request.firm_id, actor.utility)
+            rows = qualifications.for_firm(work.session, request.firm_id, actor.utility)
+        else:
+            rows = qualifications.waiting(work.session, actor.utility)
+    return Qualifications(items=[_view(row, firm) for row, firm in rows])
+
+
+def state_qualification(request: StateQualification, work: Work) -> QualificationView:
+    """It waits for a registrar of the utility, and counts for nothing until then.
+
+    Raises FirmNotFound, RoleMissing, and InvalidRequest for a type, holder or date that cannot be.
+    """
+    known = FirmRecord.own(work, administrator=True).known
+    kind = qualification_type(request.type)
+    ensure_sensible(kind, request.holder, request.issued_on, request.expires_on, clock.today())
+    row = Qualification(
+        qualification_id=ids.new_id(),
+        firm_id=known.firm_id,
+        utility=known.utility,
+        state="waiting",
+        reason="",
+        stated_at=work.now,
+        **request.model_dump(),
+    )
+    work.session.add(row)
+    work.emit(qualification_event(QualificationStated, row, known), utility=known.utility)
+    return _view(row, known)
+
+
+def drop_qualification(request: DropQualification, work: Work) -> Nothing:
+    """The firm takes it back; cases that were sent in keep what held then.
+
+    Raises FirmNotFound, RoleMissing, QualificationNotFound.
+    """
+    known = FirmRecord.own(work, administrator=True).known
+    row, _ = qualifications.lock(
+        work.session, request.qualification_id, known.utility, known.firm_id
+    )
+    work.session.delete(row)
+    return Nothing()
+
+
+def verify_qualification(request: VerifyQualification, work: Work) -> QualificationView:
+    """The proof holds: it counts from now on, and the firm is told.
+
+    Raises RoleMissing, QualificationNotFound, QualificationNotOpen.
+    """
+    return _decide(work, request.qualification_id, "verified")
+
+
+def refuse_qualification(request: RefuseQualification, work: Work) -> QualificationView:
+    """The proof does not hold; the firm is told why, and may state another.
+
+    Raises RoleMissing, QualificationNotFound, QualificationNotOpen.
+    """
+    return _decide(work, request.qualification_id, "refused", request.reason)
+
+
+def _decide(
+    work: Work, qualification_id: str, state: QualificationState, reason: str = ""
+) -> QualificationView:
+    ensure_registrar(work.actor)
+    row, firm = qualifications.lock(work.session, qualification_id, work.actor.utility)
+    if row.state != "waiting":
+        raise QualificationNotOpen(state=row.state)
+    row.state, row.reason = state, reason
+    row.decided_at, row.decided_by = work.now, work.actor.user_id
+    decided = qualification_event(QualificationDecided, row, firm, state=state, reason=reason)
+    work.emit(decided, utility=row.utility)
+    return _view(row, firm)
+
+
+def _view(row: Qualification, firm: FirmAtUtility) -> QualificationView:
+    """As it stands today."""
+    return QualificationView(
+        qualification_id=row.qualification_id,
+        firm_id=row.firm_id,
+        firm_name=firm.name,
+        type=row.type,
+        title=title_of(row.type),
+        number=row.number,
+        holder=row.holder,
+        issued_on=row.issued_on,
+        expires_on=row.expires_on,
+        document_id=row.document_id,
+        state=row.state,
+        reason=row.reason,
+        valid=counts(row.state, row.expires_on, clock.today()),
+        stated_at=row.stated_at,
+    )

@@ -1,0 +1,240 @@
+"""A firm registers itself: once its mobile and its e-mail address are proven, it waits."""
+
+from __future__ import annotations
+
+from services.chassis import ids
+from services.chassis.db.work import Work
+from services.chassis.keyed_hash import same
+from services.chassis.messages import Nothing
+from services.chassis.norway import mask_phone
+from services.chassis.seal import seal
+from services.identity.catalogue.common_passwords import is_common
+from services.identity.catalogue.trades import ensure_professions, offered
+from services.identity.contract.errors import LinkExpired
+from services.identity.contract.events.firms import FirmRegistered
+from services.identity.contract.events.secrets import LinkIssued
+from services.identity.contract.operations.registration import (
+    GetRegistration,
+    ProveEmail,
+    ProveMobile,
+    RegisterFirm,
+    ResendRegistrationCode,
+)
+from services.identity.contract.types.enums import FirmStatus
+from services.identity.contract.types.firms import FirmDetails
+from services.identity.contract.types.registration import RegistrationReceipt
+from services.identity.domain.lifetimes import REGISTRATION
+from services.identity.firms.firm_record import (
+    FIRST_ROLES,
+    FirmRecord,
+    ensure_may_register,
+    profile_of,
+    registered_name,
+    take_over_answer,
+)
+from services.identity.firms.rules import ensure_firm_name, ensure_firms
+from services.identity.firms.store import enhetsregisteret
+from services.identity.login.phone_code import PhoneCode
+from services.identity.login.rules.passwords import ensure_good
+from services.identity.model.people import Person, Registration
+from services.identity.people.account import Account
+from services.identity.people.views import warnings_of
+from services.identity.store import firms, hashing, people, registrations, sends, users, utilities
+
+
+def register_firm(request: RegisterFirm, work: Work) -> RegistrationReceipt:
+    """Keep the request for a day and send an SMS code and an e-mail link; nothing is made yet.
+
+    Known and unknown addresses are answered alike: the link goes to whoever owns the address, and
+    an existing account keeps its password and mobile. An earlier unproven request does not stand
+    in the way; who proves both first wins.
+    """
+    utility = utilities.get(work.session, request.utility)
+    orgnr = request.orgnr
+    ensure_firms(orgnr)
+    ensure_professions(request.professions, offered(utility.professions))
+    ensure_may_register(work, orgnr, request.utility)
+    ensure_firm_name(request.firm.name, registered_name(work, orgnr), "firm.name")
+    admin = request.admin
+    ensure_good(admin.password, personal=(admin.name, admin.email), common=is_common)
+    password = hashing.hash_password(admin.password)
+    sends.claim_before_password(work, request.caller.address)
+    token = ids.secret()
+    registration = _create(request, work, orgnr, password, token)
+    _code(work, registration).send()
+    _send_link(work, registration, token, request.firm.name)
+    shared = users.mobile_in_use(work.session, registration.mobile, but=registration.person_id)
+    return _receipt(registration, "registering", mobile_shared=shared)
+
+
+def get_registration(request: GetRegistration, work: Work) -> RegistrationReceipt:
+    """What is proven, on whichever device. Raises RegistrationNotFound."""
+    registration = registrations.get(work.session, request.registration_id, work.now)
+    status: FirmStatus = "registering"
+    if registration.done_at is not None:
+        status = _status(work, registration)
+    return _receipt(registration, status)
+
+
+def resend_registration_code(request: ResendRegistrationCode, work: Work) -> Nothing:
+    """Void the old code, or link, and send a new one; what was counted stays counted.
+
+    Raises RegistrationNotFound and TooManySends. Nothing is sent to what is proven.
+    """
+    registration = registrations.lock(work.session, request.registration_id, work.now)
+    if request.proves == "email":
+        if registration.email_proven_at is None:
+            sends.claim_before_password(work, request.caller.address)
+            token = ids.secret()
+            registration.link_hash = registrations.link_hash(registration.registration_id, token)
+            _send_link(work, registration, token, registration.firm["name"])
+    elif registration.mobile_proven_at is None:
+        code = _code(work, registration)
+        code.ensure_resend_is_due()
+        sends.claim_before_password(work, request.caller.address)
+        code.send()
+    return Nothing()
+
+
+def prove_mobile(request: ProveMobile, work: Work) -> RegistrationReceipt:
+    """The SMS code proves the mobile, once.
+
+    Raises RegistrationNotFound, WrongCode, CodeExpired, TooManyTries, FirmKnown.
+    """
+    registration = registrations.lock(work.session, request.registration_id, work.now)
+    if registration.mobile_proven_at is None:
+        _code(work, registration).check(request.code)
+        registration.mobile_proven_at = work.now
+    return _receipt(registration, _finish_if_proven(work, registration))
+
+
+def prove_email(request: ProveEmail, work: Work) -> RegistrationReceipt:
+    """The link proves the address; opening it again answers the same.
+
+    Raises RegistrationNotFound, LinkExpired, FirmKnown.
+    """
+    registration = registrations.lock(work.session, request.registration_id, work.now)
+    given = registrations.link_hash(registration.registration_id, request.token)
+    if not same(registration.link_hash, given):
+        raise LinkExpired
+    registration.email_proven_at = registration.email_proven_at or work.now
+    return _receipt(registration, _finish_if_proven(work, registration))
+
+
+def _create(
+    request: RegisterFirm, work: Work, orgnr: str, password: str, token: str
+) -> Registration:
+    admin, registration_id = request.admin, ids.new_id()
+    account = people.find_by_email(work.session, admin.email)
+    registration = Registration(
+        registration_id=registration_id,
+        utility=request.utility,
+        orgnr=orgnr,
+        firm=request.firm.model_dump(mode="json"),
+        professions=sorted(set(request.professions)),
+        person_id=account.person_id if account else ids.new_id(),
+        name=admin.name,
+        email=admin.email,
+        mobile=admin.mobile,
+        password=password,
+        language=admin.language,
+        link_hash=registrations.link_hash(registration_id, token),
+        created_at=work.now,
+        expires_at=work.now + REGISTRATION,
+    )
+    work.session.add(registration)
+    return registration
+
+
+def _code(work: Work, registration: Registration) -> PhoneCode:
+    """To the mobile that is to be proven."""
+    return PhoneCode(
+        work=work,
+        purpose="registration",
+        bound_to=registration.registration_id,
+        counts_against=f"registration:{registration.registration_id}",
+        person_id=registration.person_id,
+        mobile=registration.mobile,
+        language=registration.language,
+        utility=registration.utility,
+        cause="stranger",
+    )
+
+
+def _send_link(work: Work, registration: Registration, token: str, firm_name: str) -> None:
+    sends.claim_mail(work, registration.email, "stranger")
+    link = LinkIssued(
+        person_id=registration.person_id,
+        purpose="registration",
+        portal="contractor",
+        email=registration.email,
+        path=f"/registrer/{registration.registration_id}/epost?token={{token}}",
+        sealed_token=seal(token),
+        expires_at=registration.expires_at,
+        language=registration.language,
+        firm_name=firm_name,
+    )
+    work.emit(link, utility=registration.utility)
+
+
+def _finish_if_proven(work: Work, registration: Registration) -> FirmStatus:
+    """With both proven the firm waits for approval, and its status is answered.
+
+    Raises FirmKnown when another registration was proven first.
+    """
+    if registration.done_at is not None:
+        return _status(work, registration)
+    if registration.mobile_proven_at is None or registration.email_proven_at is None:
+        return "registering"
+    firm = firms.lock_by_orgnr(work.session, registration.orgnr)
+    answer = enhetsregisteret.last_answers(work.session, [firm.orgnr]).get(firm.orgnr)
+    if answer:
+        take_over_answer(work, firm, answer)
+    described = FirmDetails.model_validate(registration.firm)
+    profile = profile_of(described, described.emails, registration.professions)
+    # The register's målform when it has answered, else what the administrator reads.
+    profile["language"] = answer.language if answer and answer.found else registration.language
+    record = FirmRecord.ask_admission(
+        work, firm, registration.utility, {**profile, "language_chosen": False}
+    )
+    person = _administrator(work, registration)
+    utility = registration.utility
+    dismissed = people.dismiss_all(work.session, firm.firm_id, utility)
+    people.join_firm(work.session, person.person_id, firm.firm_id, utility, FIRST_ROLES)
+    registration.done_at, registration.password = work.now, ""
+    record.emit(FirmRegistered)
+    for person_id in sorted({*dismissed, person.person_id}):
+        Account.lock(work, person_id).publish(utility)
+    return record.known.status
+
+
+def _administrator(work: Work, registration: Registration) -> Person:
+    """The account of the proven address; its password and mobile are never overwritten."""
+    return people.find_by_email(work.session, registration.email) or people.create(
+        work.session,
+        work.now,
+        person_id=registration.person_id,
+        name=registration.name,
+        email=registration.email,
+        mobile=registration.mobile,
+        password=registration.password,
+        language=registration.language,
+    )
+
+
+def _status(work: Work, registration: Registration) -> FirmStatus:
+    return firms.status_of(work.session, registration.orgnr, registration.utility) or "waiting"
+
+
+def _receipt(
+    registration: Registration, firm_status: FirmStatus, *, mobile_shared: bool = False
+) -> RegistrationReceipt:
+    """Where it stands, and what its sender should look at once more."""
+    return RegistrationReceipt(
+        registration_id=registration.registration_id,
+        mobile_proven=registration.mobile_proven_at is not None,
+        email_proven=registration.email_proven_at is not None,
+        hint=mask_phone(registration.mobile),
+        firm_status=firm_status,
+        warnings=warnings_of(registration.email, mobile_shared=mobile_shared),
+    )

@@ -1,0 +1,79 @@
+"""Periodic tasks of firms."""
+
+from __future__ import annotations
+
+from services.chassis import clock, ids
+from services.chassis.db.transaction import begin
+from services.chassis.db.work import Work
+from services.chassis.logging import logger
+from services.chassis.messages import Actor
+from services.identity.contract.errors import (
+    TooManySends,
+)
+from services.identity.contract.events.qualifications import QualificationEnding
+from services.identity.domain.qualifications import reminder_due
+from services.identity.firms.firm_record import FirmRecord, apply_registry_answer
+from services.identity.firms.store import enhetsregisteret
+from services.identity.people.views import qualification_event
+from services.identity.store import firms, qualifications
+
+SYSTEM = Actor.system("identity")
+
+log = logger(__name__)
+
+
+def look_up_waiting() -> int:
+    """Ask the register about a firm taken at its word, or not asked about for long.
+
+    One firm, asked for outside any transaction; 0 when none is due or the register is away.
+    """
+    with begin(SYSTEM) as work:
+        orgnr = firms.next_unchecked(work.session, work.now, skip=enhetsregisteret.paused_firms())
+        answer = enhetsregisteret.recent_answer(work.session, orgnr, work.now) if orgnr else None
+    if orgnr is None:
+        return 0
+    if answer is None:
+        answer = enhetsregisteret.ask(orgnr)
+    if answer.source == "unavailable":
+        return 0
+    with begin(SYSTEM) as work:
+        enhetsregisteret.save_answer(work.session, answer, work.now)
+        apply_registry_answer(work, answer)
+    return 1
+
+
+def remind_firms(work: Work) -> int:
+    """Ask firms once a year whether what the utility knows of them is still right.
+
+    One e-mail a month until somebody presses its button; how many were sent.
+    """
+    sent = 0
+    for firm, known in firms.lock_unconfirmed(work.session, work.now):
+        record, token = FirmRecord(work, firm, known), ids.secret()
+        known.reminded_at = work.now
+        known.confirm_hash = record.token_hash("confirmation", token)
+        ends = work.now + firms.REMINDER_GOOD
+        try:
+            record.send_link("confirmation", known.email_post, token, ends)
+        except TooManySends:
+            log.warning("reminder_held_back", firm_id=known.firm_id)
+            continue
+        sent += 1
+    return sent
+
+
+def remind_of_qualifications(work: Work) -> int:
+    """Tell firms two months and two weeks before what they have proven runs out; how many."""
+    today, reminded = clock.today(), 0
+    for row, firm in qualifications.lock_ending(work.session, today):
+        due = reminder_due(row.expires_on, row.reminded, today) if row.expires_on else None
+        if due is None or row.expires_on is None:
+            continue
+        row.reminded = due
+        days = (row.expires_on - today).days
+        ending = qualification_event(
+            QualificationEnding, row, firm, days=days, expires_on=row.expires_on
+        )
+        work.emit(ending, utility=row.utility)
+        reminded += 1
+    return reminded

@@ -1,0 +1,193 @@
+"""The factors one has. After each change other sessions end, and the owner is told."""
+
+from __future__ import annotations
+
+from services.chassis.db.work import Work
+from services.chassis.messages import Nothing
+from services.chassis.norway import mask_phone
+from services.identity.contract.errors import FactorExists, LastFactor, TooManyPasskeys
+from services.identity.contract.operations.factors import (
+    AddPasskey,
+    BeginPasskey,
+    BeginTotp,
+    ConfirmTotp,
+    GetFactors,
+    ListPasskeys,
+    MakeRecoveryCodes,
+    RemovePasskey,
+    RemoveTotp,
+    RenamePasskey,
+)
+from services.identity.contract.types.factors import (
+    FactorsView,
+    NewRecoveryCodes,
+    NewTotp,
+    PasskeyOptions,
+    PasskeyRow,
+    PasskeyRows,
+)
+from services.identity.domain.lifetimes import TOTP_SETUP, fresh_until
+from services.identity.login.model.factors import Passkey
+from services.identity.login.passkey_exchange import PasskeyExchange
+from services.identity.login.rules import totp
+from services.identity.login.rules.codes import RECOVERY_CODES, new_recovery_code
+from services.identity.login.rules.factors import EVERYDAY, MOST_PASSKEYS, methods_to_offer
+from services.identity.login.store import at_rest, factors, passkeys, totps
+from services.identity.people.account import Account
+from services.identity.people.caller import ensure_not_on_hold, ensure_stepped_up, own_session
+from services.identity.settings import identity_settings
+from services.identity.store import guards, people
+
+
+def get_factors(request: GetFactors, work: Work) -> FactorsView:
+    """Methods of this portal, passkeys of both, how many recovery codes are left."""
+    del request
+    session = own_session(work)
+    person = people.get(work.session, session.person_id)
+    available = factors.available_factors(work.session, person.person_id, session.portal)
+    app = totps.of_person(work.session, person.person_id)
+    return FactorsView(
+        methods=methods_to_offer(session.portal, available),
+        mobile_hint=mask_phone(person.mobile) if person.mobile else "",
+        totp_since=app.confirmed_at if app else None,
+        passkeys=[_row(key) for key in passkeys.of_person(work.session, person.person_id)],
+        recovery_left=factors.recovery_codes_left(work.session, person.person_id),
+        has_password=person.password is not None,
+        stepped_up_until=fresh_until(session.opened_at, session.stepped_up_at),
+        held_until=person.held_until,
+    )
+
+
+def begin_totp(request: BeginTotp, work: Work) -> NewTotp:
+    """A new key; the same one again while it is being set up, so that a reload does not void a
+    scanned code. Raises StepUpNeeded, OnHold, and FactorExists when an app is in use.
+    """
+    del request
+    ensure_stepped_up(work, as_owner=True)
+    ensure_not_on_hold(work)
+    person = people.lock(work.session, work.actor.user_id)
+    found = totps.of_person(work.session, person.person_id)
+    if found is not None and found.confirmed_at is not None:
+        raise FactorExists
+    if found is not None and work.now < found.begun_at + TOTP_SETUP:
+        key = at_rest.decrypt(person.person_id, found.sealed_key)
+    else:
+        key = totp.new_key()
+        totps.begin(work.session, person.person_id, key, work.now)
+    issuer = identity_settings().issuer
+    return NewTotp(secret=key, uri=totp.address(key, account=person.email, issuer=issuer))
+
+
+def confirm_totp(request: ConfirmTotp, work: Work) -> Nothing:
+    """The app's first code makes it a factor.
+
+    Raises StepUpNeeded, OnHold, FactorNotFound when none is being set up, WrongCode, TooManyTries.
+    """
+    ensure_stepped_up(work, as_owner=True)
+    ensure_not_on_hold(work)
+    person_id = work.actor.user_id
+    with guards.counted_try(work.session, guards.codes_of(person_id), work.now):
+        totps.use(work.session, person_id, request.code, work.now, first=True)
+    _caller(work).change_factor("totp_added")
+    return Nothing()
+
+
+def remove_totp(request: RemoveTotp, work: Work) -> Nothing:
+    """Its codes open nothing any more. Raises StepUpNeeded, OnHold, FactorNotFound, LastFactor."""
+    del request
+    ensure_stepped_up(work, as_owner=True)
+    ensure_not_on_hold(work)
+    totps.remove(work.session, work.actor.user_id)
+    _ensure_one_is_left(work)
+    _caller(work).change_factor("totp_removed")
+    return Nothing()
+
+
+def list_passkeys(request: ListPasskeys, work: Work) -> PasskeyRows:
+    """Those of both portals, newest first."""
+    del request
+    keys = passkeys.of_person(work.session, work.actor.user_id)
+    return PasskeyRows(items=[_row(key) for key in keys])
+
+
+def begin_passkey(request: BeginPasskey, work: Work) -> PasskeyOptions:
+    """A challenge for this portal, bound to this session. Raises StepUpNeeded, OnHold."""
+    del request
+    ensure_stepped_up(work, as_owner=True)
+    ensure_not_on_hold(work)
+    return _new_passkey(work).options_for_adding()
+
+
+def add_passkey(request: AddPasskey, work: Work) -> PasskeyRow:
+    """The authenticator has answered: the passkey opens this portal from now on.
+
+    Raises StepUpNeeded, OnHold, PasskeyRefused, TooManyPasskeys.
+    """
+    ensure_stepped_up(work, as_owner=True)
+    ensure_not_on_hold(work)
+    exchange = _new_passkey(work)
+    if len(passkeys.of_person(work.session, work.actor.user_id)) >= MOST_PASSKEYS:
+        raise TooManyPasskeys(most=MOST_PASSKEYS)
+    key = exchange.add(request.name, request.credential)
+    _caller(work).change_factor("passkey_added", key.name)
+    return _row(key)
+
+
+def rename_passkey(request: RenamePasskey, work: Work) -> PasskeyRow:
+    """Only the name changes. Raises FactorNotFound, for anybody else's too."""
+    key = passkeys.get(work.session, work.actor.user_id, request.passkey_id)
+    key.name = request.name
+    return _row(key)
+
+
+def remove_passkey(request: RemovePasskey, work: Work) -> Nothing:
+    """It opens nothing any more. Raises StepUpNeeded, OnHold, FactorNotFound, LastFactor."""
+    ensure_stepped_up(work, as_owner=True)
+    ensure_not_on_hold(work)
+    key = passkeys.get(work.session, work.actor.user_id, request.passkey_id)
+    passkeys.remove(work.session, key)
+    _ensure_one_is_left(work)
+    _caller(work).change_factor("passkey_removed", key.name)
+    return Nothing()
+
+
+def make_recovery_codes(request: MakeRecoveryCodes, work: Work) -> NewRecoveryCodes:
+    """Ten codes to keep on paper, told this once; the earlier ones are void.
+
+    Raises StepUpNeeded, OnHold.
+    """
+    del request
+    ensure_stepped_up(work, as_owner=True)
+    ensure_not_on_hold(work)
+    made = [new_recovery_code() for _ in range(RECOVERY_CODES)]
+    factors.keep_recovery_codes(work.session, work.actor.user_id, made, work.now)
+    _caller(work).change_factor("recovery_codes_made")
+    return NewRecoveryCodes(codes=made)
+
+
+def _caller(work: Work) -> Account:
+    return Account(work, people.get(work.session, work.actor.user_id))
+
+
+def _new_passkey(work: Work) -> PasskeyExchange:
+    session = own_session(work)
+    person = people.get(work.session, session.person_id)
+    return PasskeyExchange(work, person, session.portal, "adding", session.session_id)
+
+
+def _ensure_one_is_left(work: Work) -> None:
+    """After a removal the person can still get in. Raises LastFactor."""
+    work.session.flush()
+    portal = own_session(work).portal
+    if not factors.available_factors(work.session, work.actor.user_id, portal) & EVERYDAY:
+        raise LastFactor
+
+
+def _row(key: Passkey) -> PasskeyRow:
+    return PasskeyRow(
+        passkey_id=key.passkey_id,
+        portal=key.portal,
+        name=key.name,
+        added_at=key.added_at,
+        used_at=key.used_at,
+    )

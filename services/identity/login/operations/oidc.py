@@ -1,0 +1,66 @@
+"""Staff log in by their utility's own login (OpenID Connect)."""
+
+from __future__ import annotations
+
+from services.chassis.db.work import Work
+from services.chassis.keyed_hash import same
+from services.identity.contract.errors import NoLoginProvider, ProviderDenied
+from services.identity.contract.operations.login_provider import (
+    BeginProviderLogin,
+    CompleteProviderLogin,
+    GetStaffLogin,
+)
+from services.identity.contract.types.login_provider import (
+    BackFromProvider,
+    SentToProvider,
+    StaffLogin,
+)
+from services.identity.login.pending_login import LoginContext, PendingLogin
+from services.identity.login.provider_account import get_provider, let_in
+from services.identity.login.rules.oidc import ATTEMPT
+from services.identity.login.store import oidc_client, provider_logins
+from services.identity.login.store.provider_logins import Proofs
+from services.identity.store import utilities
+
+
+def get_staff_login(request: GetStaffLogin, _work: Work) -> StaffLogin:
+    """The name of the utility's own login, or nothing."""
+    try:
+        return StaffLogin(provider=get_provider(request.utility).name)
+    except NoLoginProvider:
+        return StaffLogin()
+
+
+def begin_provider_login(request: BeginProviderLogin, work: Work) -> SentToProvider:
+    """The address to go to; state, nonce and PKCE verifier follow from the attempt's secret.
+
+    Raises UnknownUtility, NoLoginProvider, ProviderUnavailable.
+    """
+    utilities.get(work.session, request.utility)
+    provider = get_provider(request.utility)
+    secret = provider_logins.begin(work.session, request.utility, work.now + ATTEMPT)
+    address = oidc_client.address(provider, Proofs.of(secret))
+    return SentToProvider(attempt=secret, address=address)
+
+
+def complete_provider_login(request: CompleteProviderLogin, work: Work) -> BackFromProvider:
+    """A second factor trusted there opens the session; else ours is asked for, as at any login.
+
+    So it is when an address is stated that has an account here: only its owner links the two.
+    Whatever comes of it, nobody comes back twice. Raises LoginExpired, NoLoginProvider,
+    ProviderDenied, ProviderUnavailable.
+    """
+    sent = provider_logins.finish(work.session, request.attempt, work.now)
+    provider = get_provider(sent.utility)
+    proofs = Proofs.of(request.attempt)
+    from_there = request.issuer.rstrip("/") in ("", provider.issuer)
+    if not (same(request.state, proofs.state) and from_there and request.code):
+        raise ProviderDenied
+    vouched = oidc_client.redeem(provider, request.code, proofs)
+    person, link = let_in(work, provider, vouched)
+    context = LoginContext("operator", provider.utility, vouched_by=provider.utility, link=link)
+    if link or not provider.proved_twice(vouched.claims):
+        return BackFromProvider(step=PendingLogin.begin(work, person, context))
+    _, login = PendingLogin.start(work, person, context)
+    work.session.flush()
+    return BackFromProvider(opened=login.open_session(request.caller, "provider"))

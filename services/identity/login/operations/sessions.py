@@ -1,0 +1,163 @@
+"""Sessions, what one acts for in them, and what has happened to one's account."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+
+from services.chassis.db import cursors
+from services.chassis.db.work import Work
+from services.chassis.messages import Nothing
+from services.identity.contract.errors import (
+    FirmNotFound,
+    SessionEnded,
+    SessionNotFound,
+    UnknownUtility,
+)
+from services.identity.contract.operations.sessions import (
+    ActFor,
+    CheckSession,
+    EndEverySession,
+    EndSession,
+    ListSecurityEvents,
+    ListSessions,
+)
+from services.identity.contract.types.login import CheckedSession, SessionRow, SessionRows
+from services.identity.contract.types.people import PersonView
+from services.identity.contract.types.security import SecurityEvents
+from services.identity.domain.acting import Acting
+from services.identity.domain.lifetimes import SEEN_EVERY, session_limits
+from services.identity.login.model.sessions import LoginSession
+from services.identity.login.store import sessions
+from services.identity.people import account, actors
+from services.identity.people.actors import signer
+from services.identity.people.caller import own_session, vouching_utility
+from services.identity.people.memberships import open_places, open_posts, person_view
+from services.identity.people.security_events import AUDITED, security_event
+from services.identity.people.store import audit_log
+from services.identity.store import people
+
+
+def check_session(request: CheckSession, work: Work) -> CheckedSession:
+    """Who it is, with names, roles and approval as they are now; moves the idle limit.
+
+    The gateway asks for a fresh service token; the secret is the proof. Raises SessionEnded, also
+    for a session of the other portal.
+    """
+    session, person = sessions.get_by_secret(work.session, request.secret, request.portal, work.now)
+    if session.portal == "operator":
+        posts = open_posts(work, person.person_id, session.vouched_by)
+        actor, choices = actors.operator(person, posts, session), actors.utilities_to_choose(posts)
+    else:
+        firms = people.firms_of(work.session, person.person_id)
+        actor, choices = (
+            actors.contractor(work, person, firms, session),
+            actors.firms_to_choose(firms),
+        )
+    if not request.passive and work.now - session.seen_at >= SEEN_EVERY:
+        session.seen_at = work.now
+        session.idle_until = work.now + session_limits(request.portal, actor.roles).idle
+    return CheckedSession(
+        token=signer().sign(actor),
+        actor=actor,
+        session_id=session.session_id,
+        portal=request.portal,
+        idle_until=min(session.idle_until, session.ends_at),
+        ends_at=session.ends_at,
+        choices=choices,
+        introduce=request.portal not in person.introduced,
+    )
+
+
+def end_session(request: EndSession, work: Work) -> Nothing:
+    """End the current session, or another of one's own.
+
+    Raises SessionNotFound for any other: the caller's own goes on.
+    """
+    session_id = request.session_id or work.actor.session_id
+    current = session_id == work.actor.session_id
+    try:
+        session = sessions.lock(work.session, work.actor.user_id, session_id, work.now)
+    except SessionEnded:
+        if current:
+            raise
+        raise SessionNotFound from None
+    if not current and vouching_utility(work) not in ("", session.vouched_by):
+        raise SessionNotFound
+    account.end_session(work, session, "logged_out" if current else "ended_elsewhere")
+    return Nothing()
+
+
+def end_every_session(request: EndEverySession, work: Work) -> Nothing:
+    """One's sessions at both portals are over, the one this was asked in too.
+
+    Only those it opened, for one whom only a utility's own login has vouched for.
+    """
+    del request
+    for session in _own(work):
+        current = session.session_id == work.actor.session_id
+        account.end_session(work, session, "logged_out" if current else "ended_elsewhere")
+    return Nothing()
+
+
+def list_sessions(request: ListSessions, work: Work) -> SessionRows:
+    """One's own living sessions on both portals, newest first.
+
+    Only those it opened, for one whom only a utility's own login has vouched for.
+    """
+    del request
+    return SessionRows(
+        items=[
+            SessionRow(
+                session_id=session.session_id,
+                portal=session.portal,
+                device=session.device,
+                opened_at=session.opened_at,
+                seen_at=session.seen_at,
+                current=session.session_id == work.actor.session_id,
+            )
+            for session in _own(work)
+        ]
+    )
+
+
+def act_for(request: ActFor, work: Work) -> PersonView:
+    """Choose a firm at a utility, from the next check of the session on. Staff choose a utility
+    where they have a post, and no firm.
+
+    Raises FirmNotFound for a firm one is not in at that utility, and UnknownUtility for staff who
+    have no post there, or none that this login opens.
+    """
+    session = own_session(work)
+    places = open_places(work, session.person_id, session.vouched_by)
+    wanted = Acting(request.utility, request.firm_id)
+    if session.portal == "contractor":
+        if wanted not in [Acting(p.firm.utility, p.firm.firm_id) for p in places.firms]:
+            raise FirmNotFound
+    elif wanted not in [Acting(post.utility) for post in places.posts]:
+        raise UnknownUtility
+    session.utility, session.firm_id = wanted.utility, wanted.firm_id
+    return person_view(people.get(work.session, session.person_id), places, wanted)
+
+
+def list_security_events(request: ListSecurityEvents, work: Work) -> SecurityEvents:
+    """From one's own audit trail, newest first; only what a person can make sense of."""
+    after = cursors.read_time(request.cursor)
+    entries = audit_log.of_person(
+        work.session,
+        work.actor.user_id,
+        AUDITED,
+        staff_of=vouching_utility(work),
+        before=int(after[1]) if after and after[1].isdecimal() else None,
+        limit=request.limit + 1,
+    )
+    shown = entries[: request.limit]
+    more = len(entries) > request.limit
+    return SecurityEvents(
+        items=[event for event in map(security_event, shown) if event is not None],
+        next=cursors.write(shown[-1].at, str(shown[-1].position)) if more else None,
+    )
+
+
+def _own(work: Work) -> Sequence[LoginSession]:
+    by = vouching_utility(work)
+    return sessions.of_person(work.session, work.actor.user_id, work.now, vouched_by=by)

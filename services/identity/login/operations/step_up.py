@@ -1,0 +1,56 @@
+"""Proving oneself again inside a session, before something sensitive."""
+
+from __future__ import annotations
+
+from services.chassis import ids
+from services.chassis.db.work import Work
+from services.chassis.messages import FieldError, InvalidRequest, Nothing
+from services.identity.contract.events.sessions import SteppedUp
+from services.identity.contract.operations.step_up import AskStepUpPasskey, SendStepUpCode, StepUp
+from services.identity.contract.types.factors import PasskeyOptions
+from services.identity.contract.types.login import OpenedSession
+from services.identity.login.factor_challenge import FactorChallenge
+from services.identity.login.store import sessions
+from services.identity.people.caller import own_session
+from services.identity.people.memberships import opened_session
+from services.identity.store import guards
+
+
+def send_step_up_code(request: SendStepUpCode, work: Work) -> Nothing:
+    """To the registered mobile, bound to this session. Raises TooManySends; a person without a
+    mobile is refused as the field `method`.
+    """
+    del request
+    challenge = FactorChallenge.of_caller(work)
+    if challenge.mobile is None:
+        raise InvalidRequest(errors=[FieldError(field="method", code="not_set_up")])
+    challenge.phone_code.resend()
+    return Nothing()
+
+
+def ask_step_up_passkey(request: AskStepUpPasskey, work: Work) -> PasskeyOptions:
+    """A challenge bound to this session. Raises PasskeyRefused without a passkey here."""
+    del request
+    return FactorChallenge.of_caller(work).passkey.options_for_use()
+
+
+def step_up(request: StepUp, work: Work) -> OpenedSession:
+    """Any registered factor; the session goes on under a fresh secret.
+
+    Raises WrongCode, CodeExpired, PasskeyRefused, TooManyTries; a method that is not set up is
+    refused as the field `method`.
+    """
+    guards.take_turn(work.session, f"step-up:{work.actor.session_id}")
+    challenge = FactorChallenge.of_caller(work)
+    challenge.verify(request.method, request.code)
+    session, secret = own_session(work), ids.secret()
+    session.secret_hash = sessions.secret_hash(secret)
+    session.stepped_up_at = work.now
+    stepped_up = SteppedUp(
+        person_id=session.person_id,
+        session_id=session.session_id,
+        portal=session.portal,
+        method=request.method,
+    )
+    work.emit(stepped_up, utility=session.utility)
+    return opened_session(work, session, challenge.person, secret)

@@ -1,0 +1,185 @@
+"""Passkeys (WebAuthn Level 2): what is asked of an authenticator, and whether its answer holds.
+
+The relying party is the portal's own host, so a passkey of one portal is none at the other, and one
+made for a look-alike host is none at all.
+"""
+
+from __future__ import annotations
+
+import json
+from dataclasses import dataclass
+from urllib.parse import urlsplit
+
+import webauthn
+from webauthn.helpers import (
+    base64url_to_bytes,
+    bytes_to_base64url,
+    parse_authentication_credential_json,
+    parse_registration_credential_json,
+)
+from webauthn.helpers.exceptions import WebAuthnException
+from webauthn.helpers.structs import (
+    AuthenticatorSelectionCriteria,
+    AuthenticatorTransport,
+    PublicKeyCredentialCreationOptions,
+    PublicKeyCredentialDescriptor,
+    PublicKeyCredentialRequestOptions,
+    ResidentKeyRequirement,
+    UserVerificationRequirement,
+)
+
+from services.chassis import ids
+from services.chassis.db.work import Work
+from services.identity.contract.errors import PasskeyRefused
+from services.identity.contract.types.enums import Portal
+from services.identity.contract.types.factors import PasskeyOptions
+from services.identity.domain.lifetimes import PASSKEY_CHALLENGE
+from services.identity.login.model.factors import Passkey
+from services.identity.login.store import passkeys
+from services.identity.model.base import ChallengePurpose
+from services.identity.model.people import Person
+from services.identity.settings import identity_settings
+
+NOT_AN_ANSWER = (WebAuthnException, ValueError, TypeError, KeyError, AttributeError, LookupError)
+"""How the library and its parsers fail on what no authenticator sends."""
+TIMEOUT_MS = int(PASSKEY_CHALLENGE.total_seconds() * 1000)
+LONGEST_CREDENTIAL_ID = 1023
+"""Bytes (WebAuthn Level 3, 7.1)."""
+
+
+@dataclass(frozen=True)
+class PasskeyExchange:
+    """One challenge and its answer, bound to a login or a session at one portal."""
+
+    work: Work
+    person: Person
+    portal: Portal
+    purpose: ChallengePurpose
+    bound_to: str
+
+    def options_for_use(self) -> PasskeyOptions:
+        """A fresh challenge for the person's passkeys here. Raises PasskeyRefused for none."""
+        keys = self._keys()
+        if not keys:
+            raise PasskeyRefused
+        return self._ask(
+            webauthn.generate_authentication_options(
+                rp_id=self._host,
+                timeout=TIMEOUT_MS,
+                allow_credentials=_descriptors(keys),
+                user_verification=UserVerificationRequirement.PREFERRED,
+            )
+        )
+
+    def use(self, answer: str) -> None:
+        """Consume the challenge and verify the assertion. Raises PasskeyRefused.
+
+        A counter that did not grow indicates a cloned key, unless it is always zero, as with synced
+        passkeys.
+        """
+        challenge = self._take_challenge()
+        by_id = {key.credential_id: key for key in self._keys()}
+        try:
+            credential = parse_authentication_credential_json(answer)
+            key = by_id[credential.id]
+            verified = webauthn.verify_authentication_response(
+                credential=credential,
+                expected_challenge=challenge,
+                expected_rp_id=self._host,
+                expected_origin=self._origin,
+                credential_public_key=base64url_to_bytes(key.public_key),
+                credential_current_sign_count=key.sign_count,
+            )
+        except NOT_AN_ANSWER:
+            raise PasskeyRefused from None
+        if credential.response.user_handle not in (None, b"", self.person.person_id.encode()):
+            raise PasskeyRefused
+        passkeys.record_use(self.work.session, key, verified.new_sign_count, self.work.now)
+
+    def options_for_adding(self) -> PasskeyOptions:
+        """A fresh challenge for a new passkey; those one has are not offered again."""
+        return self._ask(
+            webauthn.generate_registration_options(
+                rp_id=self._host,
+                rp_name=identity_settings().issuer,
+                user_id=self.person.person_id.encode(),
+                user_name=self.person.email,
+                user_display_name=self.person.name,
+                timeout=TIMEOUT_MS,
+                exclude_credentials=_descriptors(self._keys()),
+                authenticator_selection=AuthenticatorSelectionCriteria(
+                    resident_key=ResidentKeyRequirement.PREFERRED,
+                    user_verification=UserVerificationRequirement.PREFERRED,
+                ),
+            )
+        )
+
+    def add(self, name: str, answer: str) -> Passkey:
+        """The new passkey. Raises PasskeyRefused, also for one that somebody has registered."""
+        challenge = self._take_challenge()
+        try:
+            credential = parse_registration_credential_json(answer)
+            verified = webauthn.verify_registration_response(
+                credential=credential,
+                expected_challenge=challenge,
+                expected_rp_id=self._host,
+                expected_origin=self._origin,
+            )
+        except NOT_AN_ANSWER:
+            raise PasskeyRefused from None
+        if len(verified.credential_id) > LONGEST_CREDENTIAL_ID:
+            raise PasskeyRefused
+        credential_id = bytes_to_base64url(verified.credential_id)
+        session = self.work.session
+        if passkeys.is_known(session, self.portal, credential_id):
+            raise PasskeyRefused
+        key = Passkey(
+            passkey_id=ids.new_id(),
+            person_id=self.person.person_id,
+            portal=self.portal,
+            credential_id=credential_id,
+            public_key=bytes_to_base64url(verified.credential_public_key),
+            sign_count=verified.sign_count,
+            transports=sorted({each.value for each in credential.response.transports or ()}),
+            name=name,
+            added_at=self.work.now,
+            used_at=None,
+        )
+        session.add(key)
+        session.flush()
+        return key
+
+    def _ask(
+        self, asked: PublicKeyCredentialRequestOptions | PublicKeyCredentialCreationOptions
+    ) -> PasskeyOptions:
+        challenge = bytes_to_base64url(asked.challenge)
+        now = self.work.now
+        passkeys.keep_challenge(self.work.session, self.purpose, self.bound_to, challenge, now)
+        return PasskeyOptions(public_key=json.loads(webauthn.options_to_json(asked)))
+
+    def _take_challenge(self) -> bytes:
+        session, now = self.work.session, self.work.now
+        return base64url_to_bytes(
+            passkeys.take_challenge(session, self.purpose, self.bound_to, now)
+        )
+
+    def _keys(self) -> list[Passkey]:
+        return passkeys.at_portal(self.work.session, self.person.person_id, self.portal)
+
+    @property
+    def _origin(self) -> str:
+        return identity_settings().url_of(self.portal)
+
+    @property
+    def _host(self) -> str:
+        return urlsplit(self._origin).hostname or ""
+
+
+def _descriptors(keys: list[Passkey]) -> list[PublicKeyCredentialDescriptor]:
+    return [
+        PublicKeyCredentialDescriptor(
+            id=base64url_to_bytes(key.credential_id),
+            transports=[AuthenticatorTransport(each) for each in key.transports] or None,
+        )
+        for key in keys
+    ]

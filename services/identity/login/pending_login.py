@@ -1,0 +1,223 @@
+"""A login between the first factor and the session."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass, field
+from typing import Self
+
+from services.chassis import ids
+from services.chassis.db.work import Work
+from services.chassis.keyed_hash import same
+from services.chassis.norway import mask_phone
+from services.chassis.seal import seal
+from services.identity.contract.errors import LoginExpired, TooManySends
+from services.identity.contract.events.factors import DeviceSeen
+from services.identity.contract.events.secrets import LinkIssued
+from services.identity.contract.events.sessions import SessionOpened
+from services.identity.contract.operations.origin import Caller
+from services.identity.contract.types.enums import Portal, Proof
+from services.identity.contract.types.login import LoginStep, OpenedSession
+from services.identity.domain.acting import Acting, first_acting, first_post
+from services.identity.domain.lifetimes import ATTEMPT, session_limits
+from services.identity.login.factor_challenge import FactorChallenge
+from services.identity.login.model.sessions import LoginAttempt, LoginSession
+from services.identity.login.provider_account import ProviderLink, link_account
+from services.identity.login.rules.factors import methods_to_offer
+from services.identity.login.store import attempts, devices, factors, sessions
+from services.identity.model.base import LoginStage
+from services.identity.model.people import Person
+from services.identity.people.account import Account
+from services.identity.people.memberships import Places, may_use_portal, open_places, opened_session
+from services.identity.settings import identity_settings
+from services.identity.store import people, sends
+
+LONGEST_DEVICE = 200
+
+
+@dataclass(frozen=True)
+class LoginContext:
+    """Where somebody logs in: the portal, at which utility, and the firm they chose before."""
+
+    portal: Portal
+    utility: str
+    firm_id: str = ""
+    vouched_by: str = ""
+    """The utility whose own login was the first factor."""
+    link: ProviderLink | None = None
+    """What the second factor links; whose account it is, the first one has not shown."""
+    secret: str = field(default="", repr=False)
+    """What the login is to be known by; made here when it is empty."""
+
+
+@dataclass(frozen=True)
+class PendingLogin:
+    """The first factor was right; the right second one opens a session."""
+
+    work: Work
+    attempt: LoginAttempt
+    person: Person
+
+    @classmethod
+    def begin(cls, work: Work, person: Person, context: LoginContext) -> LoginStep:
+        """Ask for the second factor: an SMS code, or the link to enrol a mobile, goes out.
+
+        Raises TooManySends.
+        """
+        available = factors.available_factors(work.session, person.person_id, context.portal)
+        methods = methods_to_offer(context.portal, available)
+        stage: LoginStage = "factor" if methods else "enrol_mobile"
+        secret, login = cls.start(work, person, context, stage)
+        if not methods:
+            login._send_enrolment_link()
+        elif person.mobile is not None:
+            login._send_first_code(alone=set(methods) == {"sms"})
+        return LoginStep(
+            attempt=secret,
+            next=stage,
+            methods=methods,
+            hint=mask_phone(person.mobile) if person.mobile and not context.link else "",
+            resend_after=identity_settings().resend_seconds,
+        )
+
+    @classmethod
+    def start(
+        cls, work: Work, person: Person, context: LoginContext, stage: LoginStage = "factor"
+    ) -> tuple[str, Self]:
+        """The secret for the cookie, and the login it stands for."""
+        secret = context.secret or ids.secret()
+        attempt = LoginAttempt(
+            attempt_id=ids.new_id(),
+            secret_hash=attempts.secret_hash(secret),
+            person_id=person.person_id,
+            portal=context.portal,
+            utility=context.utility,
+            firm_id=context.firm_id,
+            vouched_by=context.vouched_by,
+            link=context.link.model_dump() if context.link else None,
+            next=stage,
+            created_at=work.now,
+            expires_at=work.now + ATTEMPT,
+        )
+        work.session.add(attempt)
+        return secret, cls(work, attempt, person)
+
+    @classmethod
+    def resume(cls, work: Work, secret: str, stage: LoginStage | None = None) -> Self:
+        """The living login of a cookie, at this stage if one is named, locked.
+
+        Raises LoginExpired, and TooManyTries while another call is at the same login.
+        """
+        attempt = attempts.lock(work.session, secret, work.now, next=stage)
+        return cls(work, attempt, people.get(work.session, attempt.person_id))
+
+    @property
+    def challenge(self) -> FactorChallenge:
+        """What the second factor must answer."""
+        return FactorChallenge.of_login(self.work, self.attempt, self.person)
+
+    def proves_address(self, token: str) -> bool:
+        """Whether the token is the one e-mailed at this very login."""
+        given = attempts.proof_hash(self.attempt.attempt_id, token)
+        return self.attempt.proof_hash is not None and same(self.attempt.proof_hash, given)
+
+    def open_session(self, caller: Caller, method: Proof) -> OpenedSession:
+        """Both factors were right: the attempt is spent and a fresh secret takes its place.
+
+        Raises LoginExpired when the person has lost their standing at the portal meanwhile.
+        """
+        work, attempt, person = self.work, self.attempt, self.person
+        if attempt.link:
+            link_account(work, person, ProviderLink.model_validate(attempt.link))
+        if not may_use_portal(work, person, attempt.portal, vouched_by=attempt.vouched_by):
+            raise LoginExpired
+        attempt.done_at = person.seen_at = work.now
+        person.warned_at = None
+        secret = ids.secret()
+        session = self._create_session(secret, caller.device)
+        if attempt.vouched_by and method != "provider":
+            session.stepped_up_at = work.now
+        opened = SessionOpened(
+            person_id=person.person_id,
+            session_id=session.session_id,
+            portal=session.portal,
+            method=method,
+            device=session.device,
+        )
+        work.emit(opened, utility=session.utility)
+        known_as = self._recognise_device(session, caller.known_as)
+        return opened_session(work, session, person, secret, known_as=known_as)
+
+    def _create_session(self, secret: str, device: str) -> LoginSession:
+        attempt, now = self.attempt, self.work.now
+        places = open_places(self.work, attempt.person_id, attempt.vouched_by)
+        acting = self._first_place(places)
+        limits = session_limits(attempt.portal, people.roles_at(places.posts, acting.utility))
+        session = LoginSession(
+            session_id=ids.new_id(),
+            secret_hash=sessions.secret_hash(secret),
+            person_id=attempt.person_id,
+            portal=attempt.portal,
+            utility=acting.utility,
+            firm_id=acting.firm_id,
+            vouched_by=attempt.vouched_by,
+            device=device[:LONGEST_DEVICE],
+            opened_at=now,
+            seen_at=now,
+            idle_until=now + limits.idle,
+            ends_at=now + limits.total,
+        )
+        self.work.session.add(session)
+        return session
+
+    def _first_place(self, places: Places) -> Acting:
+        attempt = self.attempt
+        if attempt.portal == "operator":
+            return first_post([post.utility for post in places.posts], attempt.utility)
+        firms = [Acting(place.firm.utility, place.firm.firm_id) for place in places.firms]
+        return first_acting(firms, attempt.utility, attempt.firm_id)
+
+    def _recognise_device(self, session: LoginSession, known_as: str) -> str:
+        """The name the browser goes by from now on, in a cookie (decision 0010).
+
+        The owner is told of one they have not logged in with before, but for the first ever.
+        """
+        work, person_id = self.work, self.person.person_id
+        if known_as and devices.touch(work.session, person_id, known_as, work.now):
+            return known_as
+        first = not devices.any_known(work.session, person_id)
+        name = known_as or ids.secret()
+        devices.remember(work.session, person_id, name, work.now)
+        if not first:
+            Account(work, self.person).tell_owner(
+                DeviceSeen,
+                utility=session.utility,
+                device=session.device,
+                portal=session.portal,
+                seen_at=work.now,
+            )
+        return name
+
+    def _send_first_code(self, *, alone: bool) -> None:
+        """At once, as everybody is used to. With another way in, a limit on SMS stops nobody."""
+        try:
+            self.challenge.phone_code.send()
+        except TooManySends:
+            if alone:
+                raise
+
+    def _send_enrolment_link(self) -> None:
+        """A password alone enrols nothing: the proof goes to the address known from before."""
+        attempt, person, token = self.attempt, self.person, ids.secret()
+        attempt.proof_hash = attempts.proof_hash(attempt.attempt_id, token)
+        sends.claim_mail(self.work, person.email, "stranger" if attempt.link else "owner")
+        link = LinkIssued(
+            person_id=person.person_id,
+            purpose="enrolment",
+            portal=attempt.portal,
+            email=person.email,
+            path="/logg-inn/mobil?bevis={token}",
+            sealed_token=seal(token),
+            expires_at=attempt.expires_at,
+            language=person.language,
+        )
+        self.work.emit(link, utility=attempt.utility)

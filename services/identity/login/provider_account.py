@@ -1,0 +1,204 @@
+"""Staff as their utility's own login knows them: let in, kept up to date, let out."""
+
+from __future__ import annotations
+
+from contextlib import suppress
+from typing import Literal
+
+from services.chassis.db.work import Work
+from services.chassis.messages import Message
+from services.identity.contract.errors import NoLoginProvider, ProviderDenied
+from services.identity.contract.events.sessions import ProviderAccessEnded, ProviderVouched
+from services.identity.contract.types.enums import StaffRole
+from services.identity.login.model.sessions import ProviderAccount
+from services.identity.login.rules.oidc import LoginProvider
+from services.identity.login.store import at_rest, provider_logins, sessions
+from services.identity.login.store.oidc_client import Recheck, Renewed, Vouched, report_fault
+from services.identity.model.people import Person
+from services.identity.people.account import Account, EndReason, end_session
+from services.identity.settings import identity_settings
+from services.identity.store import calendars, people
+
+LONGEST_NAME = 120
+
+
+class ProviderLink(Message):
+    """Somebody at a login provider, with what its claims give them."""
+
+    issuer: str
+    subject: str
+    utility: str
+    roles: list[StaffRole]
+    sealed_token: str
+    proved_twice: bool
+
+
+def get_provider(utility: str) -> LoginProvider:
+    """The utility's own login. Raises NoLoginProvider."""
+    for provider in identity_settings().oidc_providers:
+        if provider.utility == utility and utility in identity_settings().oidc_client_secrets:
+            return provider
+    raise NoLoginProvider
+
+
+def let_in(
+    work: Work, provider: LoginProvider, vouched: Vouched
+) -> tuple[Person, ProviderLink | None]:
+    """Who it is here, with the roles the claims give now. Raises ProviderDenied.
+
+    One who came before is known by the provider's `sub`. An address it states for the first time
+    may be anybody's: an account that has it is linked when its owner gives a factor of their own,
+    until when the link waits in the login and nothing is given.
+    """
+    account = provider_logins.lock_account(
+        work.session, provider.issuer, str(vouched.claims["sub"]), provider.utility
+    )
+    link = _read_claims(work, provider, vouched, account)
+    if account is None:
+        email = _read_email(provider, vouched)
+        owner = people.find_by_email(work.session, email)
+        if owner is not None:
+            _ensure_active(owner)
+            return owner, link
+        name = str(vouched.claims.get("name") or email)[:LONGEST_NAME]
+        person = people.create(work.session, work.now, email=email, name=name, language="nb")
+    else:
+        person = people.lock(work.session, account.person_id)
+        _ensure_active(person)
+    link_account(work, person, link)
+    return person, None
+
+
+def link_account(work: Work, person: Person, link: ProviderLink) -> None:
+    """The account there is this person's from now on, and the post is as its claims say."""
+    _update(work, person, link)
+    vouched = ProviderVouched(
+        person_id=person.person_id,
+        issuer=link.issuer,
+        roles=link.roles,
+        proved_twice=link.proved_twice,
+    )
+    work.emit(vouched, utility=link.utility)
+
+
+def apply_recheck(work: Work, account: ProviderAccount, result: Recheck) -> None:
+    """Apply the provider's response to a refresh. Only a stated removal removes the position."""
+    if result == "removed":
+        let_out(work, account, "gone")
+    elif isinstance(result, Renewed):
+        owner = token_owner(account.issuer, account.subject)
+        account.sealed_token = at_rest.encrypt(owner, result.refresh_token)
+    elif isinstance(result, Vouched) and result.claims["sub"] == account.subject:
+        with suppress(ProviderDenied):  # the sessions have been ended
+            link = _read_claims(work, get_provider(account.utility), result, account)
+            person = people.lock(work.session, account.person_id)
+            _ensure_active(person)
+            _update(work, person, link)
+    else:
+        _end_sessions(work, account, "expired")
+
+
+def let_out(work: Work, account: ProviderAccount, why: Literal["no_role", "gone"]) -> None:
+    """Remove the staff position, with its sessions, invitations and calendar addresses."""
+    people.leave_post(work.session, account.person_id, account.utility)
+    _end_sessions(work, account, "locked")
+    calendars.end_at(work.session, account.person_id, account.utility, firm_id="")
+    leaver = Account(work, people.get(work.session, account.person_id))
+    leaver.withdraw_invitations(account.utility)
+    leaver.publish(account.utility)
+    ended = ProviderAccessEnded(person_id=account.person_id, issuer=account.issuer, why=why)
+    work.emit(ended, utility=account.utility)
+
+
+def token_owner(issuer: str, subject: str) -> str:
+    """Whose a refresh token is, so that it is worth nothing in another row."""
+    return f"provider:{issuer}:{subject}"
+
+
+def _end_sessions(work: Work, account: ProviderAccount, why: EndReason) -> None:
+    """Require a new login. The position is untouched, so a duty officer is still called."""
+    account.sealed_token, account.checked_at = "", work.now
+    for session in sessions.of_person(work.session, account.person_id, work.now):
+        if session.portal == "operator" and session.utility == account.utility:
+            end_session(work, session, why)
+
+
+def _read_email(provider: LoginProvider, vouched: Vouched) -> str:
+    """Return the verified address. Raises ProviderDenied, with an alarm if a claim is absent."""
+    try:
+        return provider.email_of(vouched.claims)
+    except ProviderDenied:
+        if vouched.claims.get("email_verified", vouched.claims.get("xms_edov")) is None:
+            problem = "the claims have no verified e-mail address"
+            report_fault(provider.utility, "OIDC_PROVIDERS.verified_email", problem)
+        raise
+
+
+def _ensure_roles_listed(
+    work: Work, provider: LoginProvider, vouched: Vouched, account: ProviderAccount | None
+) -> None:
+    """Deny access, but retain the position, when the claims do not list the roles."""
+    if provider.lists_roles(vouched.claims):
+        return
+    overage = provider.has_overage(vouched.claims)
+    is_staff = account is not None and any(
+        post.utility == account.utility for post in people.posts_of(work.session, account.person_id)
+    )
+    # Any employee without a role may try to log in, and that is no fault.
+    if overage or is_staff:
+        problem = "groups overage" if overage else "the claim is missing"
+        person = account.person_id if account else "a new user"
+        report_fault(provider.utility, "OIDC_PROVIDERS.roles_claim", f"{problem} for {person}")
+    if account is not None:
+        _end_sessions(work, account, "expired")
+    raise ProviderDenied
+
+
+def _read_claims(
+    work: Work, provider: LoginProvider, vouched: Vouched, account: ProviderAccount | None
+) -> ProviderLink:
+    subject = str(vouched.claims["sub"])
+    _ensure_roles_listed(work, provider, vouched, account)
+    try:
+        roles = provider.roles_of(vouched.claims)
+    except ProviderDenied:
+        if account is not None:
+            let_out(work, account, "no_role")
+        raise
+    owner, token = token_owner(provider.issuer, subject), vouched.refresh_token
+    return ProviderLink(
+        issuer=provider.issuer,
+        subject=subject,
+        utility=provider.utility,
+        roles=roles,
+        sealed_token=at_rest.encrypt(owner, token) if token else "",
+        proved_twice=provider.proved_twice(vouched.claims),
+    )
+
+
+def _update(work: Work, person: Person, link: ProviderLink) -> None:
+    """That the provider vouches for them, what to ask it again with, and the post it gives.
+
+    Others hear of the post only when something is new.
+    """
+    work.session.merge(
+        ProviderAccount(
+            issuer=link.issuer,
+            subject=link.subject,
+            utility=link.utility,
+            person_id=person.person_id,
+            sealed_token=link.sealed_token,
+            checked_at=work.now,
+        )
+    )
+    posts = people.posts_of(work.session, person.person_id)
+    if {post.utility: sorted(post.roles) for post in posts}.get(link.utility) != link.roles:
+        people.take_post(work.session, person.person_id, link.utility, link.roles)
+        if "administrator" not in link.roles:
+            Account(work, person).withdraw_invitations(link.utility)
+        Account(work, person).publish(link.utility)
+
+
+def _ensure_active(person: Person) -> None:
+    if not person.active:
+        raise ProviderDenied

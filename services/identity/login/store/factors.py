@@ -1,0 +1,84 @@
+"""Which second factors a person has, and the codes they keep on paper."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+from datetime import datetime
+
+from sqlalchemy import delete, exists, func, select, update
+from sqlalchemy.orm import Session
+
+from services.chassis.keyed_hash import keyed_hash
+from services.identity.contract.errors import WrongCode
+from services.identity.contract.types.enums import FactorMethod, Portal
+from services.identity.login.model.factors import MobileChange, Passkey, RecoveryCode, Totp
+from services.identity.login.rules.codes import recovery_code_as_typed
+from services.identity.login.store.codes import COMPARED
+from services.identity.model.people import Person
+
+
+def available_factors(session: Session, person_id: str, portal: Portal) -> frozenset[FactorMethod]:
+    """Those that are confirmed and usable at this portal, in one look."""
+    has: dict[FactorMethod, bool] = dict(
+        zip(
+            ("sms", "totp", "passkey", "recovery"),
+            session.execute(
+                select(
+                    exists().where(Person.person_id == person_id, Person.mobile.is_not(None)),
+                    exists().where(Totp.person_id == person_id, Totp.confirmed_at.is_not(None)),
+                    exists().where(Passkey.person_id == person_id, Passkey.portal == portal),
+                    exists().where(
+                        RecoveryCode.person_id == person_id, RecoveryCode.used_at.is_(None)
+                    ),
+                )
+            ).one(),
+            strict=True,
+        )
+    )
+    return frozenset(method for method, there in has.items() if there)
+
+
+def remove_all(session: Session, person_id: str) -> None:
+    """App, passkeys, recovery codes and a number on its way; they tend to be on the one phone."""
+    for table in (Totp, Passkey, RecoveryCode, MobileChange):
+        session.execute(delete(table).where(table.person_id == person_id))
+
+
+def keep_recovery_codes(
+    session: Session, person_id: str, made: Iterable[str], at: datetime
+) -> None:
+    """These instead of the earlier ones; only their hashes."""
+    session.execute(delete(RecoveryCode).where(RecoveryCode.person_id == person_id))
+    session.add_all(
+        RecoveryCode(person_id=person_id, hash=_hash(person_id, code), made_at=at) for code in made
+    )
+    session.flush()
+
+
+def use_recovery_code(session: Session, person_id: str, code: str, at: datetime) -> None:
+    """Use it up. Raises WrongCode for a wrong or used one."""
+    COMPARED.labels("recovery").inc()
+    taken = session.execute(
+        update(RecoveryCode)
+        .where(
+            RecoveryCode.person_id == person_id,
+            RecoveryCode.hash == _hash(person_id, code),
+            RecoveryCode.used_at.is_(None),
+        )
+        .values(used_at=at)
+        .returning(RecoveryCode.hash)
+    ).scalar_one_or_none()
+    if taken is None:
+        raise WrongCode
+
+
+def recovery_codes_left(session: Session, person_id: str) -> int:
+    """How many are unused."""
+    unused = select(func.count()).where(
+        RecoveryCode.person_id == person_id, RecoveryCode.used_at.is_(None)
+    )
+    return session.execute(unused).scalar_one()
+
+
+def _hash(person_id: str, code: str) -> str:
+    return keyed_hash("recovery-code", f"{person_id}:{recovery_code_as_typed(code)}")

@@ -1,0 +1,309 @@
+"""The OpenID Connect client for staff login: authorization, code exchange and refresh.
+
+Checks follow OpenID Connect Core 3.1.3.7 and RFC 9700: signature by the key of the provider's own
+set that `kid` names; issuer, audience, authorized party, nonce, times and `at_hash`.
+"""
+
+from __future__ import annotations
+
+import base64
+import hashlib
+import threading
+from collections.abc import Iterator
+from contextlib import contextmanager, suppress
+from dataclasses import dataclass, field
+from typing import Any, Literal
+from urllib.parse import urlencode
+
+import jwt
+from prometheus_client import Gauge
+
+from services.chassis import clock
+from services.chassis.logging import logger
+from services.identity.contract.errors import ProviderDenied, ProviderUnavailable
+from services.identity.login.rules.oidc import OFFLINE, LoginProvider
+from services.identity.login.rules.oidc_errors import Cause, TokenError
+from services.identity.login.store import oidc_endpoints
+from services.identity.login.store.provider_logins import Proofs
+
+log = logger(__name__)
+AT_ONCE = 3
+PAUSE_SECONDS = 10.0
+"""After a failure the provider is left alone, and so are its keys after an unknown one."""
+DESCRIPTION_SECONDS = 3600.0
+ALGORITHMS = ["RS256", "PS256", "ES256"]
+SKEW_SECONDS = 30
+OLDEST_SECONDS = 600
+"""An id token is made at the moment it is fetched."""
+FAULT = Gauge(
+    "login_provider_fault_timestamp_seconds",
+    "When a login or recheck last failed because of a setting",
+    ["utility", "setting"],
+)
+Setting = Literal[
+    "OIDC_CLIENT_SECRETS",
+    "OIDC_PROVIDERS.client_id",
+    "OIDC_PROVIDERS.issuer",
+    "OIDC_PROVIDERS.roles_claim",
+    "OIDC_PROVIDERS.scopes",
+    "OIDC_PROVIDERS.verified_email",
+]
+_SETTING_OF: dict[Cause, Setting] = {
+    "secret": "OIDC_CLIENT_SECRETS",
+    "client": "OIDC_PROVIDERS.client_id",
+    "scopes": "OIDC_PROVIDERS.scopes",
+    "consent": "OIDC_PROVIDERS.scopes",
+}
+_seats = threading.BoundedSemaphore(AT_ONCE)
+
+
+@dataclass(frozen=True)
+class Vouched:
+    """A person's verified claims, and the refresh token if one was issued."""
+
+    claims: dict[str, Any]
+    refresh_token: str
+
+
+@dataclass(frozen=True)
+class Renewed:
+    """The provider renewed the grant but sent no valid ID token, so the roles are unknown."""
+
+    refresh_token: str
+
+
+Recheck = Vouched | Renewed | Literal["expired", "removed"]
+
+
+@dataclass
+class _Known:
+    """What is remembered of one provider."""
+
+    description: dict[str, Any] = field(default_factory=dict)
+    described_at: float = float("-inf")
+    keys: dict[str, dict[str, Any]] = field(default_factory=dict)
+    keys_at: float = float("-inf")
+    paused_until: float = float("-inf")
+
+
+_known: dict[str, _Known] = {}
+
+
+def report_fault(utility: str, setting: Setting, problem: str) -> None:
+    """Log a fault in our configuration and raise the alarm `LoginProviderFault`."""
+    log.error("login_provider_fault", utility=utility, setting=setting, problem=problem)
+    FAULT.labels(utility, setting).set(clock.now().timestamp())
+
+
+def address(provider: LoginProvider, proofs: Proofs) -> str:
+    """Return the authorization URL, with PKCE. Raises ProviderUnavailable."""
+    with _asking(provider):
+        description = _description(provider)
+    endpoint = str(description["authorization_endpoint"])
+    query = {
+        "response_type": "code",
+        "client_id": provider.client_id,
+        "redirect_uri": oidc_endpoints.redirect_uri(),
+        "scope": " ".join(provider.scopes_at(description)),
+        "state": proofs.state,
+        "nonce": proofs.nonce,
+        "code_challenge": _base64url(hashlib.sha256(proofs.verifier.encode()).digest()),
+        "code_challenge_method": "S256",
+        **({"prompt": provider.prompt} if provider.prompt else {}),
+    }
+    return f"{endpoint}{'&' if '?' in endpoint else '?'}{urlencode(query)}"
+
+
+def redeem(provider: LoginProvider, code: str, proofs: Proofs) -> Vouched:
+    """Exchange an authorization code. Raises ProviderDenied, ProviderUnavailable."""
+    try:
+        with _asking(provider):
+            description = _description(provider)
+            answer = oidc_endpoints.request_tokens(
+                provider,
+                description,
+                grant_type="authorization_code",
+                code=code,
+                code_verifier=proofs.verifier,
+                redirect_uri=oidc_endpoints.redirect_uri(),
+            )
+            vouched = _vouched(provider, answer, proofs.nonce)
+    except TokenError:
+        raise ProviderDenied from None
+    if not vouched.refresh_token and OFFLINE in provider.scopes_at(description):
+        report_fault(provider.utility, "OIDC_PROVIDERS.scopes", "no refresh token was issued")
+    return vouched
+
+
+def ask_again(provider: LoginProvider, refresh_token: str) -> Recheck:
+    """Redeem a refresh token for the person's current claims. Raises ProviderUnavailable."""
+    try:
+        with _asking(provider):
+            # Without `scope` the grant's own scopes apply, even if the setting has changed since.
+            answer = oidc_endpoints.request_tokens(
+                provider,
+                _description(provider),
+                grant_type="refresh_token",
+                refresh_token=refresh_token,
+            )
+    except TokenError as problem:
+        return "removed" if problem.cause == "removed" else "expired"
+    # The old token may be spent now, so the new one is returned whatever fails next.
+    refresh_token = str(answer.get("refresh_token") or refresh_token)
+    if "id_token" in answer:  # optional here: OpenID Connect Core, 12.2
+        with suppress(ProviderDenied, ProviderUnavailable), _asking(provider):
+            return _vouched(provider, answer | {"refresh_token": refresh_token}, "")
+    return Renewed(refresh_token)
+
+
+def forget() -> None:
+    """Clear the cached discovery documents and keys, and the reported faults."""
+    _known.clear()
+    FAULT.clear()
+
+
+@contextmanager
+def _asking(provider: LoginProvider) -> Iterator[None]:
+    """Limit concurrent requests, and pause them after an outage.
+
+    An outage or a fault of our client becomes ProviderUnavailable. A TokenError that concerns one
+    person passes through.
+    """
+    known = _known.setdefault(provider.issuer, _Known())
+    unavailable = ProviderUnavailable(retry_after=int(PAUSE_SECONDS))
+    if clock.monotonic() < known.paused_until or not _seats.acquire(blocking=False):
+        raise unavailable
+    try:
+        yield
+    except TokenError as problem:
+        log.warning("provider_refused", error=str(problem))
+        if problem.cause in _SETTING_OF:
+            report_fault(provider.utility, _SETTING_OF[problem.cause], str(problem))
+        if problem.cause in ("expired", "removed", "consent"):
+            raise
+        if problem.cause == "outage":
+            known.paused_until = clock.monotonic() + PAUSE_SECONDS
+        raise unavailable from None
+    except oidc_endpoints.FAILURES as problem:
+        if isinstance(problem, oidc_endpoints.WrongIssuerError):
+            report_fault(provider.utility, "OIDC_PROVIDERS.issuer", str(problem))
+        known.paused_until = clock.monotonic() + PAUSE_SECONDS
+        log.warning("provider_unavailable", problem=type(problem).__name__)
+        raise unavailable from None
+    finally:
+        _seats.release()
+
+
+def _base64url(content: bytes) -> str:
+    return base64.urlsafe_b64encode(content).rstrip(b"=").decode()
+
+
+def _description(provider: LoginProvider) -> dict[str, Any]:
+    known = _known[provider.issuer]
+    if clock.monotonic() - known.described_at > DESCRIPTION_SECONDS:
+        known.description = oidc_endpoints.discover(provider)
+        known.described_at = clock.monotonic()
+    return known.description
+
+
+def _vouched(provider: LoginProvider, answer: dict[str, Any], nonce: str) -> Vouched:
+    access_token = answer.get("access_token")
+    try:
+        claims = _believed(provider, str(answer["id_token"]), nonce, access_token)
+    except (jwt.PyJWTError, ProviderDenied) as problem:
+        log.warning("id_token_refused", reason=type(problem).__name__)
+        report_fault(provider.utility, "OIDC_PROVIDERS.issuer", "the ID token failed verification")
+        raise ProviderDenied from None
+    claims |= _from_userinfo(provider, claims, access_token)
+    return Vouched(claims, str(answer.get("refresh_token") or ""))
+
+
+def _from_userinfo(
+    provider: LoginProvider, claims: dict[str, Any], access_token: str | None
+) -> dict[str, Any]:
+    """Return the profile claims that the ID token lacks.
+
+    In the code flow a provider may serve them from UserInfo alone (OpenID Connect Core, 5.4). If
+    that request fails they stay absent, which denies access but removes no role.
+    """
+    description = _known[provider.issuer].description
+    lacking = {"email", provider.roles_claim} - claims.keys()
+    if not (lacking and access_token and "userinfo_endpoint" in description):
+        return {}
+    try:
+        found = oidc_endpoints.userinfo(description, access_token)
+    except oidc_endpoints.FAILURES as problem:
+        log.warning("userinfo_unavailable", problem=type(problem).__name__)
+        return {}
+    if found.get("sub") != claims["sub"]:
+        return {}
+    taken = {name: found[name] for name in (*lacking, "name") if name in found}
+    if "email" in taken:  # an address and its verification must come from the same source
+        taken["email_verified"] = found.get("email_verified")
+    return taken
+
+
+def _believed(
+    provider: LoginProvider, id_token: str, nonce: str, access_token: str | None
+) -> dict[str, Any]:
+    """Return the ID token's claims. Raises PyJWTError or ProviderDenied when a check fails."""
+    header = jwt.get_unverified_header(id_token)
+    algorithm = header.get("alg")
+    key = _key_for(provider, str(header.get("kid", "")))
+    if algorithm not in ALGORITHMS or key.get("alg", algorithm) != algorithm:
+        raise ProviderDenied
+    claims: dict[str, Any] = jwt.decode(
+        id_token,
+        jwt.PyJWK(key, algorithm),
+        algorithms=ALGORITHMS,
+        audience=provider.client_id,
+        # The setting has no trailing slash, but the provider's own spelling may have one.
+        issuer=_known[provider.issuer].description.get("issuer", provider.issuer),
+        options={
+            "require": ["iss", "aud", "sub", "iat", "exp"],
+            "verify_exp": False,  # `_is_fresh` uses our own clock
+            "verify_iat": False,
+            "verify_nbf": False,
+        },
+    )
+    is_ours_alone = claims["aud"] in (provider.client_id, [provider.client_id])
+    party = claims.get("azp", provider.client_id if is_ours_alone else None)
+    if (
+        party != provider.client_id
+        or not _is_fresh(claims)
+        or (nonce and claims.get("nonce") != nonce)
+        or not isinstance(claims.get("amr", []), list)
+        or not _matches_access_token(claims, access_token)
+    ):
+        raise ProviderDenied
+    return claims
+
+
+def _is_fresh(claims: dict[str, Any]) -> bool:
+    times = claims["iat"], claims["exp"], claims.get("nbf", 0)
+    if not all(isinstance(each, int | float) for each in times):
+        return False
+    issued, expires, not_before = times
+    now = clock.now().timestamp()
+    has_begun = max(issued, not_before) <= now + SKEW_SECONDS
+    return bool(has_begun and expires >= now - SKEW_SECONDS and now - issued <= OLDEST_SECONDS)
+
+
+def _matches_access_token(claims: dict[str, Any], access_token: str | None) -> bool:
+    """`at_hash` is the left half of the token's hash; all of `ALGORITHMS` use SHA-256."""
+    if not access_token or "at_hash" not in claims:
+        return True
+    return bool(
+        claims["at_hash"] == _base64url(hashlib.sha256(access_token.encode()).digest()[:16])
+    )
+
+
+def _key_for(provider: LoginProvider, kid: str) -> dict[str, Any]:
+    """The signing key from the provider's own set, which is seldom reread for an unknown `kid`."""
+    known = _known[provider.issuer]
+    if kid not in known.keys and clock.monotonic() - known.keys_at > PAUSE_SECONDS:
+        known.keys_at = clock.monotonic()
+        known.keys = oidc_endpoints.signing_keys(_description(provider))
+    if kid not in known.keys:
+        raise ProviderDenied
+    return known.keys[kid]

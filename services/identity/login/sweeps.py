@@ -1,0 +1,109 @@
+"""Periodic tasks of login."""
+
+from __future__ import annotations
+
+from services.chassis import ids
+from services.chassis.db.transaction import begin
+from services.chassis.db.work import Work
+from services.chassis.logging import logger
+from services.chassis.messages import Actor
+from services.chassis.seal import seal
+from services.identity.contract.errors import (
+    NoLoginProvider,
+    ProviderUnavailable,
+    TooManySends,
+)
+from services.identity.contract.events.secrets import LinkIssued
+from services.identity.domain.lifetimes import PASSWORD_RESET
+from services.identity.login.model.factors import ResetRequest
+from services.identity.login.provider_account import apply_recheck, get_provider, token_owner
+from services.identity.login.rules.oidc import CHECKED_EVERY
+from services.identity.login.store import at_rest, oidc_client, provider_logins, resets, sessions
+from services.identity.model.people import Person
+from services.identity.people.account import end_session
+from services.identity.people.memberships import may_use_portal
+from services.identity.settings import identity_settings
+from services.identity.store import people, sends
+
+SYSTEM = Actor.system("identity")
+
+log = logger(__name__)
+
+
+def send_reset_links(work: Work) -> int:
+    """Mail links for forgotten passwords; how many requests were taken.
+
+    An address nobody has, or with too many mails today, gets none. Who asks again within a minute
+    gets no second mail: it would void the link of the first, which is on its way.
+    """
+    requests = resets.take_requests(work.session)
+    for request in requests:
+        person = people.find_by_email(work.session, request.email)
+        if person is None or not may_use_portal(work, person, request.portal):
+            continue
+        if not resets.has_new_link(work.session, person.person_id, work.now):
+            _send_reset_link(work, request, person)
+    return len(requests)
+
+
+def _send_reset_link(work: Work, request: ResetRequest, person: Person) -> None:
+    token = ids.secret()
+    try:
+        sends.claim_mail(work, person.email, "stranger")
+    except TooManySends:
+        return
+    link = LinkIssued(
+        person_id=person.person_id,
+        purpose="password_reset",
+        portal=request.portal,
+        email=person.email,
+        path="/nytt-passord?kode={token}",
+        sealed_token=seal(token),
+        expires_at=work.now + PASSWORD_RESET,
+        language=person.language,
+    )
+    work.emit(link, utility=request.utility)
+    resets.create_link(work.session, person.person_id, request.utility, token, work.now)
+
+
+def expire_sessions(work: Work) -> int:
+    """End sessions idle too long or too old, and tell the other services; how many."""
+    overdue = sessions.lock_overdue(work.session, work.now)
+    for session in overdue:
+        end_session(work, session, "expired")
+    return len(overdue)
+
+
+def recheck_provider_accounts() -> int:
+    """Recheck one logged-in staff member at the login provider, outside any transaction.
+
+    An outage or a fault of our client changes nothing. Returns the number of accounts checked.
+    """
+    with begin(SYSTEM) as work:
+        account = provider_logins.next_due(work.session, work.now - CHECKED_EVERY, work.now)
+        if account is None:
+            return 0
+        account.checked_at = work.now
+        issuer, subject, utility = account.issuer, account.subject, account.utility
+        sealed = account.sealed_token
+    try:
+        result = _refresh(issuer, utility, at_rest.decrypt(token_owner(issuer, subject), sealed))
+    except ProviderUnavailable:
+        log.warning("provider_not_rechecked", utility=utility)
+        return 0
+    with begin(SYSTEM) as work:
+        account = provider_logins.lock_account(work.session, issuer, subject, utility)
+        if account is not None and account.sealed_token == sealed:  # else a newer login decides
+            apply_recheck(work, account, result)
+    return 1
+
+
+def _refresh(issuer: str, utility: str, token: str) -> oidc_client.Recheck:
+    """A token counts as expired when its issuer is no longer configured."""
+    try:
+        provider = get_provider(utility)
+    except NoLoginProvider:
+        if any(each.utility == utility for each in identity_settings().oidc_providers):
+            oidc_client.report_fault(utility, "OIDC_CLIENT_SECRETS", "no secret is set")
+        return "expired"
+    return oidc_client.ask_again(provider, token) if provider.issuer == issuer else "expired"

@@ -1,1 +1,0 @@
-"""What identity does when it is asked, by topic."""

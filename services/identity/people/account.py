@@ -1,0 +1,182 @@
+"""A person's account that is being changed: who is notified, and what ends with it."""
+
+from __future__ import annotations
+
+from typing import Any, Literal, Self, TypeVar
+
+from services.chassis.db import ended_sessions
+from services.chassis.db.work import Work
+from services.chassis.messages import Event
+from services.identity.catalogue.common_passwords import is_common
+from services.identity.contract.events.factors import FactorChange, FactorChanged, PasswordChanged
+from services.identity.contract.events.invitations import InvitationWithdrawn
+from services.identity.contract.events.people import PersonChanged
+from services.identity.contract.events.privacy import PersonErased
+from services.identity.contract.events.secrets import MobileEnrolled
+from services.identity.contract.events.sessions import SessionEnded
+from services.identity.contract.events.standing import PhoneReleased
+from services.identity.contract.types.people import FirmPlace, StaffPost
+from services.identity.domain.lifetimes import HOLD
+from services.identity.login.model.sessions import LoginSession
+from services.identity.login.rules.passwords import ensure_good
+from services.identity.login.store import attempts, factors, resets, sessions
+from services.identity.model.people import Person
+from services.identity.people.store import personal_data
+from services.identity.store import hashing, invitations, people
+
+E = TypeVar("E", bound=Event)
+ERASED = "–"
+EndReason = Literal["logged_out", "ended_elsewhere", "expired", "credentials_changed", "locked"]
+
+
+class Account:
+    """What happens to an account is published, and its owner told at the address known before."""
+
+    def __init__(self, work: Work, person: Person) -> None:
+        self.work = work
+        self.person = person
+
+    @classmethod
+    def lock(cls, work: Work, person_id: str) -> Self:
+        """The account, read afresh and locked for a change."""
+        return cls(work, people.lock(work.session, person_id))
+
+    def tell_owner(self, event: type[E], *, utility: str | None = None, **facts: Any) -> None:
+        """Publish what the owner is to hear of, with where they read it and in which language."""
+        person = self.person
+        self.work.emit(
+            event(
+                person_id=person.person_id, email=person.email, language=person.language, **facts
+            ),
+            utility=utility,
+        )
+
+    def publish(self, utility: str) -> None:
+        """Who the person is now and how to reach them; the revision only grows."""
+        session = self.work.session
+        session.flush()
+        person = people.lock(session, self.person.person_id)
+        person.revision += 1
+        places = people.firms_of(session, person.person_id)
+        posts = people.posts_of(session, person.person_id)
+        changed = PersonChanged(
+            person_id=person.person_id,
+            revision=person.revision,
+            name=person.name,
+            email=person.email,
+            mobile=person.mobile,
+            language=person.language,
+            firm_ids=sorted({place.firm.firm_id for place in places}),
+            staff_of=[post.utility for post in posts],
+            staff_roles=sorted({role for post in posts for role in post.roles}),
+            active=person.active,
+            firms=[
+                FirmPlace(
+                    firm_id=place.firm.firm_id,
+                    utility=place.firm.utility,
+                    roles=list(place.membership.roles),
+                )
+                for place in places
+            ],
+            posts=[StaffPost(utility=post.utility, roles=list(post.roles)) for post in posts],
+        )
+        self.work.emit(changed, utility=utility)
+
+    def end_sessions(self, why: EndReason, *, keep: str = "") -> None:
+        """Every session on both portals but the one to keep."""
+        session = self.work.session
+        for open_session in sessions.of_person(session, self.person.person_id, self.work.now):
+            if open_session.session_id != keep:
+                end_session(self.work, open_session, why)
+
+    def withdraw_invitations(self, utility: str, firm_id: str | None = None) -> None:
+        """Whoever may not invite to the firm, or to a post, any more leaves none open behind."""
+        work, person_id = self.work, self.person.person_id
+        for each in invitations.withdraw_by(work.session, person_id, firm_id, utility, work.now):
+            work.emit(InvitationWithdrawn(invitation_id=each), utility=utility)
+
+    def shut_out(self, why: EndReason) -> None:
+        """Every session ends, and no login under way gets further."""
+        attempts.void_all(self.work.session, self.person.person_id, self.work.now)
+        self.end_sessions(why)
+
+    def change_factor(self, change: FactorChange, name: str = "") -> None:
+        """The owner changed a way in: other sessions end, and an e-mail says what was done."""
+        self.end_sessions("credentials_changed", keep=self.work.actor.session_id)
+        self.tell_owner(FactorChanged, change=change, name=name)
+
+    def set_mobile(self, mobile: str, utility: str) -> None:
+        """Codes go there from now on. The old number is told; sensitive actions wait a day."""
+        person, old = self.person, self.person.mobile
+        person.mobile, person.mobile_changed_at = mobile, self.work.now
+        person.held_until = self.work.now + HOLD
+        self.tell_owner(MobileEnrolled, utility=utility, old_mobile=old)
+        self.publish(utility)
+
+    def release_mobile(self, checked: str) -> None:
+        """A lost phone counts no longer, nor the app and passkeys on it; sessions end.
+
+        Whoever has the lost phone and the password gets no further: the proof of a new mobile is
+        e-mailed at the login that registers it. Nothing is enrolled here.
+        """
+        person, old = self.person, self.person.mobile
+        if old is None:
+            return
+        person.mobile, person.mobile_changed_at = None, self.work.now
+        factors.remove_all(self.work.session, person.person_id)
+        self.shut_out("credentials_changed")
+        self.tell_owner(PhoneReleased, old_mobile=old, checked=checked)
+        self.publish(self.work.actor.utility)
+
+    def set_password(
+        self, password: str, *, how: Literal["changed", "reset"], utility: str, keep: str = ""
+    ) -> None:
+        """Every reset link and every session but the one to keep ends; both contacts are told.
+
+        Raises WeakPassword.
+        """
+        person = self.person
+        ensure_good(password, personal=(person.name, person.email), common=is_common)
+        person.password = hashing.hash_password(password)
+        resets.void(self.work.session, person.person_id, self.work.now)
+        self.end_sessions("credentials_changed", keep=keep)
+        self.tell_owner(PasswordChanged, utility=utility, how=how, mobile=person.mobile)
+
+    def deactivate(self, utility: str) -> None:
+        """For want of use: it logs nobody in until an administrator opens it again."""
+        self.person.active, self.person.deactivated_at = False, self.work.now
+        self.shut_out("locked")
+        self.publish(utility)
+
+    def erase(self, utility: str) -> None:
+        """What is left is an id nobody can be recognised by, and every service is told to forget.
+
+        The audit trail keeps the id, and the names of actors as they were.
+        """
+        work, person = self.work, self.person
+        self.shut_out("locked")
+        personal_data.forget(work.session, person)
+        personal_data.forget_told(work.session, person.person_id, person.email)
+        person.name = ERASED
+        person.email = f"{person.person_id}@erased.invalid"
+        person.mobile = person.password = person.mobile_changed_at = None
+        person.active, person.erased_at = False, work.now
+        person.revision += 1
+        work.emit(
+            PersonErased(person_id=person.person_id, revision=person.revision), utility=utility
+        )
+
+
+def end_session(work: Work, session: LoginSession, why: EndReason) -> None:
+    """Its secret and its tokens are refused from now on; the other services hear it."""
+    session.ended_at = work.now
+    ended_sessions.end(work.session, session.session_id, work.now)
+    work.emit(
+        SessionEnded(
+            person_id=session.person_id,
+            session_id=session.session_id,
+            portal=session.portal,
+            why=why,
+        ),
+        utility=session.utility,
+    )

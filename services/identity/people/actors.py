@@ -1,0 +1,101 @@
+"""The proven caller, as services are told: signed, and never more than it is now."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from functools import lru_cache
+from typing import Any
+
+from services.chassis import clock
+from services.chassis.db.work import Work
+from services.chassis.messages import Actor
+from services.chassis.tokens import TokenSigner
+from services.identity.contract.types.login import ActingChoice
+from services.identity.domain.api_keys import role_of
+from services.identity.login.model.sessions import LoginSession
+from services.identity.model.firms import ApiKey, Firm, FirmAtUtility
+from services.identity.model.people import CalendarAddress, Person, Staff
+from services.identity.settings import identity_settings
+from services.identity.store import qualifications
+from services.identity.store.people import FirmMembership, roles_at
+
+Acts = LoginSession | CalendarAddress
+"""What somebody acts through: at which utility, and for which firm."""
+
+
+@lru_cache(maxsize=1)
+def signer() -> TokenSigner:
+    """The one of this process; it reads its key file at each signature, so keys may change."""
+    return TokenSigner(identity_settings().token_private_keys)
+
+
+def contractor(work: Work, person: Person, firms: Sequence[FirmMembership], session: Acts) -> Actor:
+    """The caller of the contractor portal: the firm acted for, with what it has proven."""
+    acting_for = (session.firm_id, session.utility)
+    place = next((p for p in firms if (p.firm.firm_id, p.firm.utility) == acting_for), None)
+    standing: dict[str, Any] = {}
+    if place:
+        standing = {
+            **_firm(work, place.firm, place.orgnr),
+            "roles": frozenset(place.membership.roles),
+        }
+    return Actor(audience="contractor", **_person(person, session), **standing)
+
+
+def operator(person: Person, posts: Sequence[Staff], session: Acts) -> Actor:
+    """The caller of the operator portal: the roles of the post they act in."""
+    roles = frozenset(roles_at(posts, session.utility))
+    return Actor(audience="operator", **_person(person, session), roles=roles)
+
+
+def machine(work: Work, key: ApiKey, firm: Firm, known: FirmAtUtility) -> Actor:
+    """A firm's own software: acts as its key, by the key's name, never more than an applicant."""
+    return Actor(
+        audience="contractor",
+        user_id=key.key_id,
+        name=key.name,
+        utility=key.utility,
+        session_id=key.key_id,
+        roles=frozenset({role_of(key.scopes)}),
+        **_firm(work, known, firm.orgnr),
+    )
+
+
+def firms_to_choose(firms: Sequence[FirmMembership]) -> list[ActingChoice]:
+    """The firms one may act for, when there are several."""
+    if len(firms) < 2:
+        return []
+    return [
+        ActingChoice(firm_id=p.firm.firm_id, utility=p.firm.utility, name=p.firm.name)
+        for p in firms
+    ]
+
+
+def utilities_to_choose(posts: Sequence[Staff]) -> list[ActingChoice]:
+    """The utilities one works at, when there are several."""
+    if len(posts) < 2:
+        return []
+    return [ActingChoice(firm_id="", utility=post.utility, name="") for post in posts]
+
+
+def _person(person: Person, session: Acts) -> dict[str, Any]:
+    return {
+        "user_id": person.person_id,
+        "name": person.name,
+        "utility": session.utility,
+        "session_id": session.session_id,
+        "language": person.language,
+    }
+
+
+def _firm(work: Work, known: FirmAtUtility, orgnr: str) -> dict[str, Any]:
+    """With the codes that are verified at the utility and valid today."""
+    codes = qualifications.valid_codes(work.session, known.firm_id, known.utility, clock.today())
+    return {
+        "firm_id": known.firm_id,
+        "firm_name": known.name,
+        "firm_orgnr": orgnr,
+        "firm_approved": known.status == "approved",
+        "professions": frozenset(known.professions),
+        "qualifications": codes,
+    }

@@ -1,0 +1,98 @@
+"""Where a person has a place, and where a session may act: asked wherever one comes in or moves."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import dataclass
+
+from services.chassis.db.work import Work
+from services.chassis.norway import mask_phone
+from services.identity.contract.types.enums import Portal
+from services.identity.contract.types.login import OpenedSession
+from services.identity.contract.types.people import FirmOfPerson, PersonView
+from services.identity.domain.acting import Acting, may_enter
+from services.identity.login.model.sessions import LoginSession
+from services.identity.login.store import provider_logins
+from services.identity.model.people import Person, Staff
+from services.identity.store import invitations, people
+
+
+@dataclass(frozen=True)
+class Places:
+    """A person's firms, and the posts a session may act in."""
+
+    firms: Sequence[people.FirmMembership]
+    posts: Sequence[Staff]
+
+
+def open_posts(work: Work, person_id: str, vouched_by: str) -> list[Staff]:
+    """The posts open to a session of a utility's own login, or of a password when it is empty."""
+    given = provider_logins.utilities_of(work.session, person_id)
+    return [
+        post
+        for post in people.posts_of(work.session, person_id)
+        if may_enter(post.utility, vouched_by=vouched_by, given_by_login=given)
+    ]
+
+
+def open_places(work: Work, person_id: str, vouched_by: str) -> Places:
+    """The same with the firms, which are no utility's to see by its login."""
+    firms = [] if vouched_by else people.firms_of(work.session, person_id)
+    return Places(firms, open_posts(work, person_id, vouched_by))
+
+
+def may_use_portal(work: Work, person: Person, portal: Portal, *, vouched_by: str = "") -> bool:
+    """Firms' people use the contractor portal, staff the operator portal; so do those invited.
+
+    `vouched_by` is the utility whose own login was used, empty for a password.
+    """
+    if not person.active:
+        return False
+    has_place = (
+        people.firms_of(work.session, person.person_id)
+        if portal == "contractor"
+        else open_posts(work, person.person_id, vouched_by)
+    )
+    return bool(has_place) or invitations.waits_for(
+        work.session, person.email, work.now, staff=portal == "operator"
+    )
+
+
+def person_view(person: Person, places: Places, acting: Acting) -> PersonView:
+    """A person for that person: all their firms, and the roles of the post they act in."""
+    return PersonView(
+        person_id=person.person_id,
+        name=person.name,
+        email=person.email,
+        mobile_hint=mask_phone(person.mobile) if person.mobile else "",
+        language=person.language,
+        firms=[
+            FirmOfPerson(
+                firm_id=place.firm.firm_id,
+                name=place.firm.name,
+                orgnr=place.orgnr,
+                utility=place.firm.utility,
+                status=place.firm.status,
+                roles=place.membership.roles,
+            )
+            for place in places.firms
+        ],
+        staff_roles=people.roles_at(places.posts, acting.utility),
+        utility=acting.utility,
+        firm_id=acting.firm_id,
+    )
+
+
+def opened_session(
+    work: Work, session: LoginSession, person: Person, secret: str, *, known_as: str = ""
+) -> OpenedSession:
+    """The session as the gateway is told, once, with its secret."""
+    places = open_places(work, person.person_id, session.vouched_by)
+    return OpenedSession(
+        secret=secret,
+        session_id=session.session_id,
+        idle_seconds=int((session.idle_until - work.now).total_seconds()),
+        ends_at=session.ends_at,
+        person=person_view(person, places, Acting(session.utility, session.firm_id)),
+        known_as=known_as,
+    )

@@ -1,0 +1,132 @@
+"""What several operations show and publish of people, utilities and qualifications."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from datetime import datetime
+from typing import Any, TypeVar
+
+from services.chassis.db import cursors
+from services.chassis.messages import version_of
+from services.chassis.norway import mask_phone
+from services.identity.catalogue.shared_mailboxes import is_shared
+from services.identity.catalogue.trades import title_of
+from services.identity.contract.events.qualifications import QualificationEvent
+from services.identity.contract.events.utilities import UtilityConfigured
+from services.identity.contract.types.users import AccountWarning, StaffRow, UserRow, UserState
+from services.identity.contract.types.utilities import TwoFactorPolicy, UtilityView
+from services.identity.domain.pictures import name_of
+from services.identity.model.firms import FirmAtUtility, Qualification, Utility
+from services.identity.model.people import Person
+from services.identity.store.staff import Post
+from services.identity.store.users import Place
+
+Q = TypeVar("Q", bound=QualificationEvent)
+
+
+def user_row(place: Place) -> UserRow:
+    """Somebody in a firm."""
+    person = place.person
+    return UserRow(
+        person_id=person.person_id,
+        name=person.name,
+        email=person.email,
+        mobile_hint=mask_phone(person.mobile) if person.mobile else "",
+        roles=place.membership.roles,
+        firm_id=place.firm.firm_id,
+        firm_name=place.firm.name,
+        state=_state(place.person, place.membership.locked_at),
+        seen_at=person.seen_at,
+        warnings=warnings_of(person.email, mobile_shared=place.mobile_shared),
+        version=version_of({"roles": sorted(place.membership.roles)}),
+    )
+
+
+def staff_row(post: Post) -> StaffRow:
+    """Somebody of the staff."""
+    person = post.person
+    return StaffRow(
+        person_id=person.person_id,
+        name=person.name,
+        email=person.email,
+        mobile_hint=mask_phone(person.mobile) if person.mobile else "",
+        roles=post.staff.roles,
+        state=_state(person, post.staff.locked_at),
+        seen_at=person.seen_at,
+        warnings=warnings_of(person.email, mobile_shared=post.mobile_shared),
+        version=version_of({"roles": sorted(post.staff.roles)}),
+    )
+
+
+def next_cursor(found: Sequence[Place | Post], shown: Sequence[Place | Post]) -> str | None:
+    """After the last row shown, when more were found."""
+    if len(found) == len(shown):
+        return None
+    last = shown[-1]
+    key = [last.person.name, last.person.person_id]
+    return cursors.write(*key, *([last.firm.firm_id] if isinstance(last, Place) else []))
+
+
+def warnings_of(email: str, *, mobile_shared: bool = False) -> list[AccountWarning]:
+    """What whoever invites, or registers, should look at once more."""
+    warnings: list[AccountWarning] = []
+    if is_shared(email):
+        warnings.append("shared_mailbox")
+    if mobile_shared:
+        warnings.append("mobile_in_use")
+    return warnings
+
+
+def configured_view(utility: Utility) -> UtilityView:
+    """The utility as a file says."""
+    return UtilityView.model_validate(utility, from_attributes=True)
+
+
+def configured_columns(view: UtilityView) -> dict[str, Any]:
+    """What the table has of it: a logo is set in the portal, and the version is no fact."""
+    return view.model_dump(mode="json", exclude={"logo", "version"})
+
+
+def utility_view(utility: Utility) -> UtilityView:
+    """As everybody reads it: what was chosen in the portal counts before the file."""
+    view = configured_view(utility).model_copy(update={"logo": name_of(utility.logo_picture)})
+    if utility.chosen_duty_phone is not None:
+        view = view.model_copy(update={"duty_phone": utility.chosen_duty_phone})
+    if utility.chosen_two_factor is not None:
+        policy = TwoFactorPolicy.model_validate(utility.chosen_two_factor)
+        view = view.model_copy(update={"two_factor": policy})
+    return view.model_copy(update={"version": version_of(view.model_dump())})
+
+
+def utility_configured(utility: Utility) -> UtilityConfigured:
+    """What other services are told of it."""
+    view = utility_view(utility)
+    return UtilityConfigured(
+        utility_id=view.utility,
+        name=view.name,
+        short_name=view.short_name,
+        duty_phone=view.duty_phone,
+        training=view.training,
+        contractor_url=view.contractor_url,
+        operator_url=view.operator_url,
+        coordinate_system=view.coordinate_system,
+        professions=view.professions,
+    )
+
+
+def _state(person: Person, locked_at: datetime | None) -> UserState:
+    return "active" if person.active and locked_at is None else "locked"
+
+
+def qualification_event(event: type[Q], row: Qualification, firm: FirmAtUtility, **facts: Any) -> Q:
+    """Which qualification, whose, and where the firm reads its mail."""
+    return event(
+        firm_id=row.firm_id,
+        firm_name=firm.name,
+        qualification_id=row.qualification_id,
+        title=title_of(row.type),
+        number=row.number,
+        email=firm.email_post,
+        language=firm.language,
+        **facts,
+    )

@@ -1,0 +1,75 @@
+"""Practising both sides of a case."""
+
+from __future__ import annotations
+
+from services.chassis.db.work import Work
+from services.chassis.messages import is_practice
+from services.identity.contract.operations.practice import (
+    CountPractices,
+    EndPractices,
+    EnterPractice,
+    OpenPractice,
+)
+from services.identity.contract.types.enums import Portal
+from services.identity.contract.types.login import OpenedSession
+from services.identity.contract.types.practice import PracticeCount, PracticeDoor
+from services.identity.domain.roles import ensure_administrator
+from services.identity.login.pending_login import LoginContext, PendingLogin
+from services.identity.practice import sandbox, store
+from services.identity.practice.rules import OWN_FIRM, TICKET
+from services.identity.store import people, utilities
+
+
+def open_practice(request: OpenPractice, work: Work) -> PracticeDoor:
+    """The way into the caller's practice, from a utility or from the other side of it.
+
+    It begins when there is none. Raises NoTraining, TooManyPractices; then the old one goes on.
+    """
+    actor, session = work.actor, work.session
+    inside = is_practice(actor.utility)
+    owner_id = store.owner_of(session, actor.utility) if inside else actor.user_id
+    owner = people.lock(session, owner_id)
+    mine, cast = store.lock_of(session, owner_id), None
+    came_from = mine.came_from if inside and mine else actor.utility
+    firm_name = mine.firm_name if inside and mine else actor.firm_name or OWN_FIRM
+    if mine and request.afresh:
+        sandbox.end(work, mine)
+        session.flush()
+        mine = None
+    if mine is None:
+        mine, cast = sandbox.begin(work, owner, came_from, firm_name)
+    here: Portal = "operator" if actor.audience == "operator" else "contractor"
+    portal = request.portal or here
+    player = people.get(session, mine.colleague_id if request.as_colleague else mine.player_id)
+    ticket, login = PendingLogin.start(work, player, LoginContext(portal, mine.utility), "practice")
+    login.attempt.expires_at = work.now + TICKET
+    training = utilities.get_training(session).utility
+    return PracticeDoor(ticket=ticket, portal=portal, utility=training, cast=cast)
+
+
+def enter_practice(request: EnterPractice, work: Work) -> OpenedSession:
+    """A session of somebody made up, at their practice alone. Raises LoginExpired."""
+    login = PendingLogin.resume(work, request.ticket, "practice")
+    return login.open_session(request.caller, "practice")
+
+
+def count_practices(request: CountPractices, work: Work) -> PracticeCount:
+    """Of those who came from the utility. Raises RoleMissing."""
+    del request
+    ensure_administrator(work.actor)
+    return PracticeCount(count=store.count(work.session, work.actor.utility))
+
+
+def end_practices(request: EndPractices, work: Work) -> PracticeCount:
+    """All of those who came from the utility; they are erased soon. Raises RoleMissing."""
+    del request
+    ensure_administrator(work.actor)
+    ended = store.lock_going_on(work.session, came_from=work.actor.utility)
+    for each in ended:
+        sandbox.end(work, each)
+    work.record(
+        "practices_ended",
+        chain=f"utility:{work.actor.utility}",
+        facts={"count": len(ended)},
+    )
+    return PracticeCount(count=len(ended))

@@ -1,0 +1,170 @@
+"""A practice: a utility of its own with made-up people, where one person plays both sides.
+
+Its people are accounts like others, but lead nowhere: they have no password, and nothing that is
+done as them touches the account of whoever practises.
+"""
+
+from __future__ import annotations
+
+import secrets
+from collections.abc import Sequence
+from dataclasses import replace
+from typing import Any
+
+from services.chassis.db.work import Work
+from services.chassis.ids import new_id
+from services.chassis.messages import Actor, practice_code
+from services.chassis.norway import parse_orgnr
+from services.chassis.tables import folded
+from services.identity.contract.errors import TooManyPractices
+from services.identity.contract.types.enums import Language, StaffRole
+from services.identity.contract.types.practice import PracticeCast
+from services.identity.firms.firm_record import FIRST_ROLES, FirmRecord
+from services.identity.firms.imported_firms import take_in
+from services.identity.model.firms import Utility
+from services.identity.model.people import Person
+from services.identity.people.account import Account
+from services.identity.people.actors import signer
+from services.identity.people.views import configured_columns, configured_view, utility_configured
+from services.identity.practice import rules, store
+from services.identity.practice.model import Practice
+from services.identity.store import firms, people, utilities
+
+
+def begin(
+    work: Work, owner: Person, came_from: str, firm_name: str
+) -> tuple[Practice, PracticeCast]:
+    """A new one for somebody who has none. Raises NoTraining, TooManyPractices."""
+    _ensure_not_too_many(work, owner)
+    code = practice_code(utilities.get_training(work.session).utility, new_id())
+    there = replace(work, actor=Actor.system("identity", code))
+    _make_utility(there, code)
+    own, neighbours = _take_in(there, firm_name), _take_in(there, rules.NEIGHBOURS_FIRM)
+    player = _make_person(there, owner.name, own, rules.PLAYER_POST, owner.language)
+    colleague = _make_person(there, rules.COLLEAGUE, None, rules.COLLEAGUE_POST)
+    neighbour = _make_person(there, rules.NEIGHBOUR, neighbours, ())
+    begun = Practice(
+        utility=code,
+        owner_id=owner.person_id,
+        came_from=came_from,
+        firm_name=firm_name,
+        player_id=player.person_id,
+        colleague_id=colleague.person_id,
+        began_at=work.now,
+    )
+    work.session.add(begun)
+    cast = PracticeCast(
+        utility=code,
+        player_id=player.person_id,
+        firm=_token(code, player, **_of_firm(own)),
+        staff=_token(code, player, **_of_staff(rules.PLAYER_POST)),
+        colleague=_token(code, colleague, **_of_staff((*rules.COLLEAGUE_POST, "administrator"))),
+        neighbour=_token(code, neighbour, **_of_firm(neighbours)),
+    )
+    return begun, cast
+
+
+def _ensure_not_too_many(work: Work, owner: Person) -> None:
+    begun = store.list_begun(work.session, owner.person_id, since=work.now - rules.WITHIN)
+    if len(begun) >= rules.MOST_BEGUN:
+        wait = begun[-rules.MOST_BEGUN] + rules.WITHIN - work.now
+        raise TooManyPractices(retry_after=int(wait.total_seconds()) + 1)
+
+
+def end(work: Work, practice: Practice) -> None:
+    """Nobody is in it any more, and nobody comes back."""
+    practice.ended_at = work.now
+    there = replace(work, actor=Actor.system("identity", practice.utility))
+    for person in store.people_in(work.session, practice):
+        Account(there, person).shut_out("locked")
+
+
+def _make_utility(work: Work, code: str) -> None:
+    """As the one for training is, under a name that says on every letter what it is."""
+    training = configured_view(utilities.get_training(work.session))
+    said = configured_columns(training)
+    said |= {"utility": code, "name": f"{rules.MARK} {training.name}"}
+    utility = Utility(**said)
+    work.session.add(utility)
+    work.session.flush()
+    work.emit(utility_configured(utility))
+
+
+def _take_in(work: Work, name: str) -> FirmRecord:
+    """An approved firm under a number that no register knows."""
+    profile: dict[str, Any] = {
+        "name": name,
+        "municipality": rules.TOWN,
+        "phone": _made_up_mobile(),
+        "email_post": f"post@{_address(name)}.invalid",
+        "professions": list(rules.PROFESSIONS),
+    }
+    record, _ = take_in(work, work.actor.utility, _free_orgnr(work), profile, approve=True)
+    return record
+
+
+def _free_orgnr(work: Work) -> str:
+    """In the register's range for tests, which begins with a 3; nobody has it yet."""
+    while True:
+        digits = f"3{secrets.randbelow(10**8):08d}"
+        try:
+            orgnr = parse_orgnr(digits)
+        except ValueError:
+            continue
+        if firms.find_by_orgnr(work.session, orgnr) is None:
+            return orgnr
+
+
+def _make_person(
+    work: Work,
+    name: str,
+    firm: FirmRecord | None,
+    post: Sequence[StaffRole],
+    language: Language = "nb",
+) -> Person:
+    """Somebody without a password, at an address and a number that reach nobody."""
+    utility, session = work.actor.utility, work.session
+    person = people.create(
+        session,
+        work.now,
+        email=f"{new_id()[-6:]}@{utility}.invalid",
+        name=name,
+        language=language,
+        mobile=_made_up_mobile(),
+    )
+    if firm:
+        people.join_firm(session, person.person_id, firm.firm.firm_id, utility, FIRST_ROLES)
+    if post:
+        people.take_post(session, person.person_id, utility, post)
+    Account(work, person).publish(utility)
+    return person
+
+
+def _address(name: str) -> str:
+    letters = "".join(letter for letter in folded(name) if letter.isascii())
+    return letters[:40] or "foretak"
+
+
+def _made_up_mobile() -> str:
+    return f"{rules.NOBODYS_SERIES}{secrets.randbelow(10**6):06d}"
+
+
+def _of_firm(record: FirmRecord) -> dict[str, Any]:
+    return {
+        "audience": "contractor",
+        "firm_id": record.firm.firm_id,
+        "firm_name": record.known.name,
+        "firm_orgnr": record.firm.orgnr,
+        "firm_approved": True,
+        "roles": frozenset(FIRST_ROLES),
+        "professions": frozenset(record.known.professions),
+    }
+
+
+def _of_staff(roles: Sequence[str]) -> dict[str, Any]:
+    return {"audience": "operator", "roles": frozenset(roles)}
+
+
+def _token(utility: str, person: Person, **standing: Any) -> str:
+    actor = Actor(user_id=person.person_id, name=person.name, utility=utility, **standing)
+    return signer().sign(actor)

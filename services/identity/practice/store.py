@@ -1,0 +1,83 @@
+"""Practices, and all that is in them."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from datetime import datetime
+
+from sqlalchemy import func, or_, select
+from sqlalchemy.orm import Session
+
+from services.chassis.db.erasing import erase_practice
+from services.identity.model.base import Base
+from services.identity.model.firms import FirmAtUtility
+from services.identity.model.people import Membership, Person, Staff
+from services.identity.practice.model import Practice
+
+MOST_AT_ONCE = 10
+
+
+def lock_of(session: Session, owner_id: str) -> Practice | None:
+    """The one somebody has now."""
+    return session.scalars(
+        select(Practice)
+        .where(Practice.owner_id == owner_id, Practice.ended_at.is_(None))
+        .with_for_update()
+    ).one_or_none()
+
+
+def owner_of(session: Session, utility: str) -> str:
+    """Whose practice it is."""
+    return session.get_one(Practice, utility).owner_id
+
+
+def list_begun(session: Session, owner_id: str, *, since: datetime) -> Sequence[datetime]:
+    """When somebody began theirs, those that have ended too; the earliest first."""
+    begun = select(Practice.began_at).where(
+        Practice.owner_id == owner_id, Practice.began_at > since
+    )
+    return session.scalars(begun.order_by(Practice.began_at)).all()
+
+
+def count(session: Session, came_from: str) -> int:
+    """How many go on, of those who came from the utility."""
+    going_on = Practice.came_from == came_from, Practice.ended_at.is_(None)
+    return session.scalar(select(func.count()).select_from(Practice).where(*going_on)) or 0
+
+
+def lock_going_on(
+    session: Session, *, came_from: str = "", begun_before: datetime | None = None
+) -> Sequence[Practice]:
+    """Those that go on: all who came from a utility, or a handful of those that began earlier."""
+    query = select(Practice).where(Practice.ended_at.is_(None)).with_for_update(skip_locked=True)
+    if came_from:
+        query = query.where(Practice.came_from == came_from)
+    if begun_before:
+        query = query.where(Practice.began_at < begun_before).limit(MOST_AT_ONCE)
+    return session.scalars(query).all()
+
+
+def lock_ended(session: Session, before: datetime) -> Practice | None:
+    """One that ended before the instant."""
+    return session.scalars(
+        select(Practice)
+        .where(Practice.ended_at < before)
+        .order_by(Practice.ended_at)
+        .limit(1)
+        .with_for_update(skip_locked=True)
+    ).one_or_none()
+
+
+def people_in(session: Session, practice: Practice) -> list[Person]:
+    """Everybody made up for it."""
+    places = (
+        select(table.person_id).where(table.utility == practice.utility)
+        for table in (Membership, Staff)
+    )
+    return list(session.scalars(select(Person).where(or_(*map(Person.person_id.in_, places)))))
+
+
+def erase(session: Session, utility: str, people: Sequence[str]) -> None:
+    """The utility with its firms and its people."""
+    firms = session.scalars(select(FirmAtUtility.firm_id).where(FirmAtUtility.utility == utility))
+    erase_practice(session, Base.metadata, utility, firm_id=firms.all(), person_id=people)

@@ -1,0 +1,30 @@
+"""Periodic tasks of practice sessions."""
+
+from __future__ import annotations
+
+from services.chassis.db.work import Work
+from services.identity.contract.events.practice import PracticeErased
+from services.identity.people.account import Account
+from services.identity.practice import sandbox, store
+from services.identity.practice.rules import ERASED_AFTER, last_night
+
+
+def end_yesterdays_practices(work: Work) -> int:
+    """Each lasts until the night; how many ended."""
+    left = store.lock_going_on(work.session, begun_before=last_night(work.now))
+    for each in left:
+        sandbox.end(work, each)
+    return len(left)
+
+
+def erase_ended_practices(work: Work) -> int:
+    """One that ended a while ago, here and in every service; returns 1 when there was one."""
+    ended = store.lock_ended(work.session, work.now - ERASED_AFTER)
+    if ended is None:
+        return 0
+    people = store.people_in(work.session, ended)
+    for person in people:
+        Account(work, person).erase(ended.utility)
+    work.emit(PracticeErased(utility_id=ended.utility), utility=ended.utility)
+    store.erase(work.session, ended.utility, [each.person_id for each in people])
+    return 1

@@ -1,1 +1,0 @@
-"""What identity does when others tell something, by who tells it."""

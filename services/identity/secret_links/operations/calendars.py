@@ -1,0 +1,82 @@
+"""Addresses at which calendar programs read what waits, for whom they belong to."""
+
+from __future__ import annotations
+
+from datetime import timedelta
+
+from services.chassis import ids
+from services.chassis.db.work import Work
+from services.chassis.messages import Nothing, RoleMissing
+from services.identity.contract.errors import CalendarAddressNotFound
+from services.identity.contract.operations.calendars import (
+    CheckCalendarAddress,
+    DropCalendarAddress,
+    ListCalendarAddresses,
+    MakeCalendarAddress,
+)
+from services.identity.contract.types.calendars import (
+    CalendarAddresses,
+    CalendarReader,
+    NewCalendarAddress,
+)
+from services.identity.people import actors
+from services.identity.people.caller import ensure_stepped_up
+from services.identity.store import calendars, people
+
+FETCHED_EVERY = timedelta(hours=1)
+"""The last reading is noted at most so often."""
+
+
+def make_calendar_address(request: MakeCalendarAddress, work: Work) -> NewCalendarAddress:
+    """The secret is answered once, and a hash of it is kept.
+
+    Raises StepUpNeeded, and RoleMissing for one who acts for nobody.
+    """
+    ensure_stepped_up(work)
+    if not work.actor.roles:
+        raise RoleMissing
+    secret = ids.secret()
+    by_firm = work.actor.audience == "contractor"
+    address = calendars.replace(work, zone="" if by_firm else request.zone, secret=secret)
+    work.record("calendar_address_made", chain=_chain(work), facts={"zone": address.zone})
+    return NewCalendarAddress(**dict(address.view()), secret=secret)
+
+
+def list_calendar_addresses(request: ListCalendarAddresses, work: Work) -> CalendarAddresses:
+    """One's own, at the firm or utility one acts for."""
+    del request
+    return CalendarAddresses(items=[each.view() for each in calendars.list_own(work)])
+
+
+def drop_calendar_address(request: DropCalendarAddress, work: Work) -> Nothing:
+    """Whoever has the address reads nothing more. Raises CalendarAddressNotFound."""
+    own = (each for each in calendars.list_own(work) if each.address_id == request.address_id)
+    address = next(own, None)
+    if address is None:
+        raise CalendarAddressNotFound
+    work.session.delete(address)
+    work.record("calendar_address_dropped", chain=_chain(work), facts={"zone": address.zone})
+    return Nothing()
+
+
+def check_calendar_address(request: CheckCalendarAddress, work: Work) -> CalendarReader:
+    """Its owner as they are now: who has no place there any more, reads nothing.
+
+    Reading is no use of the account, so one that nobody logs in to ends all the same. Raises
+    CalendarAddressNotFound.
+    """
+    address, person = calendars.get_by_secret(work.session, request.secret, request.portal)
+    if address.portal == "contractor":
+        firms = people.firms_of(work.session, person.person_id)
+        actor = actors.contractor(work, person, firms, address)
+    else:
+        actor = actors.operator(person, people.posts_of(work.session, person.person_id), address)
+    if not actor.roles:
+        raise CalendarAddressNotFound
+    if address.fetched_at is None or work.now - address.fetched_at >= FETCHED_EVERY:
+        address.fetched_at = work.now
+    return CalendarReader(token=actors.signer().sign(actor), actor=actor, zone=address.zone)
+
+
+def _chain(work: Work) -> str:
+    return f"person:{work.actor.user_id}"

@@ -1,0 +1,156 @@
+"""The utilities this installation serves, and what each of them has chosen."""
+
+from __future__ import annotations
+
+from typing import Any
+
+from services.chassis.db.work import Work
+from services.chassis.messages import Edit
+from services.identity.catalogue.trades import ensure_professions
+from services.identity.contract.errors import ExplanationMissing, NoSuchLogo, NotAPicture
+from services.identity.contract.operations.utilities import (
+    ConfigureUtility,
+    DescribeUtility,
+    GetInactivityTimes,
+    GetLogo,
+    ListUtilities,
+    SetInactivityTimes,
+    SetLogo,
+    SetTwoFactorPolicy,
+)
+from services.identity.contract.types.utilities import (
+    InactivityView,
+    Logo,
+    TwoFactorPolicy,
+    Utilities,
+    UtilityView,
+)
+from services.identity.domain.pictures import media_type_of, name_of
+from services.identity.domain.roles import ensure_administrator
+from services.identity.model.firms import Utility
+from services.identity.people.views import (
+    configured_columns,
+    configured_view,
+    utility_configured,
+    utility_view,
+)
+from services.identity.settings import usual_inactivity
+from services.identity.store import utilities
+
+
+def list_utilities(request: ListUtilities, work: Work) -> Utilities:
+    """By name; training comes last."""
+    del request
+    return Utilities(items=[utility_view(row) for row in utilities.list_all(work.session)])
+
+
+def configure_utility(request: ConfigureUtility, work: Work) -> UtilityView:
+    """Create or change it as the view says; nothing is published when nothing changed.
+
+    What was chosen in the portal stays; the answer is the utility as everybody reads it. Raises
+    InvalidRequest for a profession that is none.
+    """
+    wanted = request.view
+    ensure_professions(wanted.professions)
+    found = utilities.find(work.session, wanted.utility)
+    if found is None or configured_view(found) != wanted:
+        found = work.session.merge(Utility(**configured_columns(wanted)))
+        work.session.flush()
+        work.emit(utility_configured(found), utility=found.utility)
+    return utility_view(found)
+
+
+def describe_utility(request: DescribeUtility, work: Work) -> UtilityView:
+    """What is named changes at once on every page; what it was stands in the trail.
+
+    Nothing is published when nothing changes. Raises RoleMissing, Overtaken, and InvalidRequest for
+    a profession that is none.
+    """
+    ensure_professions(request.professions or [])
+    utility = _lock(request, work)
+    said = request.model_dump(mode="json", exclude_none=True, exclude={"seen"})
+    before = {name: getattr(utility, name) for name in said}
+    if before != said:
+        for name, value in said.items():
+            setattr(utility, name, value)
+        chain = f"utility:{utility.utility}"
+        work.record("utility_described", chain=chain, facts={"before": before, "now": said})
+        work.emit(utility_configured(utility), utility=utility.utility)
+    return utility_view(utility)
+
+
+def set_logo(request: SetLogo, work: Work) -> UtilityView:
+    """On every page from now on. Raises RoleMissing, NotAPicture, Overtaken."""
+    picture = request.picture or None
+    if picture is not None and media_type_of(picture) is None:
+        raise NotAPicture
+    utility = _lock(request, work)
+    utility.logo_picture = picture
+    facts = {"logo": name_of(picture)}
+    work.record("logo_set", chain=f"utility:{utility.utility}", facts=facts)
+    work.emit(utility_configured(utility), utility=utility.utility)
+    return utility_view(utility)
+
+
+def get_logo(request: GetLogo, work: Work) -> Logo:
+    """The one that is shown now. Raises NoSuchLogo."""
+    utility = utilities.find(work.session, request.utility)
+    picture = utility.logo_picture if utility else None
+    if picture is None or name_of(picture) != request.name:
+        raise NoSuchLogo
+    return Logo(media_type=media_type_of(picture) or "", content=picture)
+
+
+def set_two_factor_policy(request: SetTwoFactorPolicy, work: Work) -> TwoFactorPolicy:
+    """From when, and why, everybody logs in with two factors: shown on the pages, whatever a file
+    says. What it was stands in the trail.
+
+    Raises RoleMissing, ExplanationMissing, Overtaken.
+    """
+    if request.why and "nb" not in request.why:
+        raise ExplanationMissing
+    utility = _lock(request, work)
+    before = utility_view(utility).two_factor
+    policy = TwoFactorPolicy(since=request.since, why=request.why)
+    utility.chosen_two_factor = policy.model_dump(mode="json")
+    work.record(
+        "two_factor_policy_set",
+        chain=f"utility:{utility.utility}",
+        facts={"before": before.model_dump(mode="json"), "now": utility.chosen_two_factor},
+    )
+    work.emit(utility_configured(utility), utility=utility.utility)
+    return policy
+
+
+def get_inactivity_times(request: GetInactivityTimes, work: Work) -> InactivityView:
+    """When unused accounts are deactivated and erased: the utility's own times, or the usual."""
+    del request
+    return _inactivity_view(utilities.get(work.session, work.actor.utility))
+
+
+def set_inactivity_times(request: SetInactivityTimes, work: Work) -> InactivityView:
+    """From now on; what it was stands in the trail. Raises RoleMissing, Overtaken."""
+    ensure_administrator(work.actor)
+    utility = utilities.get(work.session, work.actor.utility, lock=True)
+    request.ensure_newest(_inactivity_view(utility).version)
+    before = utility.chosen_inactivity
+    utility.chosen_inactivity = request.model_dump(exclude={"seen"})
+    work.record(
+        "inactivity_times_set",
+        chain=f"utility:{utility.utility}",
+        facts={"before": before, "now": utility.chosen_inactivity},
+    )
+    return _inactivity_view(utility)
+
+
+def _inactivity_view(utility: Utility) -> InactivityView:
+    times = utility.chosen_inactivity or usual_inactivity().model_dump()
+    return InactivityView.model_validate(times)
+
+
+def _lock(request: Edit[Any], work: Work) -> Utility:
+    """The administrator's own utility, as they saw it. Raises RoleMissing, Overtaken."""
+    ensure_administrator(work.actor)
+    utility = utilities.get(work.session, work.actor.utility, lock=True)
+    request.ensure_newest(utility_view(utility).version)
+    return utility

@@ -2,7 +2,11 @@
 
 from __future__ import annotations
 
-from services.cases import starting, sweeps
+from services.cases.appeals import operations as appeals
+from services.cases.case_types import startup
+from services.cases.case_types.operations import catalogue, publishing, utility_rules
+from services.cases.completion import sweeps as completion_sweeps
+from services.cases.completion.operations import completion, duties
 from services.cases.contract.operations.housekeeping import Canary, ListParked, ReplayParked
 from services.cases.contract.operations.privacy import (
     ExportMine,
@@ -10,43 +14,26 @@ from services.cases.contract.operations.privacy import (
     ListDeeds,
     ListTrail,
 )
-from services.cases.operations import (
-    absences,
-    appeals,
-    calendar,
-    catalogue,
-    completion,
-    corrected_decisions,
-    corrections,
-    create_case,
-    decisions,
-    deficiencies,
-    dialogue,
-    drafts,
-    duties,
-    endings,
-    exemptions,
-    files,
-    freezes,
-    handling,
-    legacy_cases,
-    maps,
-    order_rules,
-    orders,
-    overview,
-    parties,
-    publishing,
-    reading,
-    rules,
-    sent_letters,
-    submit_case,
-    supplement_case,
-    transfer_case,
-    urgent_orders,
-    zones,
-)
-from services.cases.reactions import documents, identity, notify
+from services.cases.decisions import sweeps as decisions_sweeps
+from services.cases.decisions.operations import absences, corrected_decisions, decisions, endings
+from services.cases.deficiencies import sweeps as deficiencies_sweeps
+from services.cases.deficiencies.operations import deficiencies, sent_letters, supplement_case
+from services.cases.drafts import sweeps as drafts_sweeps
+from services.cases.drafts.operations import create_case, drafts, files, submit_case
+from services.cases.freezes import sweeps as freezes_sweeps
+from services.cases.freezes.operations import exemptions, freezes
+from services.cases.legacy_import import operations as legacy_import
+from services.cases.legacy_import import sweeps as legacy_import_sweeps
+from services.cases.messages import operations as messages
+from services.cases.messages import sweeps as messages_sweeps
+from services.cases.orders.operations import calendar, order_rules, orders, urgent_orders
+from services.cases.parties.operations import corrections, parties, transfer_case
+from services.cases.search import sweeps as search_sweeps
+from services.cases.search.operations import maps, overview, reading
 from services.cases.store.own_data import RECORDS
+from services.cases.updates import sweeps as updates_sweeps
+from services.cases.updates.reactions import documents, identity, notify
+from services.cases.zones.operations import handling, zones
 from services.chassis import housekeeping
 from services.chassis.transport.entrypoints import at_start, expose, listen, sweep
 from services.chassis.transport.unit_of_work import UnitOfWork
@@ -58,7 +45,7 @@ class CasesService:
     name = "cases"
     unit_of_work = UnitOfWork()
 
-    publish_catalogue = at_start(starting.publish_catalogue)
+    publish_catalogue = at_start(startup.publish_catalogue)
 
     canary = expose(housekeeping.canary, Canary, open_to="public")
     list_parked = expose(housekeeping.list_parked, ListParked, open_to="staff")
@@ -103,10 +90,10 @@ class CasesService:
     save_view = expose(overview.save_view, open_to=("firm", "staff"))
     drop_view = expose(overview.drop_view, open_to=("firm", "staff"))
 
-    list_messages = expose(dialogue.list_messages, open_to=("firm", "staff"))
-    send_message = expose(dialogue.send_message, open_to=("firm", "staff"))
-    settle_question = expose(dialogue.settle_question, open_to="staff")
-    read_messages = expose(dialogue.read_messages, open_to=("firm", "staff"))
+    list_messages = expose(messages.list_messages, open_to=("firm", "staff"))
+    send_message = expose(messages.send_message, open_to=("firm", "staff"))
+    settle_question = expose(messages.settle_question, open_to="staff")
+    read_messages = expose(messages.read_messages, open_to=("firm", "staff"))
     remove_file = expose(files.remove_file, open_to=("firm", "staff"))
 
     invite_party = expose(parties.invite_party, open_to="firm")
@@ -116,8 +103,8 @@ class CasesService:
     take_contact = expose(parties.take_contact, open_to="firm")
     transfer_case = expose(transfer_case.transfer_case, open_to="staff")
     list_former_cases = expose(parties.list_former_cases, open_to="firm")
-    get_rules = expose(rules.get_rules, open_to="public")
-    set_rules = expose(rules.set_rules, open_to=("staff", "system"))
+    get_rules = expose(utility_rules.get_rules, open_to="public")
+    set_rules = expose(utility_rules.set_rules, open_to=("staff", "system"))
 
     assign_case = expose(handling.assign_case, open_to="staff")
     assign_cases = expose(handling.assign_cases, open_to="staff")
@@ -219,14 +206,14 @@ class CasesService:
     replace_contact = expose(corrections.replace_contact, open_to="staff")
     correct_party = expose(corrections.correct_party, open_to="staff")
 
-    stage_legacy_cases = expose(legacy_cases.stage_legacy_cases, open_to="staff")
-    get_legacy_columns = expose(legacy_cases.get_legacy_columns, open_to="staff")
-    get_legacy_import = expose(legacy_cases.get_legacy_import, open_to="staff")
-    list_legacy_rows = expose(legacy_cases.list_legacy_rows, open_to="staff")
-    mend_legacy_row = expose(legacy_cases.mend_legacy_row, open_to="staff")
-    explain_legacy_word = expose(legacy_cases.explain_legacy_word, open_to="staff")
-    bring_over_legacy_cases = expose(legacy_cases.bring_over_legacy_cases, open_to="staff")
-    discard_legacy_rows = expose(legacy_cases.discard_legacy_rows, open_to="staff")
+    stage_legacy_cases = expose(legacy_import.stage_legacy_cases, open_to="staff")
+    get_legacy_columns = expose(legacy_import.get_legacy_columns, open_to="staff")
+    get_legacy_import = expose(legacy_import.get_legacy_import, open_to="staff")
+    list_legacy_rows = expose(legacy_import.list_legacy_rows, open_to="staff")
+    mend_legacy_row = expose(legacy_import.mend_legacy_row, open_to="staff")
+    explain_legacy_word = expose(legacy_import.explain_legacy_word, open_to="staff")
+    bring_over_legacy_cases = expose(legacy_import.bring_over_legacy_cases, open_to="staff")
+    discard_legacy_rows = expose(legacy_import.discard_legacy_rows, open_to="staff")
 
     on_document_uploaded = listen(documents.on_document_uploaded)
     on_document_accepted = listen(documents.on_document_accepted)
@@ -249,18 +236,20 @@ class CasesService:
     on_firm_handled_incident = listen(notify.on_firm_handled_incident)
     on_mail_answered = listen(notify.on_mail_answered)
 
-    announce_freezes = sweep(sweeps.announce_freezes, every=5)
-    remind_before_freezes = sweep(sweeps.remind_before_freezes, every=30)
-    tell_of_messages = sweep(sweeps.tell_of_messages, every=5)
-    tell_stand_ins = sweep(sweeps.tell_stand_ins, every=60)
-    remind_of_letters = sweep(sweeps.remind_of_letters, every=60)
-    remind_of_documentation = sweep(sweeps.remind_of_documentation, every=60)
-    remind_of_duties = sweep(sweeps.remind_of_duties, every=60)
-    give_interim_answers = sweep(sweeps.give_interim_answers, every=60)
-    expire_drafts = sweep(sweeps.expire_drafts, every=60)
-    remove_forgotten_files = sweep(sweeps.remove_forgotten_files, every=600)
-    lapse_approvals = sweep(sweeps.lapse_approvals, every=60)
-    learn_place_words = sweep(sweeps.learn_place_words, every=600)
-    update_cases = sweep(sweeps.update_cases, every=30, pace=0.5, yields=4)
-    bring_legacy_cases = sweep(sweeps.bring_legacy_cases, every=5, pace=0.05)
-    find_firms_of_legacy_cases = sweep(sweeps.find_firms_of_legacy_cases, every=60, pace=0.05)
+    announce_freezes = sweep(freezes_sweeps.announce_freezes, every=5)
+    remind_before_freezes = sweep(freezes_sweeps.remind_before_freezes, every=30)
+    tell_of_messages = sweep(messages_sweeps.tell_of_messages, every=5)
+    tell_stand_ins = sweep(decisions_sweeps.tell_stand_ins, every=60)
+    remind_of_letters = sweep(deficiencies_sweeps.remind_of_letters, every=60)
+    remind_of_documentation = sweep(completion_sweeps.remind_of_documentation, every=60)
+    remind_of_duties = sweep(completion_sweeps.remind_of_duties, every=60)
+    give_interim_answers = sweep(decisions_sweeps.give_interim_answers, every=60)
+    expire_drafts = sweep(drafts_sweeps.expire_drafts, every=60)
+    remove_forgotten_files = sweep(drafts_sweeps.remove_forgotten_files, every=600)
+    lapse_approvals = sweep(completion_sweeps.lapse_approvals, every=60)
+    learn_place_words = sweep(search_sweeps.learn_place_words, every=600)
+    update_cases = sweep(updates_sweeps.update_cases, every=30, pace=0.5, yields=4)
+    bring_legacy_cases = sweep(legacy_import_sweeps.bring_legacy_cases, every=5, pace=0.05)
+    find_firms_of_legacy_cases = sweep(
+        legacy_import_sweeps.find_firms_of_legacy_cases, every=60, pace=0.05
+    )

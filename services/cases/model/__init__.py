@@ -21,7 +21,6 @@ from services.cases.model.orders import OrderSetup, WorkOrder
 from services.cases.model.overview import CaseSeen, SavedView
 from services.cases.model.parties import CaseParty, PreviousFirm
 from services.cases.model.read_models import CaseDocument, KnownFirm, KnownPerson, KnownUtility
-from services.cases.model.rules import UtilityRules
 from services.cases.model.updates import CaseUpdate
 from services.cases.model.utility import (
     CaseNumber,
@@ -31,6 +30,7 @@ from services.cases.model.utility import (
     ZoneArea,
     ZonePolygon,
 )
+from services.cases.model.utility_rules import UtilityRules
 
 __all__ = [
     "Absence",

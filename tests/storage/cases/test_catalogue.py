@@ -9,6 +9,7 @@ from typing import Any
 import pytest
 from sqlalchemy.exc import DBAPIError
 
+from services.cases.case_types.startup import publish_catalogue
 from services.cases.catalogue.case_type import CaseType
 from services.cases.catalogue.faults import CatalogueInvalid
 from services.cases.catalogue.files import read_types
@@ -22,7 +23,6 @@ from services.cases.contract.operations.drafts import CreateCase, SubmitCase
 from services.cases.contract.operations.rules import SetRules
 from services.cases.contract.types.catalogue import OldForm
 from services.cases.model import Case
-from services.cases.starting import publish_catalogue
 from services.cases.store import case_types
 from services.chassis import clock
 from services.chassis.clock import OSLO

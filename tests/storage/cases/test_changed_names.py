@@ -8,14 +8,14 @@ from typing import Any
 import pytest
 from sqlalchemy import text
 
-from services.cases import case_updates
+from services.cases.case.locked import LockedCase
 from services.cases.contract.operations.drafts import CreateCase, SubmitCase, WithdrawCase
 from services.cases.contract.operations.endings import ReopenCase
 from services.cases.contract.operations.handling import AssignCase
 from services.cases.contract.operations.reading import GetCase, GetTimeline, ListCases
 from services.cases.contract.types.case import CaseView
-from services.cases.locked_case import LockedCase
-from services.cases.store import updates
+from services.cases.updates import batches
+from services.cases.updates.store import updates
 from services.chassis.db.transaction import begin
 from services.chassis.tokens import LIFETIME_SECONDS
 from services.identity.contract.events.firms import FirmChanged, FirmMerged
@@ -248,7 +248,7 @@ def test_all_cases_of_a_caseworker_who_left_come_back_to_the_queue(desk: Desk) -
 
 def test_the_last_look_comes_after_every_token_has_run_out() -> None:
 
-    assert timedelta(seconds=LIFETIME_SECONDS) < case_updates.LATE
+    assert timedelta(seconds=LIFETIME_SECONDS) < batches.LATE
 
 
 def test_who_is_no_caseworker_any_more_loses_their_running_cases_and_no_others(desk: Desk) -> None:

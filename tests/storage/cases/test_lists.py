@@ -13,9 +13,9 @@ from sqlalchemy import select, text
 from services.cases.contract.operations.drafts import CreateCase, SaveForm, WithdrawCase
 from services.cases.contract.operations.reading import GetCase, ListCases
 from services.cases.model import Case
+from services.cases.search.sweeps import learn_place_words
 from services.cases.store import search, words
 from services.cases.store.word_shares import WordShares
-from services.cases.sweeps import learn_place_words
 from services.chassis import clock
 from services.chassis.db.transaction import begin
 from services.chassis.messages import Actor

@@ -21,8 +21,8 @@ from services.cases.contract.operations.parties import (
 )
 from services.cases.contract.operations.reading import ListCases
 from services.cases.contract.types.overview import CaseFilters
-from services.cases.store import overview as store
-from services.cases.store import saved_views
+from services.cases.search.store import overview as store
+from services.cases.search.store import saved_views
 from tests.storage.cases.desk import Desk
 from tests.storage.cases.people import (
     CASEWORKER,

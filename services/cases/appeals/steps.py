@@ -1,0 +1,146 @@
+"""The steps of an appeal (klage), on the decided case and on the case the appeal may be.
+
+An appeal is made on the decided case's page, or sent in as a case of its own. The second kind
+takes the decided case along: what is decided about it is written on both.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import replace
+from typing import Any
+
+from services.cases.case.locked import LockedCase
+from services.cases.contract.events.appeals import AppealHandled, AppealPrepared, CaseAppealed
+from services.cases.contract.types.appeals import AppealView
+from services.cases.contract.types.enums import AppealStep
+from services.cases.contract.types.parties import PersonRef
+from services.cases.model import Case
+from services.cases.orders.locked_order import LockedOrder
+
+RESTORING = frozenset({"withdraw_appeal", "reject_appeal", "uphold_decision"})
+"""After these the decision stands: the case has its status from before the appeal again."""
+
+
+def start_appeal(
+    case: LockedCase,
+    text: str,
+    document_ids: Sequence[str] = (),
+    *,
+    appeal_case: LockedCase | None = None,
+) -> None:
+    """The decision is appealed now; late when its time to appeal had ended.
+
+    `appeal_case` is the case the appeal was sent in as. Raises what `LockedCase.apply` raises.
+    """
+    row, work = case.row, case.work
+    status_before = row.status
+    appeal_until = row.decision.appeal_until if row.decision else None
+    late = appeal_until is not None and appeal_until <= work.now
+    case.apply("appeal", facts={"late": late})
+    if appeal_case is not None:
+        row.expected_by = appeal_case.row.expected_by  # it is answered there
+    row.appeal = AppealView(
+        text=text,
+        document_ids=list(document_ids),
+        by=PersonRef(person_id=work.actor.user_id, name=work.actor.name),
+        received_at=work.now,
+        appeal_until=appeal_until,
+        state="late" if late else "in_time",
+        status_before=status_before,
+        body=case.type.definition.appeal_body,
+        case_id=appeal_case.row.id if appeal_case else None,
+        case_number=appeal_case.row.number if appeal_case else None,
+    )
+    case.emit(
+        CaseAppealed,
+        text=text,
+        document_ids=list(document_ids),
+        received_at=work.now,
+        appeal_until=appeal_until,
+        late=late,
+        body=row.appeal.body,
+    )
+
+
+def start_appeal_by_case(decided: LockedCase, appeal_case: LockedCase) -> None:
+    """The appeal was sent in as a case of its own: its texts say why."""
+    form = appeal_case.row.form
+    texts = [
+        str(form[name])
+        for name, field in appeal_case.type.fields.items()
+        if field.type == "long_text" and form.get(name)
+    ]
+    start_appeal(decided, "\n\n".join(texts), appeal_case=appeal_case)
+
+
+def prepare_appeal(case: LockedCase, letter: str, view: str) -> None:
+    """Write the letter that the appeal goes on with; a second one takes the first one's place.
+
+    Raises what `LockedCase.apply` raises.
+    """
+    work = case.work
+    case.apply("prepare_appeal")
+    decided = _lock_appealed_case(case) or case.row
+    appeal, decision = decided.appeal, decided.decision
+    if appeal is not None:
+        written = {"letter": letter, "reason": view, "prepared_at": work.now}
+        decided.appeal = appeal.model_copy(update=written)
+    case.stored_context = replace(case.stored_context, appeal_prepared=True)
+    case.emit(
+        AppealPrepared,
+        letter=letter,
+        view=view,
+        language=work.actor.language,
+        prepared_by=PersonRef(person_id=work.actor.user_id, name=work.actor.name),
+        prepared_at=work.now,
+        again=appeal is not None and appeal.prepared_at is not None,
+        body=appeal.body if appeal else None,
+        text=appeal.text if appeal else "",
+        received_at=appeal.received_at if appeal else None,
+        decided_at=decision.decided_at if decision else None,
+    )
+
+
+def handle_appeal(
+    case: LockedCase, action: str, step: AppealStep, reason: str, **changes: Any
+) -> None:
+    """Take a step on the case and, when it is an appeal, on the decided case it is about.
+
+    `changes` are those of the appeal itself. Raises what `LockedCase.apply` raises on either: a
+    late appeal waits for a leader on the decided case.
+    """
+    row = case.row
+    restores = action in RESTORING and row.appeal is not None and row.lifecycle != "appeal"
+    case.apply(action, outcome=row.appeal.status_before if restores and row.appeal else "")
+    if row.appeal is not None:
+        row.appeal = row.appeal.model_copy(update={"reason": reason, **changes})
+    if row.status == "in_progress":
+        case.set_decision_aside()
+    body = row.appeal.body if row.appeal else None
+    case.emit(AppealHandled, step=step, reason=reason, body=body)
+    if row.status == "in_progress":
+        LockedOrder.end_all(case, reason)
+    handle_on_appealed_case(case, action, step, reason, **changes)
+
+
+def handle_on_appealed_case(
+    case: LockedCase, action: str, step: AppealStep, reason: str, **changes: Any
+) -> None:
+    """Take the step on the decided case that this case is the appeal of, if it is one."""
+    row = _lock_appealed_case(case)
+    if row is None:
+        return
+    decided = LockedCase(case.work, row)
+    # The appeal's own case takes this step, so that it is open hinders nothing.
+    decided.stored_context = replace(decided.stored_context, appeal_case_open=False)
+    handle_appeal(decided, action, step, reason, **changes)
+    if row.appeal is not None:
+        case.stored_context = replace(case.stored_context, appeal=row.appeal.state)
+
+
+def _lock_appealed_case(case: LockedCase) -> Case | None:
+    row = case.find_appealed_case()
+    if row is not None:
+        case.work.session.refresh(row, with_for_update=True)
+    return row

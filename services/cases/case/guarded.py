@@ -1,0 +1,227 @@
+"""A case with what decides what may be done to it: its type, and what the guards look at."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from dataclasses import replace
+from datetime import datetime
+from functools import cached_property
+from typing import Any, Self
+
+from services.cases.case.after_approval import AfterApproval
+from services.cases.catalogue.case_type import CaseType
+from services.cases.catalogue.comparison import requires_renewal
+from services.cases.contract.types.catalogue import FieldView
+from services.cases.contract.types.completion import WorkTerms
+from services.cases.contract.types.enums import OrderKind
+from services.cases.contract.types.forms import FieldProblem
+from services.cases.domain import lifecycle
+from services.cases.domain.deadlines import draft_expires_at
+from services.cases.domain.guard_context import FirmHindrances, GuardContext
+from services.cases.domain.references import can_be_referred_to
+from services.cases.domain.rows.row import IN_FORCE
+from services.cases.model import Case
+from services.cases.store import (
+    access,
+    case_types,
+    cases,
+    documents,
+    freezes,
+    letters,
+)
+from services.chassis.db.work import Work
+from services.chassis.messages import Actor
+
+
+class GuardedCase:
+    """A case's row, and what belongs to it: each is fetched when it is first asked for."""
+
+    def __init__(self, work: Work, row: Case, *, actor: Actor | None = None) -> None:
+        self.work, self.row = work, row
+        self.actor = actor or work.actor
+        self._named: dict[str, Case | None] = {}
+        self.urgent_order = False
+        """What is being ordered cannot wait, whatever the case is about."""
+
+    @classmethod
+    def load(cls, work: Work, case_id: str) -> Self:
+        """The case, to be read. Raises CaseNotFound, also for one the actor may not see."""
+        return cls(work, cases.get(work, case_id))
+
+    @property
+    def by_firm(self) -> bool:
+        """Somebody of a firm looks at it."""
+        return self.actor.audience == "contractor"
+
+    @property
+    def context(self) -> GuardContext:
+        """What the guards look at: gathered once, with the row as it stands now."""
+        row, stored = self.row, self.stored_context
+        own_appeal = row.appeal.state if row.appeal else None
+        proposed_by = row.proposal.proposed_by if row.proposal else None
+        context = replace(
+            stored,
+            status=row.status,
+            proposed_by=proposed_by.person_id if proposed_by else None,
+            expected_by=row.expected_by,
+            may_appeal=row.may_be_appealed,
+            status_before=row.work_status if row.status == "appealed" else None,
+            appeal=stored.appeal if row.lifecycle == "appeal" else own_appeal,
+            appeal_prepared=stored.appeal_prepared or bool(row.appeal and row.appeal.prepared_at),
+            urgent=stored.urgent or self.urgent_order,
+        )
+        return self.after_approval.add_to(context) if row.status in IN_FORCE else context
+
+    @cached_property
+    def stored_context(self) -> GuardContext:
+        """What is asked of the database once; `context` adds what has changed on the row since."""
+        row, work, by_firm = self.row, self.work, self.by_firm
+        appealed = self.find_appealed_case()
+        its_appeal = appealed.appeal if appealed else None
+        newer = self.newer_type if by_firm else None
+        definition = self.type.definition
+        problems = self.find_problems() if by_firm and row.status == "draft" else []
+        urgent = self.type.is_urgent(row.form)
+        hindrances = freezes.find_hindrances(work, row, self.actor) if by_firm else FirmHindrances()
+        return GuardContext(
+            actor=self.actor,
+            at=work.now,
+            lifecycle=row.lifecycle,
+            status=row.status,
+            professions=frozenset(definition.professions),
+            qualifications=definition.qualifications,
+            opens_at=definition.opens_at,
+            closes_at=definition.closes_at,
+            replaced_by=newer.definition.version
+            if newer and requires_renewal(self.type, newer)
+            else None,
+            standing=access.standing_of(row, self.actor),
+            urgent=urgent,
+            work_follows=self.work_terms is not None,
+            hindrances=hindrances,
+            problems=tuple(problems),
+            appeal=its_appeal.state if its_appeal else None,
+            appeal_prepared=bool(its_appeal and its_appeal.prepared_at),
+            appeal_case_open=row.status == "appealed" and self._has_open_appeal_case(),
+            closes_after=None if by_firm else self._closes_after(),
+            expires_at=None if by_firm else draft_expires_at(row.updated_at, row.reminded_at),
+        )
+
+    @cached_property
+    def type(self) -> CaseType:
+        """The version of the case type the case keeps."""
+        return case_types.get(self.work.session, self.row.type, self.row.type_version)
+
+    @cached_property
+    def newer_type(self) -> CaseType | None:
+        """The version new cases begin with, when a draft has another."""
+        row, own = self.row, self.type
+        if row.status != "draft":
+            return None
+        newest = case_types.find_newest(self.work.session, row.utility, row.type, self.work.now)
+        return None if newest is own else newest
+
+    @cached_property
+    def work_terms(self) -> WorkTerms | None:
+        """What may be ordered and must be documented: by the case's own version of the type, or by
+        today's where that says nothing of work.
+        """
+        row, work, terms = self.row, self.work, self.type.definition.work
+        if terms is None and row.status != "draft":
+            newest = case_types.find_newest(work.session, row.utility, row.type, work.now)
+            terms = newest.definition.work if newest else None
+        return terms
+
+    @property
+    def order_kinds(self) -> list[OrderKind]:
+        """What may be ordered; for work that is over, that the water is turned on."""
+        if self.row.status in IN_FORCE and self.after_approval.water_left_off:
+            return ["turn_on"]
+        return self.work_terms.orders if self.work_terms else []
+
+    @cached_property
+    def after_approval(self) -> AfterApproval:
+        """What follows, once the case is approved."""
+        return AfterApproval(self.work.session, self.row, self.type, self.work_terms)
+
+    @property
+    def can_be_appealed(self) -> bool:
+        """There is a decision, and the actor's side may appeal it now."""
+        return self.row.may_be_appealed and lifecycle.is_open(self.context, "appeal")
+
+    def find_problems(self) -> list[FieldProblem]:
+        """What is missing or half in the form, and which files and named cases cannot be used."""
+        row, shown = self.row, self.type.visible(self.row.form)
+        return [
+            *self.type.find_problems(row.form, row.unfinished),
+            *self._reference_problems(shown),
+            *self._file_problems(self.type.attachments(shown)),
+        ]
+
+    def _reference_problems(self, shown: dict[str, Any]) -> Iterator[FieldProblem]:
+        """References to no case the firm sees, or to one whose status does not allow it."""
+        for field in self.type.fields.values():
+            if field.type != "case" or field.name not in shown:
+                continue
+            if code := _reference_problem(self._find_named(shown[field.name]), field):
+                step = self.type.definition.step_of(field.name)
+                yield FieldProblem(field=field.name, code=code, step=step)
+
+    def _find_named(self, number: str) -> Case | None:
+        """The case of that number, if the actor sees it."""
+        if number not in self._named:
+            self._named[number] = cases.find_by_number(self.work, number)
+        return self._named[number]
+
+    def _file_problems(self, attached: dict[str, FieldView]) -> Iterator[FieldProblem]:
+        """What a file of the field's own kind may be, documents decided when it was uploaded."""
+        found = documents.find(self.work.session, self.row.id, attached)
+        for document_id, document in found.items():
+            field = attached[document_id]
+            allowed = {None, "", *field.accept}
+            if document.state == "rejected":
+                code = "document_rejected"
+            elif document.kind != field.kind and document.media_type not in allowed:
+                code = "media_type_not_allowed"
+            else:
+                continue
+            step = self.type.definition.step_of(field.name)
+            facts = {"document_id": document_id, "filename": document.filename}
+            if document.reason:
+                facts["reason"] = document.reason
+            yield FieldProblem(field=field.name, code=code, step=step, facts=facts)
+
+    def find_followed_case(self) -> Case | None:
+        """The case its form names, if the actor sees it; None when its type asks for none."""
+        number = self.row.form.get(self.type.case_field)
+        return self._find_named(number) if number else None
+
+    def find_appealed_case(self) -> Case | None:
+        """The decided case this one is the appeal of; None for others, and once it is settled."""
+        row = self.row
+        decided = self.find_followed_case() if row.lifecycle == "appeal" else None
+        if decided is None or decided.status != "appealed" or decided.appeal is None:
+            return None
+        return decided if decided.appeal.case_id == row.id else None
+
+    def _has_open_appeal_case(self) -> bool:
+        case_id = self.row.appeal.case_id if self.row.appeal else None
+        if case_id is None:
+            return False
+        return cases.get_status(self.work.session, case_id) not in lifecycle.terminal("appeal")
+
+    def _closes_after(self) -> datetime | None:
+        if self.row.status != "information_requested":
+            return None
+        letter = letters.find_open(self.work.session, self.row.id)
+        return letter.closing_announced_for if letter else None
+
+
+def _reference_problem(named: Case | None, field: FieldView) -> str:
+    if named is None:
+        return "case_unknown"
+    if field.refers_to and not can_be_referred_to(
+        named.status, field.refers_to, may_be_appealed=named.may_be_appealed
+    ):
+        return f"case_not_{field.refers_to}"
+    return ""

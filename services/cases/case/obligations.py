@@ -1,0 +1,76 @@
+"""The duties of a case that is being changed: they begin, repeat and end with its approval."""
+
+from __future__ import annotations
+
+from datetime import date
+
+from services.cases.case.guarded import GuardedCase
+from services.cases.catalogue.form_check import holds
+from services.cases.contract.duty_errors import DutyNotFound
+from services.cases.contract.types.duties import DutyTerms
+from services.cases.contract.types.enums import Status
+from services.cases.domain.deadlines import local_day
+from services.cases.domain.duties import begins, due_at, first_day, remind_at
+from services.cases.domain.rows.row import IN_FORCE
+from services.cases.model import Duty
+from services.chassis.ids import new_id
+from services.chassis.norway import add_months
+
+
+def update_for_status(case: GuardedCase, before: Status) -> None:
+    """Duties begin when the case comes to what they follow from; open ones go with the approval.
+
+    What is done once and was done is not asked for again when the case is approved anew.
+    """
+    status = case.row.status
+    if status not in IN_FORCE:
+        if before in IN_FORCE:
+            _drop_open(case)
+        return
+    if case.work_terms is None:
+        return
+    shown = case.type.visible(case.row.form)
+    for terms in case.work_terms.duties:
+        if begins(terms, before, status) and holds(terms.shown_when, shown):
+            known = [duty for duty in case.after_approval.duties if duty.terms.code == terms.code]
+            if not any(duty.answered_at is None or terms.every_months is None for duty in known):
+                begun = case.row.completed_on or local_day(case.work.now)
+                named = shown.get(terms.counted_from)
+                counted_from = date.fromisoformat(named) if named else None
+                _add(case, terms, first_day(terms, begun, counted_from))
+
+
+def find_open(case: GuardedCase, duty_id: str) -> Duty:
+    """One that is still to be done. Raises DutyNotFound."""
+    for duty in case.after_approval.duties:
+        if duty.id == duty_id and duty.answered_at is None:
+            return duty
+    raise DutyNotFound
+
+
+def repeat(case: GuardedCase, done: Duty) -> Duty | None:
+    """The next time, counted from the last day of the one that is done; None for what is over."""
+    every = done.terms.every_months
+    return _add(case, done.terms, add_months(done.due_on, every)) if every else None
+
+
+def _add(case: GuardedCase, terms: DutyTerms, day: date) -> Duty:
+    duty = Duty(
+        id=new_id(),
+        case_id=case.row.id,
+        terms=terms,
+        due_on=day,
+        due_at=due_at(day),
+        remind_at=remind_at(terms, day),
+        text="",
+        document_ids=[],
+    )
+    case.work.session.add(duty)
+    case.after_approval.duties.append(duty)
+    return duty
+
+
+def _drop_open(case: GuardedCase) -> None:
+    for duty in [each for each in case.after_approval.duties if each.answered_at is None]:
+        case.work.session.delete(duty)
+        case.after_approval.duties.remove(duty)

@@ -1,0 +1,61 @@
+"""Work that could not wait: the firm finds a draft of what it has to send in afterwards."""
+
+from __future__ import annotations
+
+from services.cases.case.locked_draft import LockedDraft
+from services.cases.catalogue.case_type import CaseType
+from services.cases.catalogue.form_check import holds
+from services.cases.contract.types.completion import WorkTerms
+from services.cases.contract.types.drafts import Origin
+from services.cases.contract.types.enums import OrderKind, Texts
+from services.cases.domain.zones import FALLBACK
+from services.cases.model import KnownFirm
+from services.cases.store import case_types
+from services.chassis.db.work import Work
+
+MOST_OF_TITLE = 100
+MOST_OF_WHY = 1000
+
+
+def application_after(work: Work, kind: OrderKind | None = None) -> CaseType | None:
+    """What a firm sends in afterwards, for work with such an order; None when there is nothing."""
+    for case_type in case_types.list_newest(work.session, work.actor.utility, work.now):
+        terms = case_type.definition.work
+        if terms and terms.after_urgent_work and (kind is None or kind in terms.orders):
+            return case_type
+    return None
+
+
+def documentation_after(application: CaseType) -> list[Texts]:
+    """What must be documented of work that could not wait."""
+    terms = application.definition.work or WorkTerms()
+    shown = application.visible(application.normalise(terms.urgent_answers))
+    parts = [part for part in terms.documentation if part.required]
+    return [part.label for part in parts if holds(part.shown_when, shown)]
+
+
+def begin_draft(
+    work: Work,
+    application: CaseType,
+    firm: KnownFirm,
+    *,
+    description: str,
+    place: str,
+    origin: Origin,
+    zone: str = "",
+) -> LockedDraft:
+    """With what follows from its haste answered, for the firm to look over."""
+    terms = application.definition.work or WorkTerms()
+    why = {terms.urgent_why: description[:MOST_OF_WHY]} if terms.urgent_why else {}
+    answers = application.normalise({**terms.urgent_answers, **why})
+    draft = LockedDraft.begin(
+        work,
+        application,
+        firm.ref,
+        title=description.splitlines()[0][:MOST_OF_TITLE],
+        form=answers,
+        origin=origin.model_copy(update={"prefilled": list(answers)}),
+    )
+    draft.row.place = place
+    draft.row.zone = zone or FALLBACK
+    return draft

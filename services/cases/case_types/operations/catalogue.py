@@ -1,0 +1,102 @@
+"""The catalogue of case types, open to anybody."""
+
+from __future__ import annotations
+
+from sqlalchemy.orm import Session
+
+from services.cases.case_types.store import old_forms
+from services.cases.catalogue.search import find_by_old_address, search
+from services.cases.contract.errors import NoSuchCaseType
+from services.cases.contract.operations.catalogue import (
+    ConfigureCatalogue,
+    FindOldForm,
+    GetCaseType,
+    ListCaseTypes,
+)
+from services.cases.contract.types.catalogue import CaseTypeView, Catalogue, OldForm, OrderableWork
+from services.cases.domain.roles import ensure_role
+from services.cases.store import case_types, identity, order_rules, utility_rules
+from services.chassis.db.work import Work
+from services.chassis.messages import Nothing
+
+
+def list_case_types(request: ListCaseTypes, work: Work) -> Catalogue:
+    """Every type the utility offers, open now or not; those that fit when one searches.
+
+    One for professions alone that the utility does not work with is offered to nobody.
+    """
+    session, utility = work.session, request.utility
+    chosen, there = utility_rules.get(session, utility), identity.list_professions(session, utility)
+    types = [
+        case_type
+        for case_type in case_types.list_newest(session, utility, work.now)
+        if case_type.definition.code not in chosen.not_offered
+        and not (there and {*there}.isdisjoint(case_type.definition.professions))
+    ]
+    searched = bool(request.q.strip())
+    if searched:
+        names = old_forms.by_type(old_forms.list_forms(session, utility))
+        types = search(types, request.q, names)
+    items = [case_type.summary(work.now, chosen.opens_at) for case_type in types]
+    work_offered = [] if searched else _list_work(session, utility)
+    return Catalogue(items=items, opens_at=chosen.opens_at, work=work_offered)
+
+
+def _list_work(session: Session, utility: str) -> list[OrderableWork]:
+    """The kinds of orders the utility takes, with its own lead times."""
+    return [
+        OrderableWork(
+            label=kind.label,
+            help=kind.help,
+            working_days=kind.lead.working_days,
+            cutoff=f"{kind.lead.cutoff:%H:%M}",
+        )
+        for kind in order_rules.get(session, utility).kinds
+        if kind.offered
+    ]
+
+
+def get_case_type(request: GetCaseType, work: Work) -> CaseTypeView:
+    """The newest version, or the one a case keeps. Raises NoSuchCaseType."""
+    session, utility = work.session, request.utility
+    if request.version is None:
+        utility_rules.ensure_offered(session, utility, request.code)
+        case_type = case_types.get_newest(session, utility, request.code, work.now)
+    else:
+        case_type = case_types.get_visible(session, utility, request.code, request.version)
+    return case_type.view(work.now, utility_rules.get(session, utility).opens_at)
+
+
+def find_old_form(request: FindOldForm, work: Work) -> OldForm:
+    """The type that took the place of a form, by its old address.
+
+    The utility's own list comes first, then the names the types had. Raises NoSuchCaseType.
+    """
+    own = old_forms.list_forms(work.session, request.utility)
+    types = case_types.list_newest(work.session, request.utility, work.now)
+    code = find_by_old_address(types, request.address, own)
+    if code is None:
+        raise NoSuchCaseType
+    return OldForm(address=request.address, code=code)
+
+
+def configure_catalogue(request: ConfigureCatalogue, work: Work) -> Nothing:
+    """Which type took the place of which old form; replaces the earlier list.
+
+    An administrator configures their own utility, the system any. Raises RoleMissing, and
+    NoSuchCaseType when an old form leads nowhere.
+    """
+    utility = request.utility
+    if work.actor.audience != "system":
+        ensure_role(work.actor, "administrator")
+        utility = work.actor.utility
+    for form in request.old_forms:
+        case_types.get_newest(work.session, utility, form.code, work.now)
+    old_forms.replace(work.session, utility, request.old_forms)
+    work.record(
+        "catalogue_configured",
+        chain=f"catalogue:{utility}",
+        facts=request.model_dump(mode="json"),
+        utility=utility,
+    )
+    return Nothing()

@@ -1,0 +1,200 @@
+"""An administrator publishes versions of case types without a deploy; firms renew their drafts."""
+
+from __future__ import annotations
+
+from datetime import datetime
+
+import yaml
+
+from services.cases.case.locked_draft import LockedDraft
+from services.cases.case_types.store import old_forms, type_versions
+from services.cases.catalogue.case_type import CaseType
+from services.cases.catalogue.comparison import changes, dropped
+from services.cases.catalogue.faults import CatalogueInvalid, fault
+from services.cases.catalogue.files import read_type
+from services.cases.contract.errors import CaseTypeInvalid, InstantPassed
+from services.cases.contract.operations.publishing import (
+    CheckTypeVersion,
+    GetTypeSource,
+    ListTypeVersions,
+    PublishTypeVersion,
+    RenewDraft,
+)
+from services.cases.contract.types.case import CaseView
+from services.cases.contract.types.enums import FaultCode
+from services.cases.contract.types.publishing import (
+    Fault,
+    TypeReport,
+    TypeSource,
+    TypeVersionRow,
+    TypeVersions,
+)
+from services.cases.domain.roles import ensure_role
+from services.cases.model import CaseTypeVersion
+from services.cases.store import case_types
+from services.chassis.db.work import Work
+from services.chassis.messages import FieldError
+
+LINE_WIDTH = 120
+
+
+def list_type_versions(request: ListTypeVersions, work: Work) -> TypeVersions:
+    """Every version of the product and the utility's own, in the catalogue's order.
+
+    Raises RoleMissing.
+    """
+    del request
+    ensure_role(work.actor, "administrator")
+    session, utility = work.session, work.actor.utility
+    newest = {
+        case_type.definition.code: case_type
+        for case_type in case_types.list_newest(session, utility, work.now)
+    }
+    order = {code: position for position, code in enumerate(newest)}
+    rows = type_versions.list_all(session, utility)
+    rows = sorted(rows, key=lambda row: order.get(row.code, len(order)))
+    return TypeVersions(
+        items=[_version_row(row, newest.get(row.code), work.now) for row in rows],
+        old_forms=old_forms.list_forms(session, utility),
+    )
+
+
+def get_type_source(request: GetTypeSource, work: Work) -> TypeSource:
+    """A version as YAML with all shared parts written out, numbered as the next.
+
+    Raises RoleMissing, NoSuchCaseType.
+    """
+    ensure_role(work.actor, "administrator")
+    session, utility = work.session, work.actor.utility
+    if request.version is None:
+        case_type = case_types.get_newest(session, utility, request.code, work.now)
+    else:
+        case_type = case_types.get_visible(session, utility, request.code, request.version)
+    following = type_versions.next_version(session, request.code)
+    source = yaml.safe_dump(
+        {**case_type.source, "version": following},
+        allow_unicode=True,
+        sort_keys=False,
+        width=LINE_WIDTH,
+    )
+    return TypeSource(
+        code=request.code,
+        version=case_type.definition.version,
+        next_version=following,
+        source=source,
+    )
+
+
+def check_type_version(request: CheckTypeVersion, work: Work) -> TypeReport:
+    """What publishing a text would mean: faults by line, changes, and the form it makes.
+
+    Raises RoleMissing.
+    """
+    ensure_role(work.actor, "administrator")
+    try:
+        case_type = CaseType(read_type(request.source))
+    except CatalogueInvalid as invalid:
+        return TypeReport(faults=invalid.faults)
+    session, utility, code = work.session, work.actor.utility, case_type.definition.code
+    current = case_types.find_newest(session, utility, code, work.now)
+    return TypeReport(
+        faults=_number_faults(work, case_type),
+        code=code,
+        version=case_type.definition.version,
+        compared_with=current.definition.version if current else None,
+        changes=changes(current, case_type) if current else [],
+        preview=case_type.view(work.now),
+        drafts=type_versions.count_drafts(session, utility, code),
+    )
+
+
+def publish_type_version(request: PublishTypeVersion, work: Work) -> TypeVersionRow:
+    """Publish a text; every process begins new cases with it from the instant it is valid.
+
+    Raises RoleMissing, InstantPassed, CaseTypeInvalid.
+    """
+    ensure_role(work.actor, "administrator")
+    valid_from = request.valid_from or work.now
+    if valid_from < work.now:
+        raise InstantPassed(errors=[FieldError(field="valid_from", code="instant_passed")])
+    try:
+        case_type = CaseType(read_type(request.source))
+    except CatalogueInvalid as invalid:
+        raise _refusal(invalid.faults) from None
+    faults = _number_faults(work, case_type)
+    if faults:
+        raise _refusal(faults)
+    session, utility = work.session, work.actor.utility
+    row = type_versions.add(
+        session, utility, case_type, by=work.actor.name, at=work.now, valid_from=valid_from
+    )
+    if row is None:
+        raise _refusal([_fault("version_taken", version=case_type.definition.version)])
+    work.record(
+        "case_type_published",
+        chain=f"case_type:{utility}:{row.code}",
+        facts={
+            "code": row.code,
+            "version": row.version,
+            "fingerprint": row.fingerprint,
+            "valid_from": valid_from.isoformat(),
+        },
+        utility=utility,
+    )
+    newest = case_types.find_newest(session, utility, row.code, work.now)
+    return _version_row(row, newest, work.now)
+
+
+def _number_faults(work: Work, case_type: CaseType) -> list[Fault]:
+    """Why its number will not do: the product's, taken, or not newer than the utility's last."""
+    code, version = case_type.definition.code, case_type.definition.version
+    if version < type_versions.OWN_FROM:
+        return [_fault("version_reserved", own_from=type_versions.OWN_FROM)]
+    if type_versions.exists(work.session, code, version):
+        return [_fault("version_taken", version=version)]
+    last = type_versions.last_own_version(work.session, work.actor.utility, code)
+    return [_fault("version_not_newer", last=last)] if version < last else []
+
+
+def _fault(code: FaultCode, **facts: object) -> Fault:
+    return fault(code, {}, ("version",), **facts)
+
+
+def _refusal(faults: list[Fault]) -> CaseTypeInvalid:
+    errors = [
+        FieldError(field=each.place, code=f"fault_{each.code}", facts=each.facts) for each in faults
+    ]
+    return CaseTypeInvalid(errors=errors, faults=[each.model_dump(mode="json") for each in faults])
+
+
+def _version_row(row: CaseTypeVersion, newest: CaseType | None, at: datetime) -> TypeVersionRow:
+    """One version; new cases begin with the `newest` of its type."""
+    is_current = newest is not None and newest.definition.version == row.version
+    scheduled = row.valid_from is not None and row.valid_from > at
+    return TypeVersionRow(
+        code=row.code,
+        version=row.version,
+        title=row.source["title"],
+        own=bool(row.utility),
+        valid_from=row.valid_from,
+        published_at=row.published_at,
+        published_by=row.published_by,
+        state="current" if is_current else "scheduled" if scheduled else "earlier",
+    )
+
+
+def renew_draft(request: RenewDraft, work: Work) -> CaseView:
+    """Move a draft to the newest version of its type; the timeline says which answers it lost.
+
+    Raises CaseNotFound, NotYourPart, RoleMissing, ActionNotOpen after submit, StaleVersion.
+    """
+    draft = LockedDraft.load_for(work, request.case_id, "renew_draft")
+    if request.version is not None:
+        draft.ensure_version(request.version)
+    row, before = draft.row, draft.row.type_version
+    newest = case_types.get_newest(work.session, row.utility, row.type, work.now)
+    lost = dropped(newest, row.written)
+    draft.set_type(newest)
+    draft.save({name: value for name, value in row.written.items() if name not in lost})
+    draft.note("renew", {"before": before, "after": row.type_version, "dropped": lost})
+    return draft.view()

@@ -1,0 +1,53 @@
+"""What a utility chooses for itself: when it opens, and how a case changes firm."""
+
+from __future__ import annotations
+
+from typing import Any
+
+from services.cases.contract.errors import BadInterval
+from services.cases.contract.operations.rules import GetRules, SetRules
+from services.cases.contract.types.rules import RulesView
+from services.cases.domain.roles import ensure_role
+from services.cases.store import utility_rules
+from services.chassis.db.work import Work
+
+CHOICES = ("opens_at", "transfer", "duty_forms", "not_offered")
+
+
+def get_rules(request: GetRules, work: Work) -> RulesView:
+    """The utility's choices, open to anybody."""
+    return utility_rules.get(work.session, request.utility)
+
+
+def set_rules(request: SetRules, work: Work) -> RulesView:
+    """An administrator chooses for their utility; the system gives a new one its first choices.
+
+    The audit trail has what was before. Raises RoleMissing, BadInterval, Overtaken.
+    """
+    choices = {name: value for name in CHOICES if (value := getattr(request, name)) is not None}
+    if work.actor.audience == "system":
+        utility_rules.add_defaults(work.session, request.utility, choices)
+        return utility_rules.get(work.session, request.utility)
+    ensure_role(work.actor, "administrator")
+    utility = work.actor.utility
+    utility_rules.lock(work.session, utility)
+    before = utility_rules.get(work.session, utility)
+    request.ensure_newest(before.version)
+    if not choices:
+        return before
+    _ensure_opening_lies_ahead(work, before, choices)
+    utility_rules.update(work.session, utility, choices)
+    after = utility_rules.get(work.session, utility)
+    facts = {"before": before.model_dump(mode="json"), "after": after.model_dump(mode="json")}
+    work.record("rules_set", chain=f"utility:{utility}", facts=facts)
+    return after
+
+
+def _ensure_opening_lies_ahead(work: Work, before: RulesView, choices: dict[str, Any]) -> None:
+    """What has opened stays open: closing again is a freeze, which is announced."""
+    if "opens_at" not in choices:
+        return
+    if choices["opens_at"] <= work.now:
+        raise BadInterval(reason="past")
+    if before.opens_at is not None and before.opens_at <= work.now:
+        raise BadInterval(reason="begun")

@@ -1,0 +1,313 @@
+"""The work is done: completion, the parts of the final documentation, and the check of them."""
+
+from __future__ import annotations
+
+from datetime import datetime
+
+from services.cases.case.guarded import GuardedCase
+from services.cases.case.locked import LockedCase
+from services.cases.contract.completion_errors import (
+    EmptyDelivery,
+    NoSuchItem,
+    ReasonMissing,
+)
+from services.cases.contract.errors import ActionNotOpen
+from services.cases.contract.events.completion import (
+    CompletionReported,
+    DocumentationApproved,
+    DocumentationDelivered,
+    DocumentationReturned,
+    FileTakenBack,
+    ItemChecked,
+    ItemDelivered,
+    ReturnedPart,
+)
+from services.cases.contract.operations.completion import (
+    ApproveDocumentation,
+    CheckItem,
+    DeliverCompletion,
+    DeliverFinalDocumentation,
+    DeliverItem,
+    GetChecklist,
+    ListOwedDocumentation,
+    ListUncheckedDocumentation,
+    ReturnDocumentation,
+    TakeBackFile,
+)
+from services.cases.contract.types.case import CaseView
+from services.cases.contract.types.completion import (
+    Checklist,
+    ChecklistItem,
+    OwedDocumentation,
+    OwedDocumentations,
+    UncheckedDocumentation,
+    UncheckedDocumentations,
+)
+from services.cases.contract.types.parties import CaseLink, PersonRef
+from services.cases.domain.deadlines import answer_within, local_day, remind_from
+from services.cases.domain.documentation import documentation_due, ensure_day_of_work
+from services.cases.domain.inspections import is_to_inspect_again
+from services.cases.domain.rows.row import TO_BE_BUILT
+from services.cases.model import DeliveredItem
+from services.cases.orders.locked_order import LockedOrder
+from services.cases.store import completion, documents, freezes, orders
+from services.chassis.db.work import Work
+from services.chassis.messages import FieldError, InvalidRequest
+from services.chassis.norway import start_of_day
+
+
+def get_checklist(request: GetChecklist, work: Work) -> Checklist:
+    """Every part with what has been delivered; empty before an approval. Raises CaseNotFound."""
+    return GuardedCase.load(work, request.case_id).after_approval.checklist()
+
+
+def list_owed_documentation(request: ListOwedDocumentation, work: Work) -> OwedDocumentations:
+    """What is missing where, of the cases the actor sees; soonest due first."""
+    rows, following = completion.page_owed(work, request)
+    return OwedDocumentations(items=[_owed(GuardedCase(work, row)) for row in rows], next=following)
+
+
+def _owed(case: GuardedCase) -> OwedDocumentation:
+    row, checklist = case.row, case.after_approval.checklist()
+    return OwedDocumentation(
+        case=CaseLink(case_id=row.id, number=row.number),
+        type_title=row.type_title,
+        firm=row.firm,
+        place=row.place,
+        completed_on=row.completed_on,
+        due_at=row.due_at,
+        missing=[item.label for item in checklist.owed],
+    )
+
+
+def list_unchecked_documentation(
+    request: ListUncheckedDocumentation, work: Work
+) -> UncheckedDocumentations:
+    """What waits to be looked at where, of the cases the actor sees; longest waiting first."""
+    rows, following = completion.page_unchecked(work, request)
+    items = [_unchecked(GuardedCase(work, row), since) for row, since in rows]
+    return UncheckedDocumentations(items=items, next=following)
+
+
+def _unchecked(case: GuardedCase, since: datetime) -> UncheckedDocumentation:
+    row, checklist = case.row, case.after_approval.checklist()
+    return UncheckedDocumentation(
+        case=CaseLink(case_id=row.id, number=row.number),
+        firm=row.firm,
+        place=row.place,
+        delivered_at=since,
+        parts=[each.label for each in checklist.items if each.status == "delivered"],
+    )
+
+
+def deliver_item(request: DeliverItem, work: Work) -> Checklist:
+    """A firm delivers a part, from the approval until the case has ended; parts come in rounds.
+
+    What the utility had looked at already, it hears of at once, as the trench may be open; once the
+    work is done it hears of the whole.
+
+    Raises CaseNotFound, NotYourPart, RoleMissing, ActionNotOpen, NoSuchItem, EmptyDelivery,
+    DocumentNotReady.
+    """
+    case = LockedCase.load(work, request.case_id)
+    case.ensure_open("deliver_item")
+    item = _find(case, request.item)
+    if not request.document_ids and not request.text:
+        raise EmptyDelivery(errors=[FieldError(field="text", code="required")])
+    documents.mark_submitted(work, request.case_id, request.document_ids)
+    row = completion.get_or_add(work.session, request.case_id, request.item)
+    kept = [] if item.status == "returned" else [*row.document_ids]
+    added = [each for each in request.document_ids if each not in kept]
+    replaced = {} if kept or not added else dict.fromkeys(row.document_ids, added[0])
+    row.document_ids = kept + added
+    row.taken = [each for each in row.taken if each.document_id in kept] + [
+        each for each in request.taken if each.document_id in added
+    ]
+    row.text = request.text or ("" if item.status == "returned" else row.text)
+    row.status, row.reason = "delivered", ""
+    row.delivered_at, row.delivered_by = work.now, _actor(work)
+    facts = {"label": item.label, "document_ids": request.document_ids}
+    case.apply("deliver_item", facts=facts)
+    case.update_waiting_on()
+    looked_at = item.status in {"returned", "approved"}
+    case.emit(
+        ItemDelivered,
+        item=item.item,
+        document_ids=request.document_ids,
+        replaced=replaced,
+        anew=looked_at and case.row.work_status in TO_BE_BUILT,
+    )
+    return case.after_approval.checklist()
+
+
+def take_back_file(request: TakeBackFile, work: Work) -> Checklist:
+    """A file that was delivered by mistake does not count; the case keeps it among its documents.
+
+    Raises CaseNotFound, NotYourPart, RoleMissing, NoSuchItem, and ActionNotOpen when the utility
+    has looked at the part, or has been sent everything.
+    """
+    case = LockedCase.load(work, request.case_id)
+    case.ensure_open("deliver_item")
+    item = _find(case, request.item)
+    if request.document_id not in item.document_ids:
+        raise NoSuchItem
+    if not item.is_unseen or case.context.documentation_sent:
+        raise ActionNotOpen(action="deliver_item", status=case.row.status, reason="looked_at")
+    completion.take_out(work.session, case.row.id, request.document_id)
+    case.note("take_back_file", {"label": item.label})
+    case.emit(FileTakenBack, item=item.item, document_id=request.document_id)
+    return case.after_approval.checklist()
+
+
+def check_item(request: CheckItem, work: Work) -> Checklist:
+    """The utility approves a part or returns it; what was never delivered needs a reason to pass.
+
+    The firm hears at once what it must mend, as the trench may be filled in; while the whole is
+    being checked it hears with the whole. Raises CaseNotFound, RoleMissing, ActionNotOpen (also
+    when there is no approval to take back), CaseChanged, NoSuchItem, ReasonMissing.
+    """
+    case = LockedCase.load(work, request.case_id)
+    case.ensure_open("check_item", seen=request.seen)
+    item = _find(case, request.item)
+    at_once = request.approved is False and not case.context.documentation_sent
+    if request.approved is None:
+        _take_back_approval(case, item)
+    else:
+        _ensure_reason(request, item)
+        _check(case, item, approved=request.approved, reason=request.reason)
+    case.apply("check_item", facts={"label": item.label, "reason": request.reason})
+    case.update_waiting_on()
+    case.emit(
+        ItemChecked,
+        item=item.item,
+        label=item.label,
+        approved=request.approved,
+        reason=request.reason,
+        at_once=at_once,
+    )
+    return case.after_approval.checklist()
+
+
+def _ensure_reason(request: CheckItem, item: ChecklistItem) -> None:
+    if not request.reason and not (request.approved and item.delivered_at):
+        code = "why_not_needed" if request.approved else "what_to_correct"
+        raise ReasonMissing(errors=[FieldError(field="reason", code=code)])
+
+
+def _take_back_approval(case: LockedCase, item: ChecklistItem) -> None:
+    if item.status != "approved":
+        raise ActionNotOpen(action="check_item", status=case.row.status, reason="not_approved")
+    row = completion.get_or_add(case.work.session, case.row.id, item.item)
+    row.status, row.reason = "delivered" if row.delivered_at else "missing", ""
+    row.checked_at = row.checked_by = None
+
+
+def _check(case: LockedCase, item: ChecklistItem, *, approved: bool, reason: str) -> None:
+    row = completion.get_or_add(case.work.session, case.row.id, item.item)
+    row.status, row.reason = "approved" if approved else "returned", reason
+    row.checked_at, row.checked_by = case.work.now, _actor(case.work)
+
+
+def deliver_completion(request: DeliverCompletion, work: Work) -> CaseView:
+    """The firm reports that the work is done; what is missing may follow within the type's time.
+
+    Raises CaseNotFound, NotYourPart, RoleMissing, ActionNotOpen, IntakeFrozen, DateAhead,
+    ChangeTooLate, InvalidRequest for a day before the case began, when somebody is still to come
+    for the work and nobody says what becomes of that, or when the open trench was not in order and
+    nobody says what was mended.
+    """
+    case = LockedCase.load(work, request.case_id)
+    today = local_day(work.now)
+    completed_on = request.completed_on or today
+    ensure_day_of_work(completed_on, today, case.row.created_at, "completed_on")
+    row, terms = case.row, case.work_terms
+    facts = {"completed_on": completed_on.isoformat(), "reason": request.text}
+    row.completed_on, row.lapses_at = completed_on, None
+    case.apply("deliver_completion", facts=facts)
+    if request.orders == "cancel":
+        LockedOrder.call_off_work(case)
+    elif request.orders is None and LockedOrder.list_coming_for_work(case):
+        raise InvalidRequest(errors=[FieldError(field="orders", code="orders_stand")])
+    if not request.text and is_to_inspect_again(orders.list_of_case(work.session, row.id)):
+        raise InvalidRequest(errors=[FieldError(field="text", code="trench_not_in_order")])
+    row.started_at = row.started_at or start_of_day(completed_on)
+    owed, row.due_at = case.after_approval.checklist().owed, None
+    if owed and terms:
+        _owe(case, documentation_due(completed_on, today, terms))
+    case.emit(CompletionReported, completed_on=completed_on, missing=len(owed), due_at=row.due_at)
+    return case.view()
+
+
+def _owe(case: LockedCase, due_at: datetime) -> None:
+    """The firm has until then, and is reminded, save where that would follow on the heels."""
+    row, work = case.row, case.work
+    row.due_at = freezes.move_out_of_freezes(work.session, row.utility, due_at)
+    row.reminded_at = work.now if remind_from(row.due_at) <= work.now else None
+
+
+def deliver_final_documentation(request: DeliverFinalDocumentation, work: Work) -> CaseView:
+    """Every part is in, and the utility checks it.
+
+    Raises CaseNotFound, NotYourPart, RoleMissing, ActionNotOpen, IntakeFrozen,
+    DocumentationIncomplete.
+    """
+    case = LockedCase.load(work, request.case_id)
+    case.apply("deliver_final_documentation")
+    case.row.due_at = None
+    case.emit(DocumentationDelivered)
+    return case.view()
+
+
+def return_documentation(request: ReturnDocumentation, work: Work) -> CaseView:
+    """The utility sends parts back, with a reason for each; the firm has three weeks as a rule.
+
+    Raises CaseNotFound, RoleMissing, ActionNotOpen, NoSuchItem, ReasonMissing when nothing is
+    returned.
+    """
+    case = LockedCase.load(work, request.case_id)
+    case.ensure_open("return_documentation")
+    for part in request.returned:
+        _check(case, _find(case, part.item), approved=False, reason=part.reason)
+    returned = [each for each in case.after_approval.checklist().items if each.status == "returned"]
+    if not returned:
+        raise ReasonMissing(errors=[FieldError(field="returned", code="required")])
+    case.apply("return_documentation", facts={"items": [each.label for each in returned]})
+    _owe(case, answer_within(work.now, case.type.definition.answer_weeks))
+    parts = [ReturnedPart(label=each.label, reason=each.reason) for each in returned]
+    case.emit(DocumentationReturned, parts=parts, due_at=case.row.due_at)
+    return case.view()
+
+
+def approve_documentation(request: ApproveDocumentation, work: Work) -> CaseView:
+    """Everything is in order: what was delivered is approved, and the case ends.
+
+    Raises CaseNotFound, RoleMissing, ActionNotOpen, CaseChanged, DocumentationIncomplete, and
+    InvalidRequest while the open trench was not in order when last looked at, or a question has no
+    answer, unless that is meant.
+    """
+    case = LockedCase.load(work, request.case_id)
+    case.ensure_open("approve_documentation", seen=request.seen)
+    unsound = is_to_inspect_again(orders.list_of_case(work.session, case.row.id))
+    case.ensure_no_question(sure=request.sure, not_in_order=unsound)
+    case.apply("approve_documentation", facts={"reason": request.reason})
+    for row in completion.list_deliveries(work.session, case.row.id).values():
+        _approve_delivered(row, work)
+    case.emit(DocumentationApproved, reason=request.reason)
+    LockedOrder.end_all(case, request.reason)
+    return case.view()
+
+
+def _approve_delivered(row: DeliveredItem, work: Work) -> None:
+    if row.status == "delivered":
+        row.status, row.checked_at, row.checked_by = "approved", work.now, _actor(work)
+
+
+def _find(case: LockedCase, name: str) -> ChecklistItem:
+    for item in case.after_approval.checklist().items:
+        if item.item == name:
+            return item
+    raise NoSuchItem
+
+
+def _actor(work: Work) -> PersonRef:
+    return PersonRef(person_id=work.actor.user_id, name=work.actor.name)

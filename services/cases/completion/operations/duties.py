@@ -1,0 +1,46 @@
+"""What a permit obliges to afterwards: the lists, and the firm's answer."""
+
+from __future__ import annotations
+
+from services.cases.case import obligations
+from services.cases.case.locked import LockedCase
+from services.cases.contract.events.duties import DutyAnswered
+from services.cases.contract.operations.duties import AnswerDuty, ListDuties
+from services.cases.contract.types.case import CaseView
+from services.cases.contract.types.duties import Duties
+from services.cases.contract.types.parties import PersonRef
+from services.cases.store import documents, duties, utility_rules
+from services.chassis.db.work import Work
+
+
+def list_duties(request: ListDuties, work: Work) -> Duties:
+    """Open duties of the cases the actor sees, the first due first."""
+    found, following = duties.page(work, request)
+    own = utility_rules.get(work.session, work.actor.utility)
+    return Duties(items=[duty.view(case, own) for duty, case in found], next=following)
+
+
+def answer_duty(request: AnswerDuty, work: Work) -> CaseView:
+    """The firm says that it is done; one that repeats is due again, counted from its last day.
+
+    Open after the case has ended, too. Raises CaseNotFound, NotYourPart, RoleMissing,
+    ActionNotOpen, DutyNotFound, DocumentNotReady.
+    """
+    case = LockedCase.load(work, request.case_id)
+    case.ensure_open("answer_duty")
+    duty = obligations.find_open(case, request.duty_id)
+    documents.mark_submitted(work, request.case_id, request.document_ids)
+    facts = {"label": duty.terms.label, "document_ids": request.document_ids}
+    case.apply("answer_duty", facts=facts)
+    duty.answered_at, duty.remind_at = work.now, None
+    duty.answered_by = PersonRef(person_id=work.actor.user_id, name=work.actor.name)
+    duty.text, duty.number = request.text, request.number
+    duty.document_ids = request.document_ids
+    following = obligations.repeat(case, duty)
+    case.emit(
+        DutyAnswered,
+        label=duty.terms.label,
+        next_due_at=following.due_at if following else None,
+        document_ids=request.document_ids,
+    )
+    return case.view()

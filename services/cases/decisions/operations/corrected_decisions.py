@@ -1,0 +1,72 @@
+"""Slips in decisions that were sent."""
+
+from __future__ import annotations
+
+from services.cases.case.locked import LockedCase
+from services.cases.contract.events.decisions import DecisionCorrected
+from services.cases.contract.operations.corrected_decisions import (
+    CorrectDecision,
+    PreviewCorrection,
+)
+from services.cases.contract.types.case import CaseView
+from services.cases.contract.types.decisions import DecisionView
+from services.cases.contract.types.parties import PersonRef
+from services.cases.decisions.rules import ensure_is_correction
+from services.cases.domain.deadlines import appeal_until
+from services.chassis.db.work import Work
+
+
+def correct_decision(request: CorrectDecision, work: Work) -> CaseView:
+    """An approver mends a slip; a letter marked as corrected takes the first one's place.
+
+    Outcome and date stand, and the time to appeal unless the decision says something else now.
+    Raises CaseNotFound, RoleMissing, ActionNotOpen, ConditionsMissing, InvalidRequest.
+    """
+    case = LockedCase.load(work, request.case_id)
+    case.ensure_open("correct_decision")
+    before: DecisionView = case.row.decision  # type: ignore[assignment]  # there is one to correct
+    terms = case.type.definition
+    until = appeal_until(work.now, terms.appeal_weeks)
+    after = before.model_copy(
+        update={
+            "text": request.text or before.text,
+            "conditions": before.conditions if request.conditions is None else request.conditions,
+            "undocumented": before.undocumented
+            if request.undocumented is None
+            else request.undocumented,
+            "appeal_until": until if request.appeal_anew else before.appeal_until,
+            "corrected_by": PersonRef(person_id=work.actor.user_id, name=work.actor.name),
+            "corrected_at": work.now,
+            "corrected": request.reason,
+        }
+    )
+    ensure_is_correction(before, after)
+    case.apply("correct_decision", facts={"reason": request.reason})
+    case.row.decision = after
+    case.emit(
+        DecisionCorrected,
+        **after.model_dump(
+            include={
+                "outcome",
+                "text",
+                "decided_by",
+                "stands_in_for",
+                "decided_at",
+                "appeal_until",
+                "corrected_by",
+                "corrected_at",
+            }
+        ),
+        conditions=after.all_conditions,
+        reason=request.reason,
+        appeal_anew=request.appeal_anew,
+        appeal_weeks=terms.appeal_weeks,
+        appeal_body=terms.appeal_body,
+        client=case.type.client(case.row.form),
+    )
+    return case.view()
+
+
+def preview_correction(request: PreviewCorrection, work: Work) -> DecisionCorrected:
+    """The decision as `correct_decision` would tell it now; raises what that does."""
+    return work.rehearse(lambda: correct_decision(request.move, work), DecisionCorrected)

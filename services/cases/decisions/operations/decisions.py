@@ -1,0 +1,222 @@
+"""Decisions, made by two people, and preliminary statements."""
+
+from __future__ import annotations
+
+from typing import Any
+
+from services.cases.case.locked import LockedCase
+from services.cases.contract.events.decisions import (
+    DecisionProposed,
+    DecisionRecorded,
+    ProposalDeclined,
+    ProposalTakenBack,
+    StatementGiven,
+)
+from services.cases.contract.operations.decisions import (
+    AnswerStatement,
+    DecideCase,
+    DeclineProposal,
+    PreviewDecision,
+    PreviewProposal,
+    PreviewStatement,
+    ProposeDecision,
+    TakeBackProposal,
+)
+from services.cases.contract.types.case import CaseView
+from services.cases.contract.types.decisions import DecisionView, ProposalView, ReturnedView
+from services.cases.contract.types.parties import PersonRef
+from services.cases.decisions.rules import ensure_conditions_fit
+from services.cases.domain.deadlines import appeal_until, lapses_at
+from services.cases.domain.rows.row import APPROVED
+from services.cases.store import absences
+from services.chassis.db.work import Work
+
+
+def propose_decision(request: ProposeDecision, work: Work) -> CaseView:
+    """A caseworker drafts a decision; the firm does not see it before it is made.
+
+    Raises CaseNotFound, RoleMissing, ActionNotOpen, ConditionsMissing, and InvalidRequest while a
+    question has no answer, or while nobody else is there who could decide, unless that is meant.
+    """
+    case, actor = LockedCase.load(work, request.case_id), work.actor
+    case.apply("propose_decision", facts={"outcome": request.outcome})
+    others = case.other_approvers(actor.user_id)
+    case.ensure_no_question(
+        sure=request.sure,
+        nobody_decides=actor.has("approver") and not others,
+        approvers_away=case.all_away(others),
+    )
+    ensure_conditions_fit(request.outcome, [*request.conditions, *request.undocumented])
+    author = PersonRef(person_id=work.actor.user_id, name=work.actor.name)
+    case.row.proposal = ProposalView(
+        outcome=request.outcome,
+        conditions=request.conditions,
+        undocumented=request.undocumented,
+        text=request.text,
+        proposed_by=author,
+        proposed_at=work.now,
+    )
+    away = [each.person_id for each in case.absences]
+    case.emit(DecisionProposed, outcome=request.outcome, proposed_by=author, away=away)
+    return case.view()
+
+
+def preview_proposal(request: PreviewProposal, work: Work) -> DecisionRecorded:
+    """The decision as it would be told if it were made as proposed; by whom is left open.
+
+    Raises what `propose_decision` raises, save for a question.
+    """
+    proposed, case = request.move, LockedCase.load(work, request.move.case_id)
+    case.ensure_open("propose_decision")
+    conditions = [*proposed.conditions, *proposed.undocumented]
+    ensure_conditions_fit(proposed.outcome, conditions)
+    return case.event(
+        DecisionRecorded,
+        **_terms(case),
+        outcome=proposed.outcome,
+        conditions=conditions,
+        text=proposed.text,
+        decided_by=PersonRef(person_id="", name=""),
+    )
+
+
+def decline_proposal(request: DeclineProposal, work: Work) -> CaseView:
+    """An approver sends the proposal back to the caseworker, who keeps its text and the reason.
+
+    Raises CaseNotFound, RoleMissing, ActionNotOpen, CaseChanged.
+    """
+    case = LockedCase.load(work, request.case_id)
+    case.ensure_open("decline_proposal", seen=request.seen)
+    case.apply("decline_proposal", facts={"reason": request.reason})
+    proposal: ProposalView = case.row.proposal  # type: ignore[assignment]  # one awaits approval
+    approver = PersonRef(person_id=work.actor.user_id, name=work.actor.name)
+    returned = ReturnedView(by=approver, at=work.now, reason=request.reason)
+    case.row.proposal = proposal.model_copy(update={"returned": returned})
+    case.emit(
+        ProposalDeclined,
+        proposed_by=proposal.proposed_by,
+        declined_by=approver,
+        reason=request.reason,
+    )
+    return case.view()
+
+
+def take_back_proposal(request: TakeBackProposal, work: Work) -> CaseView:
+    """A caseworker changes a proposal nobody has decided on; what it says is kept for the next one.
+
+    Raises CaseNotFound, RoleMissing, ActionNotOpen.
+    """
+    case = LockedCase.load(work, request.case_id)
+    case.apply("take_back_proposal")
+    case.emit(ProposalTakenBack)
+    return case.view()
+
+
+def decide_case(request: DecideCase, work: Work) -> CaseView:
+    """An approver decides: the proposal as it is, or with their changes. The letter follows.
+
+    Raises CaseNotFound, RoleMissing, ActionNotOpen, OwnProposal, CaseChanged, ConditionsMissing,
+    and InvalidRequest while a question has no answer, unless that is meant.
+    """
+    case = LockedCase.load(work, request.case_id)
+    case.ensure_open("decide", seen=request.seen)
+    case.ensure_no_question(sure=request.sure)
+    row = case.row
+    decision = _decision(case, request)
+    outcome = decision.outcome
+    ensure_conditions_fit(outcome, decision.all_conditions)
+    case.apply("decide", outcome=outcome, facts={"outcome": outcome})
+    row.decision = decision
+    row.proposal = row.interim_due_at = row.appeal = None
+    if outcome in APPROVED:
+        row.lapses_at = lapses_at(work.now, case.type.definition.lapse_years)
+    case.emit(
+        DecisionRecorded,
+        **_terms(case),
+        outcome=outcome,
+        conditions=decision.all_conditions,
+        text=decision.text,
+        decided_by=decision.decided_by,
+        stands_in_for=decision.stands_in_for,
+    )
+    return case.view()
+
+
+def preview_decision(request: PreviewDecision, work: Work) -> DecisionRecorded:
+    """The decision as `decide_case` would tell it now, whatever the firm has asked; else raises
+    what that does.
+    """
+    move = request.move.model_copy(update={"sure": True})
+    return work.rehearse(lambda: decide_case(move, work), DecisionRecorded)
+
+
+def _terms(case: LockedCase) -> dict[str, Any]:
+    """What holds for every decision that is made now: for whom it is, and how to appeal."""
+    terms, now = case.type.definition, case.work.now
+    return {
+        "decided_at": now,
+        "appeal_until": appeal_until(now, terms.appeal_weeks),
+        "appeal_weeks": terms.appeal_weeks,
+        "appeal_body": terms.appeal_body,
+        "client": case.type.client(case.row.form),
+    }
+
+
+def _decision(case: LockedCase, request: DecideCase) -> DecisionView:
+    work = case.work
+    proposal: ProposalView = case.row.proposal  # type: ignore[assignment]  # one awaits approval
+    return DecisionView(
+        outcome=request.outcome or proposal.outcome,
+        conditions=proposal.conditions if request.conditions is None else request.conditions,
+        undocumented=proposal.undocumented
+        if request.undocumented is None
+        else request.undocumented,
+        text=request.text or proposal.text,
+        proposed_by=proposal.proposed_by,
+        decided_by=PersonRef(person_id=work.actor.user_id, name=work.actor.name),
+        decided_at=work.now,
+        appeal_until=appeal_until(work.now, case.type.definition.appeal_weeks),
+        stands_in_for=", ".join(
+            absences.name(work.session, each.person_id).name
+            for each in case.absences
+            if each.stand_in_id == work.actor.user_id
+        ),
+    )
+
+
+def answer_statement(request: AnswerStatement, work: Work) -> CaseView:
+    """The utility gives a preliminary statement (forhåndsuttalelse).
+
+    It is advice, not a decision: nobody approves it and it cannot be appealed. Raises CaseNotFound,
+    RoleMissing, ActionNotOpen, and InvalidRequest while a question has no answer, unless that is
+    meant.
+    """
+    case = LockedCase.load(work, request.case_id)
+    case.apply("answer_statement")
+    case.ensure_no_question(sure=request.sure)
+    author = PersonRef(person_id=work.actor.user_id, name=work.actor.name)
+    case.row.interim_due_at = None
+    case.row.decision = DecisionView(
+        outcome="statement",
+        conditions=request.conditions,
+        text=request.text,
+        decided_by=author,
+        decided_at=work.now,
+    )
+    case.emit(
+        StatementGiven,
+        conditions=request.conditions,
+        text=request.text,
+        given_by=author,
+        given_at=work.now,
+        client=case.type.client(case.row.form),
+    )
+    return case.view()
+
+
+def preview_statement(request: PreviewStatement, work: Work) -> StatementGiven:
+    """The statement as `answer_statement` would tell it now, whatever the firm has asked; else
+    raises what that does.
+    """
+    move = request.move.model_copy(update={"sure": True})
+    return work.rehearse(lambda: answer_statement(move, work), StatementGiven)

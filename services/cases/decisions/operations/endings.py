@@ -1,0 +1,129 @@
+"""What comes after the answer, and more time for giving it."""
+
+from __future__ import annotations
+
+from services.cases.case.locked import LockedCase
+from services.cases.contract.errors import BadExtension
+from services.cases.contract.events.completion import NoticeAccepted
+from services.cases.contract.events.endings import CaseClosed, CaseReopened
+from services.cases.contract.events.waiting import CaseExtended, WorkStarted
+from services.cases.contract.operations.endings import (
+    AcceptNotice,
+    CloseCase,
+    ExtendCase,
+    ReopenCase,
+    ReportStart,
+)
+from services.cases.contract.types.case import CaseView
+from services.cases.domain.deadlines import FAR_AHEAD, lapses_at, local_day
+from services.cases.domain.documentation import ensure_day_of_work
+from services.cases.domain.inspections import is_to_inspect_again
+from services.cases.domain.order_moves import HOLDS_A_CREW
+from services.cases.domain.rows.ending import ANSWERED
+from services.cases.domain.rows.row import APPROVED
+from services.cases.domain.water import Water
+from services.cases.orders.locked_order import LockedOrder
+from services.cases.store import cases, clocks, orders
+from services.chassis.db.work import Work
+from services.chassis.messages import FieldError, InvalidRequest
+from services.chassis.norway import start_of_day
+
+
+def close_case(request: CloseCase, work: Work) -> CaseView:
+    """The utility closes a case after the answer, or a notice that needs none.
+
+    Raises CaseNotFound, RoleMissing, ActionNotOpen, CaseChanged, and InvalidRequest while something
+    is still open, unless that is meant.
+    """
+    case = LockedCase.load(work, request.case_id)
+    case.ensure_open("close", seen=request.seen)
+    if not request.sure and (left := _left_open(case)):
+        raise InvalidRequest(errors=[FieldError(field="sure", code=code) for code in left])
+    case.apply("close", facts={"reason": request.reason})
+    case.row.interim_due_at = None
+    case.emit(CaseClosed, reason=request.reason)
+    LockedOrder.end_all(case, request.reason)
+    return case.view()
+
+
+def _left_open(case: LockedCase) -> list[str]:
+    """What ends with the case though somebody counts on it."""
+    placed = orders.list_of_case(case.work.session, case.row.id)
+    coming = any(each.status in HOLDS_A_CREW and each.kind != "turn_on" for each in placed)
+    matters = {
+        "water_off": Water(placed).is_forgotten,
+        "somebody_comes": coming,
+        "not_in_order": is_to_inspect_again(placed),
+        "work_not_done": case.row.status in APPROVED and case.work_terms is not None,
+        "question_open": case.has_open_question,
+    }
+    return [code for code, is_open in matters.items() if is_open]
+
+
+def accept_notice(request: AcceptNotice, work: Work) -> CaseView:
+    """The utility takes note of a notice, and the work may start.
+
+    Raises CaseNotFound, RoleMissing, ActionNotOpen, CaseChanged, and InvalidRequest while a
+    question has no answer, unless that is meant.
+    """
+    case = LockedCase.load(work, request.case_id)
+    case.ensure_open("accept_notice", seen=request.seen)
+    case.ensure_no_question(sure=request.sure)
+    case.apply("accept_notice", facts={"reason": request.reason})
+    case.row.proposal = case.row.interim_due_at = None
+    case.row.lapses_at = lapses_at(work.now, case.type.definition.lapse_years)
+    case.emit(NoticeAccepted, reason=request.reason)
+    return case.view()
+
+
+def reopen_case(request: ReopenCase, work: Work) -> CaseView:
+    """A leader opens a case again: one that was closed after its answer is again what it was.
+
+    Any other is handled anew: the deadline counts from now, and a decision is set aside. Raises
+    CaseNotFound, RoleMissing, ActionNotOpen.
+    """
+    case = LockedCase.load(work, request.case_id)
+    was_closed = case.row.status == "closed"
+    before = cases.find_status_before_end(work.session, case.row.id) if was_closed else None
+    outcome = before if before in ANSWERED else ""
+    case.apply("reopen", outcome=outcome, facts={"reason": request.reason})
+    if not outcome:
+        case.set_decision_aside()
+    case.emit(CaseReopened, reason=request.reason)
+    return case.view()
+
+
+def report_start(request: ReportStart, work: Work) -> CaseView:
+    """The firm reports that the approved work has begun, so the approval does not lapse.
+
+    Raises CaseNotFound, NotYourPart, RoleMissing, ActionNotOpen, DateAhead,
+    InvalidRequest for a day before the case began.
+    """
+    case = LockedCase.load(work, request.case_id)
+    today = local_day(work.now)
+    started_on = request.started_on or today
+    ensure_day_of_work(started_on, today, case.row.created_at, "started_on")
+    case.apply("report_start", facts={"started_on": started_on.isoformat()})
+    case.row.started_at, case.row.lapses_at = start_of_day(started_on), None
+    case.emit(WorkStarted)
+    return case.view()
+
+
+def extend_case(request: ExtendCase, work: Work) -> CaseView:
+    """The utility takes more time, with a reason, before the deadline ends.
+
+    Later pauses move the new date as they moved the old. Raises CaseNotFound, RoleMissing,
+    ActionNotOpen, LimitPassed, BadExtension for a date not later than the one the firm knows, and
+    InvalidRequest for one so far ahead that it may be a slip.
+    """
+    case = LockedCase.load(work, request.case_id)
+    case.apply("extend", facts={"until": request.until.isoformat(), "reason": request.reason})
+    known = case.row.expected_by or work.now
+    if request.until > (known + FAR_AHEAD).date() and not request.sure:
+        raise InvalidRequest(errors=[FieldError(field="until", code="far_ahead")])
+    rule = case.type.definition.deadline
+    ends = clocks.extend(work, case.row, rule, request.until, request.reason)
+    if ends is None:
+        raise BadExtension(errors=[FieldError(field="until", code="date_not_later")])
+    case.emit(CaseExtended, expected_by=ends, reason=request.reason)
+    return case.view()

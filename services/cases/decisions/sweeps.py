@@ -1,0 +1,49 @@
+"""Periodic tasks of decisions."""
+
+from __future__ import annotations
+
+from services.cases.case.sweeping import lock_as_system
+from services.cases.contract.events.absences import StandInBegan
+from services.cases.contract.events.waiting import (
+    InterimAnswerGiven,
+)
+from services.cases.store import (
+    absences,
+    due,
+)
+from services.chassis.db.work import Work
+
+
+def give_interim_answers(work: Work) -> int:
+    """Tell firms that have waited a month when they can expect an answer (foreløpig svar).
+
+    Once, and only while the case waits on the utility (forvaltningsloven section 11 a).
+    """
+    rows = due.lock_interim_answers(work.session, work.now)
+    for row in rows:
+        case = lock_as_system(work, row)
+        case.apply("answer_interim")
+        row.interim_due_at = None
+        case.emit(
+            InterimAnswerGiven,
+            received_at=row.received_at,
+            expected_by=row.expected_by,
+            given_at=work.now,
+        )
+    return len(rows)
+
+
+def tell_stand_ins(work: Work) -> int:
+    """Approvers who are away from today on: whoever stands in is told what waits."""
+    begun = absences.lock_begun(work.session, work.now)
+    for absence in begun:
+        absence.told_at = work.now
+        told = StandInBegan(
+            person_id=absence.person_id,
+            name=absences.name(work.session, absence.person_id).name,
+            stand_in=absences.name(work.session, absence.stand_in_id),
+            ends_at=absence.ends_at,
+            waiting=absences.count_waiting(work.session, absence.utility),
+        )
+        work.emit(told, utility=absence.utility)
+    return len(begun)

@@ -1,0 +1,264 @@
+"""Deficiency letters (mangelbrev): asking for what is missing, and closing what nobody answers.
+
+What follows a letter has modules of its own: `supplement_case.py`, the firm's answer, and
+`sent_letters.py`.
+"""
+
+from __future__ import annotations
+
+from datetime import timedelta
+from typing import Any
+
+from services.cases.case.locked import LockedCase
+from services.cases.case.visible import VisibleCase
+from services.cases.catalogue.case_type import CaseType
+from services.cases.contract.errors import CaseNotFound, NothingPrepared
+from services.cases.contract.events.deficiencies import InformationRequested
+from services.cases.contract.events.endings import CaseClosedUnanswered
+from services.cases.contract.operations.deficiencies import (
+    CloseUnanswered,
+    CloseUnansweredCases,
+    GetDeficiencyStatistics,
+    GetSubmissions,
+    ListUnanswered,
+    PrepareLetter,
+    PreviewClosing,
+    PreviewInformationRequest,
+    RequestInformation,
+    SendLetter,
+)
+from services.cases.contract.readers import STAFF_READERS
+from services.cases.contract.types.case import CaseView
+from services.cases.contract.types.deficiencies import (
+    ClosingOutcome,
+    ClosingReport,
+    DeficiencyStatistics,
+    FieldChange,
+    FileChange,
+    PreparedLetter,
+    Submissions,
+    SubmissionView,
+    UnansweredLetters,
+)
+from services.cases.contract.types.parties import PersonRef
+from services.cases.deficiencies import letter as deficiency_letters
+from services.cases.deficiencies.store import statistics, unanswered
+from services.cases.domain.deadlines import local_day
+from services.cases.domain.roles import ensure_role
+from services.cases.domain.submissions import changed_fields, files_of
+from services.cases.model import Submission
+from services.cases.store import identity, letters, submissions
+from services.chassis.db.work import Work
+from services.chassis.messages import FieldError, InvalidRequest, Refusal
+from services.chassis.norway import end_of_day, start_of_day
+
+YEAR = timedelta(days=365)
+LONGEST_PERIOD = timedelta(days=10 * 366)
+
+
+def request_information(request: RequestInformation, work: Work) -> CaseView:
+    """Send one deficiency letter; a minor gap pauses the deadline, a major one restarts it.
+
+    Raises CaseNotFound, RoleMissing, ActionNotOpen, DateInThePast, UnknownTarget, and
+    InvalidRequest for a day so far ahead that it may be a slip.
+    """
+    case = LockedCase.load(work, request.case_id)
+    case.ensure_open("request_information")
+    deficiency_letters.ensure_day_to_answer(case, request.due_on, sure=request.sure)
+    letter, items = deficiency_letters.send(
+        case, request.missing, due_on=request.due_on, severity=request.severity
+    )
+    deficiency_letters.publish(case, letter, items)
+    return case.view()
+
+
+def preview_information_request(
+    request: PreviewInformationRequest, work: Work
+) -> InformationRequested:
+    """The letter as `request_information` would send it now; raises what that does."""
+    return work.rehearse(lambda: request_information(request.move, work), InformationRequested)
+
+
+def prepare_letter(request: PrepareLetter, work: Work) -> CaseView:
+    """Write on a letter over days, by several people; the firm does not see it.
+
+    Without items it is thrown away. Raises what `request_information` raises.
+    """
+    case = LockedCase.load(work, request.case_id)
+    case.ensure_open("request_information")
+    deficiency_letters.ensure_day_to_answer(case, request.due_on, sure=request.sure)
+    deficiency_letters.ensure_targets_exist(case, request.missing)
+    if request.missing:
+        letter = PreparedLetter(
+            missing=request.missing,
+            due_on=request.due_on,
+            severity=request.severity,
+            prepared_at=work.now,
+            prepared_by=PersonRef(person_id=work.actor.user_id, name=work.actor.name),
+        )
+        letters.save_prepared(work.session, request.case_id, letter)
+    else:
+        letters.delete_prepared(work.session, request.case_id)
+    facts = {"items": len(request.missing)}
+    work.record("letter_prepared", chain=f"case:{request.case_id}", facts=facts)
+    return case.view()
+
+
+def send_letter(request: SendLetter, work: Work) -> CaseView:
+    """Send the letter that was prepared, as it was written last.
+
+    Raises CaseNotFound, RoleMissing, ActionNotOpen, NothingPrepared, and DateInThePast or
+    UnknownTarget for what has come to be wrong since.
+    """
+    case = LockedCase.load(work, request.case_id)
+    case.ensure_open("request_information")
+    prepared = letters.get_prepared(work.session, request.case_id)
+    if prepared is None:
+        raise NothingPrepared
+    letter, items = deficiency_letters.send(
+        case, prepared.missing, due_on=prepared.due_on, severity=prepared.severity
+    )
+    deficiency_letters.publish(case, letter, items)
+    return case.view()
+
+
+def list_unanswered(request: ListUnanswered, work: Work) -> UnansweredLetters:
+    """Letters whose time is over, and from when each case may be closed. Raises RoleMissing."""
+    ensure_role(work.actor, *STAFF_READERS)
+    return UnansweredLetters(items=unanswered.list_unanswered(work, request.limit))
+
+
+def close_unanswered(request: CloseUnanswered, work: Work) -> CaseView:
+    """Close a case whose letter nobody answered, after the firm was told from when.
+
+    It gets a letter that says what it can do. Raises CaseNotFound, RoleMissing, ActionNotOpen,
+    ClosingNotAnnounced.
+    """
+    case = LockedCase.load(work, request.case_id)
+    _close(case, request.reason)
+    return case.view()
+
+
+def preview_closing(request: PreviewClosing, work: Work) -> CaseClosedUnanswered:
+    """The closing as `close_unanswered` would tell it now; raises what that does."""
+    return work.rehearse(lambda: close_unanswered(request.move, work), CaseClosedUnanswered)
+
+
+def close_unanswered_cases(request: CloseUnansweredCases, work: Work) -> ClosingReport:
+    """A leader closes many at once, after a dry run: each by its own guards, with its own letter.
+
+    One that cannot be closed stops no other, and one that is closed already stays so: the same
+    list may be sent again. Raises RoleMissing.
+    """
+    ensure_role(work.actor, "approver")
+    chosen = list(dict.fromkeys(request.case_ids))
+    # Locked in the order of ids, so that two who close at once do not wait for each other.
+    outcomes = {case_id: _closing_outcome(work, case_id, request) for case_id in sorted(chosen)}
+    return ClosingReport(dry_run=request.dry_run, items=[outcomes[each] for each in chosen])
+
+
+def _closing_outcome(work: Work, case_id: str, request: CloseUnansweredCases) -> ClosingOutcome:
+    try:
+        case = LockedCase.load(work, case_id)
+    except CaseNotFound as unknown:
+        return ClosingOutcome(case_id=case_id, outcome="refused", code=unknown.code)
+    named: dict[str, Any] = {"case_id": case_id, "number": case.row.number}
+    if case.row.status == "closed_unanswered":
+        return ClosingOutcome(**named, outcome="already_closed")
+    try:
+        with work.savepoint():
+            if request.dry_run:
+                case.ensure_open("close_unanswered")
+                return ClosingOutcome(**named, outcome="would_close")
+            _close(case, request.reason)
+            return ClosingOutcome(**named, outcome="closed")
+    except Refusal as refusal:
+        return ClosingOutcome(**named, outcome="refused", code=refusal.code)
+
+
+def _close(case: LockedCase, reason: str) -> None:
+    letter, now = letters.find_open(case.work.session, case.row.id), case.work.now
+    number = letter.number if letter else 0
+    case.apply("close_unanswered", facts={"letter": number, "reason": reason})
+    deficiency_letters.close(case)
+    case.row.due_at = case.row.interim_due_at = None
+    case.emit(
+        CaseClosedUnanswered,
+        letter=number,
+        asked_at=letter.sent_at if letter else now,
+        due_at=letter.due_at if letter else now,
+        closed_at=now,
+        reason=reason,
+    )
+
+
+def get_submissions(request: GetSubmissions, work: Work) -> Submissions:
+    """Each version of what was sent in, with what changed since the one before.
+
+    Raises CaseNotFound.
+    """
+    case = VisibleCase.load(work, request.case_id)
+    versions = submissions.list_versions(work.session, request.case_id)
+    earlier: list[Submission | None] = [None, *versions]
+    return Submissions(
+        items=[
+            _submission_view(case.type, version, before)
+            for version, before in zip(versions, earlier, strict=False)
+        ]
+    )
+
+
+def _submission_view(
+    case_type: CaseType, version: Submission, before: Submission | None
+) -> SubmissionView:
+    names = case_type.attachment_fields
+    old_files = files_of(before.form, (), names) if before else {}
+    files = files_of(version.form, version.beside, names)
+    # An answer to a hidden question is stored in its own version only; the next did not remove it.
+    shown_before = case_type.visible(before.form if before else {})
+    changed = changed_fields(shown_before, version.form, case_type.fields, names) if before else []
+    removed = [(each, old_files[each], "removed") for each in old_files if each not in files]
+    added = [(each, files[each], "added") for each in files if each not in old_files]
+    return SubmissionView(
+        version=version.version,
+        at=version.at,
+        by=PersonRef(person_id=version.by_id, name=version.by_name),
+        letter=version.letter,
+        items=version.items,
+        text=version.text,
+        changes=[
+            FieldChange(field=name, step=case_type.definition.step_of(name), before=old, after=new)
+            for name, old, new in changed
+        ],
+        files=[
+            FileChange.model_validate({"document_id": each, "field": field, "change": change})
+            for each, field, change in (*removed, *added)
+        ],
+    )
+
+
+def get_deficiency_statistics(request: GetDeficiencyStatistics, work: Work) -> DeficiencyStatistics:
+    """What firms are asked for and why, per type and form step, both days included.
+
+    A utility for training counts nothing. Raises RoleMissing, and InvalidRequest for a period that
+    ends before it begins or is longer than ten years.
+    """
+    ensure_role(work.actor, *STAFF_READERS)
+    until = request.until or local_day(work.now)
+    since = request.since or until - YEAR
+    if until < since or until - since > LONGEST_PERIOD:
+        raise InvalidRequest(errors=[FieldError(field="until", code="bad_interval")])
+    if identity.is_training_utility(work.session, work.actor.utility):
+        return DeficiencyStatistics(
+            since=since, until=until, training=True, cases_received=0, cases_asked=0, items=[]
+        )
+    period = (work.session, work.actor.utility, start_of_day(since), end_of_day(until))
+    received, asked = statistics.received_and_asked(*period, request.type)
+    return DeficiencyStatistics(
+        since=since,
+        until=until,
+        training=False,
+        cases_received=received,
+        cases_asked=asked,
+        items=statistics.reasons(*period, request.type),
+    )

@@ -1,0 +1,146 @@
+"""A deficiency letter that is out: items waived, another date to answer, answers accepted."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from typing import Any
+
+from services.cases.case.locked import LockedCase
+from services.cases.contract.errors import UnknownItem
+from services.cases.contract.events.deficiencies import (
+    AnswerDateSet,
+    ItemsWaived,
+    SupplementAccepted,
+)
+from services.cases.contract.operations.sent_letters import (
+    AcceptSupplement,
+    SetAnswerDate,
+    WaiveItems,
+    WithdrawLetter,
+)
+from services.cases.contract.types.case import CaseView
+from services.cases.contract.types.parties import PersonRef
+from services.cases.deficiencies import letter as deficiency_letters
+from services.cases.model import Letter, LetterItem
+from services.cases.orders.locked_order import LockedOrder
+from services.cases.store import clocks, freezes, letters, submissions, zones
+from services.chassis.db.work import Work
+from services.chassis.messages import FieldError
+
+
+def waive_items(request: WaiveItems, work: Work) -> CaseView:
+    """The utility does without items nobody has answered; when none is left, the case goes on.
+
+    Raises CaseNotFound, RoleMissing, ActionNotOpen, UnknownItem.
+    """
+    case = LockedCase.load(work, request.case_id)
+    case.ensure_open("waive_items")
+    letter = letters.get_open(work.session, request.case_id)
+    items = letters.list_items(work.session, letter)
+    waived = [each for each in items if each.id in request.item_ids and each.state == "open"]
+    if len(waived) != len(set(request.item_ids)):
+        raise UnknownItem(errors=[FieldError(field="item_ids", code="item_not_open")])
+    _do_without(case, "waive_items", letter, waived, request.reason)
+    return case.view()
+
+
+def withdraw_letter(request: WithdrawLetter, work: Work) -> CaseView:
+    """The utility does without all that is not answered; answers that came are still to be read.
+
+    Raises CaseNotFound, RoleMissing, ActionNotOpen.
+    """
+    case = LockedCase.load(work, request.case_id)
+    case.ensure_open("withdraw_letter")
+    letter = letters.get_open(work.session, request.case_id)
+    waived = [each for each in letters.list_items(work.session, letter) if each.state == "open"]
+    _do_without(case, "withdraw_letter", letter, waived, request.reason)
+    return case.view()
+
+
+def _do_without(
+    case: LockedCase, action: str, letter: Letter, waived: Sequence[LetterItem], reason: str
+) -> None:
+    for item in waived:
+        item.state = "cancelled"
+    session, row = case.work.session, case.row
+    states = {item.state for item in letters.list_items(session, letter)}
+    outcome = "partial" if "open" in states else "answered" if "answered" in states else "needless"
+    if outcome == "needless":
+        clocks.undo_reset(session, row)
+    numbers = [item.number for item in waived]
+    case.apply(
+        action,
+        outcome=outcome,
+        facts={"letter": letter.number, "items": numbers, "reason": reason},
+    )
+    if outcome != "partial":
+        row.due_at = None
+    if outcome == "needless":
+        _go_on(case)
+    case.emit(
+        ItemsWaived,
+        letter=letter.number,
+        items=[item.view() for item in waived],
+        reason=reason,
+        due_at=letter.due_at,
+    )
+
+
+def set_answer_date(request: SetAnswerDate, work: Work) -> CaseView:
+    """The firm gets more time to answer, or a wrong date is put right.
+
+    A notice that the case will be closed no longer counts when the new date is later. Raises
+    CaseNotFound, RoleMissing, ActionNotOpen, DateInThePast, and InvalidRequest for a day so far
+    ahead that it may be a slip.
+    """
+    case = LockedCase.load(work, request.case_id)
+    case.ensure_open("set_answer_date")
+    deficiency_letters.ensure_day_to_answer(case, request.due_on, sure=request.sure)
+    letter = letters.get_open(work.session, request.case_id)
+    letter.asked_due_at = deficiency_letters.due_at(case, request.due_on)
+    letter.due_at = freezes.move_out_of_freezes(work.session, case.row.utility, letter.asked_due_at)
+    facts = {"letter": letter.number, "due_at": letter.due_at.isoformat(), "reason": request.reason}
+    case.apply("set_answer_date", facts=facts)
+    case.row.due_at = letter.due_at
+    case.emit(AnswerDateSet, letter=letter.number, due_at=letter.due_at, reason=request.reason)
+    return case.view()
+
+
+def accept_supplement(request: AcceptSupplement, work: Work) -> CaseView:
+    """A caseworker is satisfied with the firm's answers, and has the case if nobody had it.
+
+    The clock has run since the answer came, so the case was complete from then. When a corrected
+    property lies in another zone, that one has the case. Raises CaseNotFound, RoleMissing,
+    ActionNotOpen, CaseChanged.
+    """
+    case = LockedCase.load(work, request.case_id)
+    case.ensure_open("accept_supplement", seen=request.seen)
+    case.apply("accept_supplement")
+    letter = _go_on(case)
+    case.emit(SupplementAccepted, letter=letter.number if letter else 0)
+    _follow_place(case)
+    return case.view()
+
+
+def _follow_place(case: LockedCase) -> None:
+    """To the zone of its properties, unless somebody moved it from where an answer had put it."""
+    row, session = case.row, case.work.session
+
+    def zone_of(form: dict[str, Any]) -> str:
+        return zones.route(session, row.utility, case.type.properties(form))
+
+    if not case.type.property_field or (zone := zone_of(row.form)) == row.zone:
+        return
+    if row.zone in {zone_of(each.form) for each in submissions.list_versions(session, row.id)}:
+        case.route(zone)
+        LockedOrder.route_all(case)
+
+
+def _go_on(case: LockedCase) -> Letter | None:
+    """Nothing is missing any more; whoever says so has the case if nobody had it."""
+    row, actor = case.row, case.actor
+    if row.caseworker is None:
+        row.caseworker = PersonRef(person_id=actor.user_id, name=actor.name)
+    if row.complete_at is None:
+        row.complete_at = clocks.running_since(case.work.session, row)
+    return deficiency_letters.close(case, accepted=True)

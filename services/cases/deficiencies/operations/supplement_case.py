@@ -1,0 +1,146 @@
+"""A firm answers a deficiency letter, or sends more of its own accord (ettersending)."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from typing import Any
+
+from services.cases.case.locked import LockedCase
+from services.cases.catalogue.case_type import CaseType
+from services.cases.contract.errors import AlreadyAnswered, EmptyAnswer, InvalidForm, UnknownItem
+from services.cases.contract.events.deficiencies import SupplementSent
+from services.cases.contract.operations.deficiencies import SupplementCase
+from services.cases.contract.types.case import CaseView
+from services.cases.contract.types.deficiencies import Answer
+from services.cases.domain.submissions import with_files
+from services.cases.model import LetterItem
+from services.cases.store import documents, letters, submissions
+from services.chassis.db.work import Work
+from services.chassis.messages import FieldError
+
+
+def supplement_case(request: SupplementCase, work: Work) -> CaseView:
+    """Answer items of the open letter; while one is open, the case goes on waiting for the firm.
+
+    What is sent of its own accord joins the case and leaves the clock alone. Raises CaseNotFound,
+    RoleMissing, ActionNotOpen, IntakeFrozen, UnknownItem, EmptyAnswer, AlreadyAnswered,
+    DocumentNotReady, InvalidForm for a value its field cannot have.
+    """
+    case = LockedCase.load(work, request.case_id)
+    case.ensure_open("supplement")
+    if not request.answers and not request.text and not request.document_ids:
+        raise EmptyAnswer(errors=[FieldError(field="text", code="required")])
+    files = [*(each for answer in request.answers for each in answer.document_ids)]
+    files = list(dict.fromkeys([*files, *request.document_ids]))
+    documents.mark_submitted(work, request.case_id, files)
+    letter, answered, replaced, outcome = _answer_letter(case, request.answers)
+    facts: dict[str, Any] = {
+        "letter": letter,
+        "answers": len(request.answers),
+        "documents": len(files),
+        "document_ids": files,
+        **({"text": request.text} if request.text else {}),
+    }
+    case.apply("supplement", outcome=outcome, facts=facts)
+    if outcome == "complete":
+        case.row.due_at = None
+    in_form = case.type.attachments(case.row.form)
+    submissions.add(
+        work,
+        case.row,
+        letter=letter or None,
+        items=[item.number for item in answered],
+        answered={item.target: item.value for item in answered if item.value is not None},
+        text=request.text,
+        beside=[each for each in files if each not in in_form],
+    )
+    case.emit(
+        SupplementSent,
+        letter=letter,
+        complete=outcome == "complete",
+        document_ids=files,
+        replaced=replaced,
+    )
+    return case.view()
+
+
+def _answer_letter(
+    case: LockedCase, answers: Sequence[Answer]
+) -> tuple[int, list[LetterItem], dict[str, str], str]:
+    """Return the letter's number, the answered items, the replaced files and the outcome.
+
+    The number is 0 and the outcome `free` when there are no answers to a letter.
+    """
+    if not answers:
+        return 0, [], {}, "free"
+    letter = letters.find_open(case.work.session, case.row.id)
+    items = letters.list_items(case.work.session, letter) if letter else []
+    by_id = {item.id: item for item in items if item.state in {"open", "answered"}}
+    _ensure_not_answered_meanwhile(by_id, answers)
+    form, replaced = dict(case.row.form), dict[str, str]()
+    for position, answer in enumerate(answers):
+        item = by_id.get(answer.item_id)
+        if item is None:
+            raise UnknownItem(errors=[_error(position, "item_id", "unknown_item")])
+        if not answer.text and not answer.document_ids and answer.value is None:
+            raise EmptyAnswer(errors=[_error(position, "text", "required")], item_id=item.id)
+        item.answer, item.document_ids = answer.text, list(answer.document_ids)
+        item.state, item.answered_at = "answered", case.work.now
+        before = {*case.type.attachments(form), item.target} - {"", *case.type.fields}
+        form = _corrected(case.type, form, item, answer, position)
+        if answer.value is not None:
+            item.value = form[item.target]
+        if answer.document_ids:
+            gone = before - case.type.attachments(form).keys()
+            replaced |= dict.fromkeys(gone, answer.document_ids[0])
+    case.set_form(case.type.visible(form))
+    answered = [item for item in items if item.id in {answer.item_id for answer in answers}]
+    outcome = "partial" if any(item.state == "open" for item in items) else "complete"
+    return letter.number if letter else 0, answered, replaced, outcome
+
+
+def _ensure_not_answered_meanwhile(
+    by_id: Mapping[str, LetterItem], answers: Sequence[Answer]
+) -> None:
+    """Two colleagues may answer at once; the later one is refused as a whole."""
+    taken = [
+        (position, by_id[answer.item_id].number)
+        for position, answer in enumerate(answers)
+        if answer.again is False
+        and answer.item_id in by_id
+        and by_id[answer.item_id].state == "answered"
+    ]
+    if taken:
+        raise AlreadyAnswered(
+            errors=[_error(position, "text", "answered_meanwhile") for position, _ in taken],
+            numbers=[number for _, number in taken],
+        )
+
+
+def _corrected(
+    case_type: CaseType, form: dict[str, Any], item: LetterItem, answer: Answer, position: int
+) -> dict[str, Any]:
+    """The form with new files and a corrected value where the item is aimed."""
+    target, files = item.target, case_type.attachment_fields
+    instead = item.code == "replace_document"
+    form = dict(with_files(form, target, answer.document_ids, files, instead=instead))
+    if answer.value is None:
+        return form
+    place = f"answers.{position}.value"
+    if target not in case_type.fields or target in case_type.attachment_fields:
+        raise InvalidForm(errors=[FieldError(field=place, code="unknown_field")])
+    try:
+        value = case_type.normalise({target: answer.value})
+    except InvalidForm as invalid:
+        errors = [
+            error.model_copy(update={"field": error.field.replace(target, place, 1)})
+            for error in invalid.errors
+        ]
+        raise InvalidForm(errors=errors) from None
+    if value.get(target) is None:
+        raise InvalidForm(errors=[FieldError(field=place, code="required")])
+    return {**form, **value}
+
+
+def _error(position: int, field: str, code: str) -> FieldError:
+    return FieldError(field=f"answers.{position}.{field}", code=code)

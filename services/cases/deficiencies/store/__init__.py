@@ -1,0 +1,1 @@
+"""Deficiencies: database queries."""

@@ -1,0 +1,1 @@
+"""Drafts: RPC operations."""

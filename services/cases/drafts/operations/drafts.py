@@ -1,0 +1,198 @@
+"""Drafts: saving, comparing with a colleague's, going back, and taking a case back.
+
+`create_case.py` and `submit_case.py` have modules of their own.
+"""
+
+from __future__ import annotations
+
+from services.cases.appeals.steps import handle_on_appealed_case
+from services.cases.case.locked import LockedCase
+from services.cases.case.locked_draft import LockedDraft
+from services.cases.case.visible import VisibleCase
+from services.cases.contract.errors import ActionNotOpen, NoSuchVersion
+from services.cases.contract.events.life import CaseWithdrawn
+from services.cases.contract.operations.drafts import (
+    CheckCase,
+    CompareDraft,
+    DeleteDraft,
+    ListDraftVersions,
+    RestoreDraft,
+    SaveForm,
+    WithdrawCase,
+)
+from services.cases.contract.types.case import CaseView
+from services.cases.contract.types.drafts import (
+    DraftComparison,
+    DraftVersion,
+    DraftVersions,
+    Edited,
+    FieldConflict,
+)
+from services.cases.contract.types.forms import CheckView
+from services.cases.deficiencies import letter
+from services.cases.domain.draft_history import form_before, form_on_page, group_by_sitting
+from services.cases.domain.merging import merge
+from services.cases.domain.submissions import without_files
+from services.cases.drafts.store import find_duplicates
+from services.cases.model import DraftChange
+from services.cases.store import documents, drafts, zones
+from services.chassis.db.work import Work
+from services.chassis.messages import Nothing
+
+
+def save_form(request: SaveForm, work: Work) -> CaseView:
+    """Save what was typed, None removing it; what is half, wrong or missing is no problem yet.
+
+    A file that is taken out of the form is erased.
+
+    Raises CaseNotFound, NotYourPart, RoleMissing, ActionNotOpen after submit, StaleVersion when
+    somebody else saved in between (nothing is overwritten), InvalidForm for unknown fields and for
+    what nobody can have typed.
+    """
+    draft = LockedDraft.load_for(work, request.case_id, "save_form")
+    draft.ensure_version(request.version)
+    if request.title is not None:
+        draft.row.title = request.title
+    before = draft.type.attachments(draft.row.form)
+    stored = draft.type.outdated_as_typed(draft.row.written)
+    draft.save({**stored, **request.values}, page=request.page)
+    taken_out = before.keys() - draft.type.attachments(draft.row.form).keys()
+    if taken_out:
+        draft.remove_files(taken_out)
+    return draft.view()
+
+
+def compare_draft(request: CompareDraft, work: Work) -> DraftComparison:
+    """What can be saved beside a colleague's answers, and what somebody must choose between.
+
+    Nothing is changed. Raises CaseNotFound, NotYourPart, ActionNotOpen after submit, InvalidForm.
+    """
+    draft = _load_readable(work, request.case_id, "compare_draft")
+    answers, unfinished = draft.type.read_draft(request.values)
+    mine, now = {**answers, **unfinished}, draft.row.written
+    since = drafts.list_changes(work.session, request.case_id, request.version)
+    base, others = form_on_page(now, since, request.page)
+    merged = merge(base, mine, now, draft.type.attachment_fields)
+    latest = {name: change for change in others for name in change.after}
+    return DraftComparison(
+        version=draft.row.version,
+        mine=merged.mine,
+        conflicts=[
+            FieldConflict(
+                field=name,
+                mine=mine[name],
+                theirs=now.get(name),
+                unfinished=name in {*unfinished, *draft.row.unfinished},
+                by=latest[name].by,
+                at=latest[name].at,
+            )
+            for name in merged.conflicts
+        ],
+        theirs=sorted(latest),
+        edited=draft.row.last_edit,
+    )
+
+
+def list_draft_versions(request: ListDraftVersions, work: Work) -> DraftVersions:
+    """The versions one can go back to, newest first, for as long as it is a draft.
+
+    Raises CaseNotFound, NotYourPart, ActionNotOpen.
+    """
+    _load_readable(work, request.case_id, "list_draft_versions")
+    changes = drafts.list_changes(work.session, request.case_id)
+    return DraftVersions(items=[_version(group) for group in reversed(group_by_sitting(changes))])
+
+
+def _version(group: list[DraftChange]) -> DraftVersion:
+    last = group[-1]
+    return DraftVersion(
+        version=last.version,
+        edited=Edited(by=last.by, at=last.at),
+        fields=sorted({name for change in group for name in change.after}),
+    )
+
+
+def restore_draft(request: RestoreDraft, work: Work) -> CaseView:
+    """Save an earlier version's answers as a new version, which can be taken back as well.
+
+    Removed files do not come back; those added since stay until the draft is sent in.
+
+    Raises CaseNotFound, NotYourPart, RoleMissing, ActionNotOpen, StaleVersion, NoSuchVersion.
+    """
+    draft = LockedDraft.load_for(work, request.case_id, "restore_draft")
+    draft.ensure_version(request.version)
+    changes = drafts.list_changes(work.session, request.case_id)
+    if request.to not in {change.version for change in changes}:
+        raise NoSuchVersion
+    later = [change for change in changes if change.version > request.to]
+    form = form_before(draft.row.written, later)
+    removed = documents.list_removed(work.session, request.case_id)
+    draft.save(
+        without_files(draft.type.outdated_as_typed(form), removed, draft.type.attachment_fields)
+    )
+    return draft.view()
+
+
+def delete_draft(request: DeleteDraft, work: Work) -> Nothing:
+    """Erase what it says and its files; it is in no list any more.
+
+    Raises CaseNotFound, NotYourPart, RoleMissing, ActionNotOpen after submit.
+    """
+    draft = LockedDraft.load_for(work, request.case_id, "delete_draft")
+    if draft.row.origin.is_after_the_work:
+        raise ActionNotOpen(action="delete_draft", status="draft", reason="work_was_done")
+    draft.apply("withdraw")
+    draft.erase_draft()
+    draft.emit(CaseWithdrawn)
+    return Nothing()
+
+
+def check_case(request: CheckCase, work: Work) -> CheckView:
+    """What is missing before submit, whether the property has a case already, and where it is.
+
+    Raises CaseNotFound.
+    """
+    case = VisibleCase.load(work, request.case_id)
+    problems = case.find_problems()
+    incomplete = {problem.step for problem in problems}
+    steps = [step.key for step in case.type.definition.steps]
+    return CheckView(
+        complete=not problems,
+        problems=problems,
+        duplicates=find_duplicates(work, case.row, case.type),
+        elsewhere=zones.list_elsewhere(
+            work.session, case.row.utility, case.type.properties(case.row.form)
+        ),
+        steps_complete=[step for step in steps if step not in incomplete],
+    )
+
+
+def withdraw_case(request: WithdrawCase, work: Work) -> CaseView:
+    """The firm takes its case back, until it is decided; also in a freeze. A draft is erased.
+
+    Raises CaseNotFound, NotYourPart, RoleMissing, ActionNotOpen.
+    """
+    case = LockedCase.load(work, request.case_id)
+    case.row.asked_at = None  # whatever was asked about it
+    case.apply("withdraw", facts={"reason": request.reason})
+    letter.close(case)
+    case.row.due_at = case.row.proposal = case.row.interim_due_at = None
+    if case.row.submitted_at is None:
+        case.erase_draft()
+    case.emit(CaseWithdrawn)
+    handle_on_appealed_case(
+        case,
+        "withdraw_appeal",
+        "withdrawn",
+        request.reason,
+        state="withdrawn",
+        settled_at=work.now,
+    )
+    return case.view()
+
+
+def _load_readable(work: Work, case_id: str, action: str) -> VisibleCase:
+    """A draft's earlier versions are shown to the applicant alone."""
+    case = VisibleCase.load(work, case_id)
+    case.ensure_own_draft(action)
+    return case

@@ -1,0 +1,94 @@
+"""A firm sends a case in, and the utility receives it in the same transaction."""
+
+from __future__ import annotations
+
+from services.cases.appeals.steps import start_appeal_by_case
+from services.cases.case.locked import LockedCase
+from services.cases.catalogue.receipt import answers_for_receipt
+from services.cases.contract.events.life import CaseFollowed, CaseReceived, CaseSubmitted
+from services.cases.contract.operations.drafts import SubmitCase
+from services.cases.contract.types.case import CaseView
+from services.cases.contract.types.parties import CaseLink, PersonRef
+from services.cases.domain.zones import FALLBACK
+from services.cases.store import cases, documents, orders, submissions, zones
+from services.chassis.db.work import Work
+from services.chassis.messages import Actor
+
+
+def submit_case(request: SubmitCase, work: Work) -> CaseView:
+    """Submit and receive: number, zone and expected answer are in the reply.
+
+    Files may still be under inspection. Raises CaseNotFound, StaleVersion, ActionNotOpen,
+    NotYourPart, RoleMissing, FirmNotApproved, NotForYourProfession, QualificationMissing,
+    UtilityNotOpen, TypeNotOpen, DraftOutdated, IntakeFrozen, FormIncomplete, DocumentNotReady.
+    """
+    case = LockedCase.load(work, request.case_id)
+    row = case.row
+    if request.version is not None and row.status == "draft":
+        case.ensure_version(request.version)
+    with work.session.no_autoflush:  # the row and its twenty indexes are written once, at the end
+        case.apply("submit")
+        case.set_form(case.type.visible(row.form))
+        attached = case.type.attachments(row.form)
+        files = documents.mark_submitted(work, row.id, attached)
+        row.submitted_at = work.now
+        row.contact = PersonRef(person_id=work.actor.user_id, name=work.actor.name)
+        submissions.add(work, row)
+        case.emit(CaseSubmitted, document_ids=list(attached))  # for the trail alone
+        filenames = {document_id: file.filename for document_id, file in files.items()}
+        _receive(case, filenames, by=Actor.system("cases", row.utility))
+        return case.view()
+
+
+def _receive(case: LockedCase, filenames: dict[str, str], *, by: Actor) -> None:
+    """The utility's part, done by the system; the receipt names the attached files."""
+    row, work = case.row, case.work
+    followed = _lock_followed_case(case)
+    if followed is None or case.type.property_field:
+        zone = zones.route(work.session, row.utility, case.type.properties(row.form))
+    else:  # it has no property of its own
+        row.place, row.property_text = followed.row.place, followed.row.property_text
+        zone = followed.row.zone or FALLBACK
+    if row.zone == FALLBACK:  # urgent orders may have been placed while it was a draft
+        orders.move_to_zone(work.session, row.id, zone)
+    case.move_to_zone(zone)
+    case.schedule_interim_answer()
+    # The number comes last: its counter holds up the utility's other submissions.
+    row.number = cases.next_number(work.session, row.utility, work.now)
+    case.apply("receive", facts={"number": row.number, "zone": row.zone}, actor=by)
+    row.received_at = row.complete_at = work.now
+    case.note("issue_letter", {"letter": "receipt"}, actor=by)  # documents writes it on the event
+    row.firm_news_at = None  # what follows one's own sending at once is no news
+    if followed is not None:
+        _refer(followed, case)
+    case.emit(
+        CaseReceived,
+        actor=by,
+        received_at=row.received_at,
+        expected_by=row.expected_by,
+        zone=case.zone_contact,
+        **answers_for_receipt(case.type, row.form, filenames),
+        client=case.type.client(row.form),
+        document_ids=list(filenames),
+    )
+
+
+def _lock_followed_case(case: LockedCase) -> LockedCase | None:
+    """The case this one follows; None when it names none."""
+    followed = case.find_followed_case()
+    if followed is None:
+        return None
+    case.work.session.refresh(followed, with_for_update=True)
+    return LockedCase(case.work, followed)
+
+
+def _refer(followed: LockedCase, case: LockedCase) -> None:
+    """The followed case names this one; whoever handles it is told, also of an appeal."""
+    row = case.row
+    facts = {"case_id": row.id, "number": row.number, "type_title": row.type_title}
+    followed.note("refer", facts)
+    if row.lifecycle == "appeal" and followed.can_be_appealed:
+        start_appeal_by_case(followed, case)
+    else:
+        link = CaseLink(case_id=row.id, number=row.number)
+        followed.emit(CaseFollowed, following=link, following_title=row.type_title)

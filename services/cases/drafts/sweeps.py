@@ -1,0 +1,51 @@
+"""Periodic tasks of drafts."""
+
+from __future__ import annotations
+
+from services.cases.case.sweeping import lock_as_system
+from services.cases.contract.events.drafts import DraftExpired, DraftExpiring
+from services.cases.domain.deadlines import (
+    UNSENT_FILE_LIFETIME,
+    draft_expires_at,
+)
+from services.cases.store import (
+    documents,
+    drafts,
+    due,
+)
+from services.chassis.db.work import Work
+
+
+def expire_drafts(work: Work) -> int:
+    """Warn of drafts nobody writes in, and take them away two weeks later; a save starts anew.
+
+    The saves of drafts that have been sent in are deleted too: they were working copies.
+    """
+    old = due.lock_old_drafts(work.session, work.now)
+    expired = due.lock_expired_drafts(work.session, work.now)
+    for row in old:
+        row.reminded_at = work.now
+        row.version += 1
+        lock_as_system(work, row).emit(
+            DraftExpiring, expires_at=draft_expires_at(row.updated_at, work.now)
+        )
+    for row in expired:
+        case = lock_as_system(work, row)
+        case.apply("expire")
+        case.erase_draft()
+        case.emit(DraftExpired)
+    return len(old) + len(expired) + drafts.delete_ended(work.session)
+
+
+def remove_forgotten_files(work: Work) -> int:
+    """Have files erased that somebody chose for an answer or a message and never sent.
+
+    A draft's stay for as long as the draft.
+    """
+    rows = due.lock_with_forgotten_files(work.session, work.now)
+    for row in rows:
+        forgotten = documents.list_unsent(
+            work.session, row.id, before=work.now - UNSENT_FILE_LIFETIME
+        )
+        lock_as_system(work, row).remove_files(forgotten)
+    return len(rows)

@@ -1,0 +1,1 @@
+"""Freezes: RPC operations."""

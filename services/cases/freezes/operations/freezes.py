@@ -1,0 +1,121 @@
+"""Freeze windows (nedetid), in which the utility takes nothing in."""
+
+from __future__ import annotations
+
+from services.cases.contract.errors import BadInterval, FreezesOverlap
+from services.cases.contract.operations.freezes import (
+    ChangeFreeze,
+    GetNotices,
+    ListFreezes,
+    MoveFreeze,
+    PlanFreeze,
+)
+from services.cases.contract.types.enums import Texts
+from services.cases.contract.types.freezes import FreezeView, FreezeWindows
+from services.cases.domain.freezes import overlap
+from services.cases.domain.roles import ensure_role
+from services.cases.freezes.window import lock_open, publish_state
+from services.cases.model import FreezeWindow
+from services.cases.store import exemptions, freezes, utility_rules
+from services.chassis.db.work import Work
+from services.chassis.ids import new_id
+from services.chassis.messages import FieldError, InvalidRequest
+
+
+def plan_freeze(request: PlanFreeze, work: Work) -> FreezeView:
+    """Announced at once unless a later instant is given; firms' due dates inside it move.
+
+    Raises RoleMissing, BadInterval, FreezesOverlap, and InvalidRequest without a reason in bokmål.
+    """
+    ensure_role(work.actor, "administrator")
+    if request.ends_at <= request.starts_at or request.ends_at <= work.now:
+        raise BadInterval
+    _ensure_reason(request.reason)
+    window = FreezeWindow(
+        id=new_id(),
+        utility=work.actor.utility,
+        starts_at=request.starts_at,
+        ends_at=request.ends_at,
+        announced_at=min(request.announce_at or work.now, request.starts_at),
+        cancelled_at=None,
+        blocks=list(dict.fromkeys(request.blocks)),
+        reason=request.reason,
+        revision=0,
+        published_state="",
+    )
+    _ensure_apart(work, window)
+    work.session.add(window)
+    return _publish(work, window)
+
+
+def change_freeze(request: ChangeFreeze, work: Work) -> FreezeView:
+    """Change or cancel a window, and every due date with it; one that has begun keeps its start.
+
+    Raises RoleMissing, FreezeNotFound, BadInterval, FreezesOverlap, Overtaken, InvalidRequest
+    without a reason in bokmål, and ActionNotOpen when it is over or cancelled.
+    """
+    ensure_role(work.actor, "administrator")
+    window = lock_open(work, request.freeze_id, "change_freeze")
+    request.ensure_newest(window.view(work.now).version)
+    if request.cancel:
+        window.cancelled_at = work.now
+        return _publish(work, window)
+    starts_at = request.starts_at or window.starts_at
+    ends_at = request.ends_at or window.ends_at
+    if window.starts_at <= work.now and starts_at != window.starts_at:
+        raise BadInterval(reason="begun")
+    if ends_at <= starts_at or ends_at <= work.now:
+        raise BadInterval
+    window.starts_at, window.ends_at = starts_at, ends_at
+    if request.blocks is not None:
+        window.blocks = list(dict.fromkeys(request.blocks))
+    if request.reason is not None:
+        _ensure_reason(request.reason)
+        window.reason = request.reason
+    _ensure_apart(work, window)
+    return _publish(work, window)
+
+
+def move_freeze(request: MoveFreeze, work: Work) -> FreezeView:
+    """Deprecated name of `change_freeze`."""
+    return change_freeze(request, work)
+
+
+def _ensure_reason(reason: Texts) -> None:
+    if not reason.get("nb", "").strip():
+        raise InvalidRequest(errors=[FieldError(field="reason.nb", code="required")])
+
+
+def _ensure_apart(work: Work, window: FreezeWindow) -> None:
+    """Two banners with an end each would say two things."""
+    for other in freezes.list_windows(work.session, window.utility, after=work.now):
+        if other.id != window.id and overlap(window, other):
+            raise FreezesOverlap(
+                starts_at=other.starts_at.isoformat(), ends_at=other.ends_at.isoformat()
+            )
+
+
+def _publish(work: Work, window: FreezeWindow) -> FreezeView:
+    work.session.flush()
+    freezes.move_due_dates(work.session, window.utility, work.now)
+    publish_state(work, window)
+    return window.view(work.now)
+
+
+def list_freezes(request: ListFreezes, work: Work) -> FreezeWindows:
+    """Every window of the utility, soonest first, with whom each lets through."""
+    del request
+    windows = freezes.list_windows(work.session, work.actor.utility)
+    exempted = exemptions.list_for_freezes(work.session, [window.id for window in windows])
+    return FreezeWindows(items=[window.view(work.now, exempted) for window in windows])
+
+
+def get_notices(request: GetNotices, work: Work) -> FreezeWindows:
+    """For anybody: running and announced windows, soonest first, and go-live if it lies ahead."""
+    windows = freezes.list_windows(work.session, request.utility, after=work.now)
+    views = [window.view(work.now) for window in windows]
+    opens_at = utility_rules.get(work.session, request.utility).opens_at
+    return FreezeWindows(
+        items=[view for view in views if view.state in {"announced", "active"}],
+        opens_at=opens_at if opens_at and opens_at > work.now else None,
+    )

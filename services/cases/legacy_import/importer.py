@@ -1,0 +1,312 @@
+"""Cases of an earlier system become cases here, a few at a time, so that nobody waits for them.
+
+A row of the file is read, and stopped when something is wrong with it. What is ready is brought
+over once an administrator says so: the case keeps its number, and a row that comes again changes
+its case as long as nobody has worked on that in the portal. Nobody is notified of any of it.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from datetime import date, datetime
+from typing import Any
+
+from services.cases.case.locked_draft import LockedDraft
+from services.cases.catalogue.case_type import CaseType
+from services.cases.contract.events.legacy_cases import BroughtCase, LegacyCasesBrought
+from services.cases.contract.types.decisions import DecisionView
+from services.cases.contract.types.drafts import Origin
+from services.cases.contract.types.legacy_cases import LegacyProblem
+from services.cases.contract.types.parties import FirmRef, PartyRight, PartyRole, PersonRef
+from services.cases.domain import lifecycle
+from services.cases.domain.deadlines import local_day
+from services.cases.domain.legacy_rows import LegacyCase, Vocabulary, read_row
+from services.cases.domain.rows.row import DECIDED
+from services.cases.domain.statuses import ENDED
+from services.cases.legacy_import.store import firms, imports
+from services.cases.model import AwaitedParty, Case, CaseHistory, CaseParty, KnownFirm, StagedCase
+from services.cases.store import case_types, cases, clocks, identity, parties, zones
+from services.chassis.db.work import Work
+from services.chassis.ids import new_id
+from services.chassis.messages import Actor
+from services.chassis.norway import start_of_day
+
+READ_AT_ONCE = 500
+BROUGHT_AT_ONCE = 250
+"""A transaction of about a second at most, which holds nothing that others want."""
+CHANGED_HERE = LegacyProblem(column="number", code="changed_here", keeps_out=False)
+NUMBER_TAKEN = LegacyProblem(column="number", code="number_taken", keeps_out=True)
+ROLES: tuple[PartyRole, PartyRole] = ("PRO", "UTF")
+
+
+def read_next(work: Work) -> int:
+    """See what is wrong with the next rows; returns how many."""
+    rows = imports.lock_due(work.session, "unread", READ_AT_ONCE)
+    if not rows:
+        return 0
+    words = imports.get_vocabulary(work.session, rows[0].utility, work.now)
+    for row in rows:
+        case = _read(row, words, work)
+        row.state = "ready" if case else "stopped"
+        if case is not None:
+            row.orgnr, row.has_ended = case.orgnr, case.has_ended
+    imports.write_back(work.session, rows)
+    return len(rows)
+
+
+def _read(row: StagedCase, words: Vocabulary, work: Work) -> LegacyCase | None:
+    """The case it is, None when something keeps it out; the row knows what is wrong with it."""
+    today = local_day(work.now)
+    case, row.problems = read_row(row.number, row.said, words, today=today, repeated=row.repeated)
+    return case
+
+
+def bring_next(work: Work) -> int:
+    """Make or change the cases of the next rows; returns how many rows."""
+    rows = imports.lock_due(work.session, "ready", BROUGHT_AT_ONCE)
+    if not rows:
+        imports.rest_where_done(work.session)
+        return 0
+    brought = _Batch(work, rows).bring()
+    imports.write_back(work.session, rows)
+    _publish(work, rows[0].utility, brought)
+    return len(rows)
+
+
+def find_firms_next(work: Work) -> int:
+    """Give cases to firms that were let in after them, and a part in those they were on; returns
+    how many.
+    """
+    found = _give_to_applicants(work) or _let_parties_in(work)
+    for row in found:
+        row.version += 1
+    if found:
+        _publish(work, found[0].utility, found)
+    return len(found)
+
+
+def _give_to_applicants(work: Work) -> list[Case]:
+    found = firms.lock_applied(work.session, BROUGHT_AT_ONCE)
+    for row, firm in found:
+        row.firm = firm.ref
+    return [row for row, _ in found]
+
+
+def _let_parties_in(work: Work) -> list[Case]:
+    found = firms.lock_joined(work.session, BROUGHT_AT_ONCE)
+    for awaited, row, firm in found:
+        work.session.delete(awaited)
+        others = parties.list_current(work.session, row.id)  # somebody may have invited it here
+        if firm.firm_id not in {row.firm_id, *(each.firm_id for each in others)}:
+            work.session.add(_party(row, firm, awaited.role))
+    return list({row.id: row for _, row, _ in found}.values())
+
+
+def _publish(work: Work, utility: str, rows: Sequence[Case]) -> None:
+    if not rows:
+        return
+    said = [
+        BroughtCase(
+            case_id=row.id,
+            revision=row.version,
+            number=row.number or "",
+            status=row.status,
+            waiting_on=row.waiting_on,
+            firm_id=row.firm_id,
+            parties=row.parties,
+        )
+        for row in rows
+    ]
+    event = LegacyCasesBrought(batch=new_id(), cases=said)
+    work.emit(event, utility=utility, by=Actor.system("cases", utility))
+
+
+class _Batch:
+    """Rows of one utility, with all that they name looked up together."""
+
+    def __init__(self, work: Work, rows: Sequence[StagedCase]) -> None:
+        self.work, self.rows = work, rows
+        self.utility = rows[0].utility
+        session = work.session
+        self.words = imports.get_vocabulary(session, self.utility, work.now)
+        understood = {row.number: self._understand(row) for row in rows}
+        self.understood = {number: case for number, case in understood.items() if case}
+        named = {
+            n
+            for each in self.understood.values()
+            for n in (each.orgnr, each.designer, each.builder)
+        }
+        self.firms = firms.find(session, self.utility, named)
+        new = [row.number for row in rows if row.case_id is None]
+        self.taken = imports.list_taken(session, self.utility, new)
+        known = [row.case_id for row in rows if row.case_id]
+        self.known = {case.id: case for case in cases.lock_free(session, known)} if known else {}
+        self.caseworkers = {
+            person.name: person
+            for person in identity.list_staff(session, self.utility, "caseworker")
+        }
+        self.new: list[tuple[Case, LegacyCase]] = []
+
+    def bring(self) -> list[Case]:
+        """Those that are new or changed."""
+        brought = [self._one(row) for row in self.rows]
+        self._add_new()
+        return [case for case in brought if case is not None]
+
+    def _understand(self, row: StagedCase) -> LegacyCase | None:
+        case = _read(row, self.words, self.work)
+        if case is None:
+            row.state = "stopped"
+        return case
+
+    def _one(self, row: StagedCase) -> Case | None:
+        legacy = self.understood.get(row.number)
+        if legacy is None:
+            return None
+        if row.case_id is None and row.number in self.taken:
+            row.state, row.problems = "stopped", [*row.problems, NUMBER_TAKEN]
+            return None
+        case = self.known.get(row.case_id) if row.case_id else self._begin(row)
+        if case is None:  # somebody is at it: next time
+            return None
+        row.state = "done"
+        if case.moves > row.moves:
+            row.problems = [*row.problems, CHANGED_HERE]
+            return None
+        self._write(case, legacy)
+        row.case_id, row.moves = case.id, case.moves
+        return case
+
+    def _begin(self, row: StagedCase) -> Case:
+        return Case(
+            id=new_id(),
+            utility=self.utility,
+            number=row.number,
+            moves=0,
+            version=0,
+            contact=None,
+            caseworker=None,
+            parties={},
+            previous_firms=[],
+            earlier_decisions=[],
+            origin=Origin(),
+            place="",
+            property_text="",
+        )
+
+    def _write(self, row: Case, legacy: LegacyCase) -> None:
+        """All that the file says of a case, with an entry in its history."""
+        work = self.work
+        case_type = case_types.get_newest(work.session, self.utility, legacy.type, work.now)
+        case = LockedDraft(work, row, actor=Actor.system("cases", self.utility))
+        case.set_type(case_type)
+        case.set_form(_form(case_type, legacy))
+        received, ended = start_of_day(legacy.received_on), _begin_of(legacy.ended_on)
+        row.title, row.status = legacy.title, legacy.status
+        row.waiting_on = lifecycle.waiting_on(row.lifecycle, row.status)
+        row.firm = self._firm(legacy)
+        row.created_at = row.submitted_at = row.received_at = row.complete_at = received
+        row.updated_at = ended or received
+        row.decision = _decision(legacy, ended)
+        if row.waiting_on == "utility":
+            row.caseworker = self.caseworkers.get(legacy.caseworker)
+            row.zone = zones.route(
+                work.session, self.utility, [legacy.place] if legacy.place else []
+            )
+        if row.moves == 0:
+            self.new.append((row, legacy))
+        self._write_history(row, legacy)
+
+    def _firm(self, legacy: LegacyCase) -> FirmRef:
+        """One that is not here sees its cases when it has been let in."""
+        firm = self.firms.get(legacy.orgnr)
+        return firm.ref if firm else FirmRef(firm_id="", name=legacy.firm, orgnr=legacy.orgnr)
+
+    def _write_history(self, row: Case, legacy: LegacyCase) -> None:
+        row.moves += 1
+        row.version += 1
+        entry = CaseHistory(
+            case_id=row.id,
+            sequence=row.moves,
+            at=self.work.now,
+            action="bring_over",
+            status=row.status,
+            by_audience="system",
+            by_id="",
+            by_name="",
+            internal=True,
+            facts={"caseworker": legacy.caseworker, "firm": legacy.firm, "orgnr": legacy.orgnr},
+        )
+        self.work.append(entry)
+
+    def _add_new(self) -> None:
+        """New cases together, with further firms, and a clock where the utility owes an answer."""
+        session = self.work.session
+        further = [each for row, legacy in self.new for each in self._further_firms(row, legacy)]
+        session.add_all(row for row, _ in self.new)
+        session.flush()  # what follows names the cases
+        session.add_all(further)
+        for row, _ in self.new:
+            if row.waiting_on == "utility" and row.received_at:
+                case_type = case_types.get(session, row.type, row.type_version)
+                rule = case_type.definition.deadline
+                clocks.advance(session, row, rule, "start", row.received_at)
+
+    def _further_firms(self, row: Case, legacy: LegacyCase) -> Iterator[CaseParty | AwaitedParty]:
+        """Each once, and not the applicant again."""
+        named = dict(zip((legacy.designer, legacy.builder), ROLES, strict=True))
+        for orgnr, role in named.items():
+            firm = self.firms.get(orgnr)
+            if firm and firm.firm_id != row.firm_id and firm.firm_id not in row.parties:
+                yield _party(row, firm, role)
+            elif orgnr and not firm and orgnr != legacy.orgnr:
+                yield AwaitedParty(case_id=row.id, orgnr=orgnr, utility=row.utility, role=role)
+
+
+def _party(row: Case, firm: KnownFirm, role: PartyRole) -> CaseParty:
+    """A firm that was on the case; it may contribute while that goes on."""
+    right: PartyRight = "read" if row.status in ENDED else "contribute"
+    row.parties = {**row.parties, firm.firm_id: right}
+    return CaseParty(
+        id=new_id(),
+        case_id=row.id,
+        utility=row.utility,
+        firm=firm.ref,
+        role=role,
+        right=right,
+        state="active",
+        invited_by_id="",
+        invited_by_name="",
+        invited_at=row.created_at,
+        answered_at=row.created_at,
+    )
+
+
+def _form(case_type: CaseType, legacy: LegacyCase) -> dict[str, Any]:
+    """What the type's form has room for."""
+    fields = case_type.fields
+    form: dict[str, Any] = {}
+    if legacy.place and case_type.property_field:
+        form[case_type.property_field] = [legacy.place.model_dump(mode="json")]
+    for name, text in (
+        (("owner_name", "business_name"), legacy.client),
+        (("description", "place_description"), legacy.description),
+    ):
+        field = next((each for each in name if each in fields), None)
+        if field and text:
+            form[field] = text[: fields[field].max_length or len(text)]
+    return form
+
+
+def _decision(legacy: LegacyCase, ended: datetime | None) -> DecisionView | None:
+    """That there was one, and when; its words are in the old system's letter."""
+    if ended is None or legacy.status not in DECIDED:
+        return None
+    by = PersonRef(person_id="", name=legacy.caseworker) if legacy.caseworker else None
+    return DecisionView.model_validate(
+        {"outcome": legacy.status, "text": "", "decided_by": by, "decided_at": ended}
+    )
+
+
+def _begin_of(day: date | None) -> datetime | None:
+    return start_of_day(day) if day else None

@@ -1,0 +1,198 @@
+"""Bringing in the cases of the system that was there before."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from functools import partial
+from itertools import chain, count
+from typing import Any, get_args
+
+from services.cases.catalogue.legacy_words import column_spec, columns_of, legacy_words
+from services.cases.contract.legacy_errors import UnreadableLegacyFile
+from services.cases.contract.operations.legacy_cases import (
+    BringOverLegacyCases,
+    DiscardLegacyRows,
+    ExplainLegacyWord,
+    GetLegacyColumns,
+    GetLegacyImport,
+    ListLegacyRows,
+    MendLegacyRow,
+    StageLegacyCases,
+)
+from services.cases.contract.types.enums import Status
+from services.cases.contract.types.legacy_cases import (
+    LegacyColumn,
+    LegacyCount,
+    LegacyImport,
+    LegacyRow,
+    LegacyRows,
+    MissingFirm,
+    StagedRows,
+    TypeChoice,
+    UnknownWord,
+)
+from services.cases.contract.types.parties import PersonRef
+from services.cases.domain.legacy_dates import find_month_first
+from services.cases.domain.roles import ensure_role
+from services.cases.legacy_import.store import firms, imports
+from services.cases.store import case_types
+from services.chassis.db.work import Work
+from services.chassis.messages import FieldError, InvalidRequest, Nothing
+from services.chassis.messages.tables import ColumnSpec
+from services.chassis.tables import NoTable, match_columns
+from services.chassis.text import clean_line, clean_text
+from services.chassis.wake import wake
+
+LONGEST_NUMBER = 60
+
+
+def stage_legacy_cases(request: StageLegacyCases, work: Work) -> StagedRows:
+    """Store the rows; a sweep validates them within seconds.
+
+    Raises RoleMissing, UnreadableLegacyFile.
+    """
+    ensure_role(work.actor, "administrator")
+    columns = match_columns(request.columns, column_spec(), request.mapping)
+    try:
+        columns.check()
+    except NoTable as problem:
+        raise UnreadableLegacyFile(**problem.facts) from None
+    numbered = list(_cells_by_field(request))
+    if found := find_month_first(numbered):
+        raise UnreadableLegacyFile(why="month_first", line=found[0], value=found[1])
+    rows: dict[str, dict[str, Any]] = {}
+    without_number = []
+    for line, said in numbered:
+        number = clean_line(said.pop("number", ""))
+        if not 0 < len(number) <= LONGEST_NUMBER:
+            without_number += [line] if said else []
+            continue
+        first = rows.setdefault(
+            number, {"number": number, "line": line, "cells": said, "other": None}
+        )
+        if first["cells"] != said and not first["other"]:
+            first["other"] = {"line": line, "cells": said}
+    staged = imports.stage(work.session, work.actor.utility, request.upload, list(rows.values()))
+    _look_at_them(work)
+    return StagedRows(**staged._asdict(), without_number=without_number, mapping=columns.mapping)
+
+
+def _cells_by_field(request: StageLegacyCases) -> Iterator[tuple[int, dict[LegacyColumn, str]]]:
+    fields = columns_of(request.columns, request.mapping)
+    lines = chain(request.lines, count(request.first_line + len(request.lines)))
+    for line, row in zip(lines, request.rows, strict=False):
+        cells = zip(fields, map(clean_text, row), strict=False)
+        yield line, {field: cell for field, cell in cells if field and cell}
+
+
+def get_legacy_columns(request: GetLegacyColumns, work: Work) -> ColumnSpec:
+    """Raises RoleMissing."""
+    del request
+    ensure_role(work.actor, "administrator")
+    return column_spec()
+
+
+def get_legacy_import(request: GetLegacyImport, work: Work) -> LegacyImport:
+    """Counted each time, so it is what holds. Raises RoleMissing."""
+    del request
+    ensure_role(work.actor, "administrator")
+    return _view(work)
+
+
+def list_legacy_rows(request: ListLegacyRows, work: Work) -> LegacyRows:
+    """In the order of the file. Raises RoleMissing."""
+    ensure_role(work.actor, "administrator")
+    rows, following = imports.list_page(work.session, work.actor.utility, request)
+    return LegacyRows(items=[row.view() for row in rows], next=following)
+
+
+def mend_legacy_row(request: MendLegacyRow, work: Work) -> LegacyRow:
+    """Read again at once by the sweep; a number that stands twice counts as looked at.
+
+    Raises RoleMissing, LegacyRowNotFound.
+    """
+    ensure_role(work.actor, "administrator")
+    row = imports.lock(work.session, work.actor.utility, request.number)
+    before = row.said
+    row.mended = {**row.mended, "number": row.number, **request.cells}
+    row.state, row.repeated, row.other, row.problems = "unread", False, None, []
+    changed = {name: [before.get(name, ""), said] for name, said in request.cells.items()}
+    facts = {"number": row.number, "changed": changed}
+    work.record("legacy_row_mended", chain=_chain(work), facts=facts)
+    _look_at_them(work)
+    return row.view()
+
+
+def explain_legacy_word(request: ExplainLegacyWord, work: Work) -> Nothing:
+    """Raises RoleMissing, and InvalidRequest for what is no type or status here."""
+    ensure_role(work.actor, "administrator")
+    if request.means not in _meanings(work)[request.column]:
+        raise InvalidRequest(errors=[FieldError(field="means", code="literal_error")])
+    said = (request.column, request.written, request.means)
+    imports.explain(work.session, work.actor.utility, *said)
+    work.record("legacy_word_explained", chain=_chain(work), facts=request.model_dump())
+    _look_at_them(work)
+    return Nothing()
+
+
+def bring_over_legacy_cases(request: BringOverLegacyCases, work: Work) -> LegacyImport:
+    """It goes on by itself until nothing is ready, also after a restart. Raises RoleMissing."""
+    ensure_role(work.actor, "administrator")
+    by = PersonRef(person_id=work.actor.user_id, name=work.actor.name)
+    imports.begin(work.session, work.actor.utility, by, work.now, go=request.go)
+    work.record("legacy_cases_brought_over", chain=_chain(work), facts={"go": request.go})
+    _look_at_them(work)
+    return _view(work)
+
+
+def discard_legacy_rows(request: DiscardLegacyRows, work: Work) -> Nothing:
+    """Cases that were made stay. Raises RoleMissing."""
+    ensure_role(work.actor, "administrator")
+    imports.discard(work.session, work.actor.utility, request.upload)
+    work.record("legacy_rows_discarded", chain=_chain(work), facts={})
+    return Nothing()
+
+
+def _view(work: Work) -> LegacyImport:
+    session, utility = work.session, work.actor.utility
+    states, begun = (
+        imports.count_states(session, utility),
+        imports.find_begun(session, utility),
+    )
+    types = case_types.list_newest(session, utility, work.now)
+    return LegacyImport(
+        unread=states.get("unread", 0),
+        stopped=states.get("stopped", 0),
+        ready=states.get("ready", 0),
+        done=states.get("done", 0),
+        problems=list(_each(LegacyCount, imports.count_problems(session, utility))),
+        words=list(_each(UnknownWord, imports.count_words(session, utility))),
+        firms=list(_each(MissingFirm, firms.count_missing(session, utility))),
+        types=[TypeChoice(code=t.definition.code, title=t.definition.title) for t in types],
+        statuses=_statuses(),
+        running=begun is not None and begun.running,
+        begun_by=begun.begun_by if begun else None,
+        begun_at=begun.begun_at if begun else None,
+        missing=imports.count_lost(session, utility),
+    )
+
+
+def _each(kind: Any, rows: Any) -> Iterator[Any]:
+    return (kind.model_validate(dict(row._mapping)) for row in rows)
+
+
+def _statuses() -> list[Status]:
+    return [status for status in get_args(Status) if status in legacy_words().statuses]
+
+
+def _meanings(work: Work) -> dict[str, list[str]]:
+    types = case_types.list_newest(work.session, work.actor.utility, work.now)
+    return {"type": [each.definition.code for each in types], "status": [*_statuses()]}
+
+
+def _chain(work: Work) -> str:
+    return f"legacy_import:{work.actor.utility}"
+
+
+def _look_at_them(work: Work) -> None:
+    work.after_commit.append(partial(wake, "bring_legacy_cases", 1))

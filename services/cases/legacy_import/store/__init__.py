@@ -1,0 +1,1 @@
+"""Legacy import: database queries."""

@@ -1,0 +1,20 @@
+"""Periodic tasks of case messages."""
+
+from __future__ import annotations
+
+from services.cases.case.sweeping import lock_as_system
+from services.cases.contract.events.dialogue import MessagesWaiting
+from services.cases.messages import store
+from services.cases.store import dialogue
+from services.chassis.db.work import Work
+
+
+def tell_of_messages(work: Work) -> int:
+    """Notify a side of messages it has not read, once for all that came in a while."""
+    notices = store.lock_due(work.session, work.now)
+    for notice, row in notices:
+        count = dialogue.count_unread_by_side(work.session, row, notice.side)
+        if count:
+            lock_as_system(work, row).emit(MessagesWaiting, to=notice.side, count=count)
+        work.session.delete(notice)
+    return len(notices)

@@ -1,0 +1,107 @@
+"""A message to the other side of a case, written in the portal or as an answer to a mail."""
+
+from __future__ import annotations
+
+from datetime import timedelta
+
+from services.cases.case.locked import LockedCase
+from services.cases.contract.errors import ActionNotOpen
+from services.cases.contract.events.dialogue import MessageSent, NoteWritten
+from services.cases.contract.operations.dialogue import SendMessage
+from services.cases.contract.party_errors import NotYourPart
+from services.cases.contract.types.dialogue import Side
+from services.cases.domain.roles import FIRM_CORRESPONDENTS, STAFF_CORRESPONDENTS, ensure_role
+from services.cases.messages import store
+from services.cases.model import CaseMessage, KnownPerson
+from services.cases.store import access, cases, dialogue, documents, identity
+from services.chassis.db.work import Work
+from services.chassis.messages import Actor, FieldError, InvalidRequest
+
+MOST_MAILED = 20
+"""Messages a person may send to a case by mail within a day: who has the mail has the address."""
+A_DAY = timedelta(days=1)
+
+
+def write(work: Work, request: SendMessage, *, by_mail: bool = False) -> CaseMessage:
+    """Write as the actor; the other side is notified after a quiet moment, unless it is a note.
+
+    Who answers has read what came before. Raises CaseNotFound, RoleMissing, NotYourPart,
+    ActionNotOpen, InvalidRequest, DocumentNotReady.
+    """
+    case = LockedCase.load(work, request.case_id)
+    firm = work.actor.audience == "contractor"
+    ensure_role(work.actor, *(FIRM_CORRESPONDENTS if firm else STAFF_CORRESPONDENTS))
+    standing = access.standing_of(case.row, work.actor)
+    if standing == "read":
+        raise NotYourPart(standing=standing)
+    if case.row.status == "draft":
+        raise ActionNotOpen(action="send_message", status="draft", reason="status")
+    _ensure_note_fits(request, work.actor)
+    documents.mark_submitted(work, request.case_id, request.document_ids)
+    message = dialogue.add(work, case.row, request, by_mail=by_mail)
+    dialogue.mark_read(work, case.row, message.number)
+    case.row.updated_at = work.now
+    if message.kind == "internal_note":
+        work.emit(NoteWritten(case_id=request.case_id, message_id=message.id, by=message.by))
+    else:
+        _notify_other_side(case, message)
+    return message
+
+
+def writer_by_mail(work: Work, case_id: str, person_id: str) -> Actor | None:
+    """Somebody who writes for the case's firm now, as that firm; None for anybody else.
+
+    Staff write in the portal alone: in the utility's name a mail proves too little.
+    """
+    session = work.session
+    case = cases.lock_for_event(session, case_id, work.actor.utility)
+    person = session.get(KnownPerson, person_id)
+    if case is None or person is None or not person.active:
+        return None
+    firm, since = case.firm, work.now - A_DAY
+    if (
+        f"{firm.firm_id}@{case.utility}" not in person.works_for
+        or identity.is_firm_stopped(session, firm.firm_id, case.utility)
+        or dialogue.count_mailed(session, case_id, person_id, since) >= MOST_MAILED
+    ):
+        return None
+    return Actor(
+        audience="contractor",
+        user_id=person_id,
+        name=person.name,
+        firm_id=firm.firm_id,
+        firm_name=firm.name,
+        firm_orgnr=firm.orgnr,
+        firm_approved=True,
+        utility=case.utility,
+        roles=frozenset({"applicant"}),
+    )
+
+
+def _ensure_note_fits(request: SendMessage, actor: Actor) -> None:
+    if request.kind != "internal_note":
+        return
+    if actor.audience == "contractor":
+        raise InvalidRequest(errors=[FieldError(field="kind", code="literal_error")])
+    if request.document_ids:
+        raise InvalidRequest(errors=[FieldError(field="document_ids", code="not_in_notes")])
+
+
+def _notify_other_side(case: LockedCase, message: CaseMessage) -> None:
+    session, own = case.work.session, message.side
+    other: Side = "utility" if own == "firm" else "firm"
+    case.mark_news(case.actor)
+    store.cancel(session, case.row, own)
+    store.schedule(session, case.row, other, case.work.now)
+    if own == "utility":
+        case.settle_question()
+    elif message.kind == "question":
+        case.await_answer()
+    case.emit(
+        MessageSent,
+        message_id=message.id,
+        kind=message.kind,
+        side=own,
+        by=message.by,
+        document_ids=message.document_ids,
+    )

@@ -1,1 +1,0 @@
-"""What others may ask of cases; a module for each topic of the contract."""

@@ -1,0 +1,1 @@
+"""Parties: RPC operations."""

@@ -1,0 +1,59 @@
+"""What staff put right about the firms of a case; each correction stands in its history."""
+
+from __future__ import annotations
+
+from services.cases.case.locked import LockedCase
+from services.cases.contract.errors import CaseNotFound
+from services.cases.contract.events.firms_on_case import ContactChanged, PartyCorrected
+from services.cases.contract.operations.corrections import (
+    CorrectParty,
+    ListFirmPeople,
+    ReplaceContact,
+)
+from services.cases.contract.party_errors import NotOfTheFirm
+from services.cases.contract.types.case import CaseView
+from services.cases.contract.types.parties import FirmPeople
+from services.cases.domain.roles import ensure_role
+from services.cases.store import cases, identity, parties
+from services.chassis.db.work import Work
+
+
+def list_firm_people(request: ListFirmPeople, work: Work) -> FirmPeople:
+    """By name. Raises CaseNotFound, RoleMissing."""
+    row = cases.get(work, request.case_id)
+    ensure_role(work.actor, "caseworker", "approver")
+    return FirmPeople(items=identity.list_people_of(work.session, row.firm.firm_id, row.utility))
+
+
+def replace_contact(request: ReplaceContact, work: Work) -> CaseView:
+    """The utility writes to them from now on. Raises CaseNotFound, RoleMissing, NotOfTheFirm."""
+    case = LockedCase.load(work, request.case_id)
+    ensure_role(work.actor, "caseworker", "approver")
+    row = case.row
+    people = identity.list_people_of(work.session, row.firm.firm_id, row.utility)
+    person = next((each for each in people if each.person_id == request.person_id), None)
+    if person is None:
+        raise NotOfTheFirm
+    if row.contact_id != person.person_id:
+        before = row.contact.name if row.contact else ""
+        row.contact = person
+        case.note("take_contact", {"from": before, "to": person.name})
+        case.emit(ContactChanged)
+    return case.view()
+
+
+def correct_party(request: CorrectParty, work: Work) -> CaseView:
+    """Its rights change at once. Raises RoleMissing, CaseInvitationNotFound."""
+    ensure_role(work.actor, "caseworker", "approver")
+    party, row = parties.lock(work, request.party_id)
+    case = LockedCase(work, row)
+    if row.submitted_at is None:
+        raise CaseNotFound
+    before = {"role": party.role, "right": party.right}
+    said = {"role": request.role, "right": request.right}
+    if before != said:
+        party.role, party.right = request.role, request.right
+        parties.copy_to_case(work.session, row)
+        case.note("correct_party", {"firm": party.firm.name, "before": before, "now": said})
+        case.emit(PartyCorrected, party=party.firm, role=party.role, right=party.right)
+    return case.view()

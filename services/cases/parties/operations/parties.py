@@ -1,0 +1,165 @@
+"""Firms that take part in another firm's case, and those a case was transferred from.
+
+The transfer itself has a module of its own, `transfer_case.py`.
+"""
+
+from __future__ import annotations
+
+from services.cases.case.locked import LockedCase
+from services.cases.contract.errors import FirmNotApproved
+from services.cases.contract.events.firms_on_case import (
+    ContactChanged,
+    PartyAnswered,
+    PartyEnded,
+    PartyInvited,
+)
+from services.cases.contract.operations.parties import (
+    AnswerInvitation,
+    EndParty,
+    InviteParty,
+    ListFormerCases,
+    ListInvitations,
+    TakeContact,
+)
+from services.cases.contract.party_errors import CaseInvitationNotFound, FirmCannotTakePart
+from services.cases.contract.types.case import CaseView
+from services.cases.contract.types.parties import (
+    FormerCase,
+    FormerCases,
+    Invitations,
+    InvitationView,
+    PersonRef,
+)
+from services.cases.domain.roles import FIRM_WRITERS, ensure_role
+from services.cases.model import Case, CaseParty, PreviousFirm
+from services.cases.store import identity, orders, parties, previous_firms
+from services.chassis.db.work import Work
+from services.chassis.ids import new_id
+from services.chassis.messages import Nothing
+
+
+def invite_party(request: InviteParty, work: Work) -> CaseView:
+    """The applicant asks another firm onto its case; it sees nothing before it accepts.
+
+    Raises CaseNotFound, NotYourPart, RoleMissing, FirmCannotTakePart.
+    """
+    case = LockedCase.load(work, request.case_id)
+    case.ensure_applicant()
+    firm = identity.get_approved_firm(work.session, case.row.utility, request.orgnr)
+    if firm.firm_id == case.row.firm.firm_id:
+        raise FirmCannotTakePart(reason="applicant")
+    current = parties.list_current(work.session, request.case_id)
+    if any(party.firm_id == firm.firm_id for party in current):
+        raise FirmCannotTakePart(reason="already")
+    party = CaseParty(
+        id=new_id(),
+        case_id=request.case_id,
+        utility=case.row.utility,
+        firm=firm.ref,
+        role=request.role,
+        right=request.right,
+        state="invited",
+        invited_by_id=work.actor.user_id,
+        invited_by_name=work.actor.name,
+        invited_at=work.now,
+    )
+    work.session.add(party)
+    case.note("invite_party", {"firm": party.firm.name, "role": party.role})
+    case.emit(PartyInvited, party_id=party.id, party=party.firm, role=party.role, right=party.right)
+    return case.view()
+
+
+def list_invitations(request: ListInvitations, work: Work) -> Invitations:
+    """Cases the firm is asked onto and has not answered, newest first."""
+    del request
+    invitations = parties.list_invitations(work.session, work.actor)
+    return Invitations(items=[_invitation_view(party, case) for party, case in invitations])
+
+
+def _invitation_view(party: CaseParty, case: Case) -> InvitationView:
+    return InvitationView(
+        party_id=party.id,
+        case_id=case.id,
+        number=case.number,
+        type_title=case.type_title,
+        place=case.place,
+        applicant=case.firm,
+        invited_by=party.invited_by,
+        role=party.role,
+        right=party.right,
+        invited_at=party.invited_at,
+    )
+
+
+def answer_invitation(request: AnswerInvitation, work: Work) -> Nothing:
+    """Accept, and see the case from now on; or decline.
+
+    Raises CaseInvitationNotFound, RoleMissing, FirmNotApproved.
+    """
+    party, row = parties.lock(work, request.party_id)
+    if party.state != "invited" or party.firm_id != work.actor.firm_id:
+        raise CaseInvitationNotFound
+    ensure_role(work.actor, *FIRM_WRITERS)
+    stopped = identity.is_firm_stopped(work.session, party.firm_id, party.utility)
+    if not work.actor.firm_approved or stopped:
+        raise FirmNotApproved
+    party.state = "active" if request.accept else "declined"
+    party.answered_at = work.now
+    parties.copy_to_case(work.session, row)
+    case = LockedCase(work, row)
+    action = "accept_invitation" if request.accept else "decline_invitation"
+    case.note(action, {"firm": party.firm.name, "role": party.role})
+    case.emit(PartyAnswered, party=party.firm, role=party.role, accepted=request.accept)
+    return Nothing()
+
+
+def end_party(request: EndParty, work: Work) -> Nothing:
+    """A firm leaves a case, or the applicant takes it off; it does not see the case any more.
+
+    Raises CaseInvitationNotFound, RoleMissing.
+    """
+    party, row = parties.lock(work, request.party_id)
+    if work.actor.firm_id not in {row.firm.firm_id, party.firm.firm_id}:
+        raise CaseInvitationNotFound
+    ensure_role(work.actor, *FIRM_WRITERS)
+    party.state, party.ended_at = "ended", work.now
+    parties.copy_to_case(work.session, row)
+    orders.hand_over(work.session, row, party.firm_id)
+    case = LockedCase(work, row)
+    case.note("end_party", {"firm": party.firm.name, "role": party.role})
+    case.emit(PartyEnded, party=party.firm, role=party.role)
+    return Nothing()
+
+
+def take_contact(request: TakeContact, work: Work) -> CaseView:
+    """Somebody of the applicant becomes its contact, to whom the utility writes.
+
+    Raises CaseNotFound, NotYourPart, RoleMissing.
+    """
+    case = LockedCase.load(work, request.case_id)
+    case.ensure_applicant()
+    if case.row.contact_id != work.actor.user_id:
+        before = case.row.contact.name if case.row.contact else ""
+        case.row.contact = PersonRef(person_id=work.actor.user_id, name=work.actor.name)
+        case.note("take_contact", {"from": before, "to": work.actor.name})
+        case.emit(ContactChanged)
+    return case.view()
+
+
+def list_former_cases(request: ListFormerCases, work: Work) -> FormerCases:
+    """Cases that were transferred from the firm, as they looked then, the latest first."""
+    del request
+    previous = previous_firms.list_own(work.session, work.actor)
+    return FormerCases(items=[_former_case(each) for each in previous])
+
+
+def _former_case(previous: PreviousFirm) -> FormerCase:
+    case = previous.snapshot
+    return FormerCase(
+        case_id=case.case_id,
+        number=case.number,
+        type_title=case.type_title,
+        title=case.title,
+        place=case.place,
+        until=previous.until,
+    )

@@ -1,0 +1,66 @@
+"""Reading cases: one, a list, and what has happened."""
+
+from __future__ import annotations
+
+from services.cases.case.visible import VisibleCase, case_row
+from services.cases.contract.operations.reading import GetCase, GetTimeline, ListCases
+from services.cases.contract.types.case import CasePage, CaseView, Timeline
+from services.cases.search.store import place_words
+from services.cases.store import cases, dialogue, documents, previous_firms, search
+from services.chassis.db.work import Work
+
+
+def get_case(request: GetCase, work: Work) -> CaseView:
+    """The case with what can be done now; to a previous firm, as it looked when it left.
+
+    Raises CaseNotFound, also for a foreign one.
+    """
+    row = cases.find(work, request.case_id)
+    if row is None:
+        return previous_firms.get(work, request.case_id).view()
+    return VisibleCase(work, row).view()
+
+
+def list_cases(request: ListCases, work: Work) -> CasePage:
+    """The firm's overview, and the utility's queue.
+
+    A search that finds nothing is made once more with the streets nearest to what was typed.
+    Raises InvalidRequest for a cursor or a day that is none.
+    """
+    rows, following = search.page(work, request)
+    searched_for = ""
+    if request.q and not rows and not request.cursor:
+        nearest = place_words.correct(work.session, work.actor.utility, request.q)
+        if nearest.lower() != request.q.lower():
+            request = request.model_copy(update={"q": nearest})
+            rows, following = search.page(work, request)
+            searched_for = nearest if rows else ""
+    listed = [row.case.id for row in rows]
+    unread = dialogue.count_unread(work.session, work.actor, listed)
+    quotes = search.quote_answers(work.session, listed, request.q)
+    items = [
+        case_row(row, work.actor, unread.get(row.case.id, 0), quotes.get(row.case.id, ""))
+        for row in rows
+    ]
+    return CasePage(items=items, next=following, searched_for=searched_for)
+
+
+def get_timeline(request: GetTimeline, work: Work) -> Timeline:
+    """What has happened, oldest first; to a previous firm, until it left.
+
+    No firm is shown that a document it may not see was put in the case. Raises CaseNotFound.
+    """
+    until = None
+    if cases.find(work, request.case_id) is None:
+        until = previous_firms.get(work, request.case_id).until
+    for_firm = work.actor.audience == "contractor"
+    hidden = documents.list_shielded(work.session, request.case_id) if for_firm else frozenset()
+    entries = cases.list_history(work.session, request.case_id)
+    return Timeline(
+        items=[
+            entry.view(for_firm=for_firm)
+            for entry in entries
+            if until is None or entry.at <= until
+            if entry.facts.get("document_id") not in hidden
+        ]
+    )

@@ -1,0 +1,119 @@
+"""Documents: which files may be sent in, and what the timeline shows of them."""
+
+from __future__ import annotations
+
+from services.cases.case.locked import LockedCase
+from services.cases.catalogue.letter_texts import replace_document
+from services.cases.contract.events.documents import DocumentPutIn
+from services.cases.contract.types.deficiencies import MissingItem
+from services.cases.deficiencies import letter as deficiency_letters
+from services.cases.domain import lifecycle
+from services.cases.domain.deadlines import answer_within
+from services.cases.model import Letter
+from services.cases.store import cases, completion, documents, freezes, identity, letters
+from services.chassis.db.work import Work
+from services.documents.contract.events import (
+    DocumentAccepted,
+    DocumentPublished,
+    DocumentRejected,
+    DocumentShielded,
+    DocumentUploaded,
+    LetterIssued,
+    ShieldingLifted,
+)
+
+
+def on_document_uploaded(event: DocumentUploaded, work: Work) -> None:
+    """The file may be submitted with its case, though it is still being inspected."""
+    documents.upsert_from_event(work, event, "quarantined")
+
+
+def on_document_accepted(event: DocumentAccepted, work: Work) -> None:
+    """Inspection found out the file's type."""
+    documents.upsert_from_event(work, event, "accepted", media_type=event.media_type)
+
+
+def on_document_rejected(event: DocumentRejected, work: Work) -> None:
+    """A draft's rejected file stops the submit; for one sent in, the firm is asked for another.
+
+    One of the final documentation is missing again.
+    """
+    documents.upsert_from_event(work, event, "rejected", reason=event.reason)
+    row = cases.lock_for_event(work.session, event.case_id, work.actor.utility)
+    if row is None or row.submitted_at is None:
+        return
+    case, document_id = LockedCase(work, row), event.document_id
+    if completion.take_out(work.session, row.id, document_id):
+        case.update_waiting_on()
+        case.note("reject_document", {"filename": event.filename, "reason": event.reason})
+        return
+    sent_in = document_id in case.type.attachments(row.form) or letters.is_answered_with(
+        work.session, row.id, document_id
+    )
+    if not sent_in or letters.asks_to_replace(work.session, row.id, document_id):
+        return
+    if lifecycle.is_open(case.context, "reject_document"):
+        _ask_for_another(case, event)
+
+
+def _ask_for_another(case: LockedCase, event: DocumentRejected) -> None:
+    """One more item of the open letter, or a new letter for a minor gap."""
+    session, row = case.work.session, case.row
+    letter = _open_or_new_letter(case)
+    language = identity.get_firm_language(session, row.firm_id, row.utility)
+    item = MissingItem(
+        code="replace_document",
+        reason="illegible",
+        text=replace_document(event.filename, event.reason, language),
+        target=event.document_id,
+    )
+    letters.add_items(session, letter, [item], case.step_of)
+    facts = {"letter": letter.number, "filename": event.filename, "reason": event.reason}
+    case.apply("reject_document", facts=facts)
+    row.due_at = letter.due_at
+    deficiency_letters.publish(case, letter, letters.list_items(session, letter))
+
+
+def _open_or_new_letter(case: LockedCase) -> Letter:
+    """With at least the time the type gives to answer."""
+    session, row, now = case.work.session, case.row, case.work.now
+    asked_due_at = answer_within(now, case.type.definition.answer_weeks)
+    letter = letters.find_open(session, row.id)
+    if letter is None:
+        letter = letters.add(session, row, "minor", asked_due_at, now)
+    letter.asked_due_at = max(letter.asked_due_at, asked_due_at)
+    letter.due_at = freezes.move_out_of_freezes(session, row.utility, letter.asked_due_at)
+    return letter
+
+
+def on_document_published(event: DocumentPublished, work: Work) -> None:
+    """The utility put a document in the case: news for the firm, once for each document."""
+    row = cases.lock_for_event(work.session, event.case_id, work.actor.utility)
+    if row is None or documents.is_published(work.session, event.document_id):
+        return
+    documents.upsert_from_event(work, event, "accepted", published=True)
+    case = LockedCase(work, row)
+    case.note("publish_document", {"document_id": event.document_id})
+    case.emit(DocumentPutIn, document_id=event.document_id)
+
+
+def on_letter_issued(event: LetterIssued, work: Work) -> None:
+    """A letter of the utility is in the journal; the timeline shows it once.
+
+    Receipts are not told here: each stands in the timeline from the moment its case is received.
+    """
+    row = cases.lock_for_event(work.session, event.case_id, work.actor.utility)
+    if row is None or not documents.add_letter(work, event):
+        return
+    facts = {"letter": event.letter, "document_id": event.document_id, "title": event.title}
+    LockedCase(work, row).note("issue_letter", facts)
+
+
+def on_document_shielded(event: DocumentShielded, work: Work) -> None:
+    """The timeline hides from firms that the document was put in the case."""
+    documents.upsert_shielding(work, event)
+
+
+def on_shielding_lifted(event: ShieldingLifted, work: Work) -> None:
+    """The timeline shows the document to firms again."""
+    documents.upsert_shielding(work, event)

@@ -1,0 +1,101 @@
+"""Notify: emergencies in which a firm did the work, and answers to mails about a case."""
+
+from __future__ import annotations
+
+from contextlib import suppress
+from dataclasses import replace
+
+from services.cases.case.locked import LockedCase
+from services.cases.case.urgent_work import application_after, begin_draft, documentation_after
+from services.cases.catalogue.case_type import CaseType
+from services.cases.contract.events.mail_answers import MailAnswerSettled
+from services.cases.contract.events.urgent_work import ApplicationOwed, DocumentationOwed
+from services.cases.contract.operations.dialogue import SendMessage
+from services.cases.contract.types.drafts import Origin
+from services.cases.messages import writing
+from services.cases.model import KnownFirm, MailAnswer
+from services.cases.store import cases, documents, identity
+from services.chassis.db.work import Work
+from services.chassis.logging import logger
+from services.chassis.messages import Refusal
+from services.notify.contract.events.answers import MailAnswered
+from services.notify.contract.events.incidents import FirmHandledIncident
+
+log = logger(__name__)
+
+
+def on_firm_handled_incident(event: FirmHandledIncident, work: Work) -> None:
+    """The firm finds a draft of what it has to send in, with documentation.
+
+    One whose profession may not send it in is told what to document, and who may. One that is no
+    longer approved has nothing to complete.
+    """
+    firm = identity.find_approved_firm(work.session, work.actor.utility, event.orgnr)
+    application = application_after(work)
+    if firm is None or application is None:
+        log.info("no_application_after_incident", reference=event.reference)
+        return
+    if not {*application.definition.professions} & {*firm.professions}:
+        work.emit(_left_to_others(event, firm, application))
+        return
+    draft = begin_draft(
+        work,
+        application,
+        firm,
+        description=event.description,
+        place=event.place,
+        origin=Origin(incident=event.reference),
+    )
+    draft.emit(ApplicationOwed, incident=event.reference)
+
+
+def _left_to_others(
+    event: FirmHandledIncident, firm: KnownFirm, application: CaseType
+) -> DocumentationOwed:
+    about = application.definition
+    return DocumentationOwed(
+        incident=event.reference,
+        firm=firm.ref,
+        place=event.place,
+        type_title=about.title,
+        for_whom=about.for_whom,
+        manual=about.manual,
+        parts=documentation_after(application),
+    )
+
+
+class NotHeardOfYet(Exception):
+    """Documents has not told of a file that came with the answer; the event is tried again."""
+
+
+def on_mail_answered(event: MailAnswered, work: Work) -> None:
+    """A message of whoever answered, if they may write on the case now; notify hears which.
+
+    A file that inspection has refused meanwhile is left out: its sender was told why. Raises
+    NotHeardOfYet.
+    """
+    if work.session.get(MailAnswer, event.answer_id):
+        return
+    files = documents.find(work.session, event.case_id, event.document_ids)
+    if files.keys() != {*event.document_ids}:
+        raise NotHeardOfYet
+    work.session.add(MailAnswer(answer_id=event.answer_id, at=work.now))
+    sound = [each for each in event.document_ids if files[each].state != "rejected"]
+    said = SendMessage(case_id=event.case_id, text=event.text, document_ids=sound)
+    writer, taken = writing.writer_by_mail(work, event.case_id, event.person_id), False
+    if writer:
+        with suppress(Refusal), work.savepoint():
+            writing.write(replace(work, actor=writer), said, by_mail=True)
+            taken = True
+    case = cases.lock_for_event(work.session, event.case_id, work.actor.utility)
+    if case and not taken:
+        LockedCase(work, case).remove_files(event.document_ids)
+    settled = MailAnswerSettled(
+        case_id=event.case_id,
+        answer_id=event.answer_id,
+        delivery_id=event.delivery_id,
+        taken=taken,
+        files_left_out=event.files_left_out,
+        text_shortened=event.text_shortened,
+    )
+    work.emit(settled)

@@ -1,0 +1,1 @@
+"""Updates: database queries."""

@@ -1,0 +1,102 @@
+"""Zones: who handles which area, and moving a case between them."""
+
+from __future__ import annotations
+
+from services.cases.case.locked import LockedCase
+from services.cases.contract.errors import ActionNotOpen, NoSuchCaseworker
+from services.cases.contract.operations.zones import (
+    ListCaseworkers,
+    ListZones,
+    RouteCase,
+    SetZone,
+    SetZoneContact,
+)
+from services.cases.contract.types.case import CaseView
+from services.cases.contract.types.zones import Caseworkers, Zones, ZoneSetup
+from services.cases.contract.zone_errors import NoSuchZone, ZoneNotFound
+from services.cases.domain.roles import ensure_role
+from services.cases.domain.statuses import ENDED
+from services.cases.domain.zones import FALLBACK
+from services.cases.orders.locked_order import LockedOrder
+from services.cases.store import identity, zones
+from services.chassis.db.work import Work
+
+
+def list_zones(request: ListZones, work: Work) -> Zones:
+    """Every zone of the utility, by code."""
+    setups = zones.list_setups(work.session, work.actor.utility, outlines=request.outlines)
+    return Zones(items=setups)
+
+
+def set_zone(request: SetZone, work: Work) -> ZoneSetup:
+    """Make or change a zone: its cases stay, and new ones are routed by the new areas.
+
+    Raises RoleMissing, NoSuchCaseworker, ZoneRangeTaken, Overtaken.
+    """
+    ensure_role(work.actor, "administrator")
+    utility, caseworker = work.actor.utility, request.default_caseworker
+    if caseworker and identity.find_caseworker(work.session, utility, caseworker) is None:
+        raise NoSuchCaseworker
+    _ensure_newest(request, work)
+    zones.replace(work.session, utility, request)
+    work.record(
+        "zone_set",
+        chain=f"zone:{utility}:{request.code}",
+        facts=request.model_dump(mode="json", exclude={"seen"}),
+    )
+    return _get_setup(work, request.code)
+
+
+def set_zone_contact(request: SetZoneContact, work: Work) -> ZoneSetup:
+    """How a zone is reached, shown on every case of it.
+
+    Raises RoleMissing, ZoneNotFound, Overtaken.
+    """
+    ensure_role(work.actor, "editor", "administrator", "zone_operator")
+    _ensure_newest(request, work)
+    utility = work.actor.utility
+    if not zones.update_contact(work.session, utility, request):
+        raise ZoneNotFound
+    work.record(
+        "zone_contact_set",
+        chain=f"zone:{utility}:{request.code}",
+        facts=request.model_dump(mode="json", exclude={"seen"}),
+    )
+    return _get_setup(work, request.code)
+
+
+def _ensure_newest(request: SetZone | SetZoneContact, work: Work) -> None:
+    """Nobody else changes the zone until the transaction ends. Raises Overtaken."""
+    is_there = zones.lock(work.session, work.actor.utility, request.code)
+    request.ensure_newest(_get_setup(work, request.code).version if is_there else None)
+
+
+def _get_setup(work: Work, code: str) -> ZoneSetup:
+    every = zones.list_setups(work.session, work.actor.utility)
+    return next(setup for setup in every if setup.code == code)
+
+
+def route_case(request: RouteCase, work: Work) -> CaseView:
+    """Move a case to another zone, with its orders; one nobody has taken yet gets that zone's
+    caseworker.
+
+    Raises CaseNotFound, RoleMissing, ActionNotOpen when it has ended, NoSuchZone.
+    """
+    case = LockedCase.load(work, request.case_id)
+    ensure_role(work.actor, "caseworker", "approver", "zone_operator")
+    row = case.row
+    if row.status in ENDED:
+        raise ActionNotOpen(action="route_case", status=row.status, reason="status")
+    if request.zone != FALLBACK and not zones.find(work.session, row.utility, request.zone):
+        raise NoSuchZone
+    if request.zone == row.zone:
+        return case.view()
+    case.route(request.zone, request.reason)
+    LockedOrder.route_all(case)
+    return case.view()
+
+
+def list_caseworkers(request: ListCaseworkers, work: Work) -> Caseworkers:
+    """Whom a case at the utility can be assigned to, by name."""
+    del request
+    return Caseworkers(items=identity.list_staff(work.session, work.actor.utility, "caseworker"))

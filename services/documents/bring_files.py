@@ -21,13 +21,14 @@ from typing import Literal
 from services.chassis.clock import OSLO
 from services.chassis.db.transaction import begin
 from services.chassis.messages import Actor, Refusal
-from services.documents.arriving import ensure_allowed, quarantine
 from services.documents.catalogue import kinds
 from services.documents.contract.parts import PART_SIZE, part_count, part_key, size_of_part
 from services.documents.contract.types import Entry
 from services.documents.domain import filenames
+from services.documents.files.intake import ensure_allowed, quarantine
+from services.documents.files.store import uploads
 from services.documents.model import Upload
-from services.documents.store import cases, documents, uploads
+from services.documents.store import cases, documents
 from services.documents.store.files import objects
 
 INTERNAL = "internt"

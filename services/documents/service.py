@@ -46,7 +46,6 @@ from services.cases.contract.events.routing import CaseRouted
 from services.cases.contract.events.waiting import CaseLapsed, InterimAnswerGiven
 from services.chassis import housekeeping
 from services.chassis.transport import UnitOfWork, expose, listen, sweep
-from services.documents import sweeps
 from services.documents.contract.operations import (
     Canary,
     ExportMine,
@@ -56,19 +55,16 @@ from services.documents.contract.operations import (
     ListTrail,
     ReplayParked,
 )
-from services.documents.operations import (
-    case_pdf,
-    journal,
-    letters,
-    manual,
-    pages,
-    shielding,
-    stored_files,
-    surveys,
-    uploads,
-)
-from services.documents.reactions import cases, identity, notify
+from services.documents.files import sweeps as files_sweeps
+from services.documents.files.operations import stored_files, uploads
+from services.documents.journal import sweeps as journal_sweeps
+from services.documents.journal.operations import journal, shielding
+from services.documents.letters.operations import drafts, manual
+from services.documents.previews import sweeps as previews_sweeps
+from services.documents.previews.operations import case_pdf, surveys
+from services.documents.previews.operations import pages as operations_pages
 from services.documents.store.privacy import RECORDS
+from services.documents.updates.reactions import cases, identity, notify
 
 
 class DocumentsService:
@@ -91,12 +87,12 @@ class DocumentsService:
     open_content = expose(journal.open_content, open_to=("public", "firm", "staff"))
     open_case_files = expose(journal.open_case_files, open_to=("firm", "staff"))
     bind_case_files = expose(case_pdf.bind_case_files, open_to=("firm", "staff"))
-    open_page = expose(pages.open_page, open_to=("public", "firm", "staff"))
-    draw_page = expose(pages.draw_page, open_to=("public", "firm", "staff"))
+    open_page = expose(operations_pages.open_page, open_to=("public", "firm", "staff"))
+    draw_page = expose(operations_pages.draw_page, open_to=("public", "firm", "staff"))
     settle_follow_up = expose(journal.settle_follow_up, open_to="staff")
 
-    preview_letter = expose(letters.preview_letter, open_to="staff")
-    preview_firm_letter = expose(letters.preview_firm_letter, open_to="staff")
+    preview_letter = expose(drafts.preview_letter, open_to="staff")
+    preview_firm_letter = expose(drafts.preview_firm_letter, open_to="staff")
     print_manual = expose(manual.print_manual, open_to=("public", "firm", "staff"))
 
     check_survey = expose(surveys.check_survey, open_to="firm")
@@ -173,9 +169,9 @@ class DocumentsService:
     on_incident_photo_removed = listen(notify.on_incident_photo_removed)
     on_session_ended = listen(identity.on_session_ended, ahead=True)
 
-    clear_bound = sweep(sweeps.clear_bound, every=3600)
-    clear_staging = sweep(sweeps.clear_staging, every=30)
-    erase_removed = sweep(sweeps.erase_removed, every=30)
-    remove_unused_public_files = sweep(sweeps.remove_unused_public_files, every=3600)
-    forget_virus_checks = sweep(sweeps.forget_virus_checks, every=3600)
-    lift_ended_shieldings = sweep(sweeps.lift_ended_shieldings, every=30)
+    clear_bound = sweep(previews_sweeps.clear_bound, every=3600)
+    clear_staging = sweep(files_sweeps.clear_staging, every=30)
+    erase_removed = sweep(files_sweeps.erase_removed, every=30)
+    remove_unused_public_files = sweep(files_sweeps.remove_unused_public_files, every=3600)
+    forget_virus_checks = sweep(files_sweeps.forget_virus_checks, every=3600)
+    lift_ended_shieldings = sweep(journal_sweeps.lift_ended_shieldings, every=30)

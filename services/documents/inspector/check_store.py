@@ -21,13 +21,13 @@ from services.chassis.objects import (
     measure,
 )
 from services.documents.contract.stored_files import FileFault, StoreFaultKind
+from services.documents.files.store import stored_files
+from services.documents.files.store.uploads import GRACE, LIFETIME
 from services.documents.inspector.metrics import LAST_BACKUP, STORE_FAULTS
 from services.documents.inspector.quarantine import inspector
 from services.documents.model import Document, StoreFault
 from services.documents.settings import documents_settings
-from services.documents.store import stored_files
 from services.documents.store.files import last_backup, lock_content, objects
-from services.documents.store.uploads import GRACE, LIFETIME
 
 log = logger(__name__)
 AT_ONCE = 1000

@@ -9,7 +9,7 @@ from services.documents.inspection import as_pdf
 from services.documents.inspection.isolation import InspectionFailed
 from services.documents.inspector.idle import machine_is_idle
 from services.documents.inspector.quarantine import inspector
-from services.documents.page_pictures import draw_page
+from services.documents.previews.page_pictures import draw_page
 from services.documents.store import pages
 
 

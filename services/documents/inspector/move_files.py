@@ -16,9 +16,9 @@ from services.chassis.objects import (
     hash_in,
     measure,
 )
+from services.documents.files.store import stored_files
 from services.documents.inspector.metrics import FILES_TO_MOVE
 from services.documents.inspector.quarantine import inspector
-from services.documents.store import stored_files
 
 log = logger(__name__)
 TELL_SECONDS = 1.0

@@ -11,10 +11,11 @@ from services.chassis.messages import Actor
 from services.documents.catalogue import kinds
 from services.documents.contract.surveys import SurveyCase, SurveyReport
 from services.documents.contract.types import RejectionReason
-from services.documents.locked_document import LockedDocument
+from services.documents.files.store import uploads
+from services.documents.journal.locked_document import LockedDocument
 from services.documents.model import Upload
 from services.documents.settings import documents_settings
-from services.documents.store import documents, letters, uploads
+from services.documents.store import documents, letters
 from services.documents.store.files import ensure_stored
 
 MAX_ATTEMPTS = 5

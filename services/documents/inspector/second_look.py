@@ -5,12 +5,13 @@ from __future__ import annotations
 from services.chassis.db.transaction import begin
 from services.chassis.logging import logger
 from services.chassis.objects import content_key
+from services.documents.files.store import virus_checks
 from services.documents.inspector.metrics import LOOKED_AT_AGAIN
 from services.documents.inspector.quarantine import inspector
 from services.documents.inspector.virus_checks import check_content, current_signatures
 from services.documents.inspector.waiting import count_waiting
-from services.documents.locked_document import LockedDocument
-from services.documents.store import documents, virus_checks
+from services.documents.journal.locked_document import LockedDocument
+from services.documents.store import documents
 from services.documents.store.files import objects
 
 log = logger(__name__)

@@ -7,11 +7,11 @@ from collections.abc import Callable, Iterable
 from services.chassis.db.transaction import begin
 from services.chassis.logging import logger
 from services.documents.domain.virus_answers import Verdict, signatures_built
+from services.documents.files.store import virus_checks
 from services.documents.inspection import virus_scanner
 from services.documents.inspection.virus_scanner import NoAnswer
 from services.documents.inspector.metrics import SCANNER_ANSWERS, SIGNATURES_BUILT
 from services.documents.inspector.quarantine import inspector
-from services.documents.store import virus_checks
 
 log = logger(__name__)
 

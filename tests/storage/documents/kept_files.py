@@ -8,10 +8,10 @@ from sqlalchemy import insert, inspect, select
 
 from services.chassis.db.transaction import begin
 from services.chassis.objects import ObjectStore, content_key
+from services.documents.files.sweeps import clear_staging
 from services.documents.inspector.inspect_files import inspect_next_file
 from services.documents.model import Document
 from services.documents.store.files import store_content
-from services.documents.sweeps import clear_staging
 from tests.storage.documents.stories import SYSTEM, created, hear, send_in, submitted, uploaded
 from tests.support import seeded
 from tests.support.inputs import oversized

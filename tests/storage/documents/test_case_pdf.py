@@ -14,10 +14,10 @@ from pypdf import PdfReader
 from services.chassis.db.transaction import begin
 from services.chassis.messages import Actor
 from services.chassis.objects import ObjectStore
-from services.documents import sweeps
 from services.documents.contract.errors import CaseUnknown, TooMuchForOnePdf
 from services.documents.contract.operations import BindCaseFiles
-from services.documents.operations import case_pdf
+from services.documents.previews import sweeps as previews_sweeps
+from services.documents.previews.operations import case_pdf
 from services.documents.store.files import BOUND
 from tests.storage.documents.entries import sent, shield
 from tests.storage.documents.stories import (
@@ -127,5 +127,5 @@ def test_what_does_not_fit_is_said_and_nothing_stays(
     for moment, cleared in ((later(minutes=50), 0), (later(minutes=70), 1)):
         monkeypatch.setattr("services.chassis.clock.now", lambda at=moment: at)
         with begin(SYSTEM) as work:
-            assert sweeps.clear_bound(work) == cleared
+            assert previews_sweeps.clear_bound(work) == cleared
     assert list(store.walk(BOUND)) == []

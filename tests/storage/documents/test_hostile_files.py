@@ -19,10 +19,10 @@ from services.cases.contract.events.life import CaseCreated
 from services.chassis.db.transaction import begin
 from services.chassis.objects import ObjectStore
 from services.documents.contract.operations import CompleteUpload, StartUpload
+from services.documents.files.operations.uploads import complete_upload, start_upload
 from services.documents.inspector.inspect_files import inspect_next_file
 from services.documents.inspector.loop import Loop
 from services.documents.model import Document
-from services.documents.operations.uploads import complete_upload, start_upload
 from services.documents.settings import documents_settings
 from tests.storage.documents.stories import (
     CASE,

@@ -14,14 +14,15 @@ from sqlalchemy import select, update
 from services.chassis.db.transaction import begin
 from services.chassis.objects import NoSuchObject, ObjectStore, content_key
 from services.documents.catalogue import kinds
+from services.documents.files.store import uploads
+from services.documents.files.sweeps import clear_staging
 from services.documents.inspector import inspect_files, quarantine
 from services.documents.inspector.inspect_files import inspect_next_file
 from services.documents.inspector.waiting import count_waiting, ensure_database
 from services.documents.model import Document, Upload
 from services.documents.settings import documents_settings
-from services.documents.store import documents, uploads
+from services.documents.store import documents
 from services.documents.store.inspector_calls import hear_calls
-from services.documents.sweeps import clear_staging
 from tests.storage.documents.stories import (
     SIRI,
     SYSTEM,

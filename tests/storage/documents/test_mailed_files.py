@@ -10,7 +10,7 @@ from services.chassis.objects import ObjectStore
 from services.documents.contract.operations import GetDocument
 from services.documents.contract.parts import PART_SIZE
 from services.documents.inspector.inspect_files import inspect_next_file
-from services.documents.reactions.notify import NotHeardOfYet
+from services.documents.updates.reactions.notify import NotHeardOfYet
 from services.notify.contract.events.answers import FileMailed
 from tests.storage.documents.stories import (
     CASE,

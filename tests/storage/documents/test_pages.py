@@ -14,7 +14,6 @@ from services.cases.contract.events.drafts import FilesRemoved
 from services.chassis.db.transaction import begin
 from services.chassis.messages import Actor, Busy
 from services.chassis.objects import ObjectStore
-from services.documents import page_pictures
 from services.documents.contract.errors import DocumentNotFound, NotAccepted
 from services.documents.contract.operations import (
     BindCaseFiles,
@@ -25,12 +24,13 @@ from services.documents.contract.operations import (
     OpenPage,
 )
 from services.documents.contract.pages import OpenedPage, PageSize
+from services.documents.files.sweeps import erase_removed
 from services.documents.inspection import as_pdf
 from services.documents.inspection.isolation import InspectionFailed
 from services.documents.inspector.draw_pages import draw_next_page, draw_pages_when_idle
 from services.documents.inspector.inspect_files import inspect_next_file
 from services.documents.model import PagePicture
-from services.documents.sweeps import erase_removed
+from services.documents.previews import page_pictures
 from tests.storage.documents.entries import shield
 from tests.storage.documents.stories import (
     ADMINISTRATOR,

@@ -10,7 +10,6 @@ from services.chassis import clock
 from services.chassis.db.transaction import begin
 from services.chassis.messages import RoleMissing
 from services.chassis.objects import ObjectStore
-from services.documents import sweeps
 from services.documents.contract.errors import DocumentNotFound, FileTypeNotAllowed
 from services.documents.contract.operations import (
     DrawPage,
@@ -20,6 +19,7 @@ from services.documents.contract.operations import (
     StartPublicFile,
 )
 from services.documents.contract.types import DocumentView, PublicFileKind
+from services.documents.files import sweeps as files_sweeps
 from services.documents.inspector.inspect_files import inspect_next_file
 from services.documents.store import public_files
 from services.notify.contract.events.public_files import PublicFilesChanged
@@ -132,9 +132,9 @@ def test_what_left_its_page_or_never_came_onto_one_is_erased(
         moment = began + timedelta(hours=hours)
         monkeypatch.setattr(clock, "now", lambda at=moment: at)
         with begin(SYSTEM) as work:
-            assert sweeps.remove_unused_public_files(work) == unused
+            assert files_sweeps.remove_unused_public_files(work) == unused
     with begin(SYSTEM) as work:
-        assert sweeps.erase_removed(work) == 2
+        assert files_sweeps.erase_removed(work) == 2
     for gone in (removed, forgotten):
         with pytest.raises(DocumentNotFound):
             ask(GetDocument(document_id=gone.document_id), EDITOR)

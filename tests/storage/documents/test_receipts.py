@@ -12,7 +12,6 @@ from sqlalchemy import select, update
 
 from services.chassis.db.transaction import begin
 from services.chassis.objects import NoSuchObject, ObjectStore
-from services.documents import issuing
 from services.documents.contract.errors import DocumentNotFound
 from services.documents.contract.operations import GetDocument, OpenContent
 from services.documents.contract.types import DocumentView, OpenDocument
@@ -21,6 +20,7 @@ from services.documents.inspector.write_letters import (
     typeset_receipts_when_idle,
     write_next_letter,
 )
+from services.documents.letters import issuing
 from services.documents.model import Document
 from services.identity.contract.events.firms import FirmRegistered
 from tests.storage.documents.entries import shield

@@ -12,10 +12,10 @@ from services.chassis.messages import Actor
 from services.chassis.objects import ObjectStore, content_key
 from services.documents.contract.errors import DocumentNotFound, UploadNotFound
 from services.documents.contract.operations import GetDocument, GetUpload, OpenContent
+from services.documents.files.sweeps import erase_removed
 from services.documents.inspector import quarantine
 from services.documents.inspector.inspect_files import inspect_next_file
 from services.documents.model import Document, Upload
-from services.documents.sweeps import erase_removed
 from tests.storage.documents.stories import (
     CASE,
     KARI,

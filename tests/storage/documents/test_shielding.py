@@ -14,7 +14,6 @@ from services.chassis.db.transaction import begin
 from services.chassis.messages import Actor, InvalidRequest, RoleMissing
 from services.chassis.norway import end_of_day
 from services.chassis.objects import ObjectStore
-from services.documents import sweeps
 from services.documents.contract.errors import (
     DocumentNotFound,
     NotAccepted,
@@ -31,9 +30,10 @@ from services.documents.contract.operations import (
     StartUpload,
 )
 from services.documents.contract.types import Entry, Shield
+from services.documents.files.store import uploads
 from services.documents.inspector.inspect_files import inspect_next_file
+from services.documents.journal import sweeps as journal_sweeps
 from services.documents.model import Shielding
-from services.documents.store import uploads
 from tests.storage.documents.entries import (
     ARCHIVIST,
     BASIS,
@@ -154,7 +154,7 @@ def sweep_at(moment: datetime, monkeypatch: pytest.MonkeyPatch) -> int:
     with monkeypatch.context() as patched:
         patched.setattr("services.chassis.clock.now", lambda: moment)
         with begin(Actor.system("documents")) as work:
-            return sweeps.lift_ended_shieldings(work)
+            return journal_sweeps.lift_ended_shieldings(work)
 
 
 def test_the_midnight_after_the_last_day_shows_it_again(

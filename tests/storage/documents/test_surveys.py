@@ -26,7 +26,7 @@ from services.documents.contract.surveys import (
 from services.documents.inspection import few_at_once
 from services.documents.inspection.isolation import InspectionFailed
 from services.documents.inspector.inspect_files import inspect_next_file
-from services.documents.operations import surveys as operation
+from services.documents.previews.operations import surveys as operation
 from services.identity.contract.events.utilities import UtilityConfigured
 from tests.storage.documents.stories import (
     STRANGER,

@@ -13,6 +13,7 @@ from services.chassis.db.transaction import begin
 from services.chassis.messages import Actor, Refusal
 from services.chassis.objects import ObjectStore, content_key
 from services.documents.contract.operations import OpenContent
+from services.documents.files.sweeps import forget_virus_checks
 from services.documents.inspection import virus_scanner
 from services.documents.inspector import quarantine
 from services.documents.inspector.inspect_files import inspect_next_file
@@ -20,7 +21,6 @@ from services.documents.inspector.second_look import SecondLook
 from services.documents.inspector.write_letters import write_next_letter
 from services.documents.model import Document, VirusCheck
 from services.documents.settings import documents_settings
-from services.documents.sweeps import forget_virus_checks
 from tests.storage.documents.stories import (
     KARI,
     READER,

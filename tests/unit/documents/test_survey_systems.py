@@ -7,7 +7,7 @@ from math import dist
 import pytest
 from pyproj import CRS, Geod, Transformer
 
-from services.documents.domain.survey_maps import survey_map
+from services.documents.previews.rules import survey_map
 from services.documents.surveys import systems
 from tests.support.surveys import EAST, NORTH, PLACE, WRITERS, geojson, sosi
 from tests.unit.documents.test_surveys import faults, report

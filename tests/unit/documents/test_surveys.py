@@ -16,7 +16,7 @@ from services.documents.contract.surveys import (
     SurveyReport,
     SurveyShape,
 )
-from services.documents.domain.survey_maps import survey_map
+from services.documents.previews.rules import survey_map
 from services.documents.surveys import objects
 from services.documents.surveys.checks import Expected
 from services.documents.surveys.reading import MOST_OF_A_KIND

@@ -7,12 +7,13 @@ from __future__ import annotations
 from base64 import b64decode
 
 from services.chassis.db.work import Work
-from services.documents.arriving import quarantine
 from services.documents.catalogue import kinds
 from services.documents.contract.parts import PART_SIZE, part_count, part_key
 from services.documents.domain import filenames
+from services.documents.files.intake import quarantine
+from services.documents.files.store import uploads
 from services.documents.model import CaseAccess, Document, Upload
-from services.documents.store import documents, public_files, uploads
+from services.documents.store import documents, public_files
 from services.documents.store.files import objects
 from services.notify.contract.events.answers import FileMailed
 from services.notify.contract.events.incidents import IncidentPhotoRemoved

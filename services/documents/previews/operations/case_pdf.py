@@ -21,12 +21,12 @@ from services.documents.inspection.binding import Part
 from services.documents.inspection.few_at_once import few_at_once
 from services.documents.inspection.isolation import InspectionFailed, copy_isolated, read_isolated
 from services.documents.inspection.whole import cut_to_content
-from services.documents.issuing import typeset_receipt
+from services.documents.journal.locked_document import record_read
+from services.documents.letters.issuing import typeset_receipt
 from services.documents.letters.letter import catalogue
 from services.documents.letters.typesetting import CONTENTS, typeset
-from services.documents.locked_document import record_read
 from services.documents.model import CaseAccess, Document
-from services.documents.page_pictures import can_be_shown, draw_page, source_of
+from services.documents.previews.page_pictures import can_be_shown, draw_page, source_of
 from services.documents.store import cases, pages
 from services.documents.store.bundles import Bundle, select_bundle
 from services.documents.store.files import BOUND, objects, staging_file

@@ -8,7 +8,6 @@ from services.chassis.db.work import Work
 from services.chassis.ids import new_id
 from services.chassis.messages import Actor, FieldError, InvalidRequest, RoleMissing
 from services.chassis.messages.photos import Taken
-from services.documents.arriving import ensure_allowed, quarantine
 from services.documents.catalogue import kinds, legal_bases
 from services.documents.contract.errors import (
     FileTooLarge,
@@ -28,8 +27,10 @@ from services.documents.contract.surveys import SurveyCase
 from services.documents.contract.types import DocumentView, Entry, JournalType, UploadView
 from services.documents.domain import case_rules, filenames, strangers
 from services.documents.domain.shielding import ensure_may_shield, ensure_not_past
+from services.documents.files.intake import ensure_allowed, quarantine
+from services.documents.files.store import uploads
 from services.documents.model import Document, Upload
-from services.documents.store import cases, documents, uploads
+from services.documents.store import cases, documents
 
 _KIND = re.compile(r"[A-Z][A-Z0-9_]{1,39}")
 

@@ -28,10 +28,11 @@ from services.documents.contract.types import (
 )
 from services.documents.domain.case_rules import STAFF_ROLES
 from services.documents.domain.shielding import SHIELDERS
-from services.documents.issuing import typeset_receipt
-from services.documents.locked_document import LockedDocument, record_read
+from services.documents.journal.locked_document import LockedDocument, record_read
+from services.documents.journal.store import journals, naming_letters
+from services.documents.letters.issuing import typeset_receipt
 from services.documents.model import Document
-from services.documents.store import cases, documents, journals, telling_letters
+from services.documents.store import cases, documents
 from services.documents.store.bundles import select_bundle
 
 
@@ -73,7 +74,7 @@ def get_document(request: GetDocument, work: Work) -> DocumentView:
     view = row.view(documents.find_shielding(work.session, row.id))
     if not work.actor.has(*SHIELDERS):
         return view
-    telling = telling_letters.list_telling(work.session, row)
+    telling = naming_letters.list_telling(work.session, row)
     named_in = [NamingLetter(document_id=each.id, title=each.title) for each in telling]
     return view.model_copy(update={"named_in": named_in})
 

@@ -1,29 +1,19 @@
-"""What documents does by the clock."""
+"""Periodic tasks of stored files."""
 
 from __future__ import annotations
 
 from datetime import timedelta
 
 from services.chassis.db.work import Work
-from services.chassis.messages import Actor
 from services.chassis.objects import content_key
-from services.documents.locked_document import LockedDocument
+from services.documents.files.store import uploads, virus_checks
 from services.documents.model import Upload
-from services.documents.store import documents, pages, public_files, uploads, virus_checks
-from services.documents.store.files import BOUND, lock_content, objects
+from services.documents.store import documents, pages, public_files
+from services.documents.store.files import lock_content, objects
 
 UPLOADS_AT_ONCE = 4
 """One of 2 GiB has 256 parts."""
 UNUSED_FOR = timedelta(days=1)
-BOUND_KEPT = timedelta(hours=1)
-
-
-def clear_bound(work: Work) -> int:
-    """Remove PDF files of whole cases that nobody removed when they had been sent."""
-    left = [each.key for each in objects().walk(BOUND) if each.written_at < work.now - BOUND_KEPT]
-    for key in left:
-        objects().delete(key)
-    return len(left)
 
 
 def clear_staging(work: Work) -> int:
@@ -72,12 +62,3 @@ def remove_unused_public_files(work: Work) -> int:
 def forget_virus_checks(work: Work) -> int:
     """Of contents that no document has."""
     return virus_checks.forget_unused(work.session, work.now)
-
-
-def lift_ended_shieldings(work: Work) -> int:
-    """From the midnight after the last day; locked documents are left to the next round."""
-    found = documents.lock_ended_shieldings(work.session, work.now)
-    for shielding, row in found:
-        system = Actor.system("documents", row.utility)
-        LockedDocument(work, row, shielding).lift_shielding("ended", by=system)
-    return len(found)

@@ -9,10 +9,10 @@ from services.documents.contract.operations import DrawPage, OpenPage
 from services.documents.contract.pages import OpenedPage
 from services.documents.inspection.few_at_once import few_at_once
 from services.documents.inspection.isolation import InspectionFailed
-from services.documents.issuing import typeset_receipt
-from services.documents.locked_document import record_read
+from services.documents.journal.locked_document import record_read
+from services.documents.letters.issuing import typeset_receipt
 from services.documents.model import Document
-from services.documents.page_pictures import draw_page as draw
+from services.documents.previews.page_pictures import draw_page as draw
 from services.documents.store import documents, pages
 
 

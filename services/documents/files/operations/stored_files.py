@@ -7,10 +7,10 @@ from services.chassis.messages import RoleMissing
 from services.chassis.objects import MovingStore
 from services.documents.contract.operations import GetStoredFiles
 from services.documents.contract.stored_files import FaultyFile, StoredFiles
+from services.documents.files.store import stored_files
 from services.documents.inspection import as_pdf
 from services.documents.model import StoreCheck
 from services.documents.settings import documents_settings
-from services.documents.store import stored_files
 from services.documents.store.files import objects
 
 

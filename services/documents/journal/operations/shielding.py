@@ -12,8 +12,8 @@ from services.documents.contract.operations import (
 )
 from services.documents.contract.types import DocumentView, LegalBases, LegalBasis, Shield
 from services.documents.domain.shielding import ensure_may_shield, ensure_not_past
-from services.documents.locked_document import LockedDocument
-from services.documents.store import telling_letters
+from services.documents.journal.locked_document import LockedDocument
+from services.documents.journal.store import naming_letters
 
 
 def list_legal_bases(request: ListLegalBases, work: Work) -> LegalBases:
@@ -49,7 +49,7 @@ def shield_document(request: ShieldDocument, work: Work) -> DocumentView:
     if document.was_sent_to_firm and not request.sure and request.with_letters is None:
         raise InvalidRequest(errors=[FieldError(field="sure", code="sent_to_firm")])
     shield = Shield(**request.model_dump(include=set(Shield.model_fields)))
-    telling = telling_letters.list_telling(work.session, document.row)
+    telling = naming_letters.list_telling(work.session, document.row)
     document.shield(shield)
     chosen = [] if request.letters is None and request.with_letters is False else request.letters
     for letter in telling:
@@ -68,7 +68,7 @@ def lift_shielding(request: LiftShielding, work: Work) -> DocumentView:
     document.ensure_accepted()
     document.lift_shielding("lifted", by=work.actor, reason=request.reason)
     work.session.flush()
-    for letter in telling_letters.list_harmless(work.session, document.row.case_id):
+    for letter in naming_letters.list_harmless(work.session, document.row.case_id):
         shown = LockedDocument.load(work, letter.id)
         shown.lift_shielding("lifted", by=work.actor, reason=request.reason)
     return document.view()

@@ -5,10 +5,11 @@ from __future__ import annotations
 from services.cases.contract.types.parties import FirmRef
 from services.chassis.db import ended_sessions, inbox
 from services.chassis.db.work import Work
-from services.documents import issuing
 from services.documents.contract.types import FirmDecision
 from services.documents.domain.letter_content import firm_decision
-from services.documents.store import cases, letters, practice, uploads
+from services.documents.files.store import uploads
+from services.documents.letters import issuing
+from services.documents.store import cases, letters, practice
 from services.identity.contract.events.aggregates import FirmEvent
 from services.identity.contract.events.firms import (
     FirmApproved,

@@ -7,9 +7,9 @@ from services.cases.contract.events.drafts import FilesRemoved
 from services.cases.contract.events.legacy_cases import LegacyCasesBrought
 from services.cases.contract.events.life import CaseReceived
 from services.chassis.db.work import Work
-from services.documents import issuing
 from services.documents.contract.events import DocumentsEntered
 from services.documents.domain.letters_of_cases import letter_of, receipt_of
+from services.documents.letters import issuing
 from services.documents.store import cases, documents
 
 

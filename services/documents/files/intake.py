@@ -10,7 +10,7 @@ from services.documents.contract.errors import FileEmpty, FileTooLarge, FileType
 from services.documents.contract.folders import is_firm_folder
 from services.documents.contract.types import Entry
 from services.documents.domain import filenames
-from services.documents.locked_document import LockedDocument
+from services.documents.journal.locked_document import LockedDocument
 from services.documents.model import Document, Upload
 from services.documents.store import cases, documents
 from services.documents.store.inspector_calls import call_inspector

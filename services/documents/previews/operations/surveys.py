@@ -23,12 +23,12 @@ from services.documents.contract.surveys import (
     SurveyView,
     is_survey,
 )
-from services.documents.domain.survey_maps import survey_map
 from services.documents.inspection.expectations import expected_of
 from services.documents.inspection.few_at_once import few_at_once
 from services.documents.inspection.isolation import InspectionFailed, inspect_isolated
 from services.documents.inspection.subject import Rejected, Subject
-from services.documents.locked_document import record_read
+from services.documents.journal.locked_document import record_read
+from services.documents.previews.rules import survey_map
 from services.documents.store import documents, letters
 from services.documents.store.files import staging_file
 

@@ -1,0 +1,1 @@
+"""Files: database queries."""

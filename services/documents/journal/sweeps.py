@@ -1,0 +1,17 @@
+"""Periodic tasks of the journal."""
+
+from __future__ import annotations
+
+from services.chassis.db.work import Work
+from services.chassis.messages import Actor
+from services.documents.journal.locked_document import LockedDocument
+from services.documents.store import documents
+
+
+def lift_ended_shieldings(work: Work) -> int:
+    """From the midnight after the last day; locked documents are left to the next round."""
+    found = documents.lock_ended_shieldings(work.session, work.now)
+    for shielding, row in found:
+        system = Actor.system("documents", row.utility)
+        LockedDocument(work, row, shielding).lift_shielding("ended", by=system)
+    return len(found)

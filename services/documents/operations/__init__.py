@@ -1,1 +1,0 @@
-"""What documents can be asked, one module a topic."""

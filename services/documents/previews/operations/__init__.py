@@ -1,0 +1,1 @@
+"""Previews: RPC operations."""

@@ -9,7 +9,7 @@ from typing import Any
 
 from hatchling.builders.hooks.plugin.interface import BuildHookInterface
 
-VENDOR = "gateway/portals/shared/vendor"
+VENDOR = "gateway/ui/vendor"
 SERVED = (
     ".bundled/*",
     "htmx.org/dist/htmx.min.js",
@@ -18,7 +18,7 @@ SERVED = (
     "@fontsource-variable/inter/files/inter-latin*-wght-normal.woff2",
     "@navikt/aksel-icons/dist/svg/*.svg",
 )
-"""What `gateway/portals/shared/bundle.py` reads from `node_modules`."""
+"""What `gateway/ui/bundle.py` reads from `node_modules`."""
 SHIPPED_PACKAGES = (
     *("htmx.org", "@digdir/*", "@fontsource-variable/*", "@navikt/*", "ol", "rbush", "quickselect"),
     *("prosemirror-*", "orderedmap", "rope-sequence", "w3c-keyname"),

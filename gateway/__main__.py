@@ -10,9 +10,9 @@ from pydantic.warnings import UnsupportedFieldAttributeWarning
 
 from gateway.app import build_app, build_gateway
 from gateway.edge.timed_connection import TimedConnection
-from gateway.rpc import Services
+from gateway.platform.rpc import Services
+from gateway.platform.state import Gateway
 from gateway.settings import GatewaySettings, gateway_settings
-from gateway.state import Gateway
 from services.chassis import garbage, health
 from services.chassis.logging import logger, set_up
 

@@ -11,11 +11,6 @@ from fastapi import FastAPI
 from fastapi.exceptions import RequestValidationError
 from starlette.exceptions import HTTPException
 
-from gateway.addresses.kartverket import Kartverket
-from gateway.api.description import describe
-from gateway.composition.front_page import FrontPageCache
-from gateway.composition.practice.fill import PracticeFilling
-from gateway.composition.site_context import SiteContextCache
 from gateway.edge.answers import answer
 from gateway.edge.body_limit import BodyLimit
 from gateway.edge.head import HeadOfGet
@@ -26,18 +21,23 @@ from gateway.edge.observe import Observe
 from gateway.emergency.heartbeat import Heartbeat
 from gateway.emergency.lane import EmergencyLane
 from gateway.emergency.spool import Spool
-from gateway.limits.caller_rates import CallerRates
-from gateway.limits.shared_rates import SharedRates
-from gateway.live.streams import Streams
-from gateway.manual.library import Library
-from gateway.manual.printing import Printer
-from gateway.portal_addresses import PortalAddresses
+from gateway.features.home.front_page import FrontPageCache
+from gateway.features.manual.library import Library
+from gateway.features.manual.printing import Printer
+from gateway.features.practice.fill import PracticeFilling
+from gateway.platform.addresses.kartverket import Kartverket
+from gateway.platform.api.description import describe
+from gateway.platform.limits.caller_rates import CallerRates
+from gateway.platform.limits.shared_rates import SharedRates
+from gateway.platform.live.streams import Streams
+from gateway.platform.portal_addresses import PortalAddresses
+from gateway.platform.rpc import CallFailed, Services
+from gateway.platform.session.check import SessionCheck
+from gateway.platform.session.taken_forms import TakenForms
+from gateway.platform.state import Gateway
 from gateway.routes import RoutesByWord, add_routes
-from gateway.rpc import CallFailed, Services
-from gateway.session.check import SessionCheck
-from gateway.session.taken_forms import TakenForms
 from gateway.settings import GatewaySettings
-from gateway.state import Gateway
+from gateway.ui.site_context import SiteContextCache
 from services.chassis.messages import Refusal
 from services.chassis.objects import StoreFailed, store_from
 

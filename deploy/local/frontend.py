@@ -14,7 +14,7 @@ from deploy.local.failure import CannotStart
 from deploy.local.paths import ROOT
 from deploy.local.speech import long_step
 
-SHARED = ROOT / "gateway/portals/shared"
+SHARED = ROOT / "gateway/ui"
 PACKAGES = (ROOT / "package.json", ROOT / "package-lock.json")
 INSTALL = ("npm", "ci", "--ignore-scripts", "--no-audit", "--no-fund", "--loglevel=error")
 BUILD = ("npm", "run", "--silent", "build")

@@ -22,7 +22,7 @@ from deploy.local.demo.world import (
     system_steps,
     write_accounts,
 )
-from gateway.rpc import CallFailed, RemoteRefusal, Services
+from gateway.platform.rpc import CallFailed, RemoteRefusal, Services
 from services.chassis import clock
 from services.chassis.messages import Actor, Request
 from services.chassis.tokens import TokenSigner

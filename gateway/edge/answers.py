@@ -7,9 +7,9 @@ from starlette.responses import JSONResponse, Response
 from starlette.routing import Match
 from starlette.types import Receive, Scope, Send
 
-from gateway.portals.shared.errors import render_error
-from gateway.problem import MEDIA_TYPE, Problem, problem_of
-from gateway.session.recognise import language_of
+from gateway.edge.error_pages import render_error
+from gateway.platform.problem import MEDIA_TYPE, Problem, problem_of
+from gateway.platform.session.recognise import language_of
 from services.chassis.messages import Refusal
 
 _MACHINES = ("/api/", "/hooks/", "/healthz", "/readyz")

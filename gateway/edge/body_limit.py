@@ -8,8 +8,8 @@ from contextlib import suppress
 from starlette.types import ASGIApp, Message, Receive, Scope, Send
 
 from gateway.edge.answers import refuse
-from gateway.limits.body_allowance import ALLOWED, Allowed, ensure_stated, limit_of
-from gateway.refusals import BodyTooSlow, MalformedRequest
+from gateway.platform.limits.body_allowance import ALLOWED, Allowed, ensure_stated, limit_of
+from gateway.platform.refusals import BodyTooSlow, MalformedRequest
 from services.chassis.messages import Refusal
 
 

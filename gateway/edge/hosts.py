@@ -10,9 +10,9 @@ from starlette.responses import RedirectResponse
 from starlette.types import ASGIApp, Receive, Scope, Send
 
 from gateway.edge.answers import refuse
-from gateway.refusals import UnknownHost
+from gateway.platform.refusals import UnknownHost
+from gateway.platform.state import gateway_of
 from gateway.settings import GatewaySettings
-from gateway.state import gateway_of
 
 ANY_HOST = ("/healthz", "/readyz", "/hooks/")
 

@@ -7,8 +7,8 @@ from http import HTTPStatus
 from starlette.requests import Request
 from starlette.types import ASGIApp, Message, Receive, Scope, Send
 
-from gateway.limits.client_address import client_network
-from gateway.state import gateway_of
+from gateway.platform.limits.client_address import client_network
+from gateway.platform.state import gateway_of
 
 _REFUSED = range(HTTPStatus.BAD_REQUEST, HTTPStatus.INTERNAL_SERVER_ERROR)
 

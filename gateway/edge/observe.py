@@ -7,8 +7,8 @@ from starlette.requests import ClientDisconnect
 from starlette.types import ASGIApp, Message, Receive, Scope, Send
 
 from gateway.edge.answers import refuse
-from gateway.metrics import HTTP_REQUESTS, HTTP_SECONDS
-from gateway.refusals import InternalFault
+from gateway.platform.metrics import HTTP_REQUESTS, HTTP_SECONDS
+from gateway.platform.refusals import InternalFault
 from services.chassis import clock
 from services.chassis.ids import new_id
 from services.chassis.logging import logger, traced

@@ -5,8 +5,8 @@ from __future__ import annotations
 from fastapi import APIRouter, Request
 from starlette.responses import JSONResponse
 
-from gateway.composition.health import Health, is_whole
-from gateway.state import gateway_of
+from gateway.features.administration.health import Health, is_whole
+from gateway.platform.state import gateway_of
 
 router = APIRouter(include_in_schema=False)
 

@@ -10,8 +10,8 @@ from datetime import UTC, datetime, timedelta
 from gateway.emergency.sources import MOST_COUNTED
 from gateway.emergency.spool import KEPT, Spool, instant_of
 from gateway.emergency.waiting import Waiting
-from gateway.metrics import SPOOL_OLDEST_SECONDS, SPOOL_WAITING
-from gateway.rpc import CallFailed, Services
+from gateway.platform.metrics import SPOOL_OLDEST_SECONDS, SPOOL_WAITING
+from gateway.platform.rpc import CallFailed, Services
 from services.chassis import clock
 from services.chassis.logging import logger
 from services.notify.contract.operations.reporting import KeepRecording, ReportEmergency

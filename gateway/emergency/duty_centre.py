@@ -4,9 +4,9 @@ from __future__ import annotations
 
 from fastapi import Request
 
-from gateway.session import Caller
-from gateway.session.recognise import recognise
-from gateway.state import gateway_of
+from gateway.platform.session import Caller
+from gateway.platform.session.recognise import recognise
+from gateway.platform.state import gateway_of
 
 
 async def duty_centre_of(request: Request, reporter: Caller) -> str:

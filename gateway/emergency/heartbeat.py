@@ -15,8 +15,8 @@ import requests
 from anyio import to_thread
 
 from gateway.emergency.drain import Drain
-from gateway.metrics import HEARTBEATS
-from gateway.rpc import CallFailed, Services
+from gateway.platform.metrics import HEARTBEATS
+from gateway.platform.rpc import CallFailed, Services
 from services.chassis import clock
 from services.chassis.logging import logger
 from services.notify.contract.operations.watching import CheckWatch

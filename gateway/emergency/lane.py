@@ -7,16 +7,16 @@ import contextlib
 from datetime import datetime
 from typing import Any
 
-from gateway.addresses.kartverket import Kartverket
 from gateway.emergency.drain import Drain
 from gateway.emergency.nearest import with_nearest_address
 from gateway.emergency.receipt import LONGEST_WAIT, Receipt, read_receipt
 from gateway.emergency.sources import MOST_COUNTED, Sources, source_of
 from gateway.emergency.spool import Spool
-from gateway.limits.late_answers import LateAnswers
-from gateway.metrics import EMERGENCIES
-from gateway.refusals import ReportNotKept
-from gateway.rpc import CallFailed, Services
+from gateway.platform.addresses.kartverket import Kartverket
+from gateway.platform.limits.late_answers import LateAnswers
+from gateway.platform.metrics import EMERGENCIES
+from gateway.platform.refusals import ReportNotKept
+from gateway.platform.rpc import CallFailed, Services
 from services.chassis import clock
 from services.chassis.logging import logger
 from services.chassis.messages import is_practice

@@ -9,8 +9,8 @@ from typing import Literal
 
 from gateway.emergency.keyed import keyed
 from gateway.emergency.spool import Spool, instant_of
-from gateway.refusals import PageNotFound
-from gateway.rpc import CallFailed, RemoteRefusal, Services
+from gateway.platform.refusals import PageNotFound
+from gateway.platform.rpc import CallFailed, RemoteRefusal, Services
 from services.chassis.messages import Message
 from services.notify.contract.operations.reporting import FollowReport
 from services.notify.contract.references import is_reference

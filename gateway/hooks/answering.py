@@ -7,7 +7,7 @@ from urllib.parse import urlencode
 
 from twilio.twiml.voice_response import VoiceResponse
 
-from gateway.texts import texts
+from gateway.platform.texts import texts
 from services.chassis.norway import parse_phone
 from services.notify.contract.telephony import TWILIO_RETRIES, TWILIO_VOICE
 from services.notify.contract.types.on_call import RING_SECONDS

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from fastapi import Request
 
-from gateway.state import gateway_of
+from gateway.platform.state import gateway_of
 from services.notify.contract.operations.deliveries import RecordDeliveryStatus
 
 

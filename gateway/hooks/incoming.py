@@ -16,8 +16,8 @@ from fastapi import APIRouter, Query, Request, Response
 from gateway.emergency.on_call import phones_on_call
 from gateway.hooks import answering
 from gateway.hooks.signature import Parameters, Signed
-from gateway.state import gateway_of
-from gateway.texts import texts
+from gateway.platform.state import gateway_of
+from gateway.platform.texts import texts
 from services.chassis import clock
 from services.chassis.logging import logger
 from services.notify.contract.references import is_reference

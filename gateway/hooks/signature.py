@@ -10,9 +10,9 @@ from typing import Annotated
 from fastapi import Depends, Request
 from twilio.request_validator import RequestValidator
 
-from gateway.metrics import WEBHOOKS_REFUSED
-from gateway.refusals import SignatureInvalid
-from gateway.state import gateway_of
+from gateway.platform.metrics import WEBHOOKS_REFUSED
+from gateway.platform.refusals import SignatureInvalid
+from gateway.platform.state import gateway_of
 
 Parameters = dict[str, str]
 

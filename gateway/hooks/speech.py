@@ -9,11 +9,11 @@ from collections.abc import Iterable
 from contextlib import suppress
 from dataclasses import dataclass, replace
 
-from gateway.composition.logbook import national
 from gateway.emergency.receipt import LONGEST_WAIT
-from gateway.rpc import CallFailed
-from gateway.state import Gateway
-from gateway.texts import texts
+from gateway.features.incidents.logbook import national
+from gateway.platform.rpc import CallFailed
+from gateway.platform.state import Gateway
+from gateway.platform.texts import texts
 from services.chassis import clock
 from services.notify.contract.operations.taking import HearIncident, PassOnIncident
 from services.notify.contract.references import NOTICE, TEST, is_reference, is_test

@@ -18,9 +18,9 @@ from gateway.hooks.speech import (
     Said,
     is_a_one,
 )
-from gateway.rpc import CallFailed
-from gateway.state import gateway_of
-from gateway.texts import texts
+from gateway.platform.rpc import CallFailed
+from gateway.platform.state import gateway_of
+from gateway.platform.texts import texts
 from services.chassis import clock
 from services.notify.contract.operations.taking import AcknowledgeByText
 from services.notify.contract.telephony import TWILIO_VOICE

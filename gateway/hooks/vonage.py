@@ -21,7 +21,7 @@ from gateway.hooks.speech import (
     is_a_one,
 )
 from gateway.hooks.vonage_signature import Signed
-from gateway.state import gateway_of
+from gateway.platform.state import gateway_of
 from services.chassis import clock
 from services.notify.contract.call_addresses import call_address
 from services.notify.contract.operations.taking import AcknowledgeByText

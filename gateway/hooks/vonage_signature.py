@@ -13,9 +13,9 @@ from typing import Annotated, Any
 import jwt
 from fastapi import Depends, Request
 
-from gateway.metrics import WEBHOOKS_REFUSED
-from gateway.refusals import SignatureInvalid
-from gateway.state import gateway_of
+from gateway.platform.metrics import WEBHOOKS_REFUSED
+from gateway.platform.refusals import SignatureInvalid
+from gateway.platform.state import gateway_of
 from services.chassis import clock
 from services.notify.contract.call_addresses import PATH, is_ours
 

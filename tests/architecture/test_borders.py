@@ -8,9 +8,9 @@ import pytest
 from fastapi import APIRouter, FastAPI
 from fastapi.routing import APIRoute, iter_route_contexts
 
+from gateway.platform.session.access import Public, SignedIn, access_of
+from gateway.platform.session.scopes import SCOPE_OF
 from gateway.routes import add_routes
-from gateway.session.access import Public, SignedIn, access_of
-from gateway.session.scopes import SCOPE_OF
 from tests.architecture.verdict import none_of
 from tests.proofs.borders import rules as borders
 
@@ -58,7 +58,9 @@ def test_what_a_firms_software_shall_reach_has_a_scope() -> None:
     """Outside `make proofs`, only some routes are requested with an API key."""
     open_to_keys = (rule for rule in borders.rules() if rule.said.get("key", 403) != 403)
     closed = {door.route for rule in open_to_keys for door in rule.doors} - SCOPE_OF.keys()
-    none_of(sorted(f"{route}: has no scope in gateway/session/scopes.py" for route in closed))
+    none_of(
+        sorted(f"{route}: has no scope in gateway/platform/session/scopes.py" for route in closed)
+    )
 
 
 def test_a_new_route_is_found() -> None:

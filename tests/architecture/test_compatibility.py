@@ -8,7 +8,7 @@ from typing import Any
 import pytest
 from fastapi import FastAPI
 
-from gateway.api.description import openapi
+from gateway.platform.api.description import openapi
 from gateway.routes import add_routes
 from tests.architecture.checks.sources import ROOT
 from tests.architecture.verdict import none_of

@@ -132,4 +132,6 @@ def test_an_event_nobody_hears_is_found() -> None:
         """Not in any contract."""
 
     assert not gateway_hears(RainFell, python("gateway"))
-    assert gateway_hears(RainFell, (Source("gateway/live/weather.py", "TOPICS = {RainFell: 1}"),))
+    assert gateway_hears(
+        RainFell, (Source("gateway/platform/live/weather.py", "TOPICS = {RainFell: 1}"),)
+    )

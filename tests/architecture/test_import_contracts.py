@@ -32,12 +32,12 @@ PLANTED = {
     },
     "gateway-layers": {
         "gateway/api/planted_page.py": "from gateway.portals.shared import page",
-        "gateway/portals/shared/planted_resource.py": "from gateway.api import cases",
-        "gateway/session/planted_edge.py": "from gateway.edge import answers",
+        "gateway/ui/planted_resource.py": "from gateway.api import cases",
+        "gateway/platform/session/planted_edge.py": "from gateway.edge import answers",
     },
     "portals": {
         "gateway/portals/operator/planted_portal.py": "import gateway.portals.contractor",
-        "gateway/portals/shared/planted_portal.py": "from gateway.portals import operator",
+        "gateway/ui/planted_portal.py": "from gateway.portals import operator",
     },
     "operations": {
         "services/identity/operations/planted_sibling.py": (
@@ -68,7 +68,7 @@ PLANTED = {
         "services/identity/store/planted_sleep.py": "import eventlet",
     },
     "pika": {
-        "gateway/live/planted_publish.py": "import pika",
+        "gateway/platform/live/planted_publish.py": "import pika",
         "services/chassis/transport/planted_channel.py": "from pika.channel import Channel",
     },
 }

@@ -12,9 +12,9 @@ from tests.architecture.checks.sources import Source, python
 from tests.architecture.verdict import none_of
 
 SHORT_OR_OURS = {
-    "gateway/portals/shared/icons.py": "files of a pinned package",
-    "gateway/portals/shared/summaries.py": "our own pages, in which nobody else's text has a `<`",
-    "gateway/session/access.py": "what must stand before it lets the search begin once only",
+    "gateway/ui/icons.py": "files of a pinned package",
+    "gateway/ui/summaries.py": "our own pages, in which nobody else's text has a `<`",
+    "gateway/platform/session/access.py": "what must stand before it lets the search begin once only",
     "services/chassis/transport/unit_of_work.py": "as in the gateway",
     "services/identity/catalogue/common_passwords.py": "a password has at most 128 letters",
 }

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from gateway.texts import texts
+from gateway.platform.texts import texts
 from services.chassis.i18n import LANGUAGES
 from tests.architecture.checks import meanings
 from tests.architecture.checks.sources import Source, python

@@ -6,8 +6,8 @@ import pytest
 import yaml
 from fastapi import APIRouter, FastAPI
 
+from gateway.platform.session.access import Public, SignedIn
 from gateway.routes import add_routes
-from gateway.session.access import Public, SignedIn
 from tests.architecture.checks.doors import open_doors, stale
 from tests.architecture.checks.sources import ROOT
 from tests.architecture.verdict import none_of

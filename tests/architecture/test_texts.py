@@ -6,7 +6,7 @@ from collections.abc import Callable
 
 import pytest
 
-from gateway.texts import texts
+from gateway.platform.texts import texts
 from services.chassis.i18n import LANGUAGES, Catalogue
 from services.documents.letters.letter import catalogue as letter_texts
 from services.notify.delivery.messages.catalogue import FOLDER, messages, words

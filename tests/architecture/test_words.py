@@ -9,7 +9,7 @@ from tests.architecture.verdict import none_of
 HEADING = "One word for one thing, in what people read"
 TEXTS = (
     "gateway/locales",
-    "gateway/portals/shared/manual",
+    "gateway/ui/manual/chapters",
     "services/notify/delivery/messages/texts",
     "services/notify/delivery/messages",
     "services/documents/letters/texts",

@@ -8,15 +8,15 @@ from typing import Any, Literal, get_args, get_origin
 
 from pydantic import BaseModel
 
-from gateway.composition.own_data import PARTS
-from gateway.composition.portal_status import TASKS
-from gateway.composition.practice.tasks import TaskName
-from gateway.composition.readiness import POINTS, State
 from gateway.emergency.receipt import ReceiptState
+from gateway.features.accounts.own_data import PARTS
+from gateway.features.administration.readiness import POINTS, State
+from gateway.features.cases.case_way import STEPS
+from gateway.features.cases.operator.case import FIRST_MOVES
+from gateway.features.practice.tasks import TaskName
+from gateway.features.problem_reports.portal_status import TASKS
 from gateway.hooks.incoming import SEVERITY
-from gateway.portals.operator.pages.case import FIRST_MOVES
-from gateway.portals.shared.case_way import STEPS
-from gateway.portals.shared.trail_labels import key_of
+from gateway.ui.trail_labels import key_of
 from services.cases.contract.types.calendar import CalendarKind
 from services.cases.contract.types.deficiencies import ClosingOutcome, ItemView
 from services.cases.contract.types.dialogue import MessageKind

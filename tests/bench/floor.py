@@ -13,7 +13,7 @@ import pika
 import psycopg2
 
 from deploy.local.description import Description
-from gateway.rpc.connection import connect, open_channel
+from gateway.platform.rpc.connection import connect, open_channel
 from tests.bench.rpc import bare_echo
 
 Once = Callable[[], Awaitable[None]]

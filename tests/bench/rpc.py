@@ -13,8 +13,8 @@ from uuid import uuid4
 import pika
 
 from deploy.local.description import Description
-from gateway.rpc import Services
-from gateway.rpc.connection import AsyncChannel, connect, open_channel
+from gateway.platform.rpc import Services
+from gateway.platform.rpc.connection import AsyncChannel, connect, open_channel
 from services.cases.contract.operations.housekeeping import Canary
 from tests.bench.report import Result
 

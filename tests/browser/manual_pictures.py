@@ -12,8 +12,8 @@ from typing import Any
 import pytest
 from PIL import Image
 
-from gateway.manual.shipped import FOLDER
 from gateway.settings import Portal
+from gateway.ui.manual.shipped import FOLDER
 from tests.browser.conftest import Enter
 from tests.browser.test_axe import things  # noqa: F401 - a fixture
 from tests.journeys.conftest import FIRM_ADMIN, STAFF

@@ -17,7 +17,7 @@ from pathlib import Path
 import pytest
 from playwright.sync_api import Browser, Error
 
-from gateway.api.downloads import download
+from gateway.platform.api.downloads import download
 from services.chassis.objects import content_key, store_from
 from services.documents.contract.types import OpenDocument
 

@@ -8,7 +8,7 @@ from typing import Any
 from fastapi import FastAPI
 from fastapi.routing import iter_route_contexts
 
-from gateway.api.description import openapi
+from gateway.platform.api.description import openapi
 from gateway.routes import add_routes
 from tests.releases.snapshot import Member, Members, Snapshot, literal
 

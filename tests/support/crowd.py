@@ -11,7 +11,7 @@ from typing import Any
 import httpx
 
 from deploy.local.description import Description
-from gateway.rpc import CallTimedOut, Services, ServiceUnavailable
+from gateway.platform.rpc import CallTimedOut, Services, ServiceUnavailable
 from services.chassis import clock
 from services.chassis.messages import Actor
 from services.chassis.tokens import TokenSigner

@@ -7,8 +7,8 @@ from collections.abc import Iterator
 from fastapi import FastAPI
 from fastapi.routing import APIRoute, iter_route_contexts
 
+from gateway.platform.session.access import access_of
 from gateway.routes import add_routes
-from gateway.session.access import access_of
 
 
 def pages() -> Iterator[tuple[str, str]]:

@@ -20,7 +20,7 @@ from sqlalchemy import create_engine, text
 
 from deploy.local.description import Description
 from deploy.local.ports import assign
-from gateway.rpc import Services
+from gateway.platform.rpc import Services
 from services.chassis.messages import Actor, Request
 from services.chassis.tokens import TokenSigner
 from services.chassis.transport import declare, topology

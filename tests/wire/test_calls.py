@@ -10,7 +10,7 @@ import pika
 import pytest
 from pika.adapters.blocking_connection import BlockingChannel
 
-from gateway.rpc import CallTimedOut, RemoteRefusal
+from gateway.platform.rpc import CallTimedOut, RemoteRefusal
 from tests.support import seeded
 from tests.support.waiting import until
 from tests.wire.conftest import Probe

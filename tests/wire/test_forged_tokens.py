@@ -12,8 +12,8 @@ from typing import Any
 import pytest
 
 from deploy.local.description import Description
-from gateway.composition.housekeeping import HOUSEKEEPING
-from gateway.rpc import RemoteRefusal, Services
+from gateway.features.administration.housekeeping import HOUSEKEEPING
+from gateway.platform.rpc import RemoteRefusal, Services
 from services.chassis.messages import Actor
 from services.chassis.tokens import TokenSigner
 from tests.journeys.conftest import STAFF as DESK

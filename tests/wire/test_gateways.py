@@ -11,10 +11,10 @@ import pika
 import pytest
 
 from deploy.local.description import Description
-from gateway.limits.caller_rates import CallerRates
-from gateway.limits.shared_rates import SharedRates
-from gateway.refusals import TooManyRequests
-from gateway.rpc import Services
+from gateway.platform.limits.caller_rates import CallerRates
+from gateway.platform.limits.shared_rates import SharedRates
+from gateway.platform.refusals import TooManyRequests
+from gateway.platform.rpc import Services
 from gateway.settings import GatewaySettings
 from services.chassis.messages import Envelope
 from tests.support import seeded

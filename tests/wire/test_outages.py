@@ -11,7 +11,7 @@ from collections.abc import Iterator
 import pytest
 
 from deploy.local.testbed import Testbed
-from gateway.rpc import CallFailed, RemoteRefusal, Services, ServiceUnavailable
+from gateway.platform.rpc import CallFailed, RemoteRefusal, Services, ServiceUnavailable
 from services.chassis.messages import Nothing
 from services.identity.contract.operations.housekeeping import Canary as NobodyRunsThis
 from tests.support.waiting import until

@@ -2,7 +2,7 @@
 # tells one utility from another stands here, and nothing of it in the code.
 #
 # hosts: names of the two portals (the port follows from where the instance runs).
-# theme: a class of gateway/portals/shared/static/css/themes.css. languages: those offered, the first is the default.
+# theme: a class of gateway/ui/static/css/themes.css. languages: those offered, the first is the default.
 # opens_at: the instant from which firms may send in; an administrator may move it afterwards.
 # coordinate_system: what surveys (innmåling) are delivered in, as an EPSG code: 25832, 25833 and 25835 are EUREF89 UTM
 # zones 32, 33 and 35, and 5105 to 5130 the NTM zones. Left out: 25832.

@@ -9,7 +9,7 @@ from typing import Any
 from fastapi.routing import APIRoute
 from starlette.routing import BaseRoute
 
-from gateway.session.access import access_of
+from gateway.platform.session.access import access_of
 
 
 @dataclass(frozen=True)

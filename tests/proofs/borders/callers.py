@@ -13,7 +13,7 @@ from pathlib import Path
 from typing import Any, get_args
 
 from deploy.local.description import Description
-from gateway.rpc import Services
+from gateway.platform.rpc import Services
 from gateway.settings import Portal
 from services.chassis.messages import Actor, Request
 from services.chassis.tokens import TokenSigner

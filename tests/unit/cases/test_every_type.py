@@ -24,7 +24,7 @@ PROMISED = {
     "SPRI", "PASL-OLJE", "PASL-FETT", "UTSL", "VANNPOST", "DISP", "PALEGG", "ETTER", "REV",
     "KLAGE", "VAKART",
 }  # fmt: skip
-MANUAL = HERE.parents[2] / "gateway/portals/shared/manual"
+MANUAL = HERE.parents[2] / "gateway/ui/manual/chapters"
 
 
 def _types() -> Any:

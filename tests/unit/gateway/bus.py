@@ -7,7 +7,7 @@ from dataclasses import dataclass
 from datetime import timedelta
 from typing import Any
 
-from gateway.rpc import RemoteRefusal, ServiceUnavailable
+from gateway.platform.rpc import RemoteRefusal, ServiceUnavailable
 from gateway.settings import Portal
 from services.chassis import clock
 from services.chassis.messages import Actor, Envelope, Event, Request

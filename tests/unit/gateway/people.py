@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from gateway.session.csrf import csrf_token
+from gateway.platform.session.csrf import csrf_token
 from services.chassis.messages import Actor
 
 KARI = Actor(

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 import pytest
 
-from gateway.portals.operator.pages.setup import PLACES, places_for
-from gateway.portals.shared import rendering
+from gateway.features.administration.operator.setup import PLACES, places_for
+from gateway.ui import rendering
 from tests.unit.gateway.people import SIGRID
 
 

@@ -8,8 +8,8 @@ from typing import Any
 import pytest
 from httpx import AsyncClient
 
-from gateway.composition.icalendar import CalendarEvent, write
-from gateway.rpc import RemoteRefusal
+from gateway.platform.formats.icalendar import CalendarEvent, write
+from gateway.platform.rpc import RemoteRefusal
 from services.cases.contract.operations.calendar import GetCalendar
 from services.cases.contract.types.calendar import Calendar, CalendarEntry
 from services.cases.contract.types.orders import Hours

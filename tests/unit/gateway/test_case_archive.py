@@ -11,7 +11,7 @@ import pytest
 from fastapi import FastAPI
 from httpx import AsyncClient
 
-from gateway.composition.document_names import file_name_of
+from gateway.ui.document_names import file_name_of
 from services.chassis import clock
 from services.chassis.objects import content_key
 from services.documents.contract.operations import ListDocuments, OpenCaseFiles

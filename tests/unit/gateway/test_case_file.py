@@ -10,10 +10,10 @@ from typing import Any
 import pytest
 from httpx import AsyncClient
 
-from gateway.composition.case_file import COLUMNS, case_lines
-from gateway.composition.spreadsheet import BOM, harmless
-from gateway.rpc import RemoteRefusal, ServiceUnavailable
-from gateway.session import Caller
+from gateway.features.cases.case_export import COLUMNS, case_lines
+from gateway.platform.formats.spreadsheet import BOM, harmless
+from gateway.platform.rpc import RemoteRefusal, ServiceUnavailable
+from gateway.platform.session import Caller
 from services.cases.contract.operations.overview import ExportCases
 from services.cases.contract.types.case import CasePage, CaseRow
 from services.cases.contract.types.parties import FirmRef

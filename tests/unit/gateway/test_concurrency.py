@@ -6,8 +6,13 @@ import asyncio
 
 import pytest
 
-from gateway.rpc import ServiceUnavailable
-from gateway.rpc.concurrency import AT_ONCE, COME_BACK_SECONDS, MOST_WAITING, ConcurrencyLimiter
+from gateway.platform.rpc import ServiceUnavailable
+from gateway.platform.rpc.concurrency import (
+    AT_ONCE,
+    COME_BACK_SECONDS,
+    MOST_WAITING,
+    ConcurrencyLimiter,
+)
 
 pytestmark = pytest.mark.anyio
 
@@ -54,7 +59,7 @@ async def test_two_hundred_at_once_are_let_in_or_sent_away_and_none_is_lost() ->
 async def test_one_who_waits_too_long_is_sent_away_and_the_next_finds_room(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
-    monkeypatch.setattr("gateway.rpc.concurrency.LONGEST_WAIT_SECONDS", 0.01)
+    monkeypatch.setattr("gateway.platform.rpc.concurrency.LONGEST_WAIT_SECONDS", 0.01)
     crowd = Crowd()
     inside = [asyncio.create_task(crowd.one()) for _ in range(AT_ONCE)]
     await settled()

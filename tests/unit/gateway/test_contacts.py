@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 from httpx import AsyncClient
 
-from gateway.rpc import ServiceUnavailable
+from gateway.platform.rpc import ServiceUnavailable
 from services.identity.contract.events.utilities import UtilityConfigured
 from services.identity.contract.operations.trades import ListTrades
 from services.identity.contract.operations.utilities import ListUtilities

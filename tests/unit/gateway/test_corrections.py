@@ -7,7 +7,7 @@ from typing import Any
 import pytest
 from httpx import AsyncClient
 
-from gateway.rpc import RemoteRefusal
+from gateway.platform.rpc import RemoteRefusal
 from services.cases.contract.operations.deficiencies import SupplementCase
 from services.cases.contract.types.catalogue import Choice, FieldView
 from services.chassis import clock

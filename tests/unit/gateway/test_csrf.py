@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 from httpx import AsyncClient
 
-from gateway.session.csrf import csrf_token
+from gateway.platform.session.csrf import csrf_token
 from services.chassis.messages import Nothing
 from services.identity.contract.operations.login import BeginLogin
 from services.identity.contract.operations.sessions import EndSession

@@ -11,8 +11,8 @@ from fastapi import FastAPI
 from fastapi.dependencies.models import Dependant
 from httpx import AsyncClient
 
-from gateway.api.description import ADDRESS, openapi
-from gateway.api.json_types import TYPES_OF_JSON
+from gateway.platform.api.description import ADDRESS, openapi
+from gateway.platform.api.json_types import TYPES_OF_JSON
 from services.cases.contract.operations.catalogue import ListCaseTypes
 from services.cases.contract.types.catalogue import Catalogue
 from tests.support.described import Described

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from gateway.composition.readiness import last_diagnosis
+from gateway.features.administration.readiness import last_diagnosis
 from services.chassis import clock
 from services.chassis.messages.diagnosis import CheckResult, Diagnosis
 from services.chassis.objects import LAST_DIAGNOSIS, store_from

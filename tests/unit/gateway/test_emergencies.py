@@ -11,12 +11,12 @@ from unittest.mock import Mock
 import pytest
 from httpx import AsyncClient
 
-from gateway.addresses.kartverket import Kartverket
 from gateway.emergency.lane import EmergencyLane
 from gateway.emergency.spool import Spool
-from gateway.limits.late_answers import LateAnswers
-from gateway.limits.rates import Rate
-from gateway.rpc import CallTimedOut, ServiceUnavailable
+from gateway.platform.addresses.kartverket import Kartverket
+from gateway.platform.limits.late_answers import LateAnswers
+from gateway.platform.limits.rates import Rate
+from gateway.platform.rpc import CallTimedOut, ServiceUnavailable
 from gateway.settings import GatewaySettings
 from services.chassis import clock
 from services.identity.contract.operations.utilities import ListUtilities

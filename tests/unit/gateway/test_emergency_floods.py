@@ -13,7 +13,7 @@ from gateway.emergency.lane import EmergencyLane
 from gateway.emergency.sources import MOST_COUNTED, Sources
 from gateway.emergency.spool import Spool
 from gateway.hooks.speech import alarm
-from gateway.rpc import ServiceUnavailable
+from gateway.platform.rpc import ServiceUnavailable
 from gateway.settings import GatewaySettings
 from services.chassis import clock
 from services.notify.contract.operations.reporting import ReportEmergency

@@ -8,9 +8,9 @@ import pytest
 from fastapi import FastAPI
 from httpx import AsyncClient
 
-from gateway.rpc import RemoteRefusal
+from gateway.platform.rpc import RemoteRefusal
+from gateway.platform.state import Gateway
 from gateway.settings import GatewaySettings
-from gateway.state import Gateway
 from services.chassis import clock
 from services.chassis.messages.own_data import OwnEntries, OwnEntry
 from services.identity.contract.operations.sessions import CheckSession

@@ -8,9 +8,9 @@ from typing import Any
 import pytest
 from httpx import AsyncClient
 
-from gateway.addresses.answer import AddressAnswer, AddressHit, AddressQuery
-from gateway.addresses.kartverket import Kartverket
 from gateway.hooks.speech import alarm
+from gateway.platform.addresses.answer import AddressAnswer, AddressHit, AddressQuery
+from gateway.platform.addresses.kartverket import Kartverket
 from gateway.settings import GatewaySettings
 from services.chassis.norway import Property
 from services.notify.incidents.texts import page_values

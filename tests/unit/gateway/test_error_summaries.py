@@ -7,7 +7,7 @@ import re
 import pytest
 from httpx import AsyncClient
 
-from gateway.portals.shared.summaries import with_names
+from gateway.ui.summaries import with_names
 from services.identity.contract.operations.trades import ListTrades
 from services.identity.contract.types.trades import Trades
 from tests.unit.gateway.bus import Bus

@@ -4,10 +4,10 @@ from __future__ import annotations
 
 import pytest
 
-from gateway.portals.shared.form_fields import known_elsewhere, shown_fields
-from gateway.portals.shared.rendering import environment
+from gateway.platform.texts import texts
 from gateway.settings import TileService
-from gateway.texts import texts
+from gateway.ui.form_fields import known_elsewhere, shown_fields
+from gateway.ui.rendering import environment
 from services.cases.catalogue.case_type import CaseType
 from services.cases.catalogue.files import read_types
 from services.cases.catalogue.form_check import holds

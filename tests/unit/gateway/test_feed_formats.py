@@ -13,10 +13,10 @@ import pytest
 from hypothesis import example, given
 from hypothesis import strategies as st
 
-from gateway.api.feed import Entry, as_feed
-from gateway.composition import calendar_feed
-from gateway.composition.icalendar import CalendarEvent, write
-from gateway.composition.seminar_files import calendar_of
+from gateway.features.calendar import feed as calendar_feed
+from gateway.features.seminars.exports import calendar_of
+from gateway.platform.formats.feed import Entry, as_feed
+from gateway.platform.formats.icalendar import CalendarEvent, write
 from services.chassis.norway.calendar import at_local_time
 from services.chassis.text import clean_text
 from services.notify.contract.types.on_call import Watch

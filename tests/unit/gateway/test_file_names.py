@@ -7,7 +7,7 @@ from random import Random
 from aiohttp.multipart import content_disposition_filename, parse_content_disposition
 from werkzeug.http import parse_options_header
 
-from gateway.api.downloads import disposition
+from gateway.platform.api.downloads import disposition
 from services.documents.domain.filenames import clean
 
 NAMES = 5000

@@ -9,11 +9,11 @@ import pytest
 from fastapi import FastAPI
 from httpx import AsyncClient
 
-from gateway.api.downloads import Span, disposition, span_of
-from gateway.api.parts import PartTicket
-from gateway.limits.body_allowance import PART_LIMIT, STRANGERS_LIMIT
-from gateway.refusals import RangeNotSatisfiable
-from gateway.rpc import RemoteRefusal
+from gateway.features.documents.upload_parts import PartTicket
+from gateway.platform.api.downloads import Span, disposition, span_of
+from gateway.platform.limits.body_allowance import PART_LIMIT, STRANGERS_LIMIT
+from gateway.platform.refusals import RangeNotSatisfiable
+from gateway.platform.rpc import RemoteRefusal
 from services.chassis import clock
 from services.chassis.objects import ObjectStore, content_key
 from services.documents.contract.operations import OpenContent, StartUpload

@@ -8,7 +8,7 @@ import pytest
 from fastapi import FastAPI
 from httpx import AsyncClient
 
-from gateway.limits.rates import Rate
+from gateway.platform.limits.rates import Rate
 from gateway.settings import GatewaySettings
 from services.identity.contract.operations.firms import FindFirms, NameFirm
 from services.identity.contract.operations.login import BeginLogin

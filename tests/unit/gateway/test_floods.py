@@ -6,9 +6,9 @@ import pytest
 from fastapi import FastAPI
 from httpx import AsyncClient
 
-from gateway.limits.caller_rates import CallerRates
-from gateway.portals.shared import rendering
+from gateway.platform.limits.caller_rates import CallerRates
 from gateway.settings import GatewaySettings
+from gateway.ui import rendering
 from tests.unit.gateway.bus import Bus
 
 pytestmark = pytest.mark.anyio

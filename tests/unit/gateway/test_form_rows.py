@@ -4,10 +4,10 @@ from __future__ import annotations
 
 from starlette.datastructures import FormData
 
-from gateway.portals.shared.form_fields import group_rows, read_step, shown_fields
-from gateway.portals.shared.forms import PostedForm
-from gateway.problem import problem_of
-from gateway.rpc import RemoteRefusal
+from gateway.platform.problem import problem_of
+from gateway.platform.rpc import RemoteRefusal
+from gateway.ui.form_fields import group_rows, read_step, shown_fields
+from gateway.ui.forms import PostedForm
 from services.cases.contract.types.catalogue import FieldView, StepView
 from services.chassis.messages import FieldError
 

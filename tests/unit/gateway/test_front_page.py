@@ -7,8 +7,8 @@ import asyncio
 import pytest
 from httpx import AsyncClient
 
-from gateway.composition.last_known import LastKnown
-from gateway.rpc import ServiceUnavailable
+from gateway.platform.last_known import LastKnown
+from gateway.platform.rpc import ServiceUnavailable
 from services.cases.contract.operations.catalogue import ListCaseTypes
 from services.cases.contract.types.catalogue import Catalogue
 from services.chassis import clock

@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 from httpx import AsyncClient
 
-from gateway.portals.shared.form_fields import show_field
+from gateway.ui.form_fields import show_field
 from services.cases.contract.operations.drafts import CheckCase, SaveForm
 from services.cases.contract.types.catalogue import FieldView
 from services.cases.contract.types.drafts import CaseRef, Duplicate

@@ -6,8 +6,8 @@ import pytest
 from fastapi import FastAPI
 from httpx import AsyncClient
 
-from gateway.rpc import CallTimedOut, RemoteRefusal
-from gateway.session import cookies
+from gateway.platform.rpc import CallTimedOut, RemoteRefusal
+from gateway.platform.session import cookies
 from services.identity.contract.operations.login import BeginLogin, CompleteFactor
 from services.identity.contract.types.utilities import Utilities
 from tests.unit.gateway.bus import Bus

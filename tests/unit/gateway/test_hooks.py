@@ -10,7 +10,7 @@ from fastapi import FastAPI
 from httpx import AsyncClient, Response
 from twilio.request_validator import RequestValidator
 
-from gateway.state import Gateway
+from gateway.platform.state import Gateway
 from services.chassis import clock
 from services.chassis.messages import Nothing
 from services.notify.contract.operations.deliveries import RecordDeliveryStatus

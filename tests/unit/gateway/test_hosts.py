@@ -8,7 +8,7 @@ import pytest
 from httpx import ASGITransport, AsyncClient
 
 from gateway.app import build_app, build_gateway
-from gateway.portal_addresses import PortalAddresses
+from gateway.platform.portal_addresses import PortalAddresses
 from gateway.settings import GatewaySettings
 from services.identity.contract.operations.firms import FindFirms, ListFirms
 from services.identity.contract.operations.utilities import ListUtilities

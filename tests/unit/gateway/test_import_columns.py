@@ -8,7 +8,7 @@ from random import Random
 import pytest
 from httpx import AsyncClient
 
-from gateway.rpc import RemoteRefusal
+from gateway.platform.rpc import RemoteRefusal
 from services.cases.contract.operations.legacy_cases import GetLegacyColumns, StageLegacyCases
 from services.cases.contract.types.legacy_cases import StagedRows
 from services.chassis.messages.tables import ColumnSpec, TableOptions

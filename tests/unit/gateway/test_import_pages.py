@@ -8,7 +8,7 @@ from typing import Any
 import pytest
 from httpx import AsyncClient
 
-from gateway.composition import file_import
+from gateway.features.imports import file_import
 from services.chassis.messages import Actor
 from services.identity.contract.operations.firm_import import ImportFirms
 from services.identity.contract.operations.user_import import ImportUsers

@@ -9,8 +9,8 @@ import pytest
 from fastapi import FastAPI
 from httpx import AsyncClient
 
-from gateway.limits.body_allowance import PHOTO_LIMIT, STRANGERS_LIMIT
-from gateway.rpc import RemoteRefusal
+from gateway.platform.limits.body_allowance import PHOTO_LIMIT, STRANGERS_LIMIT
+from gateway.platform.rpc import RemoteRefusal
 from services.chassis import clock
 from services.documents.contract.operations import CompleteUpload, StartPhoto
 from services.documents.contract.parts import part_key

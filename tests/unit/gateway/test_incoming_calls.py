@@ -12,8 +12,8 @@ import pytest
 from fastapi import FastAPI
 from httpx import AsyncClient
 
+from gateway.platform.state import Gateway
 from gateway.settings import GatewaySettings
-from gateway.state import Gateway
 from services.chassis import clock
 from services.chassis.messages import Nothing
 from services.notify.contract.operations.reporting import KeepRecording, ReportEmergency

@@ -8,9 +8,9 @@ from datetime import timedelta
 import pytest
 from httpx import AsyncClient
 
-from gateway.composition.own_issues import secret_of
-from gateway.portals.shared.releases import releases
-from gateway.rpc import RemoteRefusal
+from gateway.features.problem_reports.submission import secret_of
+from gateway.platform.rpc import RemoteRefusal
+from gateway.ui.releases import releases
 from services.chassis import clock
 from services.documents.contract.operations import CompleteUpload, StartPhoto
 from services.notify.contract.operations.issues import FollowIssue, ListKnownIssues, ReportIssue

@@ -9,9 +9,9 @@ import pytest
 from fastapi import FastAPI
 from httpx import AsyncClient
 
-from gateway.rpc import RemoteRefusal
-from gateway.session.access import access_of
-from gateway.session.scopes import ROUTES, SCOPE_OF
+from gateway.platform.rpc import RemoteRefusal
+from gateway.platform.session.access import access_of
+from gateway.platform.session.scopes import ROUTES, SCOPE_OF
 from services.chassis import clock
 from services.identity.contract.events.sessions import SessionEnded
 from services.identity.contract.operations.api_keys import CheckApiKey

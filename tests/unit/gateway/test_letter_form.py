@@ -5,8 +5,8 @@ from __future__ import annotations
 import pytest
 from starlette.datastructures import FormData
 
-from gateway.portals.operator.case_forms import FORMS
-from gateway.portals.shared.forms import PostedForm, validate
+from gateway.features.cases.case_forms import FORMS
+from gateway.ui.forms import PostedForm, validate
 from services.chassis.messages import InvalidRequest
 
 

@@ -7,7 +7,7 @@ from collections.abc import AsyncIterator
 import pytest
 from httpx import AsyncClient
 
-from gateway.limits.body_allowance import (
+from gateway.platform.limits.body_allowance import (
     FORM_LIMIT,
     JSON_LIMIT,
     PART_LIMIT,

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from gateway.portals.shared.case_page_data import CasePageData
+from gateway.features.cases.case_page_data import CasePageData
 from services.cases.contract.types.case import CaseView
 from services.cases.contract.types.catalogue import CaseTypeView
 from services.cases.contract.types.completion import Checklist, ChecklistItem

@@ -8,11 +8,11 @@ from collections.abc import Iterator
 import pytest
 from httpx import AsyncClient
 
-from gateway.manual.chapter import Chapter
-from gateway.manual.manual import shipped_manual
-from gateway.manual.search import Hit
-from gateway.manual.shipped import FOLDER, place_of, shipped_chapter
+from gateway.features.manual.manual import shipped_manual
+from gateway.features.manual.search import Hit
 from gateway.settings import Portal
+from gateway.ui.manual.chapter import Chapter
+from gateway.ui.manual.shipped import FOLDER, place_of, shipped_chapter
 from services.chassis.i18n import LANGUAGES, Language
 from tests.browser.walk import NOT_PAGES
 from tests.support.pages import served

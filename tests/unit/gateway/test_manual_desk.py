@@ -9,8 +9,8 @@ from typing import Any
 import pytest
 from httpx import AsyncClient
 
-from gateway.manual.shipped import fingerprint
-from gateway.rpc import ServiceUnavailable
+from gateway.platform.rpc import ServiceUnavailable
+from gateway.ui.manual.shipped import fingerprint
 from services.chassis import clock
 from services.chassis.messages import Nothing
 from services.documents.contract.manual import PrintedManual

@@ -6,8 +6,8 @@ from typing import Any
 
 import pytest
 
-from gateway.portals.shared.rendering import environment
-from gateway.texts import texts
+from gateway.platform.texts import texts
+from gateway.ui.rendering import environment
 from services.chassis.i18n import LANGUAGES, Language
 from services.chassis.messages import Actor
 from tests.unit.gateway.people import KARI

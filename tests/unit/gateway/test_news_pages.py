@@ -8,7 +8,7 @@ from typing import Any
 import pytest
 from httpx import AsyncClient
 
-from gateway.rpc import RemoteRefusal
+from gateway.platform.rpc import RemoteRefusal
 from services.chassis.messages import Nothing, Overtaken
 from services.identity.contract.operations.trades import ListTrades
 from services.identity.contract.types.trades import ListedProfession, Trades

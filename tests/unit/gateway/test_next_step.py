@@ -6,7 +6,7 @@ from typing import Any
 
 import pytest
 
-from gateway.portals.operator.pages.case import next_step
+from gateway.features.cases.operator.case import next_step
 from services.chassis import clock
 from tests.unit.gateway.bus import Bus
 from tests.unit.gateway.cases import show_case

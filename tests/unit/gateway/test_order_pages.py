@@ -9,7 +9,7 @@ from typing import Any
 import pytest
 from httpx import AsyncClient
 
-from gateway.rpc import RemoteRefusal
+from gateway.platform.rpc import RemoteRefusal
 from services.cases.catalogue.orders import order_kinds
 from services.cases.contract.operations.calendar import GetCalendar
 from services.cases.contract.operations.completion import DeliverCompletion

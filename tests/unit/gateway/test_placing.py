@@ -4,11 +4,11 @@ from __future__ import annotations
 
 import pytest
 
-from gateway.addresses.answer import AddressHit
-from gateway.portals.contractor.address_rows import choose_address, pick_value
-from gateway.portals.shared.form_fields import filled_rows
-from gateway.portals.shared.positions import read_position
-from gateway.portals.shared.property_points import shown_point, with_point
+from gateway.features.addresses.form_rows import choose_address, pick_value
+from gateway.platform.addresses.answer import AddressHit
+from gateway.ui.form_fields import filled_rows
+from gateway.ui.positions import read_position
+from gateway.ui.property_points import shown_point, with_point
 from services.chassis.norway import Property
 
 PLOT = {"kommunenr": "4601", "gnr": "166", "bnr": "2"}

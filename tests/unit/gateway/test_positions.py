@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from gateway.portals.shared.positions import read_position
+from gateway.ui.positions import read_position
 
 
 @pytest.mark.parametrize(

@@ -8,8 +8,8 @@ from datetime import date
 import phonenumbers
 import pytest
 
-from gateway.composition.practice.moves import MOVES
-from gateway.composition.practice.plan import plan
+from gateway.features.practice.moves import MOVES
+from gateway.features.practice.plan import plan
 from services.cases.contract.types.case import CaseView
 from services.chassis import clock
 

@@ -8,9 +8,9 @@ import pytest
 from pika.exceptions import ChannelClosedByBroker
 from structlog.testing import capture_logs
 
-from gateway.rpc.connection import AsyncChannel
-from gateway.rpc.failures import ServiceUnavailable
-from gateway.rpc.presence import Presence
+from gateway.platform.rpc.connection import AsyncChannel
+from gateway.platform.rpc.failures import ServiceUnavailable
+from gateway.platform.rpc.presence import Presence
 
 pytestmark = pytest.mark.anyio
 REFUSAL = "ACCESS_REFUSED - configure access to queue 'rpc-cases' in vhost '/' refused"

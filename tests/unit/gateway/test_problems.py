@@ -5,8 +5,8 @@ from __future__ import annotations
 import pytest
 from httpx import AsyncClient
 
-from gateway.problem import STATUS_OF_KIND, field_message, problem_of
-from gateway.rpc import CallTimedOut, RemoteRefusal, ServiceUnavailable
+from gateway.platform.problem import STATUS_OF_KIND, field_message, problem_of
+from gateway.platform.rpc import CallTimedOut, RemoteRefusal, ServiceUnavailable
 from services.cases.contract.operations.catalogue import ListCaseTypes
 from services.cases.contract.operations.reading import GetCase
 from services.chassis.messages import FieldError

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 import pytest
 
-from gateway.portals.shared.emoji import with_quiet_emoji, without_emoji
-from gateway.portals.shared.prose import as_html, pieces_of
+from gateway.ui.emoji import with_quiet_emoji, without_emoji
+from gateway.ui.prose import as_html, pieces_of
 
 
 @pytest.mark.parametrize("bullet", ["•\t", "• ", "·       ", "\uf0b7 "])

@@ -9,11 +9,11 @@ import pytest
 from fastapi import FastAPI
 from httpx import AsyncClient
 
-from gateway.limits import late_answers
-from gateway.limits.caller_rates import CallerRates
-from gateway.limits.late_answers import LateAnswers
-from gateway.limits.rates import Rate
-from gateway.refusals import TooManyRequests
+from gateway.platform.limits import late_answers
+from gateway.platform.limits.caller_rates import CallerRates
+from gateway.platform.limits.late_answers import LateAnswers
+from gateway.platform.limits.rates import Rate
+from gateway.platform.refusals import TooManyRequests
 from gateway.settings import GatewaySettings
 from services.chassis import clock
 from services.identity.contract.operations.sessions import CheckSession

@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 from httpx import AsyncClient
 
-from gateway.rpc import RemoteRefusal
+from gateway.platform.rpc import RemoteRefusal
 from services.identity.contract.operations.factors import MakeRecoveryCodes
 from tests.unit.gateway.bus import Bus
 from tests.unit.gateway.people import KARI, by_token

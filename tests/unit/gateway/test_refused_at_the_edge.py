@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 from httpx import AsyncClient
 
-from gateway.rpc import RemoteRefusal, ServiceUnavailable
+from gateway.platform.rpc import RemoteRefusal, ServiceUnavailable
 from services.cases.contract.operations.catalogue import ListCaseTypes
 from tests.unit.gateway.bus import Bus
 from tests.unit.gateway.people import KARI, SIGRID, by_token

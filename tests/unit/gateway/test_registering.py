@@ -5,8 +5,8 @@ from __future__ import annotations
 import pytest
 from httpx import AsyncClient
 
-from gateway.portals.shared.professions import to_choose
-from gateway.rpc import RemoteRefusal, ServiceUnavailable
+from gateway.platform.rpc import RemoteRefusal, ServiceUnavailable
+from gateway.ui.professions import to_choose
 from services.cases.contract.operations.reading import ListCases
 from services.cases.contract.types.case import CasePage
 from services.chassis.messages import Nothing

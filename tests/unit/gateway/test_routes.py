@@ -9,9 +9,9 @@ from fastapi import FastAPI
 from fastapi.routing import APIRoute, iter_route_contexts
 from httpx import AsyncClient
 
-from gateway.api.description import ADDRESS, openapi
 from gateway.hooks import signature, vonage_signature
-from gateway.session.access import Access, access_of
+from gateway.platform.api.description import ADDRESS, openapi
+from gateway.platform.session.access import Access, access_of
 
 pytestmark = pytest.mark.anyio
 

@@ -7,9 +7,9 @@ from datetime import UTC, datetime, time
 import pytest
 from httpx import AsyncClient
 
-from gateway.composition.seminar_files import sign_up_file
-from gateway.portals.operator.seminar_plan import read_programme, write_programme
-from gateway.portals.shared.forms import validate
+from gateway.features.seminars.exports import sign_up_file
+from gateway.features.seminars.plan_form import read_programme, write_programme
+from gateway.ui.forms import validate
 from services.chassis.messages import InvalidRequest
 from services.notify.contract.operations.seminars import GetSeminar, WriteSeminar
 from services.notify.contract.types.seminars import (

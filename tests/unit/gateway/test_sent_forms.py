@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 from httpx import AsyncClient, Response
 
-from gateway.rpc import RemoteRefusal
+from gateway.platform.rpc import RemoteRefusal
 from services.cases.contract.operations.overview import DropView
 from services.chassis.messages import Nothing
 from services.identity.contract.operations.invitations import BeginJoining

@@ -12,7 +12,7 @@ from httpx import AsyncClient
 
 from gateway.__main__ import server_for
 from gateway.edge import timed_connection
-from gateway.limits import body_allowance
+from gateway.platform.limits import body_allowance
 from gateway.settings import GatewaySettings
 from tests.unit.gateway.bus import Bus
 

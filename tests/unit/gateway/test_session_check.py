@@ -7,8 +7,8 @@ import asyncio
 import pytest
 from httpx import AsyncClient
 
-from gateway.rpc import RemoteRefusal
-from gateway.session.check import SessionCheck
+from gateway.platform.rpc import RemoteRefusal
+from gateway.platform.session.check import SessionCheck
 from services.chassis import clock
 from services.identity.contract.events.firms import FirmMerged
 from services.identity.contract.events.sessions import SessionEnded

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from gateway.portals.shared.positions import read_shapes, write_shapes
+from gateway.ui.positions import read_shapes, write_shapes
 
 
 def test_an_empty_line_parts_two_shapes() -> None:

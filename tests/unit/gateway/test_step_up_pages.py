@@ -10,10 +10,10 @@ from typing import Any
 import pytest
 from httpx import AsyncClient
 
-from gateway.portals.shared.pages.factors import APP, CODES, MOBILE, PASSKEYS
-from gateway.portals.shared.step_up import SECURITY
-from gateway.rpc import RemoteRefusal
-from gateway.session.csrf import csrf_token
+from gateway.features.login.pages.factors import APP, CODES, MOBILE, PASSKEYS
+from gateway.platform.rpc import RemoteRefusal
+from gateway.platform.session.csrf import csrf_token
+from gateway.ui.step_up import SECURITY
 from services.chassis import clock
 from services.chassis.messages import Nothing
 from services.identity.contract.operations.factors import GetFactors

@@ -7,12 +7,12 @@ from collections.abc import AsyncIterator
 import pytest
 from fastapi import FastAPI
 
-from gateway.live.feed import feed
-from gateway.live.stream import MOST_WAITING, Stream
-from gateway.live.topics import Concern, case_note
-from gateway.rpc import RemoteRefusal, ServiceUnavailable
-from gateway.session import Caller
-from gateway.state import Gateway
+from gateway.platform.live.feed import feed
+from gateway.platform.live.stream import MOST_WAITING, Stream
+from gateway.platform.live.topics import Concern, case_note
+from gateway.platform.rpc import RemoteRefusal, ServiceUnavailable
+from gateway.platform.session import Caller
+from gateway.platform.state import Gateway
 from services.cases.contract.events.freezes import FreezeChanged
 from services.cases.contract.events.life import CaseCreated
 from services.cases.contract.operations.reading import GetCase

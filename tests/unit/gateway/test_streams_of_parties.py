@@ -7,9 +7,9 @@ from typing import Any
 import pytest
 from fastapi import FastAPI
 
-from gateway.live.feed import feed
-from gateway.live.topics import case_note
-from gateway.state import Gateway
+from gateway.platform.live.feed import feed
+from gateway.platform.live.topics import case_note
+from gateway.platform.state import Gateway
 from services.cases.contract.events.dialogue import MessageSent, NoteWritten
 from services.cases.contract.events.firms_on_case import (
     FirmChangedOnCase,

@@ -6,7 +6,7 @@ from typing import get_args
 
 import pytest
 
-from gateway.composition.surveys import FaultOfLines, fault_message, faults_by_sentence, system_name
+from gateway.ui.surveys import FaultOfLines, fault_message, faults_by_sentence, system_name
 from services.chassis.i18n import LANGUAGES, Language
 from services.documents.contract.surveys import SurveyFault, SurveyFaultCode, SurveyView
 

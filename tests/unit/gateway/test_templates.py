@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from gateway.portals.shared.rendering import environment
+from gateway.ui.rendering import environment
 
 
 @pytest.mark.parametrize("name", environment().list_templates(extensions=["html"]))

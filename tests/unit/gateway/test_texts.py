@@ -9,7 +9,7 @@ from typing import Any, get_args
 import pytest
 from pydantic import ValidationError
 
-from gateway.texts import texts
+from gateway.platform.texts import texts
 from services.chassis.i18n import LANGUAGES, Language
 from services.chassis.messages import Kind, Refusal, Request
 from services.chassis.messages.contracts import declared_in, modules_of
@@ -26,7 +26,7 @@ def refusals() -> Iterator[str]:
     for name in CONTRACTS:  # importing a contract's modules is enough, wherever it defines them
         list(modules_of(f"services.{name}.contract"))
     for module in (
-        "gateway.refusals",
+        "gateway.platform.refusals",
         "services.chassis.messages.refusal",
         "services.chassis.db.inbox",
         "services.chassis.db.parked_events",

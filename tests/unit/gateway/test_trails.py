@@ -7,8 +7,8 @@ from datetime import UTC, datetime, timedelta
 import pytest
 from httpx import AsyncClient
 
-from gateway.composition.trails import merge
-from gateway.portals.shared.trail_labels import choices, did, key_of
+from gateway.features.accounts.audit_logs import merge
+from gateway.ui.trail_labels import choices, did, key_of
 from services.chassis.i18n import LANGUAGES
 from services.chassis.messages.trail import Chain, TrailEntry, TrailPage
 from services.identity.contract.operations.trail import ListTrail

@@ -7,7 +7,7 @@ from typing import Any
 import pytest
 from httpx import AsyncClient
 
-from gateway.rpc import RemoteRefusal
+from gateway.platform.rpc import RemoteRefusal
 from services.cases.contract.operations.order_rules import GetOrderRules
 from services.cases.contract.operations.urgent_orders import RegisterUrgentOrder
 from services.cases.contract.operations.zones import ListZones

@@ -12,8 +12,8 @@ import jwt
 import pytest
 from httpx import AsyncClient, Response
 
+from gateway.platform.state import Gateway
 from gateway.settings import GatewaySettings, VonageSignature
-from gateway.state import Gateway
 from services.chassis import clock
 from services.chassis.messages import Nothing
 from services.notify.contract.call_addresses import call_address

@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 from httpx import AsyncClient
 
-from gateway.portals.shared.page import local_path
+from gateway.ui.page import local_path
 from tests.unit.gateway.bus import Bus
 from tests.unit.gateway.people import KARI, by_cookie
 

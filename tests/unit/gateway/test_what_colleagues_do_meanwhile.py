@@ -7,7 +7,7 @@ import re
 import pytest
 from httpx import AsyncClient
 
-from gateway.rpc import RemoteRefusal
+from gateway.platform.rpc import RemoteRefusal
 from services.cases.contract.operations.decisions import DecideCase
 from services.chassis import clock
 from services.chassis.messages import Overtaken

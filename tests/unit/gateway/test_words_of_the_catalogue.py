@@ -6,7 +6,7 @@ from typing import get_args
 
 import pytest
 
-from gateway.texts import texts
+from gateway.platform.texts import texts
 from services.cases.contract.types.enums import FaultCode, Referable, RuleKind
 from services.chassis.i18n import LANGUAGES, Language
 

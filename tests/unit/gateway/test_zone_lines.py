@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from gateway.portals.operator import zone_lines
+from gateway.features.zones import zone_lines
 from services.cases.contract.types.zones import ZoneRange
 from services.chassis.messages import InvalidRequest
 

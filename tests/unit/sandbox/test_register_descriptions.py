@@ -14,8 +14,8 @@ import pytest
 from jsonschema import Draft4Validator
 
 from deploy.sandbox import registry_firms
-from gateway.addresses import kartverket
-from gateway.addresses.answer import AddressQuery
+from gateway.platform.addresses import kartverket
+from gateway.platform.addresses.answer import AddressQuery
 
 from .outside import Sandbox
 

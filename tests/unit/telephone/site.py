@@ -8,7 +8,7 @@ from typing import Any
 from pydantic import SecretStr
 
 from deploy.sandbox.settings import Vonage as VonageApplication
-from gateway.state import Gateway
+from gateway.platform.state import Gateway
 from services.notify.delivery.providers.twilio import Twilio
 from services.notify.delivery.providers.vonage import Vonage
 from services.notify.settings import TwilioSettings, VonageAccount

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from gateway.rpc import ServiceUnavailable
+from gateway.platform.rpc import ServiceUnavailable
 from services.chassis import clock
 from services.chassis.messages import Nothing
 from services.notify.contract.operations.deliveries import RecordDeliveryStatus

@@ -1,1 +1,0 @@
-"""What somebody finds when they begin to practise, and what they are led through."""

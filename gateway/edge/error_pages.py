@@ -1,0 +1,147 @@
+"""Error pages: the same look, the emergency number, and what to do now."""
+
+from __future__ import annotations
+
+from contextlib import suppress
+from dataclasses import replace
+from functools import lru_cache
+from typing import cast
+from urllib.parse import quote, urlsplit
+
+from fastapi import Request, Response
+from starlette.responses import RedirectResponse
+from starlette.routing import Match
+
+from gateway.features.login.pages.login import LATE
+from gateway.features.login.pages.security import step_up_page
+from gateway.platform.problem import Problem
+from gateway.platform.refusals import MethodNotAllowed, TooManyRequests
+from gateway.platform.rpc import CallFailed
+from gateway.platform.session import Caller, cookies
+from gateway.platform.session.csrf import SAFE_METHODS
+from gateway.platform.session.recognise import recognise
+from gateway.platform.state import gateway_of
+from gateway.settings import Portal
+from gateway.ui.page import SEE_OTHER, page, redirect
+from gateway.ui.rendering import render
+from gateway.ui.step_up import Afterwards, form_page, step_up_path
+from services.chassis.i18n import Language
+from services.chassis.messages import Refusal
+
+
+async def render_error(request: Request, problem: Problem) -> Response:
+    """The page of a problem; one who must sign in is brought to the login and back."""
+    if problem.code in ("SignInNeeded", "SessionEnded", "SignInRequired"):
+        if not gateway_of(request).portals.is_for_training(request.scope["utility"]):
+            return redirect(_login_path(request))
+        if _is_followed_link(request):
+            return _from_training(request)
+    if problem.code == "StepUpNeeded":
+        return await _ask_to_step_up(request, problem)
+    if problem.code == MethodNotAllowed.__name__ and request.method in SAFE_METHODS:
+        return redirect(_page_above(request))
+    if problem.code == TooManyRequests.__name__:
+        return _wait_page(request, problem)
+    return await page(
+        request,
+        await _reader(request, problem),
+        "shared/error.html",
+        status=problem.status,
+        problem=problem,
+    )
+
+
+def _is_followed_link(request: Request) -> bool:
+    """Not a form, nor what a page fetches by itself: neither may lead to another site."""
+    asked_by = request.headers.get("sec-fetch-mode", "navigate")
+    return request.method in SAFE_METHODS and asked_by == "navigate"
+
+
+def _from_training(request: Request) -> Response:
+    """Nobody logs in there: the way in leads through the installation's own portal."""
+    home = gateway_of(request).portals.url_of(request.scope["portal"])
+    return RedirectResponse(f"{home}/oving", SEE_OTHER)
+
+
+async def _ask_to_step_up(request: Request, problem: Problem) -> Response:
+    """A form that was sent is sent on afterwards; to a page one is led back."""
+    afterwards = None if request.method in SAFE_METHODS else await Afterwards.of(request)
+    if afterwards is None:
+        return redirect(step_up_path(request))
+    til = form_page(request)
+    return await step_up_page(request, _caller(request, problem), til, afterwards=afterwards)
+
+
+def _wait_page(request: Request, problem: Problem) -> Response:
+    """To one who asks too often: it costs no call and next to no work, however many come."""
+    utility = gateway_of(request).site.last_known(request.scope["utility"])
+    portal = request.scope["portal"]
+    body = _small_page(portal, problem.language, problem.title, utility.duty_phone, utility.theme)
+    return Response(body, problem.status, media_type="text/html")
+
+
+@lru_cache(maxsize=200)
+def _small_page(portal: Portal, language: Language, title: str, phone: str, theme: str) -> bytes:
+    """Made once for each portal and language; again when the utility has another number."""
+    values = {"portal": portal, "title": title, "phone": phone, "theme": theme}
+    return render("shared/too_many_requests.html", language, values).encode()
+
+
+def _login_path(request: Request) -> str:
+    """The login, which leads back here; one that was left half-way begins anew, and does not."""
+    path = request.url.path
+    if path.startswith("/logg-inn/"):
+        return f"/logg-inn?utlogget={LATE}"
+    query = f"?{request.url.query}" if request.url.query else ""
+    back = path + query if request.method in SAFE_METHODS else _page_before(request)
+    was_in = "&utlogget=1" if cookies.SESSION in request.cookies else ""
+    return f"/logg-inn?til={quote(back)}{was_in}"
+
+
+def _page_before(request: Request) -> str:
+    """Where the form stood that was sent: a page of this portal, else the front page."""
+    came_from = urlsplit(request.headers.get("referer", ""))
+    if not came_from.path or came_from.netloc != request.headers.get("host"):
+        return "/"
+    return came_from.path + (f"?{came_from.query}" if came_from.query else "")
+
+
+def _page_above(request: Request) -> str:
+    """The nearest page above an address that only takes forms: somebody opened a tab anew."""
+    path = request.url.path
+    while path != "/":
+        path = path.rpartition("/")[0] or "/"
+        scope = {**request.scope, "path": path}
+        if any(route.matches(scope)[0] is Match.FULL for route in request.app.router.routes):
+            break
+    return path
+
+
+async def _reader(request: Request, problem: Problem) -> Caller:
+    """Who asked, for the menu around the page.
+
+    Nobody has said so yet where an address leads nowhere, or to what the reader's role may not see.
+    """
+    if problem.code in ("PageNotFound", "RoleMissing") and "caller" not in request.scope:
+        with suppress(Refusal, CallFailed):
+            gateway = gateway_of(request)
+            caller = await recognise(request, gateway, required=False, any_origin=True)
+            return replace(caller, language=problem.language)
+    return _caller(request, problem)
+
+
+def _caller(request: Request, problem: Problem) -> Caller:
+    known = request.scope.get("caller")
+    if known is not None:
+        return replace(cast(Caller, known[1]), language=problem.language)
+    gateway = gateway_of(request)
+    return Caller(
+        services=gateway.services,
+        portal=request.scope.get("portal", "contractor"),
+        default_utility=request.scope.get("utility", gateway.settings.utility),
+        language=problem.language,
+        trace=problem.request_id,
+        key="",
+        address="",
+        device="",
+    )

@@ -1,0 +1,1 @@
+"""Accounts: API routes for firms."""

@@ -1,0 +1,119 @@
+"""Oneself: profile, whom one acts for, what one has done, one's data taken out and erased."""
+
+from __future__ import annotations
+
+from typing import Annotated
+
+from fastapi import Query, Request, Response
+from fastapi.responses import StreamingResponse
+
+from gateway.features.accounts.audit_logs import WholeTrail, own_activity
+from gateway.features.accounts.own_data import Part, WholeExport, as_file, gather, page_of
+from gateway.platform.api.bodies import from_body
+from gateway.platform.api.router import WRITES, resource
+from gateway.platform.session import SignedIn, cookies
+from gateway.platform.state import gateway_of
+from services.chassis.messages.own_data import OwnEntries
+from services.identity.contract.operations.people import GetMe, UpdateMe
+from services.identity.contract.operations.privacy import EraseMe
+from services.identity.contract.operations.sessions import ActFor, ListSecurityEvents
+from services.identity.contract.types.people import PersonView
+from services.identity.contract.types.security import SecurityEvents
+from services.notify.contract.operations.preferences import (
+    GetPreferences,
+    MuteCase,
+    SetPreferences,
+)
+from services.notify.contract.types.preferences import Preferences
+
+router = resource("me", *WRITES)
+
+
+@router.get("/me", summary="Oneself: firms, roles, language")
+async def get_me(caller: SignedIn) -> PersonView:
+    return await caller.call(GetMe())
+
+
+@router.patch("/me", summary="Change one's language or name")
+async def update_me(
+    http: Request, caller: SignedIn, request: Annotated[UpdateMe, from_body(UpdateMe)]
+) -> PersonView:
+    person = await caller.call(request)
+    gateway_of(http).sessions.forget(caller.secret, caller.portal)
+    return person
+
+
+@router.get("/me/security-events", summary="What has happened to one's account, newest first")
+async def list_security_events(
+    caller: SignedIn,
+    cursor: Annotated[str, Query(max_length=200)] = "",
+    limit: Annotated[int, Query(ge=1, le=100)] = 25,
+) -> SecurityEvents:
+    return await caller.call(ListSecurityEvents(cursor=cursor, limit=limit))
+
+
+@router.put("/sessions/current/acting", summary="Choose firm and utility to act for")
+async def act_for(
+    http: Request, caller: SignedIn, request: Annotated[ActFor, from_body(ActFor)]
+) -> PersonView:
+    person = await caller.call(request)
+    gateway_of(http).sessions.forget(caller.secret, caller.portal)
+    return person
+
+
+@router.get("/me/deeds", name="list_deeds", summary="Use `GET /me/activity`", deprecated=True)
+@router.get("/me/activity", summary="What oneself has done, newest first")
+async def list_activity(
+    caller: SignedIn,
+    cursor: Annotated[str, Query(max_length=100)] = "",
+    limit: Annotated[int, Query(ge=1, le=100)] = 25,
+) -> WholeTrail:
+    return await own_activity(caller, cursor, limit)
+
+
+@router.get(
+    "/me/export",
+    summary="All that is kept of oneself, as a file",
+    response_class=StreamingResponse,
+    responses={200: {"model": WholeExport}},
+)
+async def export_me(caller: SignedIn) -> Response:
+    return as_file(await gather(caller))
+
+
+@router.get("/me/export/{part}", summary="One part of it, page by page")
+async def export_part(
+    caller: SignedIn,
+    part: Part,
+    cursor: Annotated[str, Query(max_length=400)] = "",
+    limit: Annotated[int, Query(ge=1, le=200)] = 100,
+) -> OwnEntries:
+    return await page_of(caller, part, cursor, limit)
+
+
+@router.get("/me/notifications", summary="How one hears of what happens")
+async def get_preferences(caller: SignedIn) -> Preferences:
+    return await caller.call(GetPreferences())
+
+
+@router.put("/me/notifications", summary="Choose it")
+async def set_preferences(
+    caller: SignedIn, request: Annotated[SetPreferences, from_body(SetPreferences)]
+) -> Preferences:
+    return await caller.call(request)
+
+
+@router.put("/me/notifications/{case_id}", summary="Hear of a case only what must be told, or all")
+async def mute_case(
+    caller: SignedIn, request: Annotated[MuteCase, from_body(MuteCase, "case_id")]
+) -> Preferences:
+    return await caller.call(request)
+
+
+@router.delete("/me", status_code=204, summary="Delete one's account for good")
+async def erase_me(http: Request, caller: SignedIn) -> Response:
+    await caller.call(EraseMe())
+    gateway_of(http).sessions.forget(caller.secret, caller.portal)
+    response = Response(status_code=204)
+    cookies.end_session(response)
+    return response

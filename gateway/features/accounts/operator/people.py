@@ -1,0 +1,143 @@
+"""Brukere and Ansatte: people of the utility's firms, and its own."""
+
+from __future__ import annotations
+
+import asyncio
+from typing import Annotated, get_args
+
+from fastapi import Query, Request, Response
+
+from gateway.features.accounts.members import STAFF, USERS, add_member_forms, member_page
+from gateway.platform.session import Caller, operator
+from gateway.ui.forms import on_refusal, submit
+from gateway.ui.page import page, redirect
+from gateway.ui.routes import operator_pages
+from services.identity.contract.operations.firms import GetFirm
+from services.identity.contract.operations.invitations import (
+    InviteStaff,
+    InviteUser,
+    ListInvitations,
+)
+from services.identity.contract.operations.staff import (
+    ConfirmStaffPhoneRelease,
+    ListStaff,
+    ListStaffPhoneReleases,
+)
+from services.identity.contract.operations.users import ListUsers
+from services.identity.contract.types.enums import FirmRole, StaffRole
+
+router = operator_pages()
+REGISTRAR = operator("administrator", "firm_registrar")
+ADMINISTRATOR = operator("administrator")
+Reader = Annotated[Caller, operator("administrator", "firm_registrar", "auditor")]
+Registrar = Annotated[Caller, REGISTRAR]
+Administrator = Annotated[Caller, ADMINISTRATOR]
+Search = Annotated[str, Query(max_length=100)]
+Cursor = Annotated[str, Query(max_length=500)]
+Invited = Annotated[str, Query(max_length=1)]
+
+
+@router.get("/brukere")
+async def show_users(
+    request: Request, caller: Reader, q: Search = "", cursor: Cursor = ""
+) -> Response:
+    """Everybody of every firm, by name."""
+    found = await caller.call(ListUsers(q=q, cursor=cursor))
+    return await page(request, caller, "operator/users.html", q=q, found=found)
+
+
+@router.get("/brukere/{firm_id}")
+async def show_firm_users(
+    request: Request, caller: Registrar, firm_id: str, invitert: Invited = ""
+) -> Response:
+    """Those of one firm, and who is invited to it."""
+    firm, found, invitations = await asyncio.gather(
+        caller.call(GetFirm(firm_id=firm_id)),
+        caller.call(ListUsers(firm_id=firm_id, limit=100)),
+        caller.call(ListInvitations(firm_id=firm_id)),
+    )
+    return await page(
+        request,
+        caller,
+        "operator/firm_users.html",
+        firm=firm,
+        found=found,
+        invitations=invitations.items,
+        invited=bool(invitert),
+    )
+
+
+@router.get("/brukere/{firm_id}/{person_id}")
+async def show_user(request: Request, caller: Reader, firm_id: str, person_id: str) -> Response:
+    """One person in one firm."""
+    found = (await caller.call(ListUsers(firm_id=firm_id, person_id=person_id))).items
+    at = f"/brukere/{firm_id}/{person_id}"
+    return await member_page(request, caller, found, at, get_args(FirmRole))
+
+
+add_member_forms(
+    router,
+    "/brukere/{firm_id}",
+    REGISTRAR,
+    invite=InviteUser,
+    changes=USERS,
+    show_all=show_firm_users,
+    show_one=show_user,
+    after={"fjern": "/brukere"},
+)
+
+
+@router.get("/ansatte")
+async def show_staff(
+    request: Request,
+    caller: Administrator,
+    q: Search = "",
+    cursor: Cursor = "",
+    invitert: Invited = "",
+) -> Response:
+    """Everybody by name, lost phones that wait for a second person, and who is invited."""
+    found, invitations, releases = await asyncio.gather(
+        caller.call(ListStaff(q=q, cursor=cursor)),
+        caller.call(ListInvitations()),
+        caller.call(ListStaffPhoneReleases()),
+    )
+    return await page(
+        request,
+        caller,
+        "operator/staff.html",
+        q=q,
+        found=found,
+        invitations=invitations.items,
+        invited=bool(invitert),
+        releases=releases.items,
+        roles=get_args(StaffRole),
+    )
+
+
+@router.post("/ansatte/mobiler/{release_id}/bekreft")
+@on_refusal(show_staff)
+async def confirm_phone_release(
+    request: Request, caller: Administrator, release_id: str
+) -> Response:
+    """The second person of two."""
+    await submit(request, caller, ConfirmStaffPhoneRelease, release_id=release_id)
+    return redirect("/ansatte#mobiler")
+
+
+@router.get("/ansatte/{person_id}")
+async def show_staff_member(request: Request, caller: Administrator, person_id: str) -> Response:
+    """One person."""
+    found = (await caller.call(ListStaff(person_id=person_id))).items
+    return await member_page(request, caller, found, f"/ansatte/{person_id}", get_args(StaffRole))
+
+
+add_member_forms(
+    router,
+    "/ansatte",
+    ADMINISTRATOR,
+    invite=InviteStaff,
+    changes=STAFF,
+    show_all=show_staff,
+    show_one=show_staff_member,
+    after={"fjern": "/ansatte", "mobil": "/ansatte#mobiler"},
+)

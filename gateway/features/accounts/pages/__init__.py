@@ -1,0 +1,1 @@
+"""Accounts: pages in both portals."""

@@ -1,0 +1,77 @@
+"""The link of an invitation: accept logged in, or become somebody new."""
+
+from __future__ import annotations
+
+from typing import Any
+
+from fastapi import Request, Response
+
+from gateway.platform.session import Caller, Public
+from gateway.platform.state import gateway_of
+from gateway.ui.forms import on_refusal, read_form, submit
+from gateway.ui.page import page
+from gateway.ui.routes import shared_pages
+from services.identity.contract.operations.invitations import (
+    AcceptInvitation,
+    BeginJoining,
+    ConfirmJoining,
+    OpenInvitationLink,
+    ResendJoiningCode,
+)
+
+router = shared_pages()
+
+
+@router.get("/invitasjon/{token}")
+async def show_invitation(request: Request, caller: Public, token: str) -> Response:
+    """What is offered, and how to take it."""
+    offered = await caller.call(OpenInvitationLink(token=token, caller=caller.origin))
+    return await page(request, caller, "shared/invitation.html", offered=offered, token=token)
+
+
+@router.post("/invitasjon/{token}")
+@on_refusal(show_invitation)
+async def answer(request: Request, caller: Public, token: str) -> Response:
+    """With the account one is logged in with, or as somebody new."""
+    form = await read_form(request)
+    if form.text("go") == "accept":
+        joined = await submit(request, caller, AcceptInvitation, token=token)
+        gateway_of(request).sessions.forget(caller.secret, caller.portal)
+        return await page(request, caller, "shared/invitation_joined.html", joined=joined)
+    step = await submit(
+        request,
+        caller,
+        BeginJoining,
+        token=token,
+        **form.texts("name", "mobile"),
+        password=form.data.get("password", ""),
+        language=form.text("language", caller.language),
+        caller=caller.origin,
+    )
+    return await _code_page(request, caller, token, hint=step.hint, warnings=step.warnings)
+
+
+@router.get("/invitasjon/{token}/kode")
+async def show_code(request: Request, caller: Public, token: str) -> Response:
+    """Where the code goes, after a reload."""
+    hint = (await caller.call(OpenInvitationLink(token=token, caller=caller.origin))).hint
+    return await _code_page(request, caller, token, hint=hint)
+
+
+async def _code_page(request: Request, caller: Caller, token: str, **values: Any) -> Response:
+    hint = (await read_form(request)).text("hint")
+    shown = {"hint": hint, "warnings": [], "sent_again": False, **values}
+    return await page(request, caller, "shared/invitation_code.html", token=token, **shown)
+
+
+@router.post("/invitasjon/{token}/kode")
+@on_refusal(_code_page)
+async def prove(request: Request, caller: Public, token: str) -> Response:
+    """The code from the SMS makes the account, or a new one is sent."""
+    form = await read_form(request)
+    if form.text("go") == "resend":
+        await submit(request, caller, ResendJoiningCode, token=token, caller=caller.origin)
+        return await _code_page(request, caller, token, sent_again=True)
+    code = "".join(form.text("code").split())
+    joined = await submit(request, caller, ConfirmJoining, token=token, code=code)
+    return await page(request, caller, "shared/invitation_joined.html", joined=joined)

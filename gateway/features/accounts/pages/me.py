@@ -1,0 +1,100 @@
+"""Min side: who one is, what one has done, one's language, and one's own data."""
+
+from __future__ import annotations
+
+from typing import Annotated
+
+from fastapi import Query, Request, Response
+
+from gateway.features.accounts.audit_logs import own_activity
+from gateway.features.accounts.own_data import as_file, gather
+from gateway.platform.rpc import or_none
+from gateway.platform.session import Public, SignedIn, cookies
+from gateway.platform.state import gateway_of
+from gateway.ui.forms import on_refusal, read_form, submit
+from gateway.ui.page import local_path, page, redirect
+from gateway.ui.routes import shared_pages
+from gateway.ui.trail_labels import did
+from services.chassis.i18n import as_language
+from services.identity.contract.operations.people import GetMe, UpdateMe
+from services.identity.contract.operations.privacy import EraseMe
+from services.identity.contract.operations.sessions import ActFor
+
+router = shared_pages()
+A_YEAR = 365 * 24 * 3600
+
+
+@router.get("/min-side")
+async def show_me(request: Request, caller: SignedIn) -> Response:
+    """Profile, and ways on."""
+    return await page(request, caller, "shared/me.html", me=await caller.call(GetMe()))
+
+
+@router.post("/min-side/foretak")
+async def act_for(request: Request, caller: SignedIn) -> Response:
+    """Another firm, or another utility, from now on."""
+    form = await read_form(request)
+    firm_id, _, utility = form.text("acting").partition("@")
+    await submit(request, caller, ActFor, firm_id=firm_id, utility=utility)
+    gateway_of(request).sessions.forget(caller.secret, caller.portal)
+    return redirect(local_path(form.text("til"), "/min-side"))
+
+
+@router.post("/sprak")
+async def choose_language(request: Request, caller: Public) -> Response:
+    """Back to the page one came from, in the language chosen; kept in the browser and profile."""
+    form = await read_form(request)
+    language = as_language(form.text("language"), caller.language)
+    if caller.session:
+        await or_none(submit(request, caller, UpdateMe, language=language))
+        gateway_of(request).sessions.forget(caller.secret, caller.portal)
+    response = redirect(local_path(form.text("til")))
+    response.set_cookie(
+        cookies.LANGUAGE, language, max_age=A_YEAR, httponly=True, samesite="lax", path="/"
+    )
+    return response
+
+
+@router.get("/min-side/aktivitet")
+async def show_activity(
+    request: Request, caller: SignedIn, cursor: Annotated[str, Query(max_length=100)] = ""
+) -> Response:
+    """What one has done in cases, documents and messages, newest first."""
+    found = await own_activity(caller, cursor)
+    chains = {(chain.service, chain.chain): chain for chain in found.chains}
+    return await page(request, caller, "shared/activity.html", found=found, chains=chains, did=did)
+
+
+@router.get("/min-side/personvern")
+async def show_privacy(request: Request, caller: SignedIn) -> Response:
+    """Take one's data out, or delete the account."""
+    return await page(request, caller, "shared/privacy.html", unsure=False, missing=[])
+
+
+@router.get("/min-side/mine-data.json")
+async def download_own_data(
+    request: Request, caller: SignedIn, likevel: Annotated[str, Query(max_length=1)] = ""
+) -> Response:
+    """Everything, as a file; with a part away, first the choice to wait or to do without it."""
+    gathering = await gather(caller)
+    if gathering.missing and not likevel:
+        missing = [each.part for each in gathering.missing]
+        return await page(
+            request, caller, "shared/privacy.html", status=503, unsure=False, missing=missing
+        )
+    return as_file(gathering)
+
+
+@router.post("/min-side/slett-bruker")
+@on_refusal(show_privacy)
+async def erase_me(request: Request, caller: SignedIn) -> Response:
+    """Only with the box ticked; there is no way back."""
+    if (await read_form(request)).text("sure") != "yes":
+        return await page(
+            request, caller, "shared/privacy.html", status=422, unsure=True, missing=[]
+        )
+    await submit(request, caller, EraseMe)
+    gateway_of(request).sessions.forget(caller.secret, caller.portal)
+    response = await page(request, caller.signed_out(), "shared/erased.html")
+    cookies.end_session(response)
+    return response

@@ -1,0 +1,20 @@
+"""The audit trails of all services as one."""
+
+from __future__ import annotations
+
+from typing import Annotated
+
+from fastapi import Query
+
+from gateway.features.accounts.audit_logs import WholeTrail, whole_trail
+from gateway.platform.api.router import SESSION, resource
+from gateway.platform.session import Caller, operator
+from services.identity.contract.operations.trail import ListTrail
+
+router = resource("operator: audit", *SESSION)
+Reader = Annotated[Caller, operator("administrator", "auditor")]
+
+
+@router.get("/operator/audit", summary="The audit trails as one, newest first")
+async def list_trail(caller: Reader, request: Annotated[ListTrail, Query()]) -> WholeTrail:
+    return await whole_trail(caller, request)

@@ -1,0 +1,105 @@
+"""What is missing before the portal opens, and what the utility is called and looks like."""
+
+from __future__ import annotations
+
+import base64
+from typing import Annotated, Any, get_args
+
+from fastapi import Request, Response
+
+from gateway.features.administration.own_utility import own_utility
+from gateway.features.administration.readiness import readiness_of
+from gateway.platform.session import Caller, operator
+from gateway.platform.state import gateway_of
+from gateway.ui.forms import LANGUAGES, on_refusal, read_form, submit
+from gateway.ui.page import page, redirect
+from gateway.ui.positions import read_position
+from gateway.ui.professions import professions
+from gateway.ui.routes import operator_pages
+from gateway.ui.surveys import system_name
+from services.chassis.messages import FieldError, InvalidRequest
+from services.identity.contract.operations.utilities import DescribeUtility, SetLogo
+from services.identity.contract.types.utilities import CoordinateSystem, Theme
+
+router = operator_pages()
+Administrator = Annotated[Caller, operator("administrator")]
+SYSTEMS: tuple[CoordinateSystem, ...] = get_args(CoordinateSystem)
+WHERE = {
+    "sms": "/drift",
+    "email": "/drift",
+    "administrators": "/ansatte",
+    "caseworkers": "/ansatte",
+    "approvers": "/ansatte",
+    "registrars": "/ansatte",
+    "zones": "/soner",
+    "contacts": "/kontaktpunkter",
+    "on_call": "/vaktplan",
+    "opening": "/oppsett",
+}
+"""Where a point is seen to; the others are for whoever runs the machine."""
+
+
+@router.get("/oppsett/klart")
+async def show_readiness(request: Request, caller: Administrator) -> Response:
+    """Each point, with the way to the page where it is seen to."""
+    found = await readiness_of(gateway_of(request), caller)
+    return await page(
+        request,
+        caller,
+        "operator/readiness.html",
+        points=found.items,
+        diagnosis=found.diagnosis,
+        where=WHERE,
+    )
+
+
+@router.get("/oppsett/vannverket")
+async def show_utility(request: Request, caller: Administrator) -> Response:
+    """Name, colours, language, and what surveys are delivered in."""
+    return await page(
+        request,
+        caller,
+        "operator/utility.html",
+        own=await own_utility(caller),
+        themes=get_args(Theme),
+        systems=[(str(c), system_name(f"EPSG:{c}", caller.language)) for c in SYSTEMS],
+        languages=LANGUAGES,
+        professions=await professions(caller),
+    )
+
+
+@router.post("/oppsett/vannverket")
+@on_refusal(show_utility, centre="position")
+async def describe_utility(request: Request, caller: Administrator) -> Response:
+    """The other languages are offered after the utility's own."""
+    form = await read_form(request)
+    own, system = form.text("language"), form.text("coordinate_system")
+    values: dict[str, Any] = {
+        **form.texts("name", "short_name", "logo_text", "theme", "private_forms"),
+        "languages": [own, *(other for other in LANGUAGES if other != own)],
+        "coordinate_system": int(system) if system.isdecimal() else system,
+    }
+    if position := form.text("position"):
+        values["centre"] = dict(zip(("lat", "lon"), read_position(position) or (), strict=False))
+    await submit(request, caller, DescribeUtility, **values)
+    return redirect("/oppsett/vannverket")
+
+
+@router.post("/oppsett/fagomrader")
+@on_refusal(show_utility)
+async def choose_professions(request: Request, caller: Administrator) -> Response:
+    """What firms may call themselves from now on. Refuses InvalidRequest for none."""
+    chosen = (await read_form(request)).all("professions")
+    if not chosen:
+        raise InvalidRequest(errors=[FieldError(field="professions", code="missing")])
+    await submit(request, caller, DescribeUtility, professions=chosen)
+    return redirect("/oppsett/vannverket")
+
+
+@router.post("/oppsett/logo")
+@on_refusal(show_utility, picture="logo")
+async def set_logo(request: Request, caller: Administrator) -> Response:
+    """Without a file the portal's own is shown again."""
+    content = await (await read_form(request)).content("logo")
+    await submit(request, caller, SetLogo, picture=base64.b64encode(content).decode())
+    return redirect("/oppsett/vannverket")

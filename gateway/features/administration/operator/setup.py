@@ -1,0 +1,145 @@
+"""Administration: what is set up once and seldom changed, and the way to each such page."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+from datetime import date, datetime
+from typing import Annotated, Any
+
+from fastapi import Request, Response
+
+from gateway.features.administration.own_utility import own_utility
+from gateway.platform.session import Caller, operator
+from gateway.ui.forms import LANGUAGES, on_refusal, read_form, submit
+from gateway.ui.page import page, redirect
+from gateway.ui.routes import operator_pages
+from services.cases.contract.operations.rules import GetRules, SetRules
+from services.chassis.clock import OSLO
+from services.chassis.messages import Actor
+from services.chassis.norway import start_of_day
+from services.identity.contract.operations.utilities import (
+    GetInactivityTimes,
+    SetInactivityTimes,
+    SetTwoFactorPolicy,
+)
+from services.identity.contract.types.utilities import InactivityTimes
+
+router = operator_pages()
+Staff = Annotated[Caller, operator()]
+Administrator = Annotated[Caller, operator("administrator")]
+
+
+@dataclass(frozen=True)
+class Place:
+    """A page, the words that name and explain it, and the roles that find it; none: all staff."""
+
+    href: str
+    title: str
+    words: str
+    roles: tuple[str, ...] = ()
+
+
+PLACES = (
+    Place("/oppsett/klart", "ready.title", "administration.ready", ("administrator",)),
+    Place("/katalog", "type_desk.title", "administration.types", ("administrator",)),
+    Place("/soner", "zones.title", "administration.zones"),
+    Place("/nedetid", "freezes.title", "administration.freezes"),
+    Place(
+        "/kontaktpunkter",
+        "contacts.title",
+        "administration.contacts",
+        ("editor", "administrator", "duty_officer", "zone_operator"),
+    ),
+    Place("/hjelpesider", "manual_desk.title", "manual_desk.place", ("editor",)),
+    Place("/ansatte", "staff.title", "administration.staff", ("administrator",)),
+    Place("/skjermer", "screens.title", "screens.lead", ("duty_officer", "administrator")),
+    Place("/oppsett", "setup.title", "administration.setup"),
+    Place("/oppsett/oving", "practices.title", "practices.lead", ("administrator",)),
+    Place("/import", "legacy.title", "administration.legacy", ("administrator",)),
+    Place("/sporing", "trail.title", "administration.trail", ("administrator", "auditor")),
+    Place("/meldinger", "sent_texts.title", "sent_texts.lead"),
+    Place("/feilmeldinger", "issues.title", "issues.lead", ("administrator",)),
+    Place("/drift", "running.title", "administration.running", ("administrator",)),
+)
+
+
+def places_for(actor: Actor) -> list[Place]:
+    """Those that this member of staff may open."""
+    return [place for place in PLACES if not place.roles or actor.has(*place.roles)]
+
+
+@router.get("/administrasjon")
+async def show_places(request: Request, caller: Staff) -> Response:
+    """What this member of staff may open."""
+    places = places_for(caller.actor)
+    return await page(request, caller, "operator/administration.html", open_to=places)
+
+
+@router.get("/oppsett")
+async def show_rules(request: Request, caller: Staff) -> Response:
+    """When the portal opens, how a case changes firm, and where one applies to dig."""
+    rules = await caller.call(GetRules(utility=caller.utility))
+    return await page(request, caller, "operator/setup.html", rules=rules, oslo=OSLO)
+
+
+@router.post("/oppsett")
+@on_refusal(show_rules, **{"duty_forms.digging_permit": "digging_permit"})
+async def set_rules(request: Request, caller: Administrator) -> Response:
+    """An opening that is left empty stays."""
+    form = await read_form(request)
+    address = form.text("digging_permit")
+    values: dict[str, Any] = {
+        "transfer": form.text("transfer") or None,
+        "duty_forms": {"digging_permit": address} if address else {},
+    }
+    if form.text("opens_at"):
+        values["opens_at"] = form.instant("opens_at")
+    await submit(request, caller, SetRules, **values)
+    return redirect("/oppsett")
+
+
+@router.get("/oppsett/to-trinn")
+async def show_two_factor_policy(request: Request, caller: Administrator) -> Response:
+    """From when and why everybody logs in with two factors: what people are told."""
+    return await page(
+        request,
+        caller,
+        "operator/two_factor.html",
+        own=await own_utility(caller),
+        languages=LANGUAGES,
+        oslo=OSLO,
+    )
+
+
+@router.post("/oppsett/to-trinn")
+@on_refusal(show_two_factor_policy)
+async def set_two_factor_policy(request: Request, caller: Administrator) -> Response:
+    """Empty words are the portal's own."""
+    form = await read_form(request)
+    since, why = _midnight(form.text("since")), form.translations("why")
+    await submit(request, caller, SetTwoFactorPolicy, since=since, why=why)
+    return redirect("/oppsett/to-trinn")
+
+
+def _midnight(day: str) -> datetime | str | None:
+    """A day begins at midnight in Oslo; what is none is refused by the contract."""
+    try:
+        return start_of_day(date.fromisoformat(day)) if day else None
+    except ValueError:
+        return day
+
+
+@router.get("/oppsett/ubrukte-kontoer")
+async def show_inactivity_times(request: Request, caller: Administrator) -> Response:
+    """When unused accounts of the utility are deactivated and erased."""
+    times = await caller.call(GetInactivityTimes())
+    return await page(request, caller, "operator/inactivity.html", times=times)
+
+
+@router.post("/oppsett/ubrukte-kontoer")
+@on_refusal(show_inactivity_times)
+async def set_inactivity_times(request: Request, caller: Administrator) -> Response:
+    """Within bounds."""
+    times = (await read_form(request)).texts(*InactivityTimes.model_fields)
+    await submit(request, caller, SetInactivityTimes, **times)
+    return redirect("/oppsett")

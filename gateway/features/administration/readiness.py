@@ -1,0 +1,190 @@
+"""What a utility still needs before firms can begin, asked of whoever knows."""
+
+from __future__ import annotations
+
+import asyncio
+import json
+from collections.abc import Awaitable
+from datetime import datetime, timedelta
+from typing import Literal, get_args
+
+from anyio import to_thread
+
+from gateway.platform.rpc import or_none
+from gateway.platform.session import Caller
+from gateway.platform.state import Gateway
+from services.cases.contract.operations.rules import GetRules
+from services.cases.contract.operations.zones import ListZones
+from services.chassis import clock
+from services.chassis.messages import Message
+from services.chassis.messages.diagnosis import Diagnosis
+from services.chassis.objects import LAST_BACKUP, LAST_DIAGNOSIS, NoSuchObject, ObjectStore
+from services.documents.contract.operations import GetStoredFiles
+from services.identity.contract.operations.staff import ListStaff
+from services.identity.contract.types.enums import StaffRole
+from services.notify.contract.operations.contacts import ListContacts
+from services.notify.contract.operations.deliveries import CheckChannels
+from services.notify.contract.operations.on_call import GetOnCall
+
+PointName = Literal[
+    "sms",
+    "email",
+    "encryption",
+    "clock",
+    "files",
+    "backup",
+    "office",
+    "administrators",
+    "caseworkers",
+    "approvers",
+    "registrars",
+    "zones",
+    "contacts",
+    "on_call",
+    "opening",
+]
+State = Literal["ready", "missing", "unknown"]
+POINTS: tuple[PointName, ...] = get_args(PointName)
+STAFFED: dict[PointName, tuple[StaffRole, int]] = {
+    "administrators": ("administrator", 2),
+    "caseworkers": ("caseworker", 1),
+    "approvers": ("approver", 1),
+    "registrars": ("firm_registrar", 1),
+}
+"""How many of each a utility cannot do without: one administrator cannot help the other."""
+CONTACTS = {"emergency", "portal_help", "firm_registration"}
+"""What firms ask for first."""
+CLOCK_SECONDS = 20.0
+"""Authenticator apps and signed addresses stand no more."""
+BACKUP_AGE = timedelta(hours=36)
+
+
+class ReadinessPoint(Message):
+    """One thing a utility needs. `unknown`: whoever knows did not answer."""
+
+    name: PointName
+    state: State
+
+
+class Readiness(Message):
+    """Every point, in the order one would see to them."""
+
+    items: list[ReadinessPoint]
+    diagnosis: Diagnosis | None = None
+    """The last run of `entreprenorportalen doctor`; null if there is none or the store is down."""
+
+
+async def readiness_of(gateway: Gateway, caller: Caller) -> Readiness:
+    """How far the caller's utility has come; waits for nobody longer than a page does."""
+    asked: dict[PointName, Awaitable[bool | None]] = {
+        "encryption": _is_encrypted(gateway, caller.utility),
+        "clock": _is_clock_right(gateway),
+        "files": _are_files_kept(gateway.objects),
+        "backup": _is_backed_up(gateway.objects),
+        "office": _are_office_files_seen(caller),
+        "zones": _has_zones(caller),
+        "contacts": _has_contacts(caller),
+        "on_call": _is_somebody_on_call(caller),
+        "opening": _has_opening(caller),
+        **{name: _has_staff(caller, *needed) for name, needed in STAFFED.items()},
+    }
+    answers, channels, diagnosis = await asyncio.gather(
+        asyncio.gather(*asked.values()), _channels(caller), last_diagnosis(gateway, caller.utility)
+    )
+    known = {**dict(zip(asked, answers, strict=True)), **channels}
+    points = [ReadinessPoint(name=n, state=_state(known.get(n))) for n in POINTS]
+    return Readiness(items=points, diagnosis=diagnosis)
+
+
+async def last_diagnosis(gateway: Gateway, utility: str) -> Diagnosis | None:
+    """Advice can name another utility's settings, so only the site's first utility gets it."""
+    try:
+        stored = await to_thread.run_sync(lambda: b"".join(gateway.objects.get(LAST_DIAGNOSIS)))
+        diagnosis = Diagnosis.model_validate_json(stored)
+    except Exception:  # never run, or an error of the store's client, which `files` reports
+        return None
+    if utility == gateway.settings.utility:
+        return diagnosis
+    checks = [check.model_copy(update={"advice": []}) for check in diagnosis.checks]
+    return Diagnosis(checked_at=diagnosis.checked_at, checks=checks)
+
+
+def _state(answer: bool | None) -> State:
+    if answer is None:
+        return "unknown"
+    return "ready" if answer else "missing"
+
+
+async def _channels(caller: Caller) -> dict[PointName, bool]:
+    """Text messages and mail: one that got through, and none since that did not."""
+    found = await or_none(caller.call(CheckChannels()))
+    return (
+        {each.channel: bool(each.arrived_at and not each.problem) for each in found.items}
+        if found
+        else {}
+    )
+
+
+async def _is_encrypted(gateway: Gateway, utility: str) -> bool:
+    portals = (
+        gateway.portals.url_of("contractor", utility),
+        gateway.portals.url_of("operator", utility),
+    )
+    return all(url.startswith("https://") for url in portals)
+
+
+async def _is_clock_right(gateway: Gateway) -> bool | None:
+    off = await gateway.addresses.seconds_off()
+    return None if off is None else off < CLOCK_SECONDS
+
+
+async def _are_files_kept(objects: ObjectStore) -> bool:
+    try:
+        await to_thread.run_sync(objects.ensure_reachable)
+    except Exception:  # whatever a store's client raises, no file can be kept
+        return False
+    return True
+
+
+async def _is_backed_up(objects: ObjectStore) -> bool | None:
+    """Whoever takes a backup says when, beside the files."""
+
+    def read() -> datetime:
+        return datetime.fromisoformat(json.loads(b"".join(objects.get(LAST_BACKUP)))["at"])
+
+    try:
+        return clock.now() - await to_thread.run_sync(read) < BACKUP_AGE
+    except NoSuchObject:
+        return False
+    except Exception:  # as above; and what is no instant says nothing
+        return None
+
+
+async def _are_office_files_seen(caller: Caller) -> bool | None:
+    found = await or_none(caller.call(GetStoredFiles()))
+    return None if found is None else found.shows_office
+
+
+async def _has_staff(caller: Caller, role: StaffRole, number: int) -> bool | None:
+    found = await or_none(caller.call(ListStaff(role=role, state="active", limit=number)))
+    return None if found is None else len(found.items) >= number
+
+
+async def _has_zones(caller: Caller) -> bool | None:
+    found = await or_none(caller.call(ListZones()))
+    return None if found is None else bool(found.items)
+
+
+async def _has_contacts(caller: Caller) -> bool | None:
+    found = await or_none(caller.call(ListContacts(utility=caller.utility)))
+    return None if found is None else {point.purpose for point in found.items} >= CONTACTS
+
+
+async def _is_somebody_on_call(caller: Caller) -> bool | None:
+    found = await or_none(caller.call(GetOnCall()))
+    return None if found is None else bool(found.now)
+
+
+async def _has_opening(caller: Caller) -> bool | None:
+    found = await or_none(caller.call(GetRules(utility=caller.utility)))
+    return None if found is None else found.opens_at is not None

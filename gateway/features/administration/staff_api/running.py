@@ -1,0 +1,111 @@
+"""Running the portal: messages sent, events no attempt could handle, and how stored files do."""
+
+from __future__ import annotations
+
+import asyncio
+from typing import Annotated
+
+from fastapi import Query, Response
+
+from gateway.features.administration.housekeeping import HOUSEKEEPING
+from gateway.platform.api.bodies import PathId, from_body
+from gateway.platform.api.router import WRITES, resource
+from gateway.platform.refusals import PageNotFound
+from gateway.platform.rpc import CallFailed
+from gateway.platform.session import Caller, operator
+from services.chassis.messages import Message
+from services.chassis.messages.housekeeping import ParkedEvent
+from services.documents.contract.operations import GetStoredFiles
+from services.documents.contract.stored_files import StoredFiles
+from services.notify.contract.operations.deliveries import (
+    ListDeliveries,
+    ListFailedDeliveries,
+    ListMessages,
+    PreviewMessage,
+    ResendDelivery,
+)
+from services.notify.contract.types.deliveries import Deliveries, MessageKeys, MessagePreview
+
+router = resource("operator: running", *WRITES)
+Administrator = Annotated[Caller, operator("administrator")]
+Staff = Annotated[Caller, operator()]
+
+
+class Parked(ParkedEvent):
+    """A parked event; `id` names it together with the service that parked it."""
+
+    id: str
+    service: str
+
+
+class AllParked(Message):
+    """What is parked in each service; `silent` are those that did not answer."""
+
+    items: list[Parked]
+    silent: list[str]
+
+
+@router.get("/operator/deliveries", summary="Messages sent and waiting, newest first")
+async def list_deliveries(
+    caller: Administrator, request: Annotated[ListDeliveries, Query()]
+) -> Deliveries:
+    return await caller.call(request)
+
+
+@router.get("/cases/{case_id}/failed-deliveries", summary="What was told of it and did not arrive")
+async def list_failed_deliveries(caller: Staff, case_id: PathId) -> Deliveries:
+    return await caller.call(ListFailedDeliveries(case_id=case_id))
+
+
+@router.post("/operator/deliveries/{delivery_id}/resend", status_code=204, summary="Send it again")
+async def resend_delivery(
+    caller: Staff, request: Annotated[ResendDelivery, from_body(ResendDelivery, "delivery_id")]
+) -> Response:
+    await caller.call(request)
+    return Response(status_code=204)
+
+
+@router.get("/operator/messages", summary="Every message the portal sends")
+async def list_message_keys(caller: Staff) -> MessageKeys:
+    return await caller.call(ListMessages())
+
+
+@router.get("/operator/messages/{key}", summary="A message as people get it, with made-up facts")
+async def preview_message(caller: Staff, key: PathId) -> MessagePreview:
+    return await caller.call(PreviewMessage(key=key))
+
+
+@router.get("/operator/stored-files", summary="Files missing, damaged, or yet to be moved")
+async def get_stored_files(caller: Administrator) -> StoredFiles:
+    return await caller.call(GetStoredFiles())
+
+
+@router.get("/operator/parked", summary="Events that wait for an operator")
+async def list_parked(caller: Administrator) -> AllParked:
+    answers = await asyncio.gather(
+        *(caller.call(module.ListParked()) for module in HOUSEKEEPING.values()),
+        return_exceptions=True,
+    )
+    items: list[Parked] = []
+    silent: list[str] = []
+    for service, answer in zip(HOUSEKEEPING, answers, strict=True):
+        if isinstance(answer, CallFailed):
+            silent.append(service)
+        elif isinstance(answer, BaseException):
+            raise answer
+        else:
+            items += [
+                Parked(**dict(event), id=f"{service}.{event.event_id}", service=service)
+                for event in answer.items
+            ]
+    return AllParked(items=items, silent=silent)
+
+
+@router.post("/operator/parked/{id}/replay", status_code=202, summary="One more round of attempts")
+async def replay_parked(caller: Administrator, id: PathId) -> Response:
+    service, _, event_id = id.partition(".")
+    module = HOUSEKEEPING.get(service)
+    if module is None or not event_id:
+        raise PageNotFound
+    await caller.call(module.ReplayParked(event_id=event_id))
+    return Response(status_code=202)

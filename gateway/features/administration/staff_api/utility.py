@@ -1,0 +1,37 @@
+"""The utility itself: what it is called and uses, and what it still needs before it opens."""
+
+from __future__ import annotations
+
+from typing import Annotated
+
+from fastapi import Request
+
+from gateway.features.administration.readiness import Readiness, readiness_of
+from gateway.platform.api.bodies import from_body
+from gateway.platform.api.router import WRITES, resource
+from gateway.platform.session import Caller, operator
+from gateway.platform.state import gateway_of
+from services.identity.contract.operations.utilities import DescribeUtility, SetLogo
+from services.identity.contract.types.utilities import UtilityView
+
+router = resource("operator: utility", *WRITES)
+Administrator = Annotated[Caller, operator("administrator")]
+
+
+@router.get("/operator/readiness", summary="What is missing before firms can begin")
+async def get_readiness(request: Request, caller: Administrator) -> Readiness:
+    return await readiness_of(gateway_of(request), caller)
+
+
+@router.patch("/operator/utility", summary="Name, colours, languages; what is not named stays")
+async def describe_utility(
+    caller: Administrator, request: Annotated[DescribeUtility, from_body(DescribeUtility)]
+) -> UtilityView:
+    return await caller.call(request)
+
+
+@router.put("/operator/utility/logo", summary="A picture for every page; empty takes it away")
+async def set_logo(
+    caller: Administrator, request: Annotated[SetLogo, from_body(SetLogo)]
+) -> UtilityView:
+    return await caller.call(request)

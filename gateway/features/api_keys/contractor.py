@@ -1,0 +1,62 @@
+"""Keys for the firm's own software: make one, see it once, end it."""
+
+from __future__ import annotations
+
+from typing import Annotated, get_args
+
+from fastapi import Request, Response
+
+from gateway.platform.session import Caller, contractor
+from gateway.ui.forms import on_refusal, read_form, submit
+from gateway.ui.page import page, redirect
+from gateway.ui.routes import contractor_pages
+from services.identity.contract.operations.api_keys import CreateApiKey, ListApiKeys, RevokeApiKey
+from services.identity.contract.types.api_keys import ApiScope, NewApiKey
+
+router = contractor_pages()
+FirmAdmin = Annotated[Caller, contractor("firm_admin")]
+PATH = "/foretak/api-nokler"
+DAYS = (30, 90, 180, 365)
+
+
+@router.get(PATH)
+async def show_api_keys(request: Request, caller: FirmAdmin) -> Response:
+    """Those that can be used now, and the form for a new one."""
+    return await _page(request, caller)
+
+
+@router.post(PATH)
+@on_refusal(show_api_keys)
+async def create_api_key(request: Request, caller: FirmAdmin) -> Response:
+    """The answer shows the secret, this once; nothing keeps it."""
+    form = await read_form(request)
+    made = await submit(
+        request,
+        caller,
+        CreateApiKey,
+        name=form.text("name"),
+        scopes=form.all("scopes"),
+        valid_days=form.text("valid_days", str(DAYS[-1])),
+    )
+    return await _page(request, caller, made)
+
+
+@router.post(PATH + "/{key_id}/fjern")
+async def revoke_api_key(request: Request, caller: FirmAdmin, key_id: str) -> Response:
+    """It is worth nothing from now on."""
+    await submit(request, caller, RevokeApiKey, key_id=key_id)
+    return redirect(f"{PATH}?fjernet=1")
+
+
+async def _page(request: Request, caller: Caller, made: NewApiKey | None = None) -> Response:
+    return await page(
+        request,
+        caller,
+        "contractor/api_keys.html",
+        status=201 if made else None,
+        keys=(await caller.call(ListApiKeys())).items,
+        made=made,
+        removed=request.query_params.get("fjernet") == "1",
+        scopes=get_args(ApiScope),
+        days=DAYS,
+    )

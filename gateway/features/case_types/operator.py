@@ -1,0 +1,141 @@
+"""The catalogue's desk: see what is published, write the next version, check it, publish it."""
+
+from __future__ import annotations
+
+from typing import Annotated, Any
+
+from fastapi import Request, Response
+
+from gateway.platform.session import Caller, operator
+from gateway.ui.form_fields import ShownField, shown_fields
+from gateway.ui.forms import FAILURES, PostedForm, on_refusal, problem_for, read_form, submit
+from gateway.ui.page import page, redirect
+from gateway.ui.routes import operator_pages
+from services.cases.contract.operations.catalogue import ConfigureCatalogue
+from services.cases.contract.operations.publishing import (
+    CheckTypeVersion,
+    GetTypeSource,
+    ListTypeVersions,
+    PublishTypeVersion,
+)
+from services.cases.contract.operations.rules import GetRules, SetRules
+from services.cases.contract.types.catalogue import CaseTypeView
+from services.cases.contract.types.publishing import TypeReport, TypeVersionRow
+from services.chassis.messages import FieldError, InvalidRequest
+
+router = operator_pages()
+Administrator = Annotated[Caller, operator("administrator")]
+
+
+@router.get("/katalog")
+async def show_versions(request: Request, caller: Administrator) -> Response:
+    """Every type with its versions."""
+    found = await caller.call(ListTypeVersions())
+    by_code: dict[str, list[TypeVersionRow]] = {}
+    for row in found.items:
+        by_code.setdefault(row.code, []).append(row)
+    types = list(by_code.values())
+    chosen = await caller.call(GetRules(utility=caller.utility))
+    return await page(
+        request,
+        caller,
+        "operator/catalogue.html",
+        types=types,
+        old_forms=found.old_forms,
+        rules=chosen,
+    )
+
+
+@router.post("/katalog/utvalg")
+@on_refusal(show_versions)
+async def choose_types(request: Request, caller: Administrator) -> Response:
+    """Those that are ticked are offered to firms. Refuses InvalidRequest for none."""
+    offered = set((await read_form(request)).all("offered"))
+    if not offered:
+        raise InvalidRequest(errors=[FieldError(field="offered", code="missing")])
+    every = {row.code for row in (await caller.call(ListTypeVersions())).items}
+    await submit(request, caller, SetRules, not_offered=sorted(every - offered))
+    return redirect("/katalog")
+
+
+@router.post("/katalog/gamle-skjema")
+@on_refusal(show_versions)
+async def set_old_forms(request: Request, caller: Administrator) -> Response:
+    """One old form a line: its address, then the type it leads to."""
+    text = (await read_form(request)).text("old_forms")
+    lines = [line.split() for line in text.splitlines() if line.strip()]
+    forms = [{"address": " ".join(words[:-1]), "code": words[-1]} for words in lines]
+    await submit(request, caller, ConfigureCatalogue, utility=caller.utility, old_forms=forms)
+    return redirect("/katalog")
+
+
+@router.get("/katalog/{code}/ny")
+async def write_next(request: Request, caller: Administrator, code: str) -> Response:
+    """The current version as text, with the next number."""
+    source = await caller.call(GetTypeSource(code=code))
+    return await _editor(request, caller, code, source.source)
+
+
+@router.post("/katalog/{code}/kontroller")
+async def check(request: Request, caller: Administrator, code: str) -> Response:
+    """What publishing it would mean; nothing is published."""
+    form = await read_form(request)
+    text = await _text(form)
+    try:
+        report = await submit(request, caller, CheckTypeVersion, source=text)
+    except FAILURES as failure:
+        return await _editor(request, caller, code, text, problem=problem_for(caller, failure))
+    return await _editor(request, caller, code, text, report, typed=form.typed())
+
+
+@router.post("/katalog/{code}/publiser")
+async def publish(request: Request, caller: Administrator, code: str) -> Response:
+    """Publish it, at once or from an instant; what is wrong is shown by its line."""
+    form = await read_form(request)
+    text, valid_from = await _text(form), form.instant("valid_from")
+    try:
+        await submit(request, caller, PublishTypeVersion, source=text, valid_from=valid_from)
+    except FAILURES as failure:
+        problem = problem_for(caller, failure)
+        report = None
+        if problem.code == "CaseTypeInvalid":
+            report = await caller.call(CheckTypeVersion(source=text))
+        shown = {"problem": problem, "typed": form.typed()}
+        return await _editor(request, caller, code, text, report, **shown)
+    return redirect("/katalog")
+
+
+async def _text(form: PostedForm) -> str:
+    """The chosen file, else what stands in the field."""
+    for file in form.files("file"):
+        return (await file.read()).decode("utf-8", errors="replace")
+    return form.text("source")
+
+
+async def _editor(
+    request: Request,
+    caller: Caller,
+    code: str,
+    text: str,
+    report: TypeReport | None = None,
+    **refused: Any,
+) -> Response:
+    wrong = "problem" in refused or (report is not None and bool(report.faults))
+    return await page(
+        request,
+        caller,
+        "operator/type_version.html",
+        status=422 if wrong else 200,
+        text=text,
+        code=code,
+        report=report,
+        case={"case_id": ""},  # the fields of the preview belong to none
+        lookup=None,
+        preview=_preview(report.preview) if report and report.preview else [],
+        **refused,
+    )
+
+
+def _preview(view: CaseTypeView) -> list[tuple[Any, list[ShownField]]]:
+    """Every step with all its fields, also those that depend on answers."""
+    return [(step, shown_fields(step, {}, {}, None)) for step in view.steps]

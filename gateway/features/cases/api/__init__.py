@@ -1,0 +1,1 @@
+"""Cases: API routes for firms."""

@@ -1,0 +1,64 @@
+"""Every move of a case has an address, and every letter that follows from one, to be read before.
+
+The contract says which moves there are: `SubmitCase`, whose action is `submit`, is
+`POST /cases/{case_id}/actions/submit`.
+"""
+
+from typing import Annotated, Any
+
+from fastapi import Response
+
+from gateway.platform.api.bodies import from_body
+from gateway.platform.api.labels import LabelledCase, with_labels
+from gateway.platform.api.router import WRITES, resource
+from gateway.platform.letter_previews import PREVIEWS, preview_letter
+from gateway.platform.session import Caller, contractor, operator
+from services.cases.contract.types.case import CaseView
+from services.cases.contract.types.moves import FirmMove, Move
+from services.chassis.messages import Request
+from services.chassis.messages.contracts import declared_in
+
+OPERATIONS = "services.cases.contract.operations"
+LAGGING = ("DocumentNotReady",)
+"""A file completed a moment ago may not have been told to cases yet."""
+
+router = resource("actions", *WRITES)
+
+
+def _add(move: type[Move], access: Any) -> None:
+    async def perform(
+        caller: Annotated[Caller, access],
+        request: Annotated[Request[CaseView], from_body(move, "case_id")],
+    ) -> LabelledCase:
+        return with_labels(await caller.call_with_retry(request, *LAGGING), caller.language)
+
+    router.add_api_route(
+        f"/cases/{{case_id}}/actions/{move.action}",
+        perform,
+        methods=["POST"],
+        name=move.operation(),
+        summary=(move.__doc__ or "").partition("\n")[0],
+    )
+
+
+def _add_preview(move: type[Move]) -> None:
+    async def perform(
+        caller: Annotated[Caller, operator()], request: Annotated[Move, from_body(move, "case_id")]
+    ) -> Response:
+        return await preview_letter(caller, request)
+
+    router.add_api_route(
+        f"/cases/{{case_id}}/previews/{move.action}",
+        perform,
+        methods=["POST"],
+        name=f"preview_{move.operation()}",
+        summary="The letter of this move as a PDF, before anything is sent",
+        response_class=Response,
+        responses={200: {"content": {"application/pdf": {}}, "description": "As the firm gets it"}},
+    )
+
+
+for _move in PREVIEWS:
+    _add_preview(_move)
+for _move in declared_in(OPERATIONS, Move):
+    _add(_move, contractor() if issubclass(_move, FirmMove) else operator())

@@ -1,0 +1,72 @@
+"""A list of cases as a file for a spreadsheet."""
+
+from __future__ import annotations
+
+from collections.abc import AsyncIterator
+from datetime import datetime, time
+
+from gateway.platform.formats.spreadsheet import BOM, lines, local
+from gateway.platform.session import Caller
+from gateway.platform.texts import texts
+from services.cases.contract.operations.overview import ExportCases
+from services.cases.contract.types.case import CasePage, CaseRow
+from services.chassis.clock import OSLO
+from services.chassis.i18n import last_day
+
+COLUMNS = (
+    "number",
+    "type",
+    "title",
+    "status",
+    "waiting_on",
+    "place",
+    "firm",
+    "orgnr",
+    "zone",
+    "caseworker",
+    "submitted",
+    "expected",
+    "due",
+    "changed",
+)
+FALLBACK = "fordeling"
+"""The zone of what no zone has; it has no name of its own."""
+
+
+async def case_lines(caller: Caller, asked: ExportCases, page: CasePage) -> AsyncIterator[bytes]:
+    """The heading, then page after page; a page is fetched when the reader has taken the last."""
+    say = texts().bound(caller.language)
+    yield (BOM + lines([[say(f"csv.{column}") for column in COLUMNS]])).encode()
+    while True:
+        yield lines(_cells(row, caller) for row in page.items).encode()
+        if page.next is None:
+            return
+        page = await caller.call(asked.model_copy(update={"cursor": page.next}))
+
+
+def _cells(row: CaseRow, caller: Caller) -> list[str]:
+    say = texts().bound(caller.language)
+    turn = "staff" if caller.portal == "operator" else "short"
+    return [
+        row.number or "",
+        row.type_title[caller.language],
+        row.title,
+        say(f"status.{row.status}"),
+        say(f"waiting_on.{turn}.{row.waiting_on}") if row.waiting_on != "nobody" else "",
+        row.place,
+        row.firm.name,
+        row.firm.orgnr,
+        row.zone_name or (say("zones.by_hand") if row.zone == FALLBACK else row.zone or ""),
+        row.caseworker.name if row.caseworker else "",
+        local(row.submitted_at),
+        _deadline(row.expected_by),
+        _deadline(row.due_at),
+        local(row.updated_at),
+    ]
+
+
+def _deadline(instant: datetime | None) -> str:
+    """The last day, as every page says it: one that ends with a day ends at the midnight after."""
+    if instant is None or instant.astimezone(OSLO).time() != time():
+        return local(instant)
+    return last_day(instant).isoformat()

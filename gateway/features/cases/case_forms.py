@@ -1,0 +1,187 @@
+"""What each form of a case page sends: the address of the form, the request, how to read it."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from typing import Any
+
+from gateway.ui.forms import PostedForm
+from gateway.ui.prose import without_bullet
+from services.cases.contract.operations import (
+    appeals,
+    completion,
+    corrected_decisions,
+    decisions,
+    deficiencies,
+    dialogue,
+    endings,
+    handling,
+    sent_letters,
+)
+from services.cases.contract.types.deficiencies import MissingItem
+from services.cases.contract.types.moves import Judgement, Move, StaffMove
+from services.chassis.messages.contracts import declared_in
+
+Read = Callable[[PostedForm], dict[str, Any]]
+MOST_ROWS = 30
+UNTOUCHED = {
+    "code": "missing_document",
+    "reason": "missing",
+    "target": "",
+    "text": "",
+    "mark": "",
+}
+"""An item of a deficiency letter as the page offers it."""
+
+
+def missing_rows(form: PostedForm) -> list[dict[str, str]]:
+    """The items of a deficiency letter as they stand in the form, empty ones too."""
+    return [
+        {
+            "code": form.text(f"missing.{at}.code", "other"),
+            "reason": form.text(f"missing.{at}.reason", "other"),
+            "target": form.text(f"missing.{at}.target"),
+            "text": form.text(f"missing.{at}.text"),
+            "mark": form.text(f"missing.{at}.mark"),
+        }
+        for at in range(MOST_ROWS)
+        if f"missing.{at}.text" in form.data
+    ]
+
+
+def begun_rows(form: PostedForm) -> list[dict[str, str]]:
+    """Those somebody has touched, which are asked for."""
+    return [row for row in missing_rows(form) if row != UNTOUCHED]
+
+
+def row_of(item: MissingItem) -> dict[str, str]:
+    """An item that was prepared, as it stands in the form."""
+    mark = item.mark
+    placed = f"{mark.document_id} {mark.page} {mark.x} {mark.y}" if mark else ""
+    return {**item.model_dump(include={"code", "reason", "target", "text"}), "mark": placed}
+
+
+def _item(row: dict[str, str]) -> dict[str, Any]:
+    """A place is written as document, page and how far in it is from the left and from above."""
+    placed = dict(zip(("document_id", "page", "x", "y"), row["mark"].split(), strict=False))
+    return {**row, "mark": placed or None}
+
+
+def _nothing(_form: PostedForm) -> dict[str, Any]:
+    return {}
+
+
+def _taking(form: PostedForm) -> dict[str, Any]:
+    """From whom, as the page showed it."""
+    return form.texts("instead_of")
+
+
+def _deficiencies(form: PostedForm) -> dict[str, Any]:
+    return {
+        "missing": [_item(row) for row in begun_rows(form)],
+        "due_on": form.text("due_on") or None,
+        "severity": form.text("severity", "minor"),
+        "sure": form.text("sure") == "yes",
+    }
+
+
+def _waived(form: PostedForm) -> dict[str, Any]:
+    return {"item_ids": form.all("item_ids"), "reason": form.text("reason")}
+
+
+def _answer_date(form: PostedForm) -> dict[str, Any]:
+    sure = form.text("sure") == "yes"
+    return {"due_on": form.text("due_on") or None, "reason": form.text("reason"), "sure": sure}
+
+
+def _conditions(form: PostedForm, field: str = "conditions") -> list[str]:
+    """One condition a line, as a rule pasted from a list."""
+    lines = (without_bullet(line) for line in form.text(field).splitlines())
+    return [line for line in lines if line]
+
+
+def _decision(form: PostedForm) -> dict[str, Any]:
+    return {
+        "outcome": form.text("outcome") or None,
+        "conditions": _conditions(form),
+        "undocumented": _conditions(form, "undocumented"),
+        "text": form.text("text"),
+        "sure": form.text("sure") == "yes",
+    }
+
+
+def _correction(form: PostedForm) -> dict[str, Any]:
+    return {
+        **form.texts("text", "reason"),
+        "conditions": _conditions(form),
+        "undocumented": _conditions(form, "undocumented"),
+        "appeal_anew": form.text("appeal_anew") == "yes",
+    }
+
+
+def _appeal_letter(form: PostedForm) -> dict[str, Any]:
+    return form.texts("letter", "reason")
+
+
+def _statement(form: PostedForm) -> dict[str, Any]:
+    sure = form.text("sure") == "yes"
+    return {"text": form.text("text"), "conditions": _conditions(form), "sure": sure}
+
+
+def _reason(form: PostedForm) -> dict[str, Any]:
+    return {"reason": form.text("reason")}
+
+
+def _ending(form: PostedForm) -> dict[str, Any]:
+    return {"reason": form.text("reason"), "sure": form.text("sure") == "yes"}
+
+
+def _extension(form: PostedForm) -> dict[str, Any]:
+    sure = form.text("sure") == "yes"
+    return {"until": form.text("until") or None, "reason": form.text("reason"), "sure": sure}
+
+
+ALTERNATIVES: dict[tuple[str, str], type[Move]] = {
+    ("mangelbrev", "prepare"): deficiencies.PrepareLetter,
+}
+"""What another button of the same form asks for."""
+
+FORMS: dict[str, tuple[type[Move], Read]] = {
+    "besvart": (dialogue.SettleQuestion, _nothing),
+    "ta": (handling.AssignCase, _taking),
+    "mangelbrev": (deficiencies.RequestInformation, _deficiencies),
+    "frafall": (sent_letters.WaiveItems, _waived),
+    "svarfrist": (sent_letters.SetAnswerDate, _answer_date),
+    "godta": (sent_letters.AcceptSupplement, _nothing),
+    "foresla": (decisions.ProposeDecision, _decision),
+    "avvis-forslag": (decisions.DeclineProposal, _reason),
+    "ta-tilbake": (decisions.TakeBackProposal, _nothing),
+    "vedtak": (decisions.DecideCase, _decision),
+    "rett-vedtak": (corrected_decisions.CorrectDecision, _correction),
+    "uttalelse": (decisions.AnswerStatement, _statement),
+    "forleng": (endings.ExtendCase, _extension),
+    "avslutt": (endings.CloseCase, _ending),
+    "til-etterretning": (endings.AcceptNotice, _ending),
+    "godkjenn-dokumentasjon": (completion.ApproveDocumentation, _ending),
+    "returner-dokumentasjon": (completion.ReturnDocumentation, _nothing),
+    "avslutt-ubesvart": (deficiencies.CloseUnanswered, _reason),
+    "apne-igjen": (endings.ReopenCase, _reason),
+    "behandle-klage": (appeals.AdmitAppeal, _reason),
+    "oversendelse": (appeals.PrepareAppeal, _appeal_letter),
+    "klageinstans": (appeals.SendOnAppeal, _reason),
+    "stadfest": (appeals.UpholdDecision, _reason),
+}
+_SHOWN = {move for move, _read in FORMS.values()}
+REASONED = {
+    move.action: move
+    for move in declared_in("services.cases.contract.operations", StaffMove)
+    if move not in _SHOWN and move.model_fields.keys() == {"case_id", "reason"}
+}
+"""Moves without a form of their own: the page asks why, at an address that is the move's name."""
+FORMS.update({action: (move, _reason) for action, move in REASONED.items()})
+
+
+def read_move(move: type[Move], read: Read, form: PostedForm) -> dict[str, Any]:
+    """What the form says; a judgement also of what it was made."""
+    seen = {"seen": form.text("seen") or None} if issubclass(move, Judgement) else {}
+    return {**read(form), **seen}

@@ -1,0 +1,159 @@
+"""A case with all that its page shows beside it, fetched in one round of calls."""
+
+from __future__ import annotations
+
+import asyncio
+from collections.abc import Sequence
+from dataclasses import dataclass
+from typing import Any
+
+from fastapi import Response
+from starlette.background import BackgroundTask
+
+from gateway.features.cases.case_way import is_closed_unapproved, way_of
+from gateway.features.cases.dialogue import recent_messages
+from gateway.platform.rpc import or_none
+from gateway.platform.session import Caller
+from gateway.ui.case_type import fields_of, type_of
+from gateway.ui.form_answers import answers_by_step
+from services.cases.contract.operations.overview import MarkCaseSeen
+from services.cases.contract.operations.reading import GetCase, GetTimeline
+from services.cases.contract.types.case import CaseView, TimelineEntry
+from services.cases.contract.types.catalogue import CaseTypeView
+from services.cases.contract.types.dialogue import Dialogue
+from services.documents.contract.operations import ListDocuments
+from services.documents.contract.types import DocumentView
+
+DRAWN = frozenset({"line", "area"})
+"""Fields whose answers lie on the map."""
+
+
+@dataclass(frozen=True)
+class CasePageData:
+    """The case, its type, timeline, messages and documents; None for what cannot be had now."""
+
+    case: CaseView
+    type: CaseTypeView
+    timeline: list[TimelineEntry]
+    dialogue: Dialogue | None
+    documents: list[DocumentView] | None
+
+    @property
+    def values(self) -> dict[str, Any]:
+        """What the templates of both portals need of it."""
+        by_id = {each.document_id: each for each in self.documents or []}
+        sent = self._told_as_sent
+        unsent = [name for name, each in by_id.items() if not each.sent_at and name not in sent]
+        return {
+            "case": self.case,
+            "type": self.type,
+            "timeline": self.timeline,
+            "supplemented": any(entry.action == "supplement" for entry in self.timeline),
+            "sent_later": self._sent_later,
+            "dialogue": self.dialogue,
+            "asked_by": self._asked_by,
+            "documents": None
+            if self.documents is None
+            else [each for each in self.documents if each.document_id not in unsent],
+            "unsent": _by_purpose([by_id[name] for name in unsent]),
+            "by_id": by_id,
+            "fields": fields_of(self.type),
+            "steps": answers_by_step(self.type, self.case.values, by_id),
+            "on_map": self._is_on_map,
+            "way": way_of(self.case, self.timeline),
+            "closed_unapproved": is_closed_unapproved(self.case, self.timeline),
+            "closed_because": self._closed_because,
+            "manholes": self.count_manholes(),
+            "actions": {action.name: action for action in self.case.actions},
+        }
+
+    @property
+    def _sent_later(self) -> list[TimelineEntry]:
+        """What the firm has sent unasked since: more to the case, and cases about it."""
+        appeal_case = self.case.appeal.case_number if self.case.appeal else None
+        return [
+            entry
+            for entry in self.timeline
+            if (entry.action == "supplement" and not entry.facts.get("letter"))
+            or (entry.action == "refer" and entry.facts.get("number") != appeal_case)
+        ]
+
+    @property
+    def _asked_by(self) -> str:
+        """The side whose question was said last; empty when none waits for an answer."""
+        entries = self.dialogue.items if self.dialogue else []
+        said = [each for each in entries if each.kind != "internal_note"]
+        if not said or said[-1].kind != "question":
+            return ""
+        answered = [entry for entry in self.timeline if entry.action == "supplement"]
+        return "" if answered and answered[-1].at > said[-1].at else said[-1].side
+
+    @property
+    def _closed_because(self) -> str:
+        """The utility's remark to the firm, when it closed the case by hand."""
+        closings = [entry for entry in self.timeline if entry.action == "close"]
+        ended = self.case.status == "closed" and closings
+        return str(closings[-1].facts.get("reason", "")) if ended else ""
+
+    def count_manholes(self) -> int:
+        """How many the delivered surveys have; each of them has a card of its own."""
+        delivered = {name for item in self.case.checklist.items for name in item.document_ids}
+        surveys = [
+            document.survey
+            for document in self.documents or []
+            if document.survey and document.document_id in delivered
+        ]
+        return sum(survey.objects.get("kum", 0) for survey in surveys)
+
+    @property
+    def _is_on_map(self) -> bool:
+        """Somebody has placed a property of it, or drawn something."""
+        drawn = [name for name, view in fields_of(self.type).items() if view.type in DRAWN]
+        placed = any(each.lat is not None for each in self.case.properties)
+        return placed or any(self.case.values.get(name) for name in drawn)
+
+    @property
+    def _told_as_sent(self) -> set[str]:
+        """Files that cases says were sent; documents may not have heard of it yet."""
+        sent = [each.document_ids for each in self.dialogue.items] if self.dialogue else []
+        sent += [entry.facts.get("document_ids", []) for entry in self.timeline]
+        sent += [self.case.appeal.document_ids] if self.case.appeal else []
+        return {document_id for ids in sent for document_id in ids}
+
+
+def _by_purpose(unsent: Sequence[DocumentView]) -> dict[str, list[DocumentView]]:
+    """Files that wait to be sent, by the form of the page they were chosen in."""
+    purposes = {each.answers for each in unsent if each.answers}
+    return {name: [each for each in unsent if each.answers == name] for name in purposes}
+
+
+async def case_page_data(caller: Caller, case_id: str) -> CasePageData:
+    """All of it. Refuses CaseNotFound."""
+    case, timeline, dialogue, documents = await asyncio.gather(
+        caller.call(GetCase(case_id=case_id)),
+        caller.call(GetTimeline(case_id=case_id)),
+        recent_messages(caller, case_id),
+        list_documents(caller, case_id),
+    )
+    return CasePageData(case, await type_of(caller, case), timeline.items, dialogue, documents)
+
+
+async def list_documents(caller: Caller, case_id: str) -> list[DocumentView] | None:
+    """The case's documents; None while documents is away or has not heard of the case."""
+    found = await or_none(caller.call_with_retry(ListDocuments(case_id=case_id), "CaseUnknown"))
+    return found.items if found else None
+
+
+async def documents_by_id(caller: Caller, case_id: str) -> dict[str, DocumentView]:
+    """The same, to find one by its id; empty while they cannot be had."""
+    return {each.document_id: each for each in await list_documents(caller, case_id) or []}
+
+
+def mark_case_seen(response: Response, caller: Caller, case_id: str) -> Response:
+    """The page of the case; once it is sent, the case is no longer unread to its reader."""
+
+    async def remember() -> None:
+        await or_none(caller.call(MarkCaseSeen(case_id=case_id), step="seen"))
+
+    response.background = BackgroundTask(remember)
+    return response

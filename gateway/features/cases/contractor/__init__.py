@@ -1,0 +1,1 @@
+"""Cases: contractor portal pages."""

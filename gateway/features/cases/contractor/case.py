@@ -1,0 +1,99 @@
+"""A case as its firm sees it: whom it waits for, what to do next, what has happened."""
+
+from __future__ import annotations
+
+import asyncio
+from typing import Annotated, Any
+
+from fastapi import Query, Request, Response
+
+from gateway.features.addresses.form_rows import pick_value
+from gateway.features.cases.case_page_data import CasePageData, case_page_data, mark_case_seen
+from gateway.features.cases.corrections import fields_to_correct, show_corrections
+from gateway.features.cases.dialogue import mark_messages_read
+from gateway.features.cases.versions import versions_page
+from gateway.platform.rpc import or_none
+from gateway.platform.session import Caller, Contractor
+from gateway.ui.page import fragment, page, redirect
+from gateway.ui.routes import contractor_pages
+from gateway.ui.viewer import seen_document
+from services.cases.contract.operations.drafts import CheckCase
+from services.cases.contract.types.case import CaseView
+
+router = contractor_pages()
+
+
+@router.get("/saker/{case_id}")
+async def show_case(request: Request, caller: Contractor, case_id: str) -> Response:
+    """A draft goes on where it was left; a case that was sent in has this page."""
+    data = await case_page_data(caller, case_id)
+    if data.case.status == "draft":
+        return await _resume(caller, data)
+    return mark_case_seen(await _page(request, caller, data), caller, case_id)
+
+
+@router.get("/saker/{case_id}/del")
+async def show_parts(
+    request: Request,
+    caller: Contractor,
+    case_id: str,
+    items: Annotated[str, Query(max_length=2000)] = "",
+) -> Response:
+    """What has changed, put in place in the open page; an answer being written is left alone."""
+    values = _values(caller, await case_page_data(caller, case_id))
+    changed = values["signature"] != items
+    template = "contractor/parts/case_changed.html"
+    return fragment(request, caller, template, with_items=changed, **values)
+
+
+@router.get("/saker/{case_id}/versjoner")
+async def show_versions(request: Request, caller: Contractor, case_id: str) -> Response:
+    """What was sent in over time, and what changed, field by field and file by file."""
+    return await versions_page(request, caller, case_id)
+
+
+async def case_page(request: Request, caller: Caller, case_id: str, **more: Any) -> Response:
+    """The whole page as it is by now, after one of its forms was refused."""
+    return await _page(request, caller, await case_page_data(caller, case_id), **more)
+
+
+async def _page(request: Request, caller: Caller, data: CasePageData, **more: Any) -> Response:
+    case_id = data.case.case_id
+    seen, _ = await asyncio.gather(
+        seen_document(request, caller, case_id),
+        mark_messages_read(caller, case_id, data.dialogue),
+    )
+    values = {**_values(caller, data), "with_items": True, "seen": seen, **more}
+    return await page(request, caller, "contractor/case.html", **values)
+
+
+def signature_of(case: CaseView) -> str:
+    """Changes when what the firm is asked for changes, and only then."""
+    return "-".join(
+        f"{letter.number}{item.number}{item.state}"
+        for letter in case.deficiencies
+        for item in letter.items
+    )
+
+
+def _values(caller: Caller, data: CasePageData) -> dict[str, Any]:
+    writes = caller.actor.has("firm_admin", "applicant", "field_worker")
+    return {
+        **data.values,
+        "corrections": show_corrections(fields_to_correct(data.case, data.type)),
+        "lookup": None,
+        "pick_value": pick_value,
+        "may_write": writes and data.case.standing in ("applicant", "contribute"),
+        "signature": signature_of(data.case),
+    }
+
+
+async def _resume(caller: Caller, data: CasePageData) -> Response:
+    """The first step that is not complete, else the summary."""
+    case_id = data.case.case_id
+    check = await or_none(caller.call(CheckCase(case_id=case_id)))
+    complete = check.steps_complete if check else []
+    for step in data.type.steps:
+        if step.key not in complete:
+            return redirect(f"/saker/{case_id}/skjema/{step.key}")
+    return redirect(f"/saker/{case_id}/oppsummering")

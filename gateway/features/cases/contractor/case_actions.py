@@ -1,0 +1,131 @@
+"""The forms of a case's page; a refusal shows the page again with what was written."""
+
+from __future__ import annotations
+
+from fastapi import Request, Response
+
+from gateway.features.cases import dialogue
+from gateway.features.cases.contractor.case import case_page
+from gateway.platform.session import Contractor
+from gateway.ui.forms import on_refusal, read_form, submit, validate, with_idempotency_key
+from gateway.ui.page import redirect
+from gateway.ui.routes import contractor_pages
+from gateway.ui.uploads import remove_unsent, upload_files
+from services.cases.contract.operations.appeals import AppealDecision, WithdrawAppeal
+from services.cases.contract.operations.deficiencies import SupplementCase
+from services.cases.contract.operations.drafts import WithdrawCase
+from services.cases.contract.operations.endings import ReportStart
+from services.cases.contract.operations.parties import EndParty, InviteParty, TakeContact
+
+router = contractor_pages()
+
+
+@router.post("/saker/{case_id}/melding")
+@on_refusal(case_page, **dialogue.FIELDS)
+async def write_message(request: Request, caller: Contractor, case_id: str) -> Response:
+    """To the utility."""
+    await dialogue.send_message(request, caller, case_id)
+    return redirect(f"/saker/{case_id}#meldinger-tittel")
+
+
+@router.post("/saker/{case_id}/fjern-fil/{document_id}")
+async def remove_file(
+    request: Request, caller: Contractor, case_id: str, document_id: str
+) -> Response:
+    """Take a file out of a form that is not sent; what is written in it stands."""
+    typed = await remove_unsent(request, caller, case_id, document_id)
+    return await case_page(request, caller, case_id, typed=typed)
+
+
+@router.post("/saker/{case_id}/trekk")
+@on_refusal(case_page)
+async def withdraw(request: Request, caller: Contractor, case_id: str) -> Response:
+    """The firm takes the case back."""
+    reason = (await read_form(request)).text("reason")
+    await submit(request, caller, WithdrawCase, case_id=case_id, reason=reason)
+    return redirect(f"/saker/{case_id}")
+
+
+@router.post("/saker/{case_id}/ettersend")
+@on_refusal(case_page)
+async def send_more(request: Request, caller: Contractor, case_id: str) -> Response:
+    """Something of the firm's own accord: words, files or both."""
+    form = await read_form(request)
+    caller = with_idempotency_key(caller, form)
+    documents = form.all("more_documents") + await upload_files(
+        request,
+        caller,
+        form.files("files"),
+        case_id=case_id,
+        answers="supplement",
+        field="more_documents",
+    )
+    values = {"case_id": case_id, "text": form.text("text"), "document_ids": documents}
+    await caller.call_with_retry(validate(SupplementCase, values), "DocumentNotReady")
+    return redirect(f"/saker/{case_id}#sendt-senere")
+
+
+@router.post("/saker/{case_id}/klage")
+@on_refusal(case_page)
+async def appeal(request: Request, caller: Contractor, case_id: str) -> Response:
+    """The appeal with its files, which are taken in when the text is in order."""
+    form = await read_form(request)
+    caller = with_idempotency_key(caller, form)
+    values = {"case_id": case_id, "text": form.text("text")}
+    validate(AppealDecision, values)
+    documents = form.all("appeal_documents") + await upload_files(
+        request,
+        caller,
+        form.files("files"),
+        case_id=case_id,
+        answers="appeal",
+        field="appeal_documents",
+    )
+    whole = validate(AppealDecision, {**values, "document_ids": documents})
+    await caller.call_with_retry(whole, "DocumentNotReady")
+    return redirect(f"/saker/{case_id}#status")
+
+
+@router.post("/saker/{case_id}/trekk-klage")
+@on_refusal(case_page)
+async def withdraw_appeal(request: Request, caller: Contractor, case_id: str) -> Response:
+    """The decision stands."""
+    await submit(request, caller, WithdrawAppeal, case_id=case_id)
+    return redirect(f"/saker/{case_id}#status")
+
+
+@router.post("/saker/{case_id}/oppstart")
+@on_refusal(case_page)
+async def report_start(request: Request, caller: Contractor, case_id: str) -> Response:
+    """The approved work has begun, so the approval does not lapse any more."""
+    started_on = (await read_form(request)).text("started_on") or None
+    await submit(request, caller, ReportStart, case_id=case_id, started_on=started_on)
+    return redirect(f"/saker/{case_id}#status")
+
+
+@router.post("/saker/{case_id}/foretak")
+@on_refusal(case_page)
+async def invite_firm(request: Request, caller: Contractor, case_id: str) -> Response:
+    """Ask another firm onto the case."""
+    form = await read_form(request)
+    values = {**form.texts("orgnr", "role"), "right": form.text("right", "read")}
+    await submit(request, caller, InviteParty, case_id=case_id, **values)
+    return redirect(f"/saker/{case_id}#foretak-tittel")
+
+
+@router.post("/saker/{case_id}/foretak/{party_id}/avslutt")
+@on_refusal(case_page)
+async def end_party(request: Request, caller: Contractor, case_id: str, party_id: str) -> Response:
+    """Take a firm off the case, or leave it."""
+    await submit(request, caller, EndParty, party_id=party_id)
+    if (await read_form(request)).text("go") == "leave":
+        return redirect("/saker?vis=medvirker")
+    return redirect(f"/saker/{case_id}#foretak-tittel")
+
+
+@router.post("/saker/{case_id}/kontakt")
+@on_refusal(case_page)
+async def take_contact(request: Request, caller: Contractor, case_id: str) -> Response:
+    """Be the one the utility writes to."""
+    await submit(request, caller, TakeContact, case_id=case_id)
+    return redirect(f"/saker/{case_id}#foretak-tittel")

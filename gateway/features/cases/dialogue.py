@@ -1,0 +1,52 @@
+"""The dialogue on a case page: what to show, marking it read, and sending what was written."""
+
+from __future__ import annotations
+
+from fastapi import Request
+
+from gateway.platform.rpc import or_none
+from gateway.platform.session import Caller
+from gateway.ui.forms import read_form, validate, with_idempotency_key
+from gateway.ui.uploads import upload_files
+from services.cases.contract.operations.dialogue import ListMessages, ReadMessages, SendMessage
+from services.cases.contract.types.dialogue import Dialogue
+
+MOST_SHOWN = 30
+FIELDS = {"text": "message_text", "kind": "message_kind"}
+"""What the form calls them: a case page has other forms with a text."""
+
+
+async def recent_messages(caller: Caller, case_id: str) -> Dialogue | None:
+    """The newest messages; None while they cannot be had."""
+    return await or_none(caller.call(ListMessages(case_id=case_id, limit=MOST_SHOWN)))
+
+
+async def mark_messages_read(caller: Caller, case_id: str, shown: Dialogue | None) -> None:
+    """A whole page has been opened: its messages count as read. The page stands without it."""
+    unseen = [entry.number for entry in shown.items if not entry.seen] if shown else []
+    if unseen:
+        await or_none(caller.call(ReadMessages(case_id=case_id, up_to=max(unseen)), step="read"))
+
+
+async def send_message(request: Request, caller: Caller, case_id: str) -> None:
+    """The message in the posted form, its files first. Raises what the services refuse with."""
+    form = await read_form(request)
+    caller = with_idempotency_key(caller, form)
+    message = validate(
+        SendMessage,
+        {
+            "case_id": case_id,
+            "kind": form.text("message_kind", "question"),
+            "text": form.text("message_text"),
+        },
+    )
+    documents = form.all("message_documents") + await upload_files(
+        request,
+        caller,
+        form.files("message_files"),
+        case_id=case_id,
+        answers="message",
+        field="message_documents",
+    )
+    whole = validate(SendMessage, {**message.model_dump(), "document_ids": documents})
+    await caller.call_with_retry(whole, "DocumentNotReady")

@@ -1,0 +1,1 @@
+"""Cases: operator portal pages."""

@@ -1,0 +1,203 @@
+"""A case as the utility's people see it: what was sent in, and every move open to them."""
+
+from __future__ import annotations
+
+import asyncio
+from collections.abc import Sequence
+from dataclasses import dataclass
+from datetime import date
+from typing import Annotated, Any
+
+from fastapi import Query, Request, Response
+
+from gateway.features.cases.case_forms import REASONED, begun_rows, row_of
+from gateway.features.cases.case_page_data import CasePageData, case_page_data, mark_case_seen
+from gateway.features.cases.dialogue import mark_messages_read
+from gateway.features.cases.versions import versions_page
+from gateway.platform.rpc import or_none
+from gateway.platform.session import Caller, operator
+from gateway.ui import delivery_words
+from gateway.ui.form_fields import holds
+from gateway.ui.forms import FAILURES, problem_for, read_form, refused_form, submit
+from gateway.ui.page import fragment, page, redirect
+from gateway.ui.routes import operator_pages
+from gateway.ui.viewer import seen_document
+from services.cases.contract.operations.zones import ListCaseworkers, ListZones
+from services.cases.contract.types.case import CaseView
+from services.cases.contract.types.catalogue import CaseTypeView
+from services.cases.contract.types.enums import Texts
+from services.chassis import clock
+from services.chassis.i18n import last_day
+from services.chassis.messages import Actor
+from services.chassis.norway import add_weeks, push_to_working_day
+from services.documents.contract.types import DocumentView
+from services.identity.contract.operations.firms import GetContact
+from services.notify.contract.operations.deliveries import ListFailedDeliveries, ResendDelivery
+
+router = operator_pages()
+Staff = Annotated[Caller, operator()]
+
+
+@router.get("/saker/{case_id}")
+async def show_case(request: Request, caller: Staff, case_id: str) -> Response:
+    """The whole case."""
+    return mark_case_seen(await case_page(request, caller, case_id), caller, case_id)
+
+
+@router.get("/saker/{case_id}/del")
+async def show_parts(
+    request: Request,
+    caller: Staff,
+    case_id: str,
+    items: Annotated[str, Query(max_length=2000)] = "",
+) -> Response:
+    """What has changed; forms being written are left alone while the status is the same."""
+    values = _values(caller, await case_page_data(caller, case_id))
+    changed = values["signature"] != items
+    template = "operator/parts/case_changed.html"
+    return fragment(request, caller, template, with_moves=changed, **values)
+
+
+@router.get("/saker/{case_id}/versjoner")
+async def show_versions(request: Request, caller: Staff, case_id: str) -> Response:
+    """What the firm has sent in over time, and what changed."""
+    return await versions_page(request, caller, case_id)
+
+
+@router.post("/saker/{case_id}/meldinger/{delivery_id}/pa-nytt")
+async def resend(request: Request, caller: Staff, case_id: str, delivery_id: str) -> Response:
+    """A message that did not arrive, to the address of today."""
+    try:
+        await submit(request, caller, ResendDelivery, delivery_id=delivery_id)
+    except FAILURES as failure:
+        return await case_page(request, caller, case_id, problem=problem_for(caller, failure))
+    return redirect(f"/saker/{case_id}")
+
+
+async def case_page(request: Request, caller: Caller, case_id: str, **more: Any) -> Response:
+    """The whole page, with the rows of a letter that was refused as they were written."""
+    data, seen, zones, people = await asyncio.gather(
+        case_page_data(caller, case_id),
+        seen_document(request, caller, case_id),
+        or_none(caller.call(ListZones())),
+        or_none(caller.call(ListCaseworkers())),
+    )
+    contact, undelivered, _read = await asyncio.gather(
+        or_none(caller.call(_contact_of(data.case))),
+        or_none(caller.call(ListFailedDeliveries(case_id=case_id))),
+        mark_messages_read(caller, case_id, data.dialogue),
+    )
+    values = _values(caller, data)
+    values["rows"] = begun_rows(await read_form(request)) or values["rows"]
+    refused = refused_form(request)
+    if refused and refused.problem.code == "CaseChanged":
+        refused.typed["outcome"] = ""  # it was chosen for something else
+    return await page(
+        request,
+        caller,
+        "operator/case.html",
+        seen=seen,
+        contact=contact,
+        undelivered=undelivered.items if undelivered else [],
+        sent_words=delivery_words,
+        routing={"zones": zones.items, "caseworkers": people.items} if zones and people else None,
+        **{**values, **more},
+    )
+
+
+def _contact_of(case: CaseView) -> GetContact:
+    person_id = case.contact.person_id if case.contact else ""
+    return GetContact(firm_id=case.firm.firm_id, person_id=person_id)
+
+
+def _values(caller: Caller, data: CasePageData) -> dict[str, Any]:
+    case = data.case
+    prepared = case.prepared
+    return {
+        **data.values,
+        "targets": targets_of(case, data.type, data.documents or []),
+        "may_write": caller.actor.has("caseworker", "approver", "zone_operator"),
+        "signature": f"{case.status}-{case.sequence if case.status == 'supplemented' else 0}",
+        "next_step": next_step(case, caller.actor),
+        "rows": [row_of(item) for item in prepared.missing] if prepared else [{}],
+        "due_on": _due_on(data).isoformat(),
+        "answer_by": last_day(case.due_at).isoformat() if case.due_at else "",
+        "reasoned": list(REASONED),
+    }
+
+
+def _due_on(data: CasePageData) -> date:
+    """The last day to answer a letter: as it was prepared, else what the case type gives."""
+    if data.case.prepared and data.case.prepared.due_on:
+        return data.case.prepared.due_on
+    return push_to_working_day(add_weeks(clock.today(), data.type.answer_weeks))
+
+
+TO_BE_BUILT = ("approved", "approved_with_conditions", "under_construction")
+"""Here a case waits for its firm when something must be mended, and then for us to look at it."""
+FIRST_MOVES = {
+    "received": ("assign",),
+    "in_progress": ("accept_notice", "propose_decision", "answer_statement"),
+    "supplemented": ("accept_supplement",),
+    "awaiting_approval": ("decide",),
+    "completion_reported": ("approve_documentation",),
+}
+
+
+def next_step(case: CaseView, actor: Actor) -> str:
+    """The text that says what to do now; to who may not do it, how the case stands."""
+    appeal = case.appeal
+    if case.status == "appealed" and appeal and appeal.state == "sent_on":
+        return "appeals.awaited"
+    if appeal and appeal.prepared_at and not appeal.settled_at:
+        return "appeals.to_send"
+    if case.waiting_on == "firm" and case.status in TO_BE_BUILT:
+        return "work.mend_staff"
+    if case.waiting_on == "utility" and case.status in TO_BE_BUILT and not case.question:
+        return "work.look_again_staff"
+    enabled = {action.name for action in case.actions if action.enabled}
+    if case.caseworker and case.caseworker.person_id != actor.user_id:
+        enabled.discard("assign")  # a colleague's is taken over, not taken
+    yours = [move for move in FIRST_MOVES.get(case.status, ()) if move in enabled]
+    return f"next.yours.{yours[0]}" if yours else f"next.operator.{case.status}"
+
+
+@dataclass(frozen=True)
+class Targets:
+    """What an item of a deficiency letter may be aimed at.
+
+    `fields` by step, each a name and a label; `files` are id, file name and number in the case: two
+    may be called the same.
+    """
+
+    fields: list[tuple[Texts, list[tuple[str, Texts]]]]
+    files: list[tuple[str, str, int | None]]
+
+
+def targets_of(
+    case: CaseView, case_type: CaseTypeView, documents: Sequence[DocumentView]
+) -> Targets:
+    """Return the fields that the firm was shown, answered or not, and the incoming files.
+
+    A hidden field is included only if the prepared letter already targets it.
+    """
+    prepared = {item.target for item in case.prepared.missing} if case.prepared else set()
+    steps = [
+        (
+            step.title,
+            [
+                (field.name, field.label)
+                for field in step.fields
+                if holds(field.shown_when, case.values) or field.name in prepared
+            ],
+        )
+        for step in case_type.steps
+    ]
+    return Targets(
+        fields=[(title, fields) for title, fields in steps if fields],
+        files=[
+            (each.document_id, each.filename, each.journal_number)
+            for each in documents
+            if each.direction == "incoming"
+        ],
+    )

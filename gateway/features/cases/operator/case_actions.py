@@ -1,0 +1,123 @@
+"""The forms of a case's page; a refusal shows the page again with what was written."""
+
+from __future__ import annotations
+
+from typing import Annotated, Any
+
+from fastapi import Request, Response
+
+from gateway.features.cases import dialogue
+from gateway.features.cases.case_forms import ALTERNATIVES, FORMS, missing_rows, read_move
+from gateway.features.cases.operator.case import case_page
+from gateway.platform.letter_previews import PREVIEWS, preview_letter
+from gateway.platform.refusals import PageNotFound
+from gateway.platform.session import Caller, operator
+from gateway.ui.forms import PostedForm, on_refusal, read_form, submit, validate
+from gateway.ui.page import redirect
+from gateway.ui.routes import operator_pages
+from gateway.ui.uploads import remove_unsent
+from services.cases.contract.operations.dialogue import SendMessage
+from services.cases.contract.operations.handling import AssignCase
+from services.cases.contract.operations.parties import TransferCase
+from services.cases.contract.operations.zones import RouteCase
+
+router = operator_pages()
+Staff = Annotated[Caller, operator()]
+Handler = Annotated[Caller, operator("caseworker", "approver", "zone_operator")]
+Caseworker = Annotated[Caller, operator("caseworker", "approver")]
+
+
+@router.post("/saker/{case_id}/melding")
+@on_refusal(case_page, **dialogue.FIELDS)
+async def write_message(request: Request, caller: Staff, case_id: str) -> Response:
+    """To the firm."""
+    await dialogue.send_message(request, caller, case_id)
+    return redirect(f"/saker/{case_id}#meldinger-tittel")
+
+
+@router.post("/saker/{case_id}/fjern-fil/{document_id}")
+async def remove_file(request: Request, caller: Staff, case_id: str, document_id: str) -> Response:
+    """Take a file out of a message that is not sent; what is written in it stands."""
+    typed = await remove_unsent(request, caller, case_id, document_id)
+    return await case_page(request, caller, case_id, typed=typed)
+
+
+@router.post("/saker/{case_id}/notat")
+@on_refusal(case_page, text="note_text")
+async def write_note(request: Request, caller: Staff, case_id: str) -> Response:
+    """For colleagues alone: a form of its own, so that no remark goes to the firm by mistake."""
+    text = (await read_form(request)).text("note_text")
+    await submit(request, caller, SendMessage, case_id=case_id, kind="internal_note", text=text)
+    return redirect(f"/saker/{case_id}#meldinger-tittel")
+
+
+@router.post("/saker/{case_id}/fordel")
+@on_refusal(case_page)
+async def assign(request: Request, caller: Handler, case_id: str) -> Response:
+    """To a colleague, or to nobody."""
+    named = (await read_form(request)).texts("person_id", "instead_of")
+    await submit(request, caller, AssignCase, case_id=case_id, **named)
+    return redirect(f"/saker/{case_id}")
+
+
+@router.post("/saker/{case_id}/sone")
+@on_refusal(case_page, reason="route_reason")
+async def route(request: Request, caller: Handler, case_id: str) -> Response:
+    """To another zone."""
+    form = await read_form(request)
+    zone, reason = form.text("zone"), form.text("route_reason")
+    await submit(request, caller, RouteCase, case_id=case_id, zone=zone, reason=reason)
+    return redirect(f"/saker/{case_id}")
+
+
+@router.post("/saker/{case_id}/bytt-foretak")
+@on_refusal(case_page, reason="transfer_reason")
+async def transfer(request: Request, caller: Caseworker, case_id: str) -> Response:
+    """To another firm: what the firms have said, and why."""
+    form = await read_form(request)
+    await submit(
+        request,
+        caller,
+        TransferCase,
+        case_id=case_id,
+        orgnr=form.text("orgnr"),
+        reason=form.text("transfer_reason"),
+        confirmations=_confirmations(form),
+    )
+    return redirect(f"/saker/{case_id}")
+
+
+def _confirmations(form: PostedForm) -> list[dict[str, Any]]:
+    """Those where somebody is named."""
+    return [
+        {"side": side, "by": by, "how": form.text(f"{side}_how", "email")}
+        for side in ("former", "new")
+        if (by := form.text(f"{side}_by"))
+    ]
+
+
+@router.post("/saker/{case_id}/forhandsvis/{move}")
+@on_refusal(case_page)
+async def preview(request: Request, caller: Staff, case_id: str, move: str) -> Response:
+    """The letter of a move as its firm would get it, in a window of its own."""
+    if move not in FORMS or FORMS[move][0] not in PREVIEWS:
+        raise PageNotFound
+    operation, read = FORMS[move]
+    values = {"case_id": case_id, **read(await read_form(request))}
+    return await preview_letter(caller, validate(operation, values))
+
+
+@router.post("/saker/{case_id}/{move}")
+@on_refusal(case_page)
+async def make_move(request: Request, caller: Staff, case_id: str, move: str) -> Response:
+    """One move of the lifecycle."""
+    if move not in FORMS:
+        raise PageNotFound
+    form = await read_form(request)
+    if form.text("go") == "add":
+        rows = [*missing_rows(form), {}]
+        return await case_page(request, caller, case_id, typed=form.typed(), rows=rows, tried=move)
+    usual, read = FORMS[move]
+    operation = ALTERNATIVES.get((move, form.text("go")), usual)
+    await submit(request, caller, operation, case_id=case_id, **read_move(operation, read, form))
+    return redirect(f"/saker/{case_id}")

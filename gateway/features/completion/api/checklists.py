@@ -1,0 +1,71 @@
+"""The final documentation of a case, part by part."""
+
+from __future__ import annotations
+
+from typing import Annotated
+
+from fastapi import Query
+
+from gateway.platform.api.bodies import PathId, from_body
+from gateway.platform.api.router import WRITES, resource
+from gateway.platform.session import Caller, Contractor, SignedIn, operator
+from services.cases.contract.operations.completion import (
+    CheckItem,
+    DeliverItem,
+    GetChecklist,
+    ListOwedDocumentation,
+    ListUncheckedDocumentation,
+    TakeBackFile,
+)
+from services.cases.contract.types.completion import (
+    Checklist,
+    OwedDocumentations,
+    UncheckedDocumentations,
+)
+
+router = resource("final documentation", *WRITES)
+Staff = Annotated[Caller, operator()]
+Checker = Annotated[Caller, operator("caseworker", "approver", "zone_operator")]
+
+
+@router.get("/cases/{case_id}/checklist", summary="What must be in order before the case can end")
+async def get_checklist(caller: SignedIn, case_id: PathId) -> Checklist:
+    return await caller.call(GetChecklist(case_id=case_id))
+
+
+@router.get("/owed-documentation", summary="What is missing of finished work, soonest due first")
+async def list_owed_documentation(
+    caller: SignedIn, request: Annotated[ListOwedDocumentation, Query()]
+) -> OwedDocumentations:
+    return await caller.call(request)
+
+
+@router.get(
+    "/operator/unchecked-documentation",
+    summary="What was delivered and nobody has looked at, longest waiting first",
+)
+async def list_unchecked_documentation(
+    caller: Staff, request: Annotated[ListUncheckedDocumentation, Query()]
+) -> UncheckedDocumentations:
+    return await caller.call(request)
+
+
+@router.post("/cases/{case_id}/checklist/{item}", summary="Deliver one part")
+async def deliver_item(
+    caller: Contractor, request: Annotated[DeliverItem, from_body(DeliverItem, "case_id", "item")]
+) -> Checklist:
+    return await caller.call_with_retry(request, "DocumentNotReady")
+
+
+@router.post("/cases/{case_id}/checklist/{item}/take-back", summary="Take back a wrong file")
+async def take_back_file(
+    caller: Contractor, request: Annotated[TakeBackFile, from_body(TakeBackFile, "case_id", "item")]
+) -> Checklist:
+    return await caller.call(request)
+
+
+@router.post("/cases/{case_id}/checklist/{item}/check", summary="Approve one part, or return it")
+async def check_item(
+    caller: Checker, request: Annotated[CheckItem, from_body(CheckItem, "case_id", "item")]
+) -> Checklist:
+    return await caller.call(request)

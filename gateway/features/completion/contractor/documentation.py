@@ -1,0 +1,86 @@
+"""Completion and final documentation: from the trench, a part at a time."""
+
+from __future__ import annotations
+
+from fastapi import Request, Response
+
+from gateway.features.cases.case_page_data import case_page_data
+from gateway.features.cases.contractor.case import case_page
+from gateway.platform.session import Contractor
+from gateway.ui.forms import on_refusal, read_form, submit, validate, with_idempotency_key
+from gateway.ui.page import page, redirect
+from gateway.ui.routes import contractor_pages
+from gateway.ui.uploads import upload_files
+from services.cases.contract.operations.completion import (
+    DeliverCompletion,
+    DeliverFinalDocumentation,
+    DeliverItem,
+    TakeBackFile,
+)
+
+router = contractor_pages()
+
+
+@router.get("/saker/{case_id}/dokumentasjon")
+async def show_documentation(request: Request, caller: Contractor, case_id: str) -> Response:
+    """Every part with what has been delivered, and a form for what is missing."""
+    data = await case_page_data(caller, case_id)
+    return await page(request, caller, "contractor/documentation.html", **data.values)
+
+
+@router.post("/saker/{case_id}/dokumentasjon/{item}")
+@on_refusal(show_documentation)
+async def deliver_item(request: Request, caller: Contractor, case_id: str, item: str) -> Response:
+    """Photos, papers or a few words for one part."""
+    form = await read_form(request)
+    caller = with_idempotency_key(caller, form)
+    field = f"{item}.documents"
+    documents = form.all(field) + await upload_files(
+        request, caller, form.files(f"{item}.files"), case_id=case_id, answers=item, field=field
+    )
+    taken_at = form.instant(f"{item}.taken_at")
+    values = {
+        "case_id": case_id,
+        "item": item,
+        "text": form.text(f"{item}.text"),
+        "document_ids": documents,
+        "taken": [{"document_id": each, "at": taken_at} for each in documents if taken_at],
+    }
+    await caller.call_with_retry(validate(DeliverItem, values), "DocumentNotReady")
+    return redirect(f"/saker/{case_id}/dokumentasjon#del-{item}")
+
+
+@router.post("/saker/{case_id}/dokumentasjon/{item}/ta-tilbake")
+@on_refusal(show_documentation)
+async def take_back_file(request: Request, caller: Contractor, case_id: str, item: str) -> Response:
+    """The wrong photo was delivered."""
+    document_id = (await read_form(request)).text("document_id")
+    known = {"case_id": case_id, "item": item, "document_id": document_id}
+    await submit(request, caller, TakeBackFile, **known)
+    return redirect(f"/saker/{case_id}/dokumentasjon#del-{item}")
+
+
+@router.post("/saker/{case_id}/ferdig")
+@on_refusal(case_page, text="built")
+async def report_done(request: Request, caller: Contractor, case_id: str) -> Response:
+    """The work is done; what is missing of the papers may follow."""
+    form = await read_form(request)
+    completed_on = form.text("completed_on") or None
+    await submit(
+        request,
+        caller,
+        DeliverCompletion,
+        case_id=case_id,
+        completed_on=completed_on,
+        text=form.text("built"),
+        orders=form.text("orders") or None,
+    )
+    return redirect(f"/saker/{case_id}#status")
+
+
+@router.post("/saker/{case_id}/lever")
+@on_refusal(show_documentation)
+async def send_documentation(request: Request, caller: Contractor, case_id: str) -> Response:
+    """Everything is in; the utility checks it."""
+    await submit(request, caller, DeliverFinalDocumentation, case_id=case_id)
+    return redirect(f"/saker/{case_id}#status")

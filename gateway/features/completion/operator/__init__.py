@@ -1,0 +1,1 @@
+"""Completion: operator portal pages."""

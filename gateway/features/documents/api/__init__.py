@@ -1,0 +1,1 @@
+"""Documents: API routes for firms."""

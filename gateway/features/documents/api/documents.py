@@ -1,0 +1,161 @@
+"""Documents of a case: the journal, one document's state, and its bytes."""
+
+from __future__ import annotations
+
+import asyncio
+from typing import Annotated
+
+from anyio import to_thread
+from fastapi import Query, Request, Response
+from starlette.background import BackgroundTask
+from starlette.responses import StreamingResponse
+
+from gateway.features.documents.case_archive import archive
+from gateway.platform.api.bodies import PathId
+from gateway.platform.api.downloads import SANDBOX, disposition, download, seen_page
+from gateway.platform.api.router import SESSION, resource
+from gateway.platform.page_previews import open_page
+from gateway.platform.session import SignedIn
+from gateway.platform.state import gateway_of
+from gateway.ui.document_names import name_of
+from gateway.ui.surveys import with_survey_messages
+from services.cases.contract.operations.reading import GetCase
+from services.documents.contract.operations import (
+    BindCaseFiles,
+    GetDocument,
+    ListDocuments,
+    OpenCaseFiles,
+    OpenContent,
+)
+from services.documents.contract.pages import MOST_PAGES, PageSize
+from services.documents.contract.types import DocumentList, DocumentView
+
+router = resource("documents", *SESSION, 409)
+ForAppeal = Annotated[
+    bool, Query(description="What the appeal body gets: the letter to it first, nothing internal")
+]
+WithoutShielded = Annotated[
+    bool,
+    Query(
+        description="Leave shielded documents out and list them with their legal basis. "
+        "By default staff get them, marked"
+    ),
+]
+
+
+@router.get("/cases/{case_id}/documents", summary="The documents of a case")
+async def list_documents(caller: SignedIn, case_id: PathId) -> DocumentList:
+    found = await caller.call_with_retry(ListDocuments(case_id=case_id), "CaseUnknown")
+    return DocumentList(items=[with_survey_messages(each, caller.language) for each in found.items])
+
+
+@router.get(
+    "/cases/{case_id}/documents.zip",
+    response_class=Response,
+    summary="All accepted documents of a case in one ZIP",
+    responses={200: {"content": {"application/zip": {}}, "description": "Named by what they are"}},
+)
+async def read_all_documents(
+    http: Request,
+    caller: SignedIn,
+    case_id: PathId,
+    *,
+    for_appeal: ForAppeal = False,
+    without_shielded: WithoutShielded = False,
+) -> Response:
+    case, files = await asyncio.gather(
+        caller.call(GetCase(case_id=case_id)),
+        caller.call(
+            OpenCaseFiles(case_id=case_id, for_appeal=for_appeal, without_shielded=without_shielded)
+        ),
+    )
+    return StreamingResponse(
+        archive(gateway_of(http).objects, files, caller.language),
+        media_type="application/zip",
+        headers={
+            "Content-Disposition": disposition(f"{case.number or case.title or 'sak'}.zip"),
+            "Cache-Control": "private, no-store",
+            "Content-Security-Policy": SANDBOX,
+        },
+    )
+
+
+@router.get(
+    "/cases/{case_id}/documents.pdf",
+    response_class=Response,
+    summary="All documents of a case in one PDF with a list of contents",
+    responses={200: {"content": {"application/pdf": {}}, "description": "As they are seen"}},
+)
+async def read_as_one_pdf(
+    http: Request,
+    caller: SignedIn,
+    case_id: PathId,
+    *,
+    for_appeal: ForAppeal = False,
+    without_shielded: WithoutShielded = False,
+) -> Response:
+    case, listed = await asyncio.gather(
+        caller.call(GetCase(case_id=case_id)), caller.call(ListDocuments(case_id=case_id))
+    )
+    names = {each.document_id: name_of(each, caller.language) for each in listed.items}
+    bound = await caller.call(
+        BindCaseFiles(
+            case_id=case_id, names=names, for_appeal=for_appeal, without_shielded=without_shielded
+        )
+    )
+    objects = gateway_of(http).objects
+    return StreamingResponse(
+        await to_thread.run_sync(objects.get, bound.key),
+        media_type="application/pdf",
+        headers={
+            "Content-Disposition": disposition(f"{case.number or case.title or 'sak'}.pdf"),
+            "Content-Length": str(bound.size),
+            "Cache-Control": "private, no-store",
+            "Content-Security-Policy": SANDBOX,
+        },
+        background=BackgroundTask(objects.delete, bound.key),
+    )
+
+
+@router.get("/documents/{document_id}", summary="One document's state")
+async def get_document(caller: SignedIn, document_id: PathId) -> DocumentView:
+    document = await caller.call(GetDocument(document_id=document_id))
+    return with_survey_messages(document, caller.language)
+
+
+@router.get(
+    "/documents/{document_id}/content",
+    response_class=Response,
+    summary="Its bytes, when accepted",
+    responses={
+        200: {"content": {"*/*": {}}, "description": "The whole file, with its own media type"},
+        206: {"content": {"*/*": {}}, "description": "The asked-for range of it"},
+    },
+)
+async def read_document(http: Request, caller: SignedIn, document_id: PathId) -> Response:
+    opened = await caller.call(OpenContent(document_id=document_id))
+    return await download(
+        gateway_of(http).objects,
+        opened,
+        wanted=http.headers.get("range"),
+        unchanged_since=http.headers.get("if-range"),
+    )
+
+
+@router.get(
+    "/documents/{document_id}/page",
+    response_class=Response,
+    summary="A page of it as a picture or as text, when it has pages",
+    responses={
+        200: {"content": {"image/webp": {}, "text/plain": {}}, "description": "What the page shows"}
+    },
+)
+async def read_page(
+    http: Request,
+    caller: SignedIn,
+    document_id: PathId,
+    page: Annotated[int, Query(ge=1, le=MOST_PAGES)] = 1,
+    size: PageSize = "page",
+) -> Response:
+    opened = await open_page(caller, document_id, page, size)
+    return await seen_page(gateway_of(http).objects, opened.key, size, is_kept=size == "small")

@@ -1,0 +1,85 @@
+"""All documents of a case in one ZIP, made while it is being sent."""
+
+from __future__ import annotations
+
+import io
+from collections.abc import Container, Iterator, Sequence
+from datetime import datetime
+from itertools import chain, count
+from pathlib import PurePath
+from zipfile import ZipFile, ZipInfo
+
+from gateway.platform.texts import texts
+from gateway.ui.document_names import file_name_of
+from services.chassis import clock
+from services.chassis.i18n import Language
+from services.chassis.objects import ObjectStore
+from services.documents.contract.types import CaseFiles, OmittedDocument
+
+
+class _Outlet(io.RawIOBase):
+    """What the archive writes, until it is sent on."""
+
+    def __init__(self) -> None:
+        self._written = bytearray()
+
+    def writable(self) -> bool:
+        return True
+
+    def write(self, data: object) -> int:
+        """All of it."""
+        chunk = bytes(data)  # type: ignore[call-overload]  # any buffer
+        self._written += chunk
+        return len(chunk)
+
+    def take(self) -> bytes:
+        """What has been written since the last time."""
+        taken = bytes(self._written)
+        self._written.clear()
+        return taken
+
+
+def archive(objects: ObjectStore, files: CaseFiles, language: Language) -> Iterator[bytes]:
+    """Stream the ZIP. Files are not compressed, because most already are.
+
+    Raises NoSuchObject when a file is missing. The archive is then truncated, which unzip programs
+    report.
+    """
+    outlet = _Outlet()
+    taken: set[str] = set()
+    with ZipFile(outlet, "w") as packed:
+        if files.omitted:
+            name = f"000 {texts().text('bundle.omitted', language)}.txt"
+            packed.writestr(_entry(name, clock.now()), _omitted_list(files.omitted, language))
+        for position, file in enumerate(files.items, 1):
+            document = file.document
+            name = file_name_of(document, document.journal_number or position, language)
+            name = _unique(name, taken)
+            taken.add(name.casefold())
+            with packed.open(_entry(name, document.created_at), "w", force_zip64=True) as entry:
+                for chunk in objects.get(file.key, 0, document.size):
+                    entry.write(chunk)
+                    yield outlet.take()
+    yield outlet.take()
+
+
+def _entry(name: str, at: datetime) -> ZipInfo:
+    """ZIP timestamps have no time zone; unzip programs read them as local time."""
+    return ZipInfo(name, at.astimezone(clock.OSLO).timetuple()[:6])
+
+
+def _unique(name: str, taken: Container[str]) -> str:
+    """Redacted editions share a journal number, and Windows ignores case in file names."""
+    path = PurePath(name)
+    numbered = (f"{path.stem} ({number}){path.suffix}" for number in count(2))
+    return next(each for each in chain([name], numbered) if each.casefold() not in taken)
+
+
+def _omitted_list(omitted: Sequence[OmittedDocument], language: Language) -> bytes:
+    text = texts().bound(language)
+    lines = [
+        f"{each.journal_number or 0:03d} {each.dated_on} "
+        f"{each.public_title or text('bundle.untitled')}: {each.legal_basis}"
+        for each in omitted
+    ]
+    return "\r\n".join([text("bundle.omitted_lead"), "", *lines, ""]).encode("utf-8-sig")

@@ -1,0 +1,52 @@
+"""The journals of a utility's cases as a file for a spreadsheet."""
+
+from __future__ import annotations
+
+from collections.abc import AsyncIterator, Mapping
+
+from gateway.platform.formats.spreadsheet import BOM, lines, local
+from gateway.platform.session import Caller
+from gateway.platform.texts import texts
+from gateway.ui.document_names import name_of
+from services.chassis.i18n import last_day
+from services.documents.contract.journals import JournalEntry, JournalPage
+from services.documents.contract.operations import ListJournal, ListLegalBases
+
+COLUMNS = (
+    *("case", "number", "type", "title", "file", "dated", "entered"),
+    *("by", "shielded", "until", "followed_up"),
+)
+
+
+async def journal_lines(
+    caller: Caller, asked: ListJournal, page: JournalPage
+) -> AsyncIterator[bytes]:
+    """The heading, then page after page; a page is fetched when the reader has taken the last."""
+    say = texts().bound(caller.language)
+    yield (BOM + lines([[say(f"journals.column.{column}") for column in COLUMNS]])).encode()
+    bases = await caller.call(ListLegalBases())
+    cited = {basis.code: basis.reference for basis in bases.items}
+    while True:
+        yield lines(_cells(each, caller, cited) for each in page.items).encode()
+        if page.next is None:
+            return
+        page = await caller.call(asked.model_copy(update={"cursor": page.next}))
+
+
+def _cells(entry: JournalEntry, caller: Caller, cited: Mapping[str, str]) -> list[str]:
+    document = entry.document
+    held = document.shielding
+    until = last_day(held.ends_at).isoformat() if held and held.ends_at else ""
+    return [
+        entry.case_number,
+        str(document.journal_number or ""),
+        texts().text(f"journal.type.{document.journal_type}", caller.language),
+        name_of(document, caller.language),
+        document.filename,
+        document.dated_on.isoformat(),
+        local(document.sent_at),
+        document.uploaded_by,
+        cited.get(held.basis, held.basis) if held else "",
+        until,
+        local(document.followed_up_at),
+    ]

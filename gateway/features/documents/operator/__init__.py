@@ -1,0 +1,1 @@
+"""Documents: operator portal pages."""

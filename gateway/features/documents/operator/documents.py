@@ -1,0 +1,167 @@
+"""Documents the utility puts on a case, and what keeps one from firms."""
+
+from __future__ import annotations
+
+import asyncio
+from typing import Annotated, Any
+
+from fastapi import Request, Response
+from pydantic import Field
+
+from gateway.features.cases.case_page_data import list_documents
+from gateway.platform.refusals import PageNotFound
+from gateway.platform.session import Caller, operator
+from gateway.ui.forms import (
+    PostedForm,
+    on_refusal,
+    read_form,
+    submit,
+    validate,
+    with_idempotency_key,
+)
+from gateway.ui.page import page, redirect
+from gateway.ui.routes import operator_pages
+from gateway.ui.uploads import upload_file
+from services.cases.contract.operations.reading import GetCase
+from services.chassis import clock
+from services.chassis.messages import Message
+from services.documents.contract.operations import (
+    GetDocument,
+    LiftShielding,
+    ListLegalBases,
+    SettleFollowUp,
+    ShieldDocument,
+)
+from services.documents.contract.types import Entry
+
+router = operator_pages()
+Staff = Annotated[Caller, operator()]
+Handler = Annotated[Caller, operator("caseworker", "approver", "zone_operator", "archivist")]
+Shielder = Annotated[Caller, operator("caseworker", "approver", "archivist")]
+
+
+class NewDocument(Message):
+    """The form of a new document, so that all that is wrong with it is said at once."""
+
+    entry: Entry
+    file: str = Field(min_length=1)
+    """The name of the file chosen."""
+
+
+@router.get("/saker/{case_id}/dokumenter/nytt")
+async def show_new(request: Request, caller: Handler, case_id: str) -> Response:
+    """One document: what it is, who may see it, and the file."""
+    case, bases = await asyncio.gather(
+        caller.call(GetCase(case_id=case_id)), caller.call(ListLegalBases())
+    )
+    return await page(
+        request,
+        caller,
+        "operator/document_new.html",
+        case=case,
+        bases=bases.items,
+        today=clock.today().isoformat(),
+    )
+
+
+@router.post("/saker/{case_id}/dokumenter/nytt")
+@on_refusal(show_new)
+async def add_document(request: Request, caller: Handler, case_id: str) -> Response:
+    """Into quarantine by the way of all files."""
+    form = await read_form(request)
+    files = form.files("file")
+    shield = _shield(form, "entry.shield.")
+    entry = {
+        "journal_type": form.text("entry.journal_type") or None,
+        "title": form.text("entry.title"),
+        "dated_on": form.text("entry.dated_on") or None,
+        "shield": shield if shield["basis"] else None,
+    }
+    new = validate(NewDocument, {"entry": entry, "file": files[0].filename if files else ""})
+    caller = with_idempotency_key(caller, form)
+    await upload_file(request, caller, files[0], case_id=case_id, entry=new.entry)
+    return redirect(f"/saker/{case_id}#dokumenter-tittel")
+
+
+@router.get("/saker/{case_id}/dokumenter/{document_id}")
+async def show_document(
+    request: Request, caller: Staff, case_id: str, document_id: str
+) -> Response:
+    """What it is, and what keeps it from firms."""
+    case, document, bases, listed = await asyncio.gather(
+        caller.call(GetCase(case_id=case_id)),
+        caller.call(GetDocument(document_id=document_id)),
+        caller.call(ListLegalBases()),
+        list_documents(caller, case_id),
+    )
+    if document.case_id != case_id:
+        raise PageNotFound
+    return await page(
+        request,
+        caller,
+        "operator/document.html",
+        case=case,
+        document=document,
+        editions=[
+            each
+            for each in listed or []
+            if each.redacts == document_id and each.replaced_by is None
+        ],
+        bases=bases.items,
+        today=clock.today().isoformat(),
+    )
+
+
+@router.post("/saker/{case_id}/dokumenter/{document_id}/sladdet")
+@on_refusal(show_document, **{"entry.title": "redacted_title"})
+async def add_redacted(
+    request: Request, caller: Shielder, case_id: str, document_id: str
+) -> Response:
+    """An edition that firms see in place of the shielded document."""
+    form = await read_form(request)
+    files = form.files("file")
+    said = {"journal_type": "U", "title": form.text("redacted_title"), "redacts": document_id}
+    new = validate(NewDocument, {"entry": said, "file": files[0].filename if files else ""})
+    caller = with_idempotency_key(caller, form)
+    await upload_file(request, caller, files[0], case_id=case_id, entry=new.entry)
+    return redirect(f"/saker/{case_id}/dokumenter/{document_id}")
+
+
+@router.post("/saker/{case_id}/dokumenter/{document_id}/skjerm")
+@on_refusal(show_document)
+async def shield(request: Request, caller: Shielder, case_id: str, document_id: str) -> Response:
+    """Keep it from firms, or change the ground or the end."""
+    form = await read_form(request)
+    await submit(
+        request,
+        caller,
+        ShieldDocument,
+        document_id=document_id,
+        letters=form.all("letters"),
+        sure=form.text("sure") == "yes",
+        **_shield(form),
+    )
+    return redirect(f"/saker/{case_id}/dokumenter/{document_id}")
+
+
+@router.post("/saker/{case_id}/dokumenter/{document_id}/vis")
+@on_refusal(show_document, reason="lift_reason")
+async def lift(request: Request, caller: Shielder, case_id: str, document_id: str) -> Response:
+    """Show it to firms again."""
+    reason = (await read_form(request)).text("lift_reason")
+    await submit(request, caller, LiftShielding, document_id=document_id, reason=reason)
+    return redirect(f"/saker/{case_id}/dokumenter/{document_id}")
+
+
+@router.post("/saker/{case_id}/dokumenter/{document_id}/fulgt-opp")
+@on_refusal(show_document)
+async def settle(request: Request, caller: Handler, case_id: str, document_id: str) -> Response:
+    """It waits for nobody any more."""
+    await submit(request, caller, SettleFollowUp, document_id=document_id)
+    return redirect(f"/saker/{case_id}/dokumenter/{document_id}")
+
+
+def _shield(form: PostedForm, prefix: str = "") -> dict[str, Any]:
+    """Ground, reason, last day and public title."""
+    texts = form.texts("basis", "reason", "ends_on", "public_title", prefix=prefix)
+    return {**texts, "basis": texts["basis"] or None, "ends_on": texts["ends_on"] or None}

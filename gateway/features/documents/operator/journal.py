@@ -1,0 +1,67 @@
+"""The journals of all cases: what whoever keeps the archive looks after."""
+
+from __future__ import annotations
+
+from typing import Annotated
+from urllib.parse import urlencode
+
+from fastapi import Query, Request, Response
+from pydantic import BaseModel, Field
+
+from gateway.platform.session import Caller, operator
+from gateway.ui.forms import validate
+from gateway.ui.page import page
+from gateway.ui.routes import operator_pages
+from services.cases.contract.readers import STAFF_READERS
+from services.documents.contract.journals import JournalView
+from services.documents.contract.operations import ListJournal
+
+router = operator_pages()
+VIEWS: dict[str, JournalView] = {
+    "i-dag": "today",
+    "uken": "week",
+    "dager": "period",
+    "skjerming": "ending",
+    "oppfolging": "follow_up",
+}
+"""The tabs, by what stands in the address."""
+
+
+class Asked(BaseModel):
+    """A tab, the days that were chosen in it, and how far one has come."""
+
+    vis: str = ""
+    fra: str = Field(default="", max_length=10)
+    til: str = Field(default="", max_length=10)
+    cursor: str = ""
+
+
+@router.get("/journal")
+async def show_journal(
+    request: Request,
+    caller: Annotated[Caller, operator(*STAFF_READERS)],
+    asked: Annotated[Asked, Query()],
+) -> Response:
+    """One tab of it; the first for an address that names none."""
+    view = VIEWS.get(asked.vis, "today")
+    days = {"since": asked.fra or None, "until": asked.til or None}
+    wanted = validate(ListJournal, {"view": view, "cursor": asked.cursor, **days})
+    found = await caller.call(wanted)
+    return await page(
+        request,
+        caller,
+        "operator/journal.html",
+        found=found,
+        view=view,
+        views=VIEWS,
+        since=asked.fra,
+        until=asked.til,
+        file=_file_of(wanted),
+    )
+
+
+def _file_of(wanted: ListJournal) -> str:
+    """Where the whole tab is as a file."""
+    whole = wanted.model_copy(update={"cursor": ""})
+    asked = whole.model_dump(mode="json", exclude_defaults=True)
+    return f"/api/v1/operator/journal.csv?{urlencode({**asked, 'limit': 100})}"

@@ -1,0 +1,28 @@
+"""A firm's letters from the utility and its proofs, page by page; they belong to no case."""
+
+from __future__ import annotations
+
+from fastapi import Request, Response
+
+from gateway.platform.session import SignedIn
+from gateway.ui.page import fragment, page
+from gateway.ui.routes import shared_pages
+from gateway.ui.viewer import PAPERS, seen_paper
+from services.documents.contract.folders import firm_of
+
+router = shared_pages()
+
+
+@router.get(PAPERS)
+async def show_paper(request: Request, caller: SignedIn) -> Response:
+    """By itself, with the way to its firm."""
+    seen = await seen_paper(request, caller)
+    firm_id = firm_of(seen.document.case_id)
+    return await page(request, caller, "shared/paper.html", seen=seen, case=None, firm_id=firm_id)
+
+
+@router.get(f"{PAPERS}/vist")
+async def show_another_page(request: Request, caller: SignedIn) -> Response:
+    """The same paper as it is to be seen next, on the page that is open."""
+    seen = await seen_paper(request, caller)
+    return fragment(request, caller, "shared/parts/viewer.html", seen=seen, case=None)

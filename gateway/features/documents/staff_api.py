@@ -1,0 +1,81 @@
+"""The utility's side of a journal: shielding documents, and following internal ones up."""
+
+from __future__ import annotations
+
+from typing import Annotated
+
+from fastapi import Query
+from fastapi.responses import StreamingResponse
+
+from gateway.features.documents.journal_export import journal_lines
+from gateway.platform.api.bodies import from_body
+from gateway.platform.api.router import WRITES, resource
+from gateway.platform.formats.spreadsheet import MEDIA_TYPE
+from gateway.platform.session import Caller, operator
+from services.cases.contract.readers import STAFF_READERS
+from services.documents.contract.journals import JournalPage
+from services.documents.contract.operations import (
+    LiftShielding,
+    ListJournal,
+    ListLegalBases,
+    SettleFollowUp,
+    ShieldDocument,
+)
+from services.documents.contract.types import DocumentView, LegalBases
+
+router = resource("operator: journal", *WRITES)
+Staff = Annotated[Caller, operator()]
+Reader = Annotated[Caller, operator(*STAFF_READERS)]
+Shielder = Annotated[Caller, operator("caseworker", "approver", "archivist")]
+Handler = Annotated[Caller, operator("caseworker", "approver", "zone_operator", "archivist")]
+
+
+@router.get("/operator/journal", summary="The journals of all cases: new, soon open, to follow up")
+async def list_journal(caller: Reader, request: Annotated[ListJournal, Query()]) -> JournalPage:
+    return await caller.call(request)
+
+
+@router.get(
+    "/operator/journal.csv",
+    summary="The same as a file for a spreadsheet",
+    response_class=StreamingResponse,
+    responses={200: {"content": {MEDIA_TYPE: {}}}},
+)
+async def export_journal(
+    caller: Reader, request: Annotated[ListJournal, Query()]
+) -> StreamingResponse:
+    first = await caller.call(request)  # a refusal is an answer; later ones break the download off
+    return StreamingResponse(
+        journal_lines(caller, request, first),
+        media_type=MEDIA_TYPE,
+        headers={"Content-Disposition": 'attachment; filename="journal.csv"'},
+    )
+
+
+@router.get("/operator/legal-bases", summary="The grounds in law a document may be shielded on")
+async def list_legal_bases(caller: Staff) -> LegalBases:
+    return await caller.call(ListLegalBases())
+
+
+@router.post("/operator/documents/{document_id}/shield", summary="Keep a document from firms")
+async def shield_document(
+    caller: Shielder, request: Annotated[ShieldDocument, from_body(ShieldDocument, "document_id")]
+) -> DocumentView:
+    return await caller.call(request)
+
+
+@router.post("/operator/documents/{document_id}/lift", summary="Show a shielded document again")
+async def lift_shielding(
+    caller: Shielder, request: Annotated[LiftShielding, from_body(LiftShielding, "document_id")]
+) -> DocumentView:
+    return await caller.call(request)
+
+
+@router.post(
+    "/operator/documents/{document_id}/follow-up",
+    summary="An internal document has been followed up",
+)
+async def settle_follow_up(
+    caller: Handler, request: Annotated[SettleFollowUp, from_body(SettleFollowUp, "document_id")]
+) -> DocumentView:
+    return await caller.call(request)

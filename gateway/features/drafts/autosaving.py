@@ -1,0 +1,56 @@
+"""A page that saves by itself while somebody writes; nothing of others' is overwritten unseen."""
+
+from __future__ import annotations
+
+from fastapi import Response
+from fastapi.responses import JSONResponse
+
+from gateway.features.drafts.saving import Written, compare_with_saved, save, save_beside_others
+from gateway.features.drafts.step_page import Place
+from gateway.platform.rpc import RemoteRefusal
+from gateway.platform.session import Caller
+from gateway.platform.texts import texts
+from gateway.ui.forms import FAILURES, problem_for
+from services.cases.contract.types.case import CaseView
+from services.cases.contract.types.drafts import DraftComparison
+from services.chassis import clock
+from services.chassis.i18n import show_time
+
+CONFLICT = 409
+
+
+async def autosave(caller: Caller, here: Place, written: Written) -> Response:
+    """What the page is to say beside the form; a page behind the draft is told to catch up.
+
+    Others' changes in other steps are none of this page's: it goes on with the new version. When
+    they are in this step, nothing is saved from here until the person has seen them.
+    """
+    try:
+        try:
+            return _tell_saved(caller, here, await save(caller, written))
+        except RemoteRefusal as refusal:
+            if refusal.code != "StaleVersion":
+                raise
+        others = await compare_with_saved(caller, written)
+        if {view.name for view in here.step.fields}.isdisjoint(others.theirs):
+            saved = await save_beside_others(caller, written)
+            return _tell_saved(caller, here, saved.case)
+        return _tell_behind(caller, others)
+    except FAILURES as failure:
+        problem = problem_for(caller, failure)
+        return JSONResponse({"words": problem.title}, problem.status)
+
+
+def _tell_saved(caller: Caller, here: Place, case: CaseView) -> Response:
+    """All of it is saved; what is no answer yet is mentioned."""
+    say = texts().bound(caller.language)
+    at = show_time(clock.now(), caller.language)
+    is_whole = {view.name for view in here.step.fields}.isdisjoint(case.unfinished)
+    words = say("wizard.saved" if is_whole else "wizard.saved_but", time=at)
+    return JSONResponse({"words": words, "version": case.version})
+
+
+def _tell_behind(caller: Caller, others: DraftComparison) -> Response:
+    by = others.edited.by.name if others.edited else ""
+    words = texts().text("draft.behind", caller.language, name=by)
+    return JSONResponse({"words": words, "behind": True}, CONFLICT)

@@ -1,0 +1,81 @@
+"""Two wrote in the same fields: whose answer stays is chosen field by field."""
+
+from __future__ import annotations
+
+import json
+from collections.abc import Iterable
+from dataclasses import dataclass
+from typing import Any
+
+from fastapi import Request, Response
+
+from gateway.features.cases.case_page_data import documents_by_id
+from gateway.features.drafts.step_page import Place
+from gateway.platform.session import Caller
+from gateway.ui.case_type import fields_of
+from gateway.ui.form_answers import Answered, AnsweredStep, answers_by_step, as_written
+from gateway.ui.forms import PostedForm
+from gateway.ui.page import page
+from services.cases.contract.types.drafts import FieldConflict
+from services.documents.contract.types import DocumentView
+
+SETTLE = "settle"
+CONFLICT = 409
+
+
+@dataclass(frozen=True)
+class Choice:
+    """A field with both answers as people read them, and one's own as it goes on."""
+
+    field: str
+    mine: AnsweredStep
+    theirs: AnsweredStep
+    conflict: FieldConflict
+
+    @property
+    def kept(self) -> str:
+        """One's own answer, carried in the form until it is settled."""
+        return json.dumps(self.conflict.mine, ensure_ascii=False)
+
+
+async def conflict_page(
+    request: Request, caller: Caller, here: Place, conflicts: Iterable[FieldConflict]
+) -> Response:
+    """Both answers side by side; nothing one has typed is gone."""
+    documents = await documents_by_id(caller, here.case.case_id)
+    return await page(
+        request,
+        caller,
+        "contractor/conflicts.html",
+        status=CONFLICT,
+        case=here.case,
+        type=here.type,
+        step=here.step,
+        choices=[_choice(here, conflict, documents) for conflict in conflicts],
+    )
+
+
+def chosen_answers(form: PostedForm) -> dict[str, Any]:
+    """One's own answers that were chosen; the others stay as they are saved."""
+    names = [name.removeprefix("keep.") for name in form.names() if name.startswith("keep.")]
+    mine = [name for name in names if form.text(f"keep.{name}") == "mine"]
+    return {name: _read(form.text(f"mine.{name}")) for name in mine}
+
+
+def _read(text: str) -> Any:
+    try:
+        return json.loads(text)
+    except ValueError:
+        return text
+
+
+def _choice(here: Place, conflict: FieldConflict, documents: dict[str, DocumentView]) -> Choice:
+    def shown(value: Any) -> AnsweredStep:
+        if conflict.unfinished:
+            label = fields_of(here.type)[conflict.field].label
+            answer = Answered(conflict.field, label, "text", as_written(value))
+            return AnsweredStep(here.step.key, here.step.title, [answer])
+        steps = answers_by_step(here.type, {conflict.field: value}, documents)
+        return next((step for step in steps if step.answers), steps[0])
+
+    return Choice(conflict.field, shown(conflict.mine), shown(conflict.theirs), conflict)

@@ -1,0 +1,1 @@
+"""Drafts: contractor portal pages."""

@@ -1,0 +1,148 @@
+"""Answering a deficiency letter (mangelbrev): a text, a file or what is right, some or all."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+from typing import Any
+
+from fastapi import Request, Response
+
+from gateway.features.cases.contractor.case import case_page
+from gateway.features.cases.corrections import fields_to_correct, read_corrections, show_corrections
+from gateway.features.drafts.row_buttons import press_row_button
+from gateway.platform.problem import Problem
+from gateway.platform.session import Caller, Contractor
+from gateway.ui.case_type import type_of
+from gateway.ui.form_fields import ShownField
+from gateway.ui.forms import (
+    FAILURES,
+    PostedForm,
+    problem_for,
+    read_form,
+    validate,
+    with_idempotency_key,
+)
+from gateway.ui.page import redirect
+from gateway.ui.routes import contractor_pages
+from gateway.ui.uploads import upload_files
+from services.cases.contract.errors import EmptyAnswer
+from services.cases.contract.operations.deficiencies import SupplementCase
+from services.cases.contract.operations.reading import GetCase
+from services.cases.contract.types.case import CaseView
+from services.cases.contract.types.deficiencies import ItemView
+from services.chassis.messages import FieldError
+
+router = contractor_pages()
+
+
+@router.post("/saker/{case_id}/svar")
+async def answer_items(request: Request, caller: Contractor, case_id: str) -> Response:
+    """Items left empty stay open, and the case waits for the firm."""
+    form = await read_form(request)
+    caller = with_idempotency_key(caller, form)
+    case = await caller.call(GetCase(case_id=case_id))
+    fields = fields_to_correct(case, await type_of(caller, case))
+    values = read_corrections(form, fields)
+    if pressed := await press_row_button(request, form, fields.values()):
+        shown = show_corrections(fields, {**values, pressed.name: pressed.rows})
+        more = {"typed": form.typed(), "corrections": shown, "lookup": pressed.lookup}
+        return await case_page(request, caller, case_id, **more)
+    answers: list[dict[str, Any]] = []
+    try:
+        for item in _items(case):
+            value = values.get(f"answers.{item.item_id}.value")
+            if answer := await _answer(request, caller, form, item, value):
+                answers.append(answer)
+        if not answers:
+            raise EmptyAnswer(errors=_first_open(case))
+        supplement = validate(SupplementCase, {"case_id": case_id, "answers": answers})
+        await caller.call_with_retry(supplement, "DocumentNotReady")
+    except FAILURES as failure:
+        problem = _by_item(problem_for(caller, failure), answers)
+        shown = show_corrections(fields, values, problem)
+        return await _show_again(
+            request, caller, case_id, problem=problem, form=form, corrections=shown
+        )
+    return redirect(f"/saker/{case_id}#status")
+
+
+def _items(case: CaseView) -> list[ItemView]:
+    """Those somebody may have had before them when the page was opened."""
+    return [item for letter in case.deficiencies for item in letter.items]
+
+
+def _first_open(case: CaseView) -> list[FieldError]:
+    """Where to begin when nothing was answered."""
+    open_items = [item for item in _items(case) if item.state == "open"]
+    return [
+        FieldError(field=f"answers.{item.item_id}.text", code="required") for item in open_items[:1]
+    ]
+
+
+def _by_item(problem: Problem, answers: list[dict[str, Any]]) -> Problem:
+    """The page's fields are named by the item, the contract's by their place."""
+    errors = []
+    for error in problem.errors:
+        start, _, rest = error.field.partition(".")
+        at, _, part = rest.partition(".")
+        known = start == "answers" and at.isdigit() and int(at) < len(answers)
+        named = f"answers.{answers[int(at)]['item_id']}.{part}" if known else error.field
+        errors.append(replace(error, field=named))
+    return replace(problem, errors=errors)
+
+
+async def _show_again(
+    request: Request,
+    caller: Caller,
+    case_id: str,
+    *,
+    problem: Problem,
+    form: PostedForm,
+    corrections: dict[str, ShownField],
+) -> Response:
+    """The case as it is by now, with all that was written.
+
+    When the letter needs no more answers its form is gone, and the words stand in the one that
+    sends something beside it.
+    """
+    case = await caller.call(GetCase(case_id=case_id))
+    shown: dict[str, Any] = {
+        "problem": problem,
+        "typed": form.typed(),
+        "corrections": corrections,
+    }
+    if case.status != "information_requested":
+        written = (form.text(f"answers.{item.item_id}.text") for item in _items(case))
+        shown = {
+            "problem": replace(problem, errors=[]),
+            "typed": {"text": "\n\n".join(words for words in written if words)},
+            "tried": "ettersend",
+            "moved": [item.item_id for item in _items(case)],
+        }
+    return await case_page(request, caller, case_id, **shown)
+
+
+async def _answer(
+    request: Request, caller: Caller, form: PostedForm, item: ItemView, value: Any
+) -> dict[str, Any] | None:
+    name = f"answers.{item.item_id}"
+    own = replace(caller, key=f"{caller.key}.{item.number}")
+    files = form.files(f"{name}.files")
+    documents = form.all(f"{name}.documents") + await upload_files(
+        request,
+        own,
+        files,
+        case_id=request.path_params["case_id"],
+        answers=item.item_id,
+        field=f"{name}.documents",
+    )
+    text = form.text(f"{name}.text")
+    if not text and not documents and value is None:
+        return None
+    return {
+        "item_id": item.item_id,
+        "text": text,
+        "document_ids": documents,
+        "value": value,
+        "again": form.text(f"{name}.again") == "yes",
+    }

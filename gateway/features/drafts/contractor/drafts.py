@@ -1,0 +1,182 @@
+"""A draft from its beginning to its receipt: made, taken back to a version, summed up, sent in."""
+
+from __future__ import annotations
+
+import asyncio
+from typing import Annotated
+from urllib.parse import quote
+
+from fastapi import Query, Request, Response
+
+from gateway.features.cases.case_page_data import documents_by_id
+from gateway.features.drafts.step_page import is_recent
+from gateway.platform.problem import Problem
+from gateway.platform.rpc import RemoteRefusal, or_none
+from gateway.platform.session import Caller, Contractor
+from gateway.ui.case_type import fields_of, type_of
+from gateway.ui.form_answers import answers_by_step
+from gateway.ui.forms import (
+    FAILURES,
+    on_refusal,
+    problem_for,
+    read_form,
+    submit,
+    with_idempotency_key,
+)
+from gateway.ui.page import page, redirect
+from gateway.ui.routes import contractor_pages
+from services.cases.contract.operations.drafts import (
+    CheckCase,
+    CreateCase,
+    DeleteDraft,
+    ListDraftVersions,
+    RestoreDraft,
+    SubmitCase,
+)
+from services.cases.contract.operations.publishing import RenewDraft
+from services.cases.contract.operations.reading import GetCase
+from services.cases.contract.types.case import CaseView
+from services.chassis.messages import FieldError
+from services.documents.contract.operations import ListDocuments
+
+router = contractor_pages()
+
+
+@router.get("/saker/ny")
+async def show_new(caller: Contractor, type: Annotated[str, Query(max_length=40)] = "") -> Response:
+    """The catalogue to choose from, or one type to begin with."""
+    del caller  # whoever begins a case is signed in
+    return redirect(f"/katalog/{quote(type)}" if type else "/katalog")
+
+
+@router.post("/saker/ny")
+async def create_draft(request: Request, caller: Contractor) -> Response:
+    """The draft, at its first step."""
+    form = await read_form(request)
+    case = await submit(
+        request,
+        caller,
+        CreateCase,
+        type=form.text("type"),
+        copy_of=form.text("copy_of") or None,
+        reference_case=form.text("reference_case") or None,
+    )
+    return await _first_step(caller, case)
+
+
+@router.post("/saker/{case_id}/ny-utgave")
+async def renew_draft(request: Request, caller: Contractor, case_id: str) -> Response:
+    """The draft in the newest version of its type, at its first step."""
+    return await _first_step(caller, await submit(request, caller, RenewDraft, case_id=case_id))
+
+
+async def _first_step(caller: Caller, case: CaseView) -> Response:
+    case_type = await type_of(caller, case)
+    return redirect(f"/saker/{case.case_id}/skjema/{case_type.steps[0].key}")
+
+
+@router.get("/saker/{case_id}/utkastversjoner")
+async def show_draft_versions(request: Request, caller: Contractor, case_id: str) -> Response:
+    """Earlier versions, newest first."""
+    case, versions = await asyncio.gather(
+        caller.call(GetCase(case_id=case_id)), caller.call(ListDraftVersions(case_id=case_id))
+    )
+    case_type = await type_of(caller, case)
+    return await page(
+        request,
+        caller,
+        "contractor/draft_versions.html",
+        case=case,
+        type=case_type,
+        versions=versions.items,
+        labels={name: view.label for name, view in fields_of(case_type).items()},
+    )
+
+
+@router.post("/saker/{case_id}/utkastversjoner")
+@on_refusal(show_draft_versions)
+async def restore_draft(request: Request, caller: Contractor, case_id: str) -> Response:
+    """The answers of that version stand again; the draft goes on from there."""
+    numbers = (await read_form(request)).texts("version", "to")
+    await submit(request, caller, RestoreDraft, case_id=case_id, **numbers)
+    return redirect(f"/saker/{case_id}")
+
+
+@router.post("/saker/{case_id}/slett-utkast")
+async def delete_draft(request: Request, caller: Contractor, case_id: str) -> Response:
+    """Erased for the whole firm; one that was sent in meanwhile stays and is shown."""
+    try:
+        await submit(request, caller, DeleteDraft, case_id=case_id)
+    except RemoteRefusal as refusal:
+        if refusal.code != "ActionNotOpen":
+            raise
+        return redirect(f"/saker/{case_id}")
+    return redirect("/saker?vis=kladder")
+
+
+@router.get("/saker/{case_id}/oppsummering")
+async def show_summary(request: Request, caller: Contractor, case_id: str) -> Response:
+    """Everything that will be sent, and what is missing."""
+    case = await caller.call(GetCase(case_id=case_id))
+    if case.status != "draft":
+        return redirect(f"/saker/{case_id}")
+    return await _summary(request, caller, case)
+
+
+@router.post("/saker/{case_id}/send-inn")
+async def submit_case(request: Request, caller: Contractor, case_id: str) -> Response:
+    """Send it; what stands in the way is shown where it can be put right."""
+    form = await read_form(request)
+    version = form.text("version")
+    asked = SubmitCase(case_id=case_id, version=int(version) if version.isdigit() else None)
+    try:
+        await with_idempotency_key(caller, form).call_with_retry(asked, "DocumentNotReady")
+    except FAILURES as failure:
+        case = await caller.call(GetCase(case_id=case_id))
+        if case.status == "draft":
+            return await _summary(request, caller, case, problem_for(caller, failure))
+    return redirect(f"/saker/{case_id}/kvittering")
+
+
+@router.get("/saker/{case_id}/kvittering")
+async def show_receipt(request: Request, caller: Contractor, case_id: str) -> Response:
+    """The case number, and what happens now."""
+    case = await caller.call(GetCase(case_id=case_id))
+    if case.status == "draft":
+        return redirect(f"/saker/{case_id}")
+    documents = await or_none(caller.call(ListDocuments(case_id=case_id)))
+    letters = [each for each in documents.items if each.letter == "receipt"] if documents else []
+    receipt = letters[0] if letters else None
+    return await page(request, caller, "contractor/receipt.html", case=case, receipt=receipt)
+
+
+async def _summary(
+    request: Request, caller: Caller, case: CaseView, problem: Problem | None = None
+) -> Response:
+    case_type, check, documents = await asyncio.gather(
+        type_of(caller, case),
+        caller.call(CheckCase(case_id=case.case_id)),
+        documents_by_id(caller, case.case_id),
+    )
+    errors = [
+        FieldError(field=found.field, code=found.code, facts=found.facts)
+        for found in check.problems
+    ]
+    missing = problem_for(caller, RemoteRefusal("FormIncomplete", "invalid", errors=errors)).errors
+    steps_of = {view.name: step.key for step in case_type.steps for view in step.fields}
+    return await page(
+        request,
+        caller,
+        "contractor/summary.html",
+        problem=problem,
+        case=case,
+        type=case_type,
+        steps=answers_by_step(case_type, case.values, documents),
+        complete=check.complete,
+        duplicates=check.duplicates,
+        is_recent=is_recent,
+        steps_complete=check.steps_complete,
+        missing=missing,
+        labels={name: view.label for name, view in fields_of(case_type).items()},
+        step_of={each.field: steps_of.get(each.field.partition(".")[0], "") for each in missing},
+    )

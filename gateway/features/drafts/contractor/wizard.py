@@ -1,0 +1,146 @@
+"""The guided form: one step at a time, saved as one writes, found again when one comes back."""
+
+from __future__ import annotations
+
+from typing import Any
+
+from fastapi import Request, Response
+
+from gateway.features.drafts.autosaving import autosave
+from gateway.features.drafts.conflicts import SETTLE, chosen_answers, conflict_page
+from gateway.features.drafts.row_buttons import PressedRows, look_up_unchosen, press_row_button
+from gateway.features.drafts.saving import Written, save_beside_others
+from gateway.features.drafts.step_files import drop_file, take_files
+from gateway.features.drafts.step_page import Place, step_page
+from gateway.platform.problem import Problem
+from gateway.platform.refusals import PageNotFound
+from gateway.platform.rpc import RemoteRefusal
+from gateway.platform.session import Caller, Contractor
+from gateway.ui.case_type import type_of
+from gateway.ui.form_fields import answered_rows, read_step
+from gateway.ui.forms import FAILURES, PostedForm, problem_for, read_form, with_idempotency_key
+from gateway.ui.page import redirect
+from gateway.ui.routes import contractor_pages
+from services.cases.contract.operations.drafts import CheckCase
+from services.cases.contract.operations.reading import GetCase
+from services.cases.contract.types.forms import CheckView
+from services.chassis.messages import FieldError
+
+router = contractor_pages()
+PATH = "/saker/{case_id}/skjema/{key}"
+AUTOSAVE, LEFT = "autosave", "left"
+"""Saved by the page itself: while one writes, and when one has gone."""
+
+
+@router.get(PATH)
+async def show_step(request: Request, caller: Contractor, case_id: str, key: str) -> Response:
+    """A step of a draft; a case that has been sent in has its own page."""
+    here = await _place(caller, case_id, key)
+    if here.case.status != "draft":
+        return redirect(f"/saker/{case_id}")
+    return await step_page(request, caller, here)
+
+
+@router.post(PATH)
+async def save_step(request: Request, caller: Contractor, case_id: str, key: str) -> Response:
+    """Save, and do what the button said."""
+    form = await read_form(request)
+    caller = with_idempotency_key(caller, form)
+    here = await _place(caller, case_id, key)
+    wanted = form.text("go", "next")
+    if wanted == AUTOSAVE:
+        return await autosave(caller, here, _draft_of_form(form, here, read_step(form, here.step)))
+    values = chosen_answers(form) if wanted == SETTLE else read_step(form, here.step)
+    try:
+        drop_file(values, wanted)
+        pressed = await press_row_button(request, form, here.step.fields)
+        if pressed and (pressed.picked or pressed.removed):
+            [kind] = [view.type for view in here.step.fields if view.name == pressed.name]
+            values[pressed.name] = answered_rows(kind, pressed.rows)
+        refused = await take_files(request, caller, here, form, values)
+        saved = await save_beside_others(caller, _draft_of_form(form, here, values))
+    except FAILURES as failure:
+        problem = problem_for(caller, failure)
+        return await step_page(request, caller, here, problem=problem, typed=values)
+    here = Place(saved.case, here.type, here.step)
+    if saved.others and saved.others.conflicts:
+        return await conflict_page(request, caller, here, saved.others.conflicts)
+    return await _after(
+        request,
+        caller,
+        here,
+        form,
+        pressed=pressed,
+        problem=refused,
+        typed=saved.unseen(values),
+    )
+
+
+async def _after(
+    request: Request,
+    caller: Caller,
+    here: Place,
+    form: PostedForm,
+    *,
+    pressed: PressedRows | None,
+    problem: Problem | None,
+    typed: dict[str, Any],
+) -> Response:
+    """Next step when this one is in order; else the step again, saying what is not."""
+    if pressed and not pressed.picked and pressed.name in typed:
+        typed = {**typed, pressed.name: pressed.rows}
+        return await step_page(request, caller, here, typed=typed, lookup=pressed.lookup)
+    wanted = form.text("go", "next")
+    shown: dict[str, Any] | None = typed
+    asked = False
+    if problem is None and wanted == "next":
+        check = await caller.call(CheckCase(case_id=here.case.case_id))
+        problem, shown = _problem_of_step(caller, here, check), None
+        asked = _asks_where(here, check, form)
+    if problem is not None or asked:
+        lookup = await look_up_unchosen(request, form, here.step.fields) if problem else None
+        return await step_page(
+            request, caller, here, problem=problem, typed=shown, lookup=lookup, asked=asked
+        )
+    if wanted == "next":
+        return redirect(here.next)
+    if wanted == "later":
+        return redirect("/saker?vis=kladder")
+    return redirect(f"/saker/{here.case.case_id}/skjema/{here.step.key}")
+
+
+def _asks_where(here: Place, check: CheckView, form: PostedForm) -> bool:
+    """A property is in a municipality the utility does not serve, and nobody was asked about it.
+
+    The page asks at the property; whoever presses on means it.
+    """
+    places = any(view.type == "properties" for view in here.step.fields)
+    return places and not set(check.elsewhere) <= set(form.all("elsewhere"))
+
+
+def _problem_of_step(caller: Caller, here: Place, check: CheckView) -> Problem | None:
+    """What the step still lacks."""
+    errors = [
+        FieldError(field=found.field, code=found.code, facts=found.facts)
+        for found in check.problems
+        if found.step == here.step.key
+    ]
+    if not errors:
+        return None
+    return problem_for(caller, RemoteRefusal("FormIncomplete", "invalid", errors=errors))
+
+
+async def _place(caller: Caller, case_id: str, key: str) -> Place:
+    """Refuses CaseNotFound, and PageNotFound for a step the type does not have."""
+    case = await caller.call(GetCase(case_id=case_id))
+    case_type = await type_of(caller, case)
+    for step in case_type.steps:
+        if step.key == key:
+            return Place(case, case_type, step)
+    raise PageNotFound
+
+
+def _draft_of_form(form: PostedForm, here: Place, values: dict[str, Any]) -> Written:
+    given = form.text("version")
+    version = int(given) if given.isdigit() else here.case.version
+    return Written(here.case, version, values, form.text("page")[:40])

@@ -1,0 +1,44 @@
+"""Files that came in the form of a step itself, from browsers without scripts."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+from typing import Any
+
+from fastapi import Request
+
+from gateway.features.drafts.step_page import Place
+from gateway.platform.problem import FieldProblem, Problem
+from gateway.platform.rpc import RemoteRefusal
+from gateway.platform.session import Caller
+from gateway.ui.forms import PostedForm, problem_for
+from gateway.ui.uploads import upload_file
+
+Values = dict[str, Any]
+
+
+async def take_files(
+    request: Request, caller: Caller, here: Place, form: PostedForm, values: Values
+) -> Problem | None:
+    """Add the new documents to the values; gives what to say of a refused file."""
+    for view in here.step.fields:
+        for at, file in enumerate(form.files(f"{view.name}.files")):
+            own = replace(caller, key=f"{caller.key}.{view.name}.{at}"[:100])
+            try:
+                taken = await upload_file(
+                    request, own, file, case_id=here.case.case_id, kind=view.kind
+                )
+            except RemoteRefusal as refusal:
+                problem = problem_for(caller, refusal)
+                said = f"{problem.title} {problem.detail}".strip()
+                return replace(problem, errors=[FieldProblem(view.name, problem.code, said)])
+            values[view.name] = [*values[view.name], taken.document_id]
+    return None
+
+
+def drop_file(values: Values, wanted: str) -> None:
+    """`drop:field:document` takes a file away."""
+    move, _, rest = wanted.partition(":")
+    name, _, document_id = rest.partition(":")
+    if move == "drop" and isinstance(values.get(name), list):
+        values[name] = [each for each in values[name] if each != document_id]

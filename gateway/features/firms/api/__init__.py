@@ -1,0 +1,1 @@
+"""Firms: API routes for firms."""

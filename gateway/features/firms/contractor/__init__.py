@@ -1,0 +1,1 @@
+"""Firms: contractor portal pages."""

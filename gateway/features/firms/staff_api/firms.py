@@ -1,0 +1,145 @@
+"""The registrar's desk: firms that wait, and those let in."""
+
+from __future__ import annotations
+
+from typing import Annotated
+
+from fastapi import Query, Response
+from pydantic import Field
+
+from gateway.platform.api.bodies import PathId, from_body
+from gateway.platform.api.router import WRITES, resource
+from gateway.platform.letter_previews import preview_firm_letter
+from gateway.platform.session import Caller, operator
+from services.chassis.messages import Message
+from services.documents.contract.operations import ListFirmLetters
+from services.documents.contract.types import DocumentList, FirmDecision
+from services.identity.contract.operations.firms import (
+    ApproveFirm,
+    ApproveFirmName,
+    ApproveFirmProfessions,
+    CorrectFirm,
+    GetFirm,
+    LiftSuspension,
+    ListFirms,
+    MergeFirm,
+    RefuseFirmName,
+    RefuseFirmProfessions,
+    RejectFirm,
+    SuspendFirm,
+)
+from services.identity.contract.types.firms import FirmPage, FirmView
+
+router = resource("operator: firms", *WRITES)
+Staff = Annotated[Caller, operator()]
+Reader = Annotated[Caller, operator("firm_registrar", "administrator", "auditor")]
+Registrar = Annotated[Caller, operator("firm_registrar")]
+
+
+@router.get("/operator/firms", summary="Firms by status, longest waiting first")
+async def list_firms(caller: Staff, request: Annotated[ListFirms, Query()]) -> FirmPage:
+    return await caller.call(request)
+
+
+@router.get("/operator/firms/{firm_id}", summary="One firm")
+async def get_firm(caller: Staff, firm_id: PathId) -> FirmView:
+    return await caller.call(GetFirm(firm_id=firm_id))
+
+
+@router.get("/operator/firms/{firm_id}/letters", summary="Decisions about it as letters")
+async def list_letters(caller: Reader, firm_id: PathId) -> DocumentList:
+    return await caller.call(ListFirmLetters(firm_id=firm_id))
+
+
+class FirmLetter(Message):
+    """A decision about a firm that is not made yet."""
+
+    decision: FirmDecision
+    words: str = Field(default="", max_length=2000)
+    """The reason, or a note."""
+
+
+@router.post(
+    "/operator/firms/{firm_id}/letter-preview",
+    summary="The letter of a decision as a PDF, before anything is sent",
+    response_class=Response,
+    responses={200: {"content": {"application/pdf": {}}, "description": "As the firm gets it"}},
+)
+async def preview_letter(
+    caller: Registrar, firm_id: PathId, letter: Annotated[FirmLetter, from_body(FirmLetter)]
+) -> Response:
+    return await preview_firm_letter(caller, firm_id, letter.decision, letter.words)
+
+
+@router.post("/operator/firms/{firm_id}/approve", summary="Let the firm in")
+async def approve_firm(
+    caller: Registrar, request: Annotated[ApproveFirm, from_body(ApproveFirm, "firm_id")]
+) -> FirmView:
+    return await caller.call(request)
+
+
+@router.post("/operator/firms/{firm_id}/reject", summary="Say no, with a reason")
+async def reject_firm(
+    caller: Registrar, request: Annotated[RejectFirm, from_body(RejectFirm, "firm_id")]
+) -> FirmView:
+    return await caller.call(request)
+
+
+@router.post("/operator/firms/{firm_id}/name/approve", summary="Let it take a new name")
+async def approve_firm_name(
+    caller: Registrar, request: Annotated[ApproveFirmName, from_body(ApproveFirmName, "firm_id")]
+) -> FirmView:
+    return await caller.call(request)
+
+
+@router.post("/operator/firms/{firm_id}/name/refuse", summary="It keeps its name, with a reason")
+async def refuse_firm_name(
+    caller: Registrar, request: Annotated[RefuseFirmName, from_body(RefuseFirmName, "firm_id")]
+) -> FirmView:
+    return await caller.call(request)
+
+
+@router.post("/operator/firms/{firm_id}/professions/approve", summary="Let it have new professions")
+async def approve_firm_professions(
+    caller: Registrar,
+    request: Annotated[ApproveFirmProfessions, from_body(ApproveFirmProfessions, "firm_id")],
+) -> FirmView:
+    return await caller.call(request)
+
+
+@router.post(
+    "/operator/firms/{firm_id}/professions/refuse", summary="It keeps those it has, with a reason"
+)
+async def refuse_firm_professions(
+    caller: Registrar,
+    request: Annotated[RefuseFirmProfessions, from_body(RefuseFirmProfessions, "firm_id")],
+) -> FirmView:
+    return await caller.call(request)
+
+
+@router.post("/operator/firms/{firm_id}/suspend", summary="Stop the firm, with a reason")
+async def suspend_firm(
+    caller: Registrar, request: Annotated[SuspendFirm, from_body(SuspendFirm, "firm_id")]
+) -> FirmView:
+    return await caller.call(request)
+
+
+@router.post("/operator/firms/{firm_id}/lift", summary="Let a stopped firm go on")
+async def lift_suspension(
+    caller: Registrar, request: Annotated[LiftSuspension, from_body(LiftSuspension, "firm_id")]
+) -> FirmView:
+    return await caller.call(request)
+
+
+@router.patch("/operator/firms/{firm_id}", summary="Correct its name or number")
+async def correct_firm(
+    caller: Registrar, request: Annotated[CorrectFirm, from_body(CorrectFirm, "firm_id")]
+) -> FirmView:
+    return await caller.call(request)
+
+
+@router.post("/operator/firms/{firm_id}/merge", summary="Make it one with another firm")
+async def merge_firm(
+    caller: Registrar, request: Annotated[MergeFirm, from_body(MergeFirm, "firm_id")]
+) -> FirmView:
+    return await caller.call(request)

@@ -1,0 +1,97 @@
+"""What the front page says: public notices that hold, the newest posts, coming seminars, what one
+can apply for.
+
+The same for everybody, so that a flood of visitors asks the services no more than one does; and
+shown as last known when a service is away.
+"""
+
+from __future__ import annotations
+
+import asyncio
+from dataclasses import dataclass
+
+from gateway.platform.last_known import LastKnown
+from gateway.platform.rpc import Services
+from services.cases.contract.operations.catalogue import ListCaseTypes
+from services.cases.contract.types.catalogue import CaseTypeSummary, Catalogue
+from services.chassis.messages import Envelope, utility_shown
+from services.notify.contract.events.news import NewsPublished, NewsWithdrawn
+from services.notify.contract.events.public_notices import PublicNoticePublished
+from services.notify.contract.events.seminars import SeminarCalledOff, SeminarPublished
+from services.notify.contract.operations.news import ListNews
+from services.notify.contract.operations.public_notices import ListPublicNotices
+from services.notify.contract.operations.seminars import ListSeminars
+from services.notify.contract.types.news import NewsList, NewsRow
+from services.notify.contract.types.public_notices import PublicNotices, PublicNoticeView
+from services.notify.contract.types.seminars import SeminarList, SeminarRow
+
+SECONDS = 2.0
+NEWS_SHOWN = 3
+SEMINARS_SHOWN = 2
+
+
+@dataclass(frozen=True)
+class FrontPage:
+    """Of one utility."""
+
+    notices: list[PublicNoticeView]
+    news: list[NewsRow]
+    seminars: list[SeminarRow]
+    types: list[CaseTypeSummary]
+
+
+class _Questions:
+    """What one utility's front page asks the services."""
+
+    def __init__(self, services: Services, utility: str) -> None:
+        self.notices = LastKnown(
+            lambda: services.call(ListPublicNotices(utility=utility, which="holding")),
+            SECONDS,
+            PublicNotices(items=[]),
+        )
+        self.news = LastKnown(
+            lambda: services.call(ListNews(utility=utility, limit=NEWS_SHOWN)),
+            SECONDS,
+            NewsList(items=[]),
+        )
+        self.seminars = LastKnown(
+            lambda: services.call(ListSeminars(utility=utility, limit=SEMINARS_SHOWN)),
+            SECONDS,
+            SeminarList(items=[]),
+        )
+        self.types = LastKnown(
+            lambda: services.call(ListCaseTypes(utility=utility)),
+            SECONDS,
+            Catalogue(items=[], opens_at=None),
+        )
+
+
+class FrontPageCache:
+    """The front page of each utility, for one gateway process."""
+
+    def __init__(self, services: Services) -> None:
+        self._services = services
+        self._asked: dict[str, _Questions] = {}
+
+    def on_event(self, envelope: Envelope) -> None:
+        """What is published or taken down shows at once."""
+        asked = self._asked.get(envelope.utility)
+        if asked is None:
+            return
+        if envelope.type == PublicNoticePublished.type_name():
+            asked.notices.expire()
+        elif envelope.type in {NewsPublished.type_name(), NewsWithdrawn.type_name()}:
+            asked.news.expire()
+        elif envelope.type in {SeminarPublished.type_name(), SeminarCalledOff.type_name()}:
+            asked.seminars.expire()
+
+    async def get(self, utility: str) -> FrontPage:
+        """Never fails."""
+        utility = utility_shown(utility)
+        if utility not in self._asked:
+            self._asked[utility] = _Questions(self._services, utility)
+        asked = self._asked[utility]
+        notices, news, seminars, types = await asyncio.gather(
+            asked.notices.get(), asked.news.get(), asked.seminars.get(), asked.types.get()
+        )
+        return FrontPage(notices.items, news.items, seminars.items, types.items)

@@ -1,0 +1,1 @@
+"""Home: pages in both portals."""

@@ -1,0 +1,106 @@
+"""People and firms from a spreadsheet, with what is wrong with a line said in words."""
+
+from __future__ import annotations
+
+import base64
+from dataclasses import dataclass
+from typing import Generic, TypeVar
+
+from pydantic import BaseModel
+
+from gateway.features.imports.table_layout import TableLayout, explained_facts, read_layout
+from gateway.platform.limits.body_allowance import MEBIBYTE
+from gateway.platform.problem import field_message
+from gateway.platform.refusals import BodyTooLarge
+from gateway.platform.rpc import RemoteRefusal
+from gateway.platform.session import Caller
+from services.chassis.i18n import Language
+from services.chassis.messages import FieldError, InvalidRequest
+from services.chassis.messages import Request as ServiceRequest
+from services.chassis.messages.tables import ColumnSpec, TableOptions
+from services.identity.contract.errors import UnreadableFile
+from services.identity.contract.operations.firm_import import ImportFirms
+from services.identity.contract.operations.user_import import ImportUsers
+from services.identity.contract.types.firm_import import FirmImportLine, FirmImportReport
+from services.identity.contract.types.import_columns import FIRM_COLUMNS, USER_COLUMNS
+from services.identity.contract.types.user_import import ImportLine, ImportReport, LineProblem
+
+Report = TypeVar("Report", ImportReport, FirmImportReport)
+Explained = TypeVar("Explained", bound=BaseModel)
+
+
+class ExplainedProblem(LineProblem):
+    """With the words for it, in the caller's language."""
+
+    message: str
+
+
+class ExplainedLine(ImportLine):
+    """A line with what is wrong said in words."""
+
+    problems: list[ExplainedProblem]  # type: ignore[assignment]  # a list is invariant; this narrows
+
+
+class ExplainedReport(ImportReport):
+    """What became, or would become, of each line."""
+
+    lines: list[ExplainedLine]  # type: ignore[assignment]  # as above
+    layout: TableLayout | None = None
+
+
+class ExplainedFirmLine(FirmImportLine):
+    """A line with what is wrong said in words."""
+
+    problems: list[ExplainedProblem]  # type: ignore[assignment]  # as above
+
+
+class ExplainedFirmReport(FirmImportReport):
+    """What became, or would become, of each line."""
+
+    lines: list[ExplainedFirmLine]  # type: ignore[assignment]  # as above
+    layout: TableLayout | None = None
+
+
+@dataclass(frozen=True)
+class FileImport(Generic[Report, Explained]):
+    """An import operation, its columns, and its report with translated messages."""
+
+    operation: type[ServiceRequest[Report]]
+    explained: type[Explained]
+    spec: ColumnSpec
+    labels: str
+    """The prefix of the text keys that name its fields."""
+
+    async def run(
+        self, caller: Caller, content: bytes, options: TableOptions, *, dry_run: bool
+    ) -> Explained:
+        """Import the file, or do a dry run.
+
+        Refuses InvalidRequest for an empty file, BodyTooLarge, UnreadableFile, or as the service
+        does.
+        """
+        if not content:
+            raise InvalidRequest(errors=[FieldError(field="file", code="missing")])
+        if len(content) > MEBIBYTE:
+            raise BodyTooLarge(limit=MEBIBYTE)
+        layout = await read_layout(content, self.spec, options)
+        encoded = base64.b64encode(content).decode()
+        values = {"content": encoded, "dry_run": dry_run, "options": options}
+        try:
+            report = (await caller.call(self.operation.model_validate(values))).model_dump()
+        except RemoteRefusal as refusal:
+            if refusal.code != UnreadableFile.__name__:
+                raise
+            facts = explained_facts(refusal.facts, layout, self.labels, caller.language)
+            raise UnreadableFile(**facts) from None
+        for line in report["lines"]:
+            line["problems"] = [_explain(each, caller.language) for each in line["problems"]]
+        return self.explained.model_validate({**report, "layout": layout})
+
+
+USERS = FileImport(ImportUsers, ExplainedReport, USER_COLUMNS, "import.column.")
+FIRMS = FileImport(ImportFirms, ExplainedFirmReport, FIRM_COLUMNS, "firm_import.column.")
+
+
+def _explain(problem: dict[str, object], language: Language) -> dict[str, object]:
+    return {**problem, "message": field_message(FieldError.model_validate(problem), language)}

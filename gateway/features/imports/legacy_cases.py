@@ -1,0 +1,110 @@
+"""Read a file of legacy cases, of any length, and stage its rows in batches."""
+
+from __future__ import annotations
+
+import hashlib
+from collections.abc import AsyncIterator
+from itertools import islice
+
+from anyio import to_thread
+
+from gateway.features.imports.table_layout import (
+    EXAMPLE_ROWS,
+    TableLayout,
+    explained_facts,
+    layout_of,
+)
+from gateway.platform.rpc import RemoteRefusal
+from gateway.platform.session import Caller
+from services.cases.contract.legacy_errors import UnreadableLegacyFile
+from services.cases.contract.operations.legacy_cases import (
+    DiscardLegacyRows,
+    GetLegacyColumns,
+    StageLegacyCases,
+)
+from services.cases.contract.types.legacy_cases import StagedRows
+from services.chassis.messages import FieldError, InvalidRequest
+from services.chassis.messages.tables import TableOptions
+from services.chassis.tables import Columns, NoTable, Table, match_columns, read_rows
+
+BATCH = 500
+LONGEST_CELL = 10_000
+"""What the contract allows. A case stores less, and its row gets a remark about that."""
+Rows = list[tuple[int, list[str]]]
+
+
+class StagedFile(StagedRows):
+    """The outcome for all rows of a file; nothing is counted in a dry run."""
+
+    upload: str
+    """Identifies the file together with the way it was read."""
+    layout: TableLayout
+
+
+async def stage_file(
+    caller: Caller,
+    content: bytes,
+    options: TableOptions,
+    *,
+    replaces: str = "",
+    dry_run: bool = False,
+) -> StagedFile:
+    """Stage the file's rows. Repeating the call changes nothing.
+
+    What remains of the upload `replaces` is then discarded: with another column for the case
+    number, its rows would otherwise stay. Refuses InvalidRequest, UnreadableLegacyFile.
+    """
+    if not content:
+        raise InvalidRequest(errors=[FieldError(field="file", code="missing")])
+    spec = await caller.call(GetLegacyColumns(), step="columns")
+    layout = None
+    try:
+        table = await to_thread.run_sync(read_rows, content, spec, options)
+        first = await _next_batch(table)
+        examples = [cells for _, cells in first[:EXAMPLE_ROWS]]
+        layout = layout_of(table, examples, spec, options.mapping)
+        columns = match_columns(table.header, spec, options.mapping)
+        columns.check()
+        upload = hashlib.sha256(content + layout.model_dump_json().encode()).hexdigest()
+        batches = _stage(caller, upload, columns, table, [] if dry_run else first)
+        staged = [each async for each in batches]
+    except (NoTable, RemoteRefusal) as problem:
+        if isinstance(problem, RemoteRefusal) and problem.code != UnreadableLegacyFile.__name__:
+            raise
+        facts = explained_facts(problem.facts, layout, "legacy.column.", caller.language)
+        raise UnreadableLegacyFile(**facts) from None
+    if replaces and replaces != upload and not dry_run:
+        await caller.call(DiscardLegacyRows(upload=replaces), step="replaced")
+    return StagedFile(
+        new=sum(each.new for each in staged),
+        changed=sum(each.changed for each in staged),
+        unchanged=sum(each.unchanged for each in staged),
+        without_number=[line for each in staged for line in each.without_number],
+        mapping=columns.mapping,
+        upload=upload,
+        layout=layout,
+    )
+
+
+async def _stage(
+    caller: Caller, upload: str, columns: Columns, table: Table, batch: Rows
+) -> AsyncIterator[StagedRows]:
+    """Send `batch` and the rest of the table, with the mapped columns only."""
+    fields = list(columns.mapping)
+    while batch:
+        values = (columns.values(cells) for _, cells in batch)
+        request = StageLegacyCases(
+            upload=upload,
+            columns=fields,
+            mapping={field: number for number, field in enumerate(fields, start=1)},
+            rows=[[row.get(field, "")[:LONGEST_CELL] for field in fields] for row in values],
+            first_line=batch[0][0],
+            lines=[line for line, _ in batch],
+        )
+        yield await caller.call(request, step=str(request.first_line))
+        batch = await _next_batch(table)
+
+
+async def _next_batch(table: Table) -> Rows:
+    """Parse in a thread, so that other requests are served meanwhile."""
+    return await to_thread.run_sync(lambda: list(islice(table.rows, BATCH)))

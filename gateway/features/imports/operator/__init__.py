@@ -1,0 +1,1 @@
+"""Imports: operator portal pages."""

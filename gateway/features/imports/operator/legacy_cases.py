@@ -1,0 +1,150 @@
+"""Cases of the earlier system: a file is taken in, mended, and brought over."""
+
+from __future__ import annotations
+
+import asyncio
+from typing import Annotated, Any, get_args
+
+from fastapi import Query, Request, Response
+
+from gateway.features.imports.import_form import carried, file_of, options_of
+from gateway.features.imports.legacy_cases import stage_file
+from gateway.platform.refusals import PageNotFound
+from gateway.platform.rpc import or_none
+from gateway.platform.session import Caller, operator
+from gateway.ui.forms import (
+    FAILURES,
+    on_refusal,
+    problem_for,
+    read_form,
+    submit,
+    with_idempotency_key,
+)
+from gateway.ui.page import page, redirect
+from gateway.ui.routes import operator_pages
+from services.cases.contract.operations.legacy_cases import (
+    BringOverLegacyCases,
+    DiscardLegacyRows,
+    ExplainLegacyWord,
+    GetLegacyImport,
+    ListLegacyRows,
+    MendLegacyRow,
+)
+from services.cases.contract.types.legacy_cases import LegacyColumn, LegacyImport
+from services.identity.contract.operations.firms import LookUpFirm
+from services.identity.contract.types.registry import RegistryAnswer
+
+router = operator_pages()
+Administrator = Annotated[Caller, operator("administrator")]
+LOOKED_UP = 20
+"""Firms the register is asked about for one page."""
+
+
+@router.get("/import")
+async def show_import(request: Request, caller: Administrator) -> Response:
+    """How far it has come, what is to be mended, and which firms are missing."""
+    found = await caller.call(GetLegacyImport())
+    return await page(
+        request,
+        caller,
+        "operator/legacy_import.html",
+        found=found,
+        registered=await _registered(caller, found),
+        staged=None,
+        layout=None,
+    )
+
+
+@router.post("/import")
+async def stage_upload(request: Request, caller: Administrator) -> Response:
+    """Stage the file's rows and show how its columns were read. No case is created."""
+    form = await read_form(request)
+    content, replaces = await file_of(form), form.text("replaces")[:64]
+    shown: dict[str, Any]
+    try:
+        keyed = with_idempotency_key(caller, form)
+        staged = await stage_file(keyed, content, options_of(form), replaces=replaces)
+        shown = {"staged": staged, "layout": staged.layout, "replaces": staged.upload}
+    except FAILURES as failure:
+        problem = problem_for(caller, failure)
+        layout = problem.facts.get("layout")
+        shown = {"staged": None, "layout": layout, "replaces": replaces, "problem": problem}
+    return await page(
+        request,
+        caller,
+        "operator/legacy_import.html",
+        found=await caller.call(GetLegacyImport()),
+        registered={},
+        kept=await carried(content) if shown["layout"] else [],
+        **shown,
+    )
+
+
+@router.post("/import/forklar")
+@on_refusal(show_import)
+async def explain_word(request: Request, caller: Administrator) -> Response:
+    """Every row with the word is read again."""
+    form = await read_form(request)
+    await submit(request, caller, ExplainLegacyWord, **form.texts("column", "written", "means"))
+    return redirect("/import")
+
+
+@router.post("/import/for-over")
+@on_refusal(show_import)
+async def bring_over(request: Request, caller: Administrator) -> Response:
+    """It goes on by itself, or rests."""
+    go = (await read_form(request)).text("go") == "yes"
+    await submit(request, caller, BringOverLegacyCases, go=go)
+    return redirect("/import")
+
+
+@router.post("/import/forkast")
+@on_refusal(show_import)
+async def discard(request: Request, caller: Administrator) -> Response:
+    """Another file was meant."""
+    await submit(request, caller, DiscardLegacyRows)
+    return redirect("/import")
+
+
+@router.get("/import/rader")
+async def show_rows(
+    request: Request, caller: Administrator, asked: Annotated[ListLegacyRows, Query()]
+) -> Response:
+    """Those with one problem, or all."""
+    found = await caller.call(asked)
+    return await page(request, caller, "operator/legacy_rows.html", found=found, asked=asked)
+
+
+@router.get("/import/rad")
+async def show_row(
+    request: Request, caller: Administrator, nr: Annotated[str, Query(max_length=60)]
+) -> Response:
+    """One row, to be mended."""
+    found = await caller.call(ListLegacyRows(q=nr))
+    row = next((row for row in found.items if row.number == nr), None)
+    if row is None:
+        raise PageNotFound
+    columns = [column for column in get_args(LegacyColumn) if column != "number"]
+    return await page(request, caller, "operator/legacy_row.html", row=row, columns=columns)
+
+
+@router.post("/import/rad")
+@on_refusal(show_row)
+async def mend_row(
+    request: Request, caller: Administrator, nr: Annotated[str, Query(max_length=60)]
+) -> Response:
+    """As written; an empty field says nothing."""
+    columns = [column for column in get_args(LegacyColumn) if column != "number"]
+    cells = (await read_form(request)).texts(*columns)
+    await submit(request, caller, MendLegacyRow, number=nr, cells=cells)
+    return redirect("/import")
+
+
+async def _registered(caller: Caller, found: LegacyImport) -> dict[str, RegistryAnswer]:
+    """What Enhetsregisteret says of the missing firms: some are gone."""
+    asked = [firm.orgnr for firm in found.firms[:LOOKED_UP]]
+    looked_up = (LookUpFirm(orgnr=orgnr, caller=caller.origin) for orgnr in asked)
+    answers = await asyncio.gather(
+        *(or_none(caller.call(one, step=one.orgnr), within=1.0) for one in looked_up)
+    )
+    return {orgnr: answer for orgnr, answer in zip(asked, answers, strict=True) if answer}

@@ -1,0 +1,66 @@
+"""People and firms from a file: try it, look at each line, then carry it out."""
+
+from __future__ import annotations
+
+from typing import Annotated, Any
+
+from fastapi import Request, Response
+
+from gateway.features.imports.file_import import FIRMS, USERS, FileImport
+from gateway.features.imports.import_form import carried, file_of, is_changed, options_of
+from gateway.platform.session import Caller, operator
+from gateway.ui.forms import FAILURES, problem_for, read_form, with_idempotency_key
+from gateway.ui.page import page
+from gateway.ui.routes import operator_pages
+
+router = operator_pages()
+Administrator = Annotated[Caller, operator("administrator")]
+Registrar = Annotated[Caller, operator("firm_registrar")]
+OF_USERS, OF_FIRMS = "operator/user_import.html", "operator/firm_import.html"
+
+
+@router.get("/brukere/import")
+async def show_user_import(request: Request, caller: Administrator) -> Response:
+    """How the file is to look."""
+    return await page(request, caller, OF_USERS, report=None, layout=None, kept=[])
+
+
+@router.post("/brukere/import")
+async def import_users(request: Request, caller: Administrator) -> Response:
+    """Tried first, unless told to go on."""
+    return await _bring_in(request, caller, OF_USERS, USERS)
+
+
+@router.get("/foretak/import")
+async def show_firm_import(request: Request, caller: Registrar) -> Response:
+    """How the file is to look."""
+    return await page(request, caller, OF_FIRMS, report=None, layout=None, kept=[])
+
+
+@router.post("/foretak/import")
+async def import_firms(request: Request, caller: Registrar) -> Response:
+    """As people are."""
+    return await _bring_in(request, caller, OF_FIRMS, FIRMS)
+
+
+async def _bring_in(
+    request: Request, caller: Caller, template: str, imported: FileImport[Any, Any]
+) -> Response:
+    """Import only after a dry run with the same choices; otherwise do a dry run."""
+    form = await read_form(request)
+    dry_run = form.text("go") != "run" or is_changed(form)
+    content = await file_of(form)
+    try:
+        keyed = with_idempotency_key(caller, form)
+        report = await imported.run(keyed, content, options_of(form), dry_run=dry_run)
+    except FAILURES as failure:
+        problem = problem_for(caller, failure)
+        layout = problem.facts.get("layout")
+        shown: dict[str, Any] = {
+            "problem": problem,
+            "layout": layout,
+            "kept": await carried(content) if layout else [],
+        }
+        return await page(request, caller, template, report=None, **shown)
+    kept = await carried(content) if dry_run else []
+    return await page(request, caller, template, report=report, layout=report.layout, kept=kept)

@@ -1,0 +1,1 @@
+"""Imports: API routes for staff."""

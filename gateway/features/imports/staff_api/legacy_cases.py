@@ -1,0 +1,90 @@
+"""Import the cases of an earlier system, from a file or as JSON rows."""
+
+from __future__ import annotations
+
+from typing import Annotated
+
+from fastapi import Query, Request, Response
+
+from gateway.features.imports.legacy_cases import StagedFile, stage_file
+from gateway.features.imports.table_files import TABLE_FILE, Options
+from gateway.platform.api.bodies import from_body
+from gateway.platform.api.router import WRITES, resource
+from gateway.platform.session import Caller, operator
+from services.cases.contract.operations.legacy_cases import (
+    BringOverLegacyCases,
+    DiscardLegacyRows,
+    ExplainLegacyWord,
+    GetLegacyImport,
+    ListLegacyRows,
+    MendLegacyRow,
+    StageLegacyCases,
+)
+from services.cases.contract.types.legacy_cases import (
+    LegacyImport,
+    LegacyRow,
+    LegacyRows,
+    StagedRows,
+)
+
+router = resource("operator: imports", *WRITES)
+Administrator = Annotated[Caller, operator("administrator")]
+
+
+@router.get("/operator/imports", summary="How far it has come, and what is to be mended")
+async def get_legacy_import(caller: Administrator) -> LegacyImport:
+    return await caller.call(GetLegacyImport())
+
+
+@router.post(
+    "/operator/imports/file",
+    openapi_extra=TABLE_FILE,
+    summary="Stage the rows of a file; a dry run only reports its layout",
+)
+async def stage_legacy_file(
+    http: Request, caller: Administrator, options: Options, dry_run: Annotated[bool, Query()] = True
+) -> StagedFile:
+    return await stage_file(caller, await http.body(), options, dry_run=dry_run)
+
+
+@router.post("/operator/imports/rows", summary="Take in up to 1000 rows of a file; makes no case")
+async def stage_legacy_cases(
+    caller: Administrator, request: Annotated[StageLegacyCases, from_body(StageLegacyCases)]
+) -> StagedRows:
+    return await caller.call(request)
+
+
+@router.get("/operator/imports/rows", summary="Rows as they were understood")
+async def list_legacy_rows(
+    caller: Administrator, request: Annotated[ListLegacyRows, Query()]
+) -> LegacyRows:
+    return await caller.call(request)
+
+
+@router.patch("/operator/imports/rows", summary="Mend a row; what is not named stays")
+async def mend_legacy_row(
+    caller: Administrator, request: Annotated[MendLegacyRow, from_body(MendLegacyRow)]
+) -> LegacyRow:
+    return await caller.call(request)
+
+
+@router.delete("/operator/imports/rows", status_code=204, summary="Forget rows without a case")
+async def discard_legacy_rows(caller: Administrator) -> Response:
+    await caller.call(DiscardLegacyRows())
+    return Response(status_code=204)
+
+
+@router.post("/operator/imports/words", status_code=204, summary="Say what an old word stands for")
+async def explain_legacy_word(
+    caller: Administrator, request: Annotated[ExplainLegacyWord, from_body(ExplainLegacyWord)]
+) -> Response:
+    await caller.call(request)
+    return Response(status_code=204)
+
+
+@router.post("/operator/imports/run", summary="Make cases of what is ready, or rest")
+async def bring_over_legacy_cases(
+    caller: Administrator,
+    request: Annotated[BringOverLegacyCases, from_body(BringOverLegacyCases)],
+) -> LegacyImport:
+    return await caller.call(request)

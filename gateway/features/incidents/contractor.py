@@ -1,0 +1,117 @@
+"""Akutt: a number to ring first, a short report second. Needs no login and no living service."""
+
+from __future__ import annotations
+
+from typing import Any
+
+from fastapi import Request, Response
+
+from gateway.emergency import receipt
+from gateway.emergency.duty_centre import duty_centre_of
+from gateway.emergency.report import EmergencyBody
+from gateway.features.incidents.photos import own_report, take_photo
+from gateway.features.incidents.reporter import find_reporter
+from gateway.platform.session import AnyOrigin, Caller
+from gateway.platform.state import gateway_of
+from gateway.ui.forms import PostedForm, on_refusal, read_form, validate, with_idempotency_key
+from gateway.ui.page import fragment, page, redirect
+from gateway.ui.positions import place_of
+from gateway.ui.routes import contractor_pages
+
+router = contractor_pages()
+HAZARDS = ("ice", "undermining", "traffic", "electricity", "landslide", "other")
+ROLES = ("subscriber", "rorlegger", "entreprenor", "police_fire", "employee", "other")
+
+
+@router.get("/akutt")
+async def show_emergency(request: Request, caller: AnyOrigin) -> Response:
+    """The number and the form."""
+    known = await find_reporter(request, caller)
+    return await page(
+        request,
+        known.caller,
+        "contractor/emergency.html",
+        hazards=HAZARDS,
+        roles=ROLES,
+        reporter=known,
+    )
+
+
+@router.post("/akutt")
+@on_refusal(show_emergency)
+async def report_emergency(request: Request, caller: AnyOrigin) -> Response:
+    """Kept on disk before anything is answered; then on to the reporter's own page."""
+    form = await read_form(request)
+    values = _values(form)
+    if form.text("from_device"):
+        values["reporter"] = await _with_who_is_known(request, caller, values["reporter"])
+    body = validate(EmergencyBody, values)
+    utility = await duty_centre_of(request, caller)
+    facts = {**body.facts(), "utility": utility, "language": caller.language}
+    key = with_idempotency_key(caller, form).key
+    report = await gateway_of(request).emergencies.take_in(facts, key, caller.address)
+    return redirect(f"/akutt/{report.reference}/{receipt.secret_of(report.reference)}")
+
+
+@router.get("/akutt/{reference}/{secret}")
+async def show_receipt(
+    request: Request, caller: AnyOrigin, reference: str, secret: str, vist: str = ""
+) -> Response:
+    """How far the report has come; a page that shows it already (`vist`) is told of news alone."""
+    found = await gateway_of(request).emergencies.receipt(reference, secret)
+    shown: dict[str, Any] = {"receipt": found, "address": f"/akutt/{reference}/{secret}"}
+    if request.headers.get("hx-request"):
+        if vist == found.news:
+            return Response(status_code=204)
+        return fragment(request, caller, "contractor/parts/emergency_progress.html", **shown)
+    return await page(
+        request,
+        caller,
+        "contractor/emergency_receipt.html",
+        secret=secret,
+        photo_sent="bilde" in request.query_params,
+        **shown,
+    )
+
+
+@router.post("/akutt/{reference}/{secret}/bilder")
+@on_refusal(show_receipt)
+async def send_photo(request: Request, caller: AnyOrigin, reference: str, secret: str) -> Response:
+    """One at a time, from a browser without scripts; the report itself has long been sent."""
+    report = await own_report(request, caller, reference, secret)
+    caller = with_idempotency_key(caller, await read_form(request))
+    await take_photo(request, caller, report)
+    return redirect(f"/akutt/{reference}/{secret}?bilde=mottatt")
+
+
+async def _with_who_is_known(
+    request: Request, caller: Caller, said: dict[str, str]
+) -> dict[str, str]:
+    """A page that lay on the device did not know who opened it; what they wrote stands."""
+    known = await find_reporter(request, caller)
+    return {
+        "name": said["name"] or known.name,
+        "phone": said["phone"] or known.phone,
+        "role": known.role if said["role"] == "other" else said["role"],
+        "firm": known.firm,
+        "orgnr": known.orgnr,
+    }
+
+
+def _values(form: PostedForm) -> dict[str, Any]:
+    waited = form.text("waited")
+    return {
+        "waited": waited if waited.isdecimal() else 0,
+        "place": place_of(form.text("place.address"), form.text("place.position")),
+        "description": form.text("description"),
+        "severity": form.text("severity") or None,
+        "water_off": form.text("water_off", "no"),
+        "hazards": form.all("hazards"),
+        "reporter": {
+            "name": form.text("reporter.name"),
+            "phone": form.text("reporter.phone"),
+            "role": form.text("reporter.role", "other"),
+            "firm": form.text("reporter.firm"),
+            "orgnr": form.text("reporter.orgnr"),
+        },
+    }

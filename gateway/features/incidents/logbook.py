@@ -1,0 +1,73 @@
+"""What the duty centre has done, as a file for a spreadsheet."""
+
+from __future__ import annotations
+
+from collections.abc import AsyncIterator, Iterator
+
+from gateway.platform.formats.spreadsheet import BOM, lines, local
+from gateway.platform.session import Caller
+from gateway.platform.texts import texts
+from services.chassis.norway import show_phone
+from services.notify.contract.operations.logbook import ReadLogbook
+from services.notify.contract.types.incidents import IncidentView
+from services.notify.contract.types.logbook import Logbook, LoggedIncident
+
+COLUMNS = (
+    *("reference", "place", "severity", "cause", "at", "what"),
+    *("by", "phone", "answered", "report", "text"),
+)
+
+
+def heading(caller: Caller) -> bytes:
+    """The names of the columns."""
+    say = texts().bound(caller.language)
+    return (BOM + lines([[say(f"logbook.column.{column}") for column in COLUMNS]])).encode()
+
+
+async def log_lines(
+    caller: Caller, portal: str, asked: ReadLogbook, page: Logbook
+) -> AsyncIterator[bytes]:
+    """Page after page; one is fetched when the reader has taken the last.
+
+    `portal` is the address of the utility's own, where its photos are.
+    """
+    yield heading(caller)
+    while True:
+        yield lines(row for each in page.items for row in _rows(each, caller, portal)).encode()
+        if page.next is None:
+            return
+        page = await caller.call(asked.model_copy(update={"cursor": page.next}))
+
+
+def lines_of(caller: Caller, portal: str, incident: IncidentView) -> bytes:
+    """The log of one incident."""
+    return heading(caller) + lines(_rows(incident, caller, portal)).encode()
+
+
+def _rows(
+    incident: LoggedIncident | IncidentView, caller: Caller, portal: str
+) -> Iterator[list[str]]:
+    """An entry a row, oldest first."""
+    say = texts().bound(caller.language)
+    cause = say(f"incident.causes.{incident.cause}") if incident.cause else ""
+    about = [incident.reference, incident.place, say(f"severity.{incident.severity}"), cause]
+    for entry in incident.log:
+        what, phone = say(f"incident.did.{entry.kind}"), national(entry.phone)
+        answered = "" if entry.answered is None else say(f"answer.{_yes_or_no(entry.answered)}")
+        text = entry.text
+        if entry.photo:
+            text = f"{portal}/api/v1/documents/{entry.photo.document_id}/content"
+        who = [entry.by, phone, answered, entry.report]
+        yield [*about, local(entry.at), what, *who, text]
+
+
+def _yes_or_no(said: bool) -> str:
+    return "yes" if said else "no"
+
+
+def national(phone: str) -> str:
+    """As people write and say it; without the plus that a spreadsheet takes for a sum."""
+    try:
+        return show_phone(phone)
+    except ValueError:
+        return phone

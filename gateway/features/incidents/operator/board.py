@@ -1,0 +1,86 @@
+"""The board on the duty centre's wall, and the screens that show it without a login."""
+
+from __future__ import annotations
+
+from typing import Annotated, Any
+
+from fastapi import Path, Request, Response
+
+from gateway.features.incidents.screens import read_board, screen_url
+from gateway.platform.session import Caller, operator, public
+from gateway.ui.forms import on_refusal, read_form, submit
+from gateway.ui.on_call import on_call_now
+from gateway.ui.page import fragment, page, redirect
+from gateway.ui.routes import operator_pages
+from services.identity.contract.operations.screens import EndScreen, ListScreens, MakeScreen
+from services.notify.contract.operations.incidents import ListIncidents
+from services.notify.contract.types.incidents import IncidentRow
+from services.notify.contract.types.on_call import OnCallNow
+
+router = operator_pages()
+Staff = Annotated[Caller, operator()]
+Keeper = Annotated[Caller, operator("duty_officer", "administrator")]
+Wall = Annotated[Caller, public(portal="operator")]
+
+
+@router.get("/tavle")
+async def show_board(request: Request, caller: Staff) -> Response:
+    """What is open, the worst first; the open page fetches its list anew."""
+    rows = (await caller.call(ListIncidents(open_only=True))).items
+    return await _board(request, caller, rows, await on_call_now(caller), "/tavle")
+
+
+@router.get("/tavle/{secret}")
+async def show_screen(
+    request: Request, caller: Wall, secret: Annotated[str, Path(max_length=200)]
+) -> Response:
+    """The same for a screen that nobody is logged in on; it leads nowhere else."""
+    rows, on_call = await read_board(request, caller, secret)
+    return await _board(request, caller, rows, on_call, f"/tavle/{secret}", alone=True)
+
+
+async def _board(
+    request: Request,
+    caller: Caller,
+    rows: list[IncidentRow],
+    on_call: OnCallNow | None,
+    address: str,
+    *,
+    alone: bool = False,
+) -> Response:
+    shown: dict[str, Any] = {"rows": rows, "on_call": on_call, "address": address, "alone": alone}
+    if request.headers.get("hx-request"):
+        return fragment(request, caller, "operator/parts/board.html", **shown)
+    return await page(request, caller, "operator/board.html", **shown)
+
+
+@router.get("/skjermer")
+async def show_screens(request: Request, caller: Keeper) -> Response:
+    """Those in use, and the way to a new one."""
+    return await _screens(request, caller)
+
+
+@router.post("/skjermer")
+@on_refusal(show_screens)
+async def make_screen(request: Request, caller: Keeper) -> Response:
+    """The answer shows the address, this once; nothing keeps it."""
+    made = await submit(request, caller, MakeScreen, name=(await read_form(request)).text("name"))
+    return await _screens(request, caller, screen_url(request, caller, made))
+
+
+@router.post("/skjermer/{screen_id}/avslutt")
+async def end_screen(request: Request, caller: Keeper, screen_id: str) -> Response:
+    """It shows nothing new from now on."""
+    await submit(request, caller, EndScreen, screen_id=screen_id)
+    return redirect("/skjermer")
+
+
+async def _screens(request: Request, caller: Caller, made: str = "") -> Response:
+    return await page(
+        request,
+        caller,
+        "operator/screens.html",
+        status=201 if made else None,
+        screens=(await caller.call(ListScreens())).items,
+        made=made,
+    )

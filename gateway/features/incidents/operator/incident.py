@@ -1,0 +1,139 @@
+"""One incident: where the link in the text to the person on call leads."""
+
+from __future__ import annotations
+
+import asyncio
+from typing import Annotated, Any, get_args
+
+from fastapi import Query, Request, Response
+
+from gateway.features.incidents.photos import incident_on_duty, take_photo
+from gateway.platform.refusals import PageNotFound
+from gateway.platform.session import Caller, operator
+from gateway.ui.firm_choice import find_firms, named_firm
+from gateway.ui.forms import on_refusal, read_form, submit, with_idempotency_key
+from gateway.ui.page import fragment, page, redirect
+from gateway.ui.routes import operator_pages
+from services.chassis.messages import Command
+from services.notify.contract.operations.closing import ReopenIncident, ResolveIncident
+from services.notify.contract.operations.handling import (
+    DescribeIncident,
+    RecordStep,
+    RemovePhoto,
+    WriteIncidentLog,
+)
+from services.notify.contract.operations.incidents import GetIncident, ListIncidents
+from services.notify.contract.operations.joining import JoinIncidents, PartIncident
+from services.notify.contract.operations.taking import (
+    AcknowledgeIncident,
+    AskColleague,
+    RingNext,
+    TakeOverIncident,
+)
+from services.notify.contract.types.incidents import IncidentCause, IncidentRow
+
+router = operator_pages()
+DutyCentre = Annotated[Caller, operator("duty_officer", "administrator")]
+Duty = Annotated[Caller, operator("duty_officer")]
+PARTS = {
+    "naa": "operator/parts/incident_now.html",
+    "logg": "operator/parts/incident_log.html",
+    "skjema": "operator/parts/incident_forms.html",
+}
+"""What an open page fetches anew when something has happened."""
+
+
+@router.get("/hendelser/{reference}")
+async def show_incident(
+    request: Request,
+    caller: DutyCentre,
+    reference: str,
+    part: Annotated[str, Query(alias="del", max_length=10)] = "",
+) -> Response:
+    """The danger, who has it, what to press now, and all that has happened.
+
+    One that was joined to another shows that other, where all is done: to a page that stands open
+    while a colleague joins them, too.
+    """
+    incident = await caller.call(GetIncident(reference=reference))
+    if incident.part_of:
+        incident = await caller.call(GetIncident(reference=incident.part_of))
+    values: dict[str, Any] = {"incident": incident, "on_duty": caller.actor.has("duty_officer")}
+    if part in ("", "skjema"):
+        values |= await _choices(request, caller, incident.reference)
+    if part in PARTS:
+        return fragment(request, caller, PARTS[part], **values)
+    return await page(request, caller, "operator/incident.html", **values)
+
+
+async def _choices(request: Request, caller: Caller, reference: str) -> dict[str, Any]:
+    """What the forms offer."""
+    listed, firms = await asyncio.gather(
+        caller.call(ListIncidents(open_only=True)),
+        find_firms(caller, (await read_form(request)).text("orgnr")),
+    )
+    others = [each for each in listed.items if each.reference != reference]
+    return {"others": others, "firms": firms, "causes": get_args(IncidentCause)}
+
+
+MOVES: dict[str, tuple[type[Command[IncidentRow]], tuple[str, ...]]] = {
+    "kvitter": (AcknowledgeIncident, ()),
+    "ring-neste": (RingNext, ()),
+    "ta-over": (TakeOverIncident, ()),
+    "kollega": (AskColleague, ("person_id",)),
+    "sla-sammen": (JoinIncidents, ("into",)),
+    "skill": (PartIncident, ()),
+    "steg": (RecordStep, ("step",)),
+    "logg": (WriteIncidentLog, ("text",)),
+    "fjern-bilde": (RemovePhoto, ("document_id",)),
+    "apne": (ReopenIncident, ()),
+}
+"""What a form does, by the end of its address, and the fields it has."""
+
+
+@router.post("/hendelser/{reference}/opplysninger")
+@on_refusal(show_incident)
+async def describe(request: Request, caller: Duty, reference: str) -> Response:
+    """What has been found out."""
+    form = await read_form(request)
+    await submit(
+        request,
+        caller,
+        DescribeIncident,
+        reference=reference,
+        orgnr=await named_firm(caller, form),
+        **form.texts("severity", "streets", "crew", "case_number"),
+    )
+    return redirect(f"/hendelser/{reference}")
+
+
+@router.post("/hendelser/{reference}/lukk")
+@on_refusal(show_incident)
+async def resolve(request: Request, caller: Duty, reference: str) -> Response:
+    """Closed with its cause and what was done; the list offers to undo it."""
+    said = (await read_form(request)).texts("cause", "note", "water")
+    water = said.pop("water") or None
+    await submit(request, caller, ResolveIncident, reference=reference, water=water, **said)
+    return redirect(f"/hendelser?lukket={reference}")
+
+
+@router.post("/hendelser/{reference}/bilder")
+@on_refusal(show_incident)
+async def add_photo(request: Request, caller: Duty, reference: str) -> Response:
+    """One of one's own, from a browser without scripts."""
+    incident = await incident_on_duty(caller, reference)
+    caller = with_idempotency_key(caller, await read_form(request))
+    await take_photo(request, caller, incident)
+    return redirect(f"/hendelser/{reference}")
+
+
+@router.post("/hendelser/{reference}/{move}")
+@on_refusal(show_incident)
+async def move_incident(request: Request, caller: Duty, reference: str, move: str) -> Response:
+    """Everything else; the page then says how it stands, and who has it."""
+    if move not in MOVES:
+        raise PageNotFound
+    operation, fields = MOVES[move]
+    said = (await read_form(request)).texts(*fields)
+    await submit(request, caller, operation, reference=reference, **said)
+    return redirect(f"/hendelser/{reference}")

@@ -1,0 +1,89 @@
+"""The duty centre's list: what has been reported, who has taken it, what became of it."""
+
+from __future__ import annotations
+
+from typing import Annotated, Any
+
+from fastapi import Query, Request, Response
+
+from gateway.platform.rpc import or_none
+from gateway.platform.session import Caller, operator
+from gateway.ui.forms import on_refusal, read_form, submit
+from gateway.ui.page import fragment, page, redirect
+from gateway.ui.period import Period
+from gateway.ui.routes import operator_pages
+from services.notify.contract.operations.closing import ResolveSource
+from services.notify.contract.operations.incidents import GetIncident, ListIncidents
+from services.notify.contract.operations.logbook import CountIncidents
+from services.notify.contract.operations.public_notices import ListPublicNotices
+from services.notify.contract.operations.shift_notes import ListShiftNotes, WriteShiftNote
+from services.notify.contract.references import is_reference
+from services.notify.contract.types.incidents import IncidentNotice
+from services.notify.contract.types.public_notices import PublicNoticeView
+
+router = operator_pages()
+Staff = Annotated[Caller, operator()]
+Duty = Annotated[Caller, operator("duty_officer")]
+
+
+@router.get("/hendelser")
+async def show_incidents(
+    request: Request, caller: Staff, vis: str = "apne", lukket: str = ""
+) -> Response:
+    """Open ones first of all; `lukket` was closed just now, which can be undone."""
+    found = await caller.call(ListIncidents(open_only=vis != "alle"))
+    values: dict[str, Any] = {
+        "rows": found.items,
+        "vis": "alle" if vis == "alle" else "apne",
+        "on_duty": caller.actor.has("duty_officer"),
+        "closed_now": lukket if is_reference(lukket) else "",
+    }
+    if request.headers.get("hx-request"):
+        return fragment(request, caller, "operator/parts/incident_list.html", **values)
+    values["notes"] = (await caller.call(ListShiftNotes())).items
+    values["unreleased"] = await _unreleased(caller)
+    values["still_told"] = await _still_told(caller, values["closed_now"])
+    return await page(request, caller, "operator/incidents.html", **values)
+
+
+async def _unreleased(caller: Caller) -> list[PublicNoticeView]:
+    """Notices about the drinking water that wait for a second person."""
+    asked = ListPublicNotices(utility=caller.utility, which="drafts", limit=100)
+    drafts = await or_none(caller.call(asked))
+    found = drafts.items if drafts else []
+    return [each for each in found if each.desk and each.desk.two_persons]
+
+
+async def _still_told(caller: Caller, reference: str) -> list[IncidentNotice]:
+    """What the public reads of an incident that was closed just now, as if it went on."""
+    closed = await or_none(caller.call(GetIncident(reference=reference))) if reference else None
+    return [each for each in closed.notices if each.holds and each.may_end] if closed else []
+
+
+@router.get("/vaktstatistikk")
+async def show_counts(
+    request: Request, caller: Staff, period: Annotated[Period, Query()]
+) -> Response:
+    """How many there were, and how fast they were handled."""
+    counted, problem = await period.count(caller, CountIncidents)
+    template = "operator/incident_counts.html"
+    return await page(request, caller, template, problem=problem, counted=counted)
+
+
+@router.post("/vaktnotat")
+@on_refusal(show_incidents)
+async def write_shift_note(request: Request, caller: Duty) -> Response:
+    """The shift ends; whoever comes next reads it first."""
+    text = (await read_form(request)).text("text")
+    await submit(request, caller, WriteShiftNote, text=text)
+    return redirect("/hendelser")
+
+
+@router.post("/hendelser/{reference}/lukk-alle")
+@on_refusal(show_incidents)
+async def resolve_source(request: Request, caller: Duty, reference: str) -> Response:
+    """A flood is closed at once: what was chosen of all that came from the same network."""
+    form = await read_form(request)
+    chosen = {"only": form.all("only"), "note": form.text("note")}
+    await submit(request, caller, ResolveSource, reference=reference, **chosen)
+    return redirect(f"/hendelser?lukket={reference}")

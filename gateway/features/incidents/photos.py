@@ -1,0 +1,80 @@
+"""Photos of an incident: from whoever reported it, without a login, and from the duty centre."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+
+from fastapi import Request
+from pydantic import ValidationError
+from starlette.datastructures import FormData, UploadFile
+
+from gateway.emergency.receipt import ensure_own
+from gateway.platform.refusals import OutOfService
+from gateway.platform.rpc import RemoteRefusal
+from gateway.platform.session import Caller
+from gateway.platform.state import gateway_of
+from gateway.platform.whole_files import send_whole
+from services.chassis.messages import FieldError, InvalidRequest
+from services.chassis.messages.photos import Taken
+from services.documents.contract.operations import StartPhoto
+from services.notify.contract.operations.incidents import GetIncident
+from services.notify.contract.operations.reporting import FollowReport
+
+RETRY_SECONDS = 5
+
+
+@dataclass(frozen=True)
+class Photographed:
+    """An incident that the caller may add photos to."""
+
+    reference: str
+    utility: str = ""
+    source: str = ""
+    """Both of a stranger's report alone."""
+
+
+async def own_report(request: Request, caller: Caller, reference: str, secret: str) -> Photographed:
+    """The caller's own, by its secret; asked before anything of a photo is read.
+
+    Refuses PageNotFound, TooManyRequests, and OutOfService until the duty centre has the report.
+    """
+    gateway_of(request).rates.count_stranger(caller.address, writes=True)
+    ensure_own(reference, secret)
+    try:
+        told = await caller.call(FollowReport(reference=reference))
+    except RemoteRefusal:  # it has not heard of it yet
+        raise OutOfService(retry_after=RETRY_SECONDS) from None
+    return Photographed(reference, told.utility, told.source)
+
+
+async def incident_on_duty(caller: Caller, reference: str) -> Photographed:
+    """One of the duty officer's own utility. Refuses IncidentNotFound."""
+    return Photographed((await caller.call(GetIncident(reference=reference))).reference)
+
+
+async def take_photo(request: Request, caller: Caller, incident: Photographed) -> None:
+    """The `photo` of the posted form; the incident's log has it when it has been inspected.
+
+    Refuses InvalidRequest without one, and as StartPhoto does.
+    """
+    async with request.form() as form:
+        file = form.get("photo")
+        if not isinstance(file, UploadFile) or not file.filename:
+            raise InvalidRequest(errors=[FieldError(field="photo", code="no_file")])
+        announced = StartPhoto(
+            reference=incident.reference,
+            filename=file.filename[-200:],
+            size=file.size or 0,
+            taken=_taken(form),
+            utility=incident.utility,
+            source=incident.source,
+        )
+        await send_whole(request, caller, file, await caller.call(announced))
+
+
+def _taken(form: FormData) -> Taken:
+    """As the phone says; no photo is refused because of when or where it was taken."""
+    try:
+        return Taken.model_validate({name: form.get(name) or None for name in Taken.model_fields})
+    except ValidationError:
+        return Taken()

@@ -1,0 +1,45 @@
+"""Screens on a wall: identity says whether one may show the board, notify what is on it."""
+
+from __future__ import annotations
+
+from fastapi import Request
+
+from gateway.platform.last_known import LONGEST_WAIT
+from gateway.platform.rpc import RemoteRefusal, or_none
+from gateway.platform.session import Caller
+from gateway.platform.state import gateway_of
+from services.identity.contract.operations.screens import CheckScreen
+from services.identity.contract.types.screens import NewScreen
+from services.notify.contract.operations.incidents import ListIncidents
+from services.notify.contract.operations.on_call import GetOnCall
+from services.notify.contract.types.incidents import IncidentRow
+from services.notify.contract.types.on_call import OnCallNow
+
+SOUND = "#lyd"
+"""With it the board sounds from the start, where the browser lets a page do so."""
+
+
+def screen_url(request: Request, caller: Caller, made: NewScreen) -> str:
+    """What one opens on the screen."""
+    home = gateway_of(request).portals.url_of(caller.portal, caller.utility)
+    return f"{home}/tavle/{made.secret}{SOUND}"
+
+
+async def read_board(
+    request: Request, caller: Caller, secret: str
+) -> tuple[list[IncidentRow], OnCallNow | None]:
+    """What is open, the worst first, and who is on call. Refuses ScreenNotFound.
+
+    Wrong secrets are counted as others are. The token asks for this alone, and stays here.
+    """
+    wrong = gateway_of(request).rates.wrong_secrets
+    wrong.ensure_room(caller.address)
+    try:
+        screen = await caller.call(CheckScreen(secret=secret, utility=caller.utility))
+    except RemoteRefusal:
+        wrong.count(caller.address)
+        raise
+    proven = {"token": screen.token, "trace": caller.trace}
+    found = await caller.services.call(ListIncidents(open_only=True), **proven)
+    on_call = await or_none(caller.services.call(GetOnCall(), **proven), within=LONGEST_WAIT)
+    return found.items, on_call

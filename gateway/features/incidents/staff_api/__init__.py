@@ -1,0 +1,1 @@
+"""Incidents: API routes for staff."""

@@ -1,0 +1,279 @@
+"""Incidents: the list, each with its log and all that is done about it, and shift notes."""
+
+from __future__ import annotations
+
+from typing import Annotated, Literal
+
+from fastapi import Query, Request, Response
+from fastapi.responses import StreamingResponse
+
+from gateway.features.incidents.logbook import lines_of, log_lines
+from gateway.features.incidents.photos import incident_on_duty, take_photo
+from gateway.features.incidents.recordings import fetch_recording
+from gateway.platform.api.bodies import PathId, from_body
+from gateway.platform.api.downloads import playable
+from gateway.platform.api.photo_form import PHOTO_FORM
+from gateway.platform.api.router import WRITES, resource
+from gateway.platform.formats.spreadsheet import MEDIA_TYPE
+from gateway.platform.session import Caller, operator
+from gateway.platform.state import gateway_of
+from services.cases.contract.types.map import Point
+from services.chassis.messages import Message
+from services.chassis.norway import Day
+from services.notify.contract.operations.closing import (
+    ReopenIncident,
+    ResolveIncident,
+    ResolveSource,
+)
+from services.notify.contract.operations.handling import (
+    DescribeIncident,
+    RecordStep,
+    RemovePhoto,
+    WriteIncidentLog,
+)
+from services.notify.contract.operations.incidents import GetIncident, ListIncidents
+from services.notify.contract.operations.joining import JoinIncidents, PartIncident
+from services.notify.contract.operations.logbook import CountIncidents, ReadLogbook
+from services.notify.contract.operations.reporting import WriteDownReport
+from services.notify.contract.operations.shift_notes import ListShiftNotes, WriteShiftNote
+from services.notify.contract.operations.taking import (
+    AcknowledgeIncident,
+    AskColleague,
+    RingNext,
+    TakeOverIncident,
+)
+from services.notify.contract.types.incidents import (
+    ClosedIncidents,
+    IncidentRow,
+    Incidents,
+    IncidentView,
+    Log,
+)
+from services.notify.contract.types.logbook import IncidentCounts
+from services.notify.contract.types.shift_notes import ShiftNote, ShiftNotes
+
+router = resource("operator: incidents", *WRITES)
+Staff = Annotated[Caller, operator()]
+Duty = Annotated[Caller, operator("duty_officer")]
+
+
+class IncidentPlace(Message):
+    """What the map says of it."""
+
+    kind: Literal["incident"] = "incident"
+    label: str
+
+
+class IncidentFeature(Message):
+    """Where an incident is."""
+
+    type: Literal["Feature"] = "Feature"
+    geometry: Point
+    properties: IncidentPlace
+
+
+class IncidentMap(Message):
+    """GeoJSON (RFC 7946); nothing when nobody gave a position."""
+
+    type: Literal["FeatureCollection"] = "FeatureCollection"
+    features: list[IncidentFeature]
+
+
+@router.get("/operator/incidents", summary="Incidents, the worst first")
+async def list_incidents(caller: Staff, request: Annotated[ListIncidents, Query()]) -> Incidents:
+    return await caller.call(request)
+
+
+@router.get("/operator/incidents/{reference}", summary="An incident with its log")
+async def get_incident(caller: Staff, reference: PathId) -> IncidentView:
+    return await caller.call(GetIncident(reference=reference))
+
+
+@router.get("/operator/incidents/{reference}/map", summary="Where it is, as GeoJSON")
+async def get_incident_map(caller: Staff, reference: PathId) -> IncidentMap:
+    found = await caller.call(GetIncident(reference=reference))
+    if found.lat is None or found.lon is None:
+        return IncidentMap(features=[])
+    point, place = Point(coordinates=(found.lon, found.lat)), IncidentPlace(label=found.place)
+    return IncidentMap(features=[IncidentFeature(geometry=point, properties=place)])
+
+
+@router.get("/operator/incidents/{reference}/log", summary="What has happened, oldest first")
+async def get_incident_log(caller: Staff, reference: PathId) -> Log:
+    return Log(items=(await caller.call(GetIncident(reference=reference))).log)
+
+
+@router.get(
+    "/operator/incidents/{reference}/log.csv",
+    summary="The same as a file for a spreadsheet",
+    response_class=Response,
+    responses={200: {"content": {MEDIA_TYPE: {}}}},
+)
+async def export_incident_log(http: Request, caller: Staff, reference: PathId) -> Response:
+    found = await caller.call(GetIncident(reference=reference))
+    named = {"Content-Disposition": f'attachment; filename="{found.reference}.csv"'}
+    content = lines_of(caller, _portal(http, caller), found)
+    return Response(content, media_type=MEDIA_TYPE, headers=named)
+
+
+@router.get(
+    "/operator/incidents/{reference}/recordings/{recording}",
+    summary="What a caller said when nobody answered",
+    response_class=Response,
+    responses={200: {"content": {"audio/wav": {}}}, 206: {"content": {"audio/wav": {}}}},
+)
+async def get_recording(
+    http: Request, caller: Staff, reference: PathId, recording: PathId
+) -> Response:
+    found = await caller.call(GetIncident(reference=reference))
+    sound = await fetch_recording(gateway_of(http).settings, found, recording)
+    return playable(sound, http.headers.get("range"))
+
+
+@router.get(
+    "/operator/incident-log.csv",
+    summary="Every incident of a period with its log, as a file for a spreadsheet",
+    response_class=StreamingResponse,
+    responses={200: {"content": {MEDIA_TYPE: {}}}},
+)
+async def export_logbook(http: Request, caller: Staff, since: Day, until: Day) -> StreamingResponse:
+    asked = ReadLogbook(since=since, until=until)
+    first = await caller.call(asked)  # a refusal is an answer; later ones break the download off
+    return StreamingResponse(
+        log_lines(caller, _portal(http, caller), asked, first),
+        media_type=MEDIA_TYPE,
+        headers={"Content-Disposition": 'attachment; filename="vaktlogg.csv"'},
+    )
+
+
+def _portal(http: Request, caller: Caller) -> str:
+    return gateway_of(http).portals.url_of(caller.portal, caller.utility)
+
+
+@router.get("/operator/incident-counts", summary="How many, and how fast they were handled")
+async def count_incidents(
+    caller: Staff, request: Annotated[CountIncidents, Query()]
+) -> IncidentCounts:
+    return await caller.call(request)
+
+
+@router.post("/operator/incidents", status_code=201, summary="Write down what somebody phones in")
+async def write_down_report(
+    caller: Duty, request: Annotated[WriteDownReport, from_body(WriteDownReport)]
+) -> IncidentRow:
+    return await caller.call(request)
+
+
+@router.post("/operator/incidents/{reference}/log", summary="Write in the log")
+async def write_incident_log(
+    caller: Duty, request: Annotated[WriteIncidentLog, from_body(WriteIncidentLog, "reference")]
+) -> IncidentRow:
+    return await caller.call(request)
+
+
+@router.post(
+    "/operator/incidents/{reference}/photos",
+    status_code=204,
+    summary="Add a photo to the log",
+    openapi_extra=PHOTO_FORM,
+)
+async def add_incident_photo(http: Request, caller: Duty, reference: PathId) -> Response:
+    await take_photo(http, caller, await incident_on_duty(caller, reference))
+    return Response(status_code=204)
+
+
+@router.delete(
+    "/operator/incidents/{reference}/photos/{document_id}", summary="Erase a photo nobody needs"
+)
+async def remove_incident_photo(
+    caller: Duty, reference: PathId, document_id: PathId
+) -> IncidentRow:
+    return await caller.call(RemovePhoto(reference=reference, document_id=document_id))
+
+
+@router.put("/operator/incidents/{reference}/facts", summary="What has been found out")
+async def describe_incident(
+    caller: Duty, request: Annotated[DescribeIncident, from_body(DescribeIncident, "reference")]
+) -> IncidentRow:
+    return await caller.call(request)
+
+
+@router.post("/operator/incidents/{reference}/actions/ack", summary="Take it")
+async def acknowledge_incident(caller: Duty, reference: PathId) -> IncidentRow:
+    return await caller.call(AcknowledgeIncident(reference=reference))
+
+
+@router.post("/operator/incidents/{reference}/actions/escalate", summary="Ring the next now")
+async def ring_next(caller: Duty, reference: PathId) -> IncidentRow:
+    return await caller.call(RingNext(reference=reference))
+
+
+@router.post(
+    "/operator/incidents/{reference}/actions/take-over", summary="Have it instead of a colleague"
+)
+async def take_over_incident(caller: Duty, reference: PathId) -> IncidentRow:
+    return await caller.call(TakeOverIncident(reference=reference))
+
+
+@router.post(
+    "/operator/incidents/{reference}/actions/ask-colleague", summary="Ask one to take over"
+)
+async def ask_colleague(
+    caller: Duty, request: Annotated[AskColleague, from_body(AskColleague, "reference")]
+) -> IncidentRow:
+    return await caller.call(request)
+
+
+@router.post("/operator/incidents/{reference}/actions/join", summary="It is the same as another")
+async def join_incidents(
+    caller: Duty, request: Annotated[JoinIncidents, from_body(JoinIncidents, "reference")]
+) -> IncidentRow:
+    return await caller.call(request)
+
+
+@router.post("/operator/incidents/{reference}/actions/part", summary="It is another after all")
+async def part_incident(caller: Duty, reference: PathId) -> IncidentRow:
+    return await caller.call(PartIncident(reference=reference))
+
+
+@router.post("/operator/incidents/{reference}/actions/step", summary="Say how far the work is")
+async def record_step(
+    caller: Duty, request: Annotated[RecordStep, from_body(RecordStep, "reference")]
+) -> IncidentRow:
+    return await caller.call(request)
+
+
+@router.post("/operator/incidents/{reference}/actions/resolve", summary="Close it with a note")
+async def resolve_incident(
+    caller: Duty, request: Annotated[ResolveIncident, from_body(ResolveIncident, "reference")]
+) -> IncidentRow:
+    return await caller.call(request)
+
+
+@router.post(
+    "/operator/incidents/{reference}/actions/resolve-source",
+    summary="Close all from the same sender with a note",
+)
+async def resolve_source(
+    caller: Duty, request: Annotated[ResolveSource, from_body(ResolveSource, "reference")]
+) -> ClosedIncidents:
+    return await caller.call(request)
+
+
+@router.post("/operator/incidents/{reference}/actions/reopen", summary="Undo a closing")
+async def reopen_incident(caller: Duty, reference: PathId) -> IncidentRow:
+    return await caller.call(ReopenIncident(reference=reference))
+
+
+@router.get("/operator/shift-notes", summary="What shifts have told the next, the latest first")
+async def list_shift_notes(
+    caller: Staff, request: Annotated[ListShiftNotes, Query()]
+) -> ShiftNotes:
+    return await caller.call(request)
+
+
+@router.post("/operator/shift-notes", status_code=201, summary="Tell the next shift")
+async def write_shift_note(
+    caller: Duty, request: Annotated[WriteShiftNote, from_body(WriteShiftNote)]
+) -> ShiftNote:
+    return await caller.call(request)

@@ -1,0 +1,42 @@
+"""Screens on a wall that show the duty centre's board without a login."""
+
+from __future__ import annotations
+
+from typing import Annotated
+
+from fastapi import Request, Response
+
+from gateway.features.incidents.screens import screen_url
+from gateway.platform.api.bodies import PathId, from_body
+from gateway.platform.api.router import WRITES, resource
+from gateway.platform.session import Caller, operator
+from services.identity.contract.operations.screens import EndScreen, ListScreens, MakeScreen
+from services.identity.contract.types.screens import Screens, ScreenView
+
+router = resource("operator: incidents", *WRITES)
+Keeper = Annotated[Caller, operator("duty_officer", "administrator")]
+
+
+class OpenScreen(ScreenView):
+    """One just made; `url` is told this once and never again."""
+
+    url: str
+
+
+@router.get("/operator/screens", summary="Screens that show the duty centre's board")
+async def list_screens(caller: Keeper) -> Screens:
+    return await caller.call(ListScreens())
+
+
+@router.post("/operator/screens", status_code=201, summary="Let one more show it")
+async def make_screen(
+    http: Request, caller: Keeper, request: Annotated[MakeScreen, from_body(MakeScreen)]
+) -> OpenScreen:
+    made = await caller.call(request)
+    return OpenScreen(**made.model_dump(exclude={"secret"}), url=screen_url(http, caller, made))
+
+
+@router.delete("/operator/screens/{screen_id}", status_code=204, summary="End one at once")
+async def end_screen(caller: Keeper, screen_id: PathId) -> Response:
+    await caller.call(EndScreen(screen_id=screen_id))
+    return Response(status_code=204)

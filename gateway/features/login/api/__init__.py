@@ -1,0 +1,1 @@
+"""Login: API routes for firms."""

@@ -1,0 +1,53 @@
+"""Registering a mobile at login, for one who was known before two factors were asked of all."""
+
+from __future__ import annotations
+
+from typing import Annotated
+
+from fastapi import Query, Request, Response
+
+from gateway.features.login.pages.login import login_under_way, open_portal
+from gateway.platform.session import Caller, Public, cookies
+from gateway.platform.session.cookies import login_attempt
+from gateway.ui.forms import on_refusal, read_form, submit
+from gateway.ui.page import page, redirect
+from gateway.ui.routes import shared_pages
+from services.identity.contract.operations.login import BeginMobileEnrolment, ConfirmMobileEnrolment
+
+router = shared_pages()
+PATH = "/logg-inn/mobil"
+TEMPLATE = "shared/login_mobile.html"
+
+
+@router.get(PATH)
+async def show_enrolment(
+    request: Request, caller: Public, bevis: Annotated[str, Query(max_length=200)] = ""
+) -> Response:
+    """First the link in the e-mail, then the number, then the code."""
+    if caller.session:
+        return redirect("/")
+    stage = "number" if bevis else "link"
+    if bevis and cookies.ATTEMPT not in request.cookies:  # the proof is worth nothing without it
+        stage = "elsewhere"
+    return await page(request, caller, TEMPLATE, stage=stage, token=bevis)
+
+
+async def _show_again(request: Request, caller: Caller) -> Response:
+    form = await read_form(request)
+    stage = "code" if form.text("stage") == "code" else "number"
+    return await page(request, caller, TEMPLATE, stage=stage, token=form.text("token"))
+
+
+@router.post(PATH)
+@on_refusal(_show_again)
+async def enrol(request: Request, caller: Public) -> Response:
+    """The number is kept only when its code has come back."""
+    form = await read_form(request)
+    known = {"attempt": login_attempt(request), "caller": caller.origin}
+    if form.text("stage") == "code":
+        code = "".join(form.text("code").split())
+        opened = await submit(request, caller, ConfirmMobileEnrolment, code=code, **known)
+        return open_portal(opened, caller, login_under_way(request))
+    mobile, proof = form.text("mobile"), form.text("token")
+    await submit(request, caller, BeginMobileEnrolment, mobile=mobile, proof=proof, **known)
+    return await page(request, caller, TEMPLATE, stage="code", token="")

@@ -1,0 +1,238 @@
+"""Logging in: e-mail and password, then a code."""
+
+from __future__ import annotations
+
+import hashlib
+import hmac
+import json
+from typing import Annotated, Any
+from urllib.parse import quote, unquote
+
+from fastapi import Depends, Query, Request, Response
+
+from gateway.features.accounts.pages.chosen_firm import (
+    CameFor,
+    ChosenFirm,
+    chosen_firm,
+    offer_switch,
+)
+from gateway.platform.rpc import CallTimedOut, or_none
+from gateway.platform.session import Caller, Public, SignedIn, cookies
+from gateway.platform.session.cookies import login_attempt
+from gateway.platform.session.csrf import csrf_token
+from gateway.platform.state import gateway_of
+from gateway.ui.forms import FAILURES, problem_for, read_form, submit, with_idempotency_key
+from gateway.ui.page import local_path, page, redirect
+from gateway.ui.routes import shared_pages
+from services.chassis import ids
+from services.identity.contract.operations.login import BeginLogin, CompleteFactor, ResendCode
+from services.identity.contract.operations.login_provider import GetStaffLogin
+from services.identity.contract.operations.sessions import EndSession
+from services.identity.contract.types.login import LoginStep, OpenedSession
+
+router = shared_pages()
+UNDER_WAY = "login"
+"""What the login pages show again: masked number, ways in, where to go after. No secret."""
+_TEN_MINUTES = 600
+RESET = "passord"
+"""Why one is logged out, as the address says it: a link has set a new password."""
+LATE = "tid"
+"""Another reason: the login was not finished in time, or begun in another browser."""
+_OWN_KEY = ids.secret().encode()
+_UNANSWERED: dict[str, Any] = {"next": "factor", "methods": ["sms", "totp", "recovery"], "hint": ""}
+"""What is shown of a login whose answer did not come: any way in that a person may have."""
+HOME = {"contractor": "/saker", "operator": "/start"}
+
+
+@router.get("/logg-inn")
+async def show_login(
+    request: Request,
+    caller: Public,
+    came_for: Annotated[CameFor, Depends()],
+    til: Annotated[str, Query(max_length=500)] = "",
+    utlogget: Annotated[str, Query(max_length=10)] = "",
+) -> Response:
+    """E-mail and password; the firm that was found in the search is already chosen."""
+    chosen = await chosen_firm(caller, came_for)
+    if caller.session and chosen:
+        return await offer_switch(request, caller, chosen)
+    if caller.session:
+        return redirect(local_path(til, HOME[caller.portal]))
+    return await login_page(request, caller, til, why=utlogget, chosen=chosen)
+
+
+@router.post("/logg-inn")
+async def begin_login(request: Request, caller: Public) -> Response:
+    """A right password sends the code; a wrong one shows the form again."""
+    form = await read_form(request)
+    til = local_path(form.text("til"), HOME[caller.portal])
+    attempt = _attempt_of(with_idempotency_key(caller, form).key)
+    try:
+        step = await submit(
+            request,
+            caller,
+            BeginLogin,
+            email=form.text("email"),
+            password=form.data.get("password", ""),
+            portal=caller.portal,
+            utility=form.text("utility") or caller.default_utility,
+            firm_id=form.text("firm"),
+            attempt=attempt,
+            caller=caller.origin,
+        )
+    except FAILURES as failure:
+        if _may_have_begun(failure):
+            return to_second_factor(LoginStep(attempt=attempt, **_UNANSWERED), til)
+        return await login_page(
+            request,
+            caller,
+            til,
+            problem=problem_for(caller, failure),
+            typed=form.typed(),
+            chosen=await chosen_firm(caller, CameFor.of(form)),
+        )
+    return to_second_factor(step, til)
+
+
+def _attempt_of(key: str) -> str:
+    """The secret of the login that a form begins: the same form sent twice is the same login."""
+    return hmac.new(_OWN_KEY, key.encode(), hashlib.sha256).hexdigest()
+
+
+def _may_have_begun(failure: Exception) -> bool:
+    """No answer came in time, or it went to an earlier press: the code may be on its way."""
+    return isinstance(failure, CallTimedOut) or getattr(failure, "code", "") == "AlreadyDone"
+
+
+async def login_page(
+    request: Request,
+    caller: Caller,
+    til: str,
+    *,
+    why: str = "",
+    chosen: ChosenFirm | None = None,
+    **refused: Any,
+) -> Response:
+    """E-mail and password; `why` one was logged out, or the `problem` that brought one back."""
+    return await page(
+        request,
+        caller,
+        "shared/login.html",
+        til=til,
+        ended=why == "1",
+        fresh=why == RESET,
+        late=why == LATE,
+        chosen=chosen,
+        provider=await _provider_name(caller),
+        **refused,
+    )
+
+
+async def _provider_name(caller: Caller) -> str:
+    """What the utility's own login is called; empty where there is none, or identity is away."""
+    if caller.portal != "operator":
+        return ""
+    found = await or_none(caller.call(GetStaffLogin(utility=caller.default_utility)))
+    return found.provider if found else ""
+
+
+@router.get("/logg-inn/kode")
+async def show_code(request: Request, caller: Public) -> Response:
+    """Where the code goes."""
+    if caller.session:
+        return redirect(HOME[caller.portal])
+    login_attempt(request)
+    return await page(request, caller, "shared/login_code.html", login=login_under_way(request))
+
+
+@router.post("/logg-inn/kode")
+async def complete_login(request: Request, caller: Public) -> Response:
+    """The code opens the session, or a new one is sent."""
+    form = await read_form(request)
+    login = login_under_way(request)
+    attempt = login_attempt(request)
+    try:
+        if form.text("go") == "resend":
+            await submit(request, caller, ResendCode, attempt=attempt, caller=caller.origin)
+            return await page(
+                request, caller, "shared/login_code.html", login=login, sent_again=True
+            )
+        opened = await submit(
+            request,
+            caller,
+            CompleteFactor,
+            attempt=attempt,
+            method=form.text("method", "sms"),
+            code=form.text("code"),
+            caller=caller.origin,
+        )
+    except FAILURES as failure:
+        problem = problem_for(caller, failure)
+        if problem.code == "LoginExpired":
+            return redirect(f"/logg-inn?utlogget={LATE}&til={quote(login['til'])}")
+        return await page(request, caller, "shared/login_code.html", problem=problem, login=login)
+    return open_portal(opened, caller, login)
+
+
+@router.post("/logg-ut")
+async def log_out(request: Request, caller: SignedIn) -> Response:
+    """The session is over at once, everywhere."""
+    await caller.call(EndSession())
+    gateway_of(request).sessions.forget(caller.secret, caller.portal)
+    response = redirect("/logg-inn?utlogget=1" if caller.portal == "operator" else "/")
+    cookies.end_session(response)
+    return response
+
+
+def to_second_factor(step: LoginStep, til: str) -> Response:
+    """On to the code, or to the mobile that has to be registered first."""
+    response = redirect("/logg-inn/mobil" if step.next == "enrol_mobile" else "/logg-inn/kode")
+    cookies.begin_attempt(response, step.attempt)
+    remember_login(response, step, til)
+    return response
+
+
+def open_portal(opened: OpenedSession, caller: Caller, login: dict[str, str]) -> Response:
+    """The session in its cookies, and on to where one was going."""
+    wanted = local_path(login["til"])
+    response = redirect(HOME[caller.portal] if wanted == "/" else wanted)
+    cookies.open_session(response, opened.secret, csrf_token(opened.secret))
+    cookies.know_device(response, opened.known_as)
+    response.set_cookie(
+        cookies.LANGUAGE, opened.person.language, max_age=31536000, httponly=True, samesite="lax"
+    )
+    response.delete_cookie(UNDER_WAY, path="/logg-inn")
+    return response
+
+
+def remember_login(response: Response, step: LoginStep, til: str) -> None:
+    """What the next page shows."""
+    shown = {"hint": step.hint, "methods": " ".join(step.methods), "til": til}
+    response.set_cookie(
+        UNDER_WAY,
+        quote(json.dumps(shown)),
+        max_age=_TEN_MINUTES,
+        httponly=True,
+        samesite="lax",
+        path="/logg-inn",
+    )
+
+
+def login_under_way(request: Request) -> dict[str, str]:
+    """What the login page before this one said; nothing certain, so only for show."""
+    return {"hint": "", "methods": "sms", "til": "", **from_cookie(request, UNDER_WAY)}
+
+
+def from_cookie(request: Request, name: str) -> dict[str, str]:
+    """Texts kept for the next page in a cookie; empty when it is missing or not ours."""
+    try:
+        kept = json.loads(_unquoted(request.cookies.get(name, "")) or "{}")
+    except ValueError:
+        return {}
+    if not isinstance(kept, dict):
+        return {}
+    return {str(key): value for key, value in kept.items() if isinstance(value, str)}
+
+
+def _unquoted(value: str) -> str:
+    return unquote(value[:4000])

@@ -1,0 +1,141 @@
+"""Sikkerhet: how one gets in, where one is logged in, what has happened, and the step-up."""
+
+from __future__ import annotations
+
+import asyncio
+from dataclasses import replace
+from typing import Annotated
+
+from fastapi import Query, Request, Response
+
+from gateway.platform.problem import Problem
+from gateway.platform.session import Caller, SignedIn, cookies
+from gateway.platform.session.csrf import csrf_token
+from gateway.platform.state import gateway_of
+from gateway.ui.forms import FAILURES, problem_for, read_form, submit
+from gateway.ui.page import local_path, page, redirect
+from gateway.ui.routes import shared_pages
+from gateway.ui.step_up import PATH, SECURITY, Afterwards
+from services.identity.contract.operations.factors import GetFactors
+from services.identity.contract.operations.sessions import (
+    EndEverySession,
+    EndSession,
+    ListSecurityEvents,
+    ListSessions,
+)
+from services.identity.contract.operations.step_up import SendStepUpCode, StepUp
+
+router = shared_pages()
+DONE = ("app", "app_fjernet", "passnokkel", "passnokkel_fjernet", "mobil", "passord", "okt")
+"""What was just done, as the address says it; anything else is passed over."""
+NEWEST = 5
+
+
+@router.get(SECURITY)
+async def show_security(
+    request: Request, caller: SignedIn, gjort: Annotated[str, Query(max_length=40)] = ""
+) -> Response:
+    """Ways in, sessions, the newest events."""
+    factors, sessions, events = await asyncio.gather(
+        caller.call(GetFactors()),
+        caller.call(ListSessions()),
+        caller.call(ListSecurityEvents(limit=NEWEST)),
+    )
+    return await page(
+        request,
+        caller,
+        "shared/security/overview.html",
+        factors=factors,
+        sessions=sessions.items,
+        events=events.items,
+        done=gjort if gjort in DONE else "",
+    )
+
+
+@router.get(f"{SECURITY}/hendelser")
+async def show_events(
+    request: Request, caller: SignedIn, cursor: Annotated[str, Query(max_length=200)] = ""
+) -> Response:
+    """Everything, page by page."""
+    events = await caller.call(ListSecurityEvents(cursor=cursor))
+    return await page(request, caller, "shared/security/events.html", events=events)
+
+
+@router.post("/min-side/okter/{session_id}/avslutt")
+async def end_session(request: Request, caller: SignedIn, session_id: str) -> Response:
+    """A session on another device ends within seconds."""
+    await submit(request, caller, EndSession, session_id=session_id)
+    return redirect(f"{SECURITY}?gjort=okt#okter")
+
+
+@router.post(f"{SECURITY}/logg-ut-overalt")
+async def end_every_session(request: Request, caller: SignedIn) -> Response:
+    """This session too."""
+    await submit(request, caller, EndEverySession)
+    gateway_of(request).sessions.forget(caller.secret, caller.portal)
+    response = redirect("/logg-inn?utlogget=1")
+    cookies.end_session(response)
+    return response
+
+
+@router.get(PATH)
+async def show_step_up(
+    request: Request, caller: SignedIn, til: Annotated[str, Query(max_length=500)] = ""
+) -> Response:
+    """One proves oneself again, by one of the methods one has, and goes back to where one was."""
+    return await step_up_page(request, caller, local_path(til, SECURITY))
+
+
+@router.post(PATH)
+async def step_up(request: Request, caller: SignedIn) -> Response:
+    """A code is sent, or a factor given; a right one gives the session a fresh secret.
+
+    What one had asked for then happens: its form is sent on.
+    """
+    form = await read_form(request)
+    til, afterwards = local_path(form.text("til"), SECURITY), Afterwards.carried(form)
+    try:
+        if form.text("go") == "send":
+            await submit(request, caller, SendStepUpCode, caller=caller.origin)
+            return await step_up_page(request, caller, til, sent=True, afterwards=afterwards)
+        opened = await submit(
+            request, caller, StepUp, method=form.text("method", "sms"), code=form.text("code")
+        )
+    except FAILURES as failure:
+        sent = form.text("sent") == "1"
+        problem = problem_for(caller, failure)
+        return await step_up_page(
+            request, caller, til, sent=sent, problem=problem, afterwards=afterwards
+        )
+    gateway_of(request).sessions.forget(caller.secret, caller.portal)
+    response: Response
+    if afterwards is None:
+        response = redirect(til)
+    else:
+        proven = replace(caller, secret=opened.secret)
+        template = "shared/security/go_on.html"
+        response = await page(request, proven, template, afterwards=afterwards)
+    cookies.open_session(response, opened.secret, csrf_token(opened.secret))
+    return response
+
+
+async def step_up_page(
+    request: Request,
+    caller: Caller,
+    til: str,
+    *,
+    sent: bool = False,
+    problem: Problem | None = None,
+    afterwards: Afterwards | None = None,
+) -> Response:
+    """Asks for a factor; carries along the form that needs it."""
+    return await page(
+        request,
+        caller,
+        "shared/security/step_up.html",
+        factors=await caller.call(GetFactors()),
+        til=til,
+        carried=afterwards.carrying if afterwards else [],
+        sent=sent,
+        problem=problem,
+    )

@@ -1,0 +1,124 @@
+"""The user manual of the portal one asks, in the reader's language."""
+
+from __future__ import annotations
+
+from datetime import datetime
+from typing import Annotated
+
+from fastapi import Query, Request, Response
+
+from gateway.platform.api.bodies import PathId
+from gateway.platform.api.downloads import KEPT_SECONDS, SANDBOX, disposition
+from gateway.platform.api.router import resource
+from gateway.platform.refusals import PageNotFound
+from gateway.platform.session import Public
+from gateway.platform.state import gateway_of
+from gateway.platform.texts import texts
+from gateway.ui.manual.chapter import Chapter, Place
+from gateway.ui.manual.shipped import shipped_picture
+from services.chassis.messages import Message
+from services.notify.contract.types.public_files import PublicFile
+
+router = resource("manual")
+
+
+class ManualRow(Message):
+    """A chapter, or the place in it that answers a search."""
+
+    slug: str
+    title: str
+    heading: str
+    """The one that answers; empty for the whole chapter."""
+    address: str
+    """Where people read it, on this portal."""
+
+
+class ManualRows(Message):
+    """As they are read; of a search the likeliest first."""
+
+    items: list[ManualRow]
+    next: str | None = None
+
+
+class ManualText(Message):
+    """A chapter with its text."""
+
+    slug: str
+    title: str
+    text: str
+    """Markdown without HTML; `#` is a heading below the title."""
+    written_at: datetime | None
+    """When the utility's editor wrote it; null for the portal's own text."""
+    files: list[PublicFile]
+
+
+@router.get("/manual", summary="All chapters, or the places that answer a question")
+async def list_manual(
+    http: Request, caller: Public, q: Annotated[str, Query(max_length=200)] = ""
+) -> ManualRows:
+    manuals = gateway_of(http).manuals
+    if q.strip():
+        hits = await manuals.ask(caller, q)
+        return ManualRows(items=[_row(hit.chapter, hit.place) for hit in hits])
+    manual = await manuals.of(caller)
+    return ManualRows(items=[_row(chapter) for chapter in manual.chapters.values()])
+
+
+@router.get(
+    "/manual.pdf",
+    response_class=Response,
+    summary="The whole manual as one PDF, for staff what is about their own work",
+    responses={200: {"content": {"application/pdf": {}}, "description": "As it is now"}},
+)
+async def print_manual(http: Request, caller: Public) -> Response:
+    gateway = gateway_of(http)
+    manual = await gateway.manuals.of(caller)
+    sender = (await gateway.site.get(caller.utility)).utility.name
+    home = gateway.portals.url_of(caller.portal, caller.utility)
+    pdf = await gateway.printer.print(caller, manual, sender, home)
+    name = texts().text(f"help.printed.{caller.portal}", caller.language)
+    headers = {
+        "Content-Disposition": disposition(f"{name}.pdf"),
+        "Cache-Control": "private, no-store",
+        "Content-Security-Policy": SANDBOX,
+    }
+    return Response(pdf, media_type="application/pdf", headers=headers)
+
+
+@router.get(
+    "/manual-pictures/{name}",
+    response_class=Response,
+    summary="A picture of one of the portal's screens",
+    responses={200: {"content": {"image/webp": {}}, "description": "As the manual shows it"}},
+)
+async def read_manual_picture(caller: Public, name: PathId) -> Response:
+    del caller
+    file = shipped_picture(name)
+    if file is None:
+        raise PageNotFound
+    headers = {"Cache-Control": f"public, max-age={KEPT_SECONDS}"}
+    return Response(file.read_bytes(), media_type="image/webp", headers=headers)
+
+
+@router.get("/manual/{slug}", summary="One chapter")
+async def get_manual_chapter(http: Request, caller: Public, slug: PathId) -> ManualText:
+    chapter = (await gateway_of(http).manuals.of(caller)).chapters.get(slug)
+    if chapter is None:
+        raise PageNotFound
+    return ManualText(
+        slug=chapter.slug,
+        title=chapter.title,
+        text=chapter.text,
+        written_at=chapter.written_at,
+        files=list(chapter.files),
+    )
+
+
+def _row(chapter: Chapter, place: Place | None = None) -> ManualRow:
+    anchor = place.anchor if place else ""
+    return ManualRow(
+        slug=chapter.slug,
+        title=chapter.title,
+        heading=place.title if place and anchor else "",
+        address=f"/hjelp/{chapter.slug}" + (f"#{anchor}" if anchor else ""),
+    )

@@ -1,0 +1,72 @@
+"""Each utility's manual, put together from what is shipped and what its editor has written."""
+
+from __future__ import annotations
+
+from gateway.features.manual.manual import Manual, manual_with, shipped_manual
+from gateway.features.manual.search import Hit
+from gateway.platform.last_known import LastKnown
+from gateway.platform.rpc import Services, or_none
+from gateway.platform.session import Caller
+from gateway.settings import Portal
+from services.chassis.i18n import Language
+from services.chassis.messages import Envelope
+from services.notify.contract.events.manual import ManualChanged
+from services.notify.contract.events.public_files import PublicFilesChanged
+from services.notify.contract.operations.manual import ListManualChapters, NoteManualQuestion
+from services.notify.contract.types.manual import ManualChapters
+
+SECONDS = 60.0
+LONGEST_WAIT = 1.0
+"""Seconds a reader waits until a question is counted; else it is not."""
+MOST_LETTERS = 200
+CHANGES = {ManualChanged.type_name(), PublicFilesChanged.type_name()}
+
+
+class Library:
+    """For one gateway process. Readers have the last one known while notify is away."""
+
+    def __init__(self, services: Services) -> None:
+        self._services = services
+        self._own: dict[str, LastKnown[ManualChapters]] = {}
+        self._made: dict[tuple[str, Portal, Language], tuple[ManualChapters, Manual]] = {}
+
+    def on_event(self, envelope: Envelope) -> None:
+        """What an editor saves, readers see at once."""
+        if envelope.type in CHANGES and envelope.utility in self._own:
+            self._own[envelope.utility].expire()
+
+    async def get(self, utility: str, portal: Portal, language: Language) -> Manual:
+        """Never fails."""
+        if utility not in self._own:
+            self._own[utility] = LastKnown(
+                lambda: self._services.call(ListManualChapters(utility=utility)),
+                SECONDS,
+                ManualChapters(items=[]),
+            )
+        own = await self._own[utility].get()
+        if not own.items:
+            return shipped_manual(portal, language)
+        made = self._made.get((utility, portal, language))
+        if made is None or made[0] != own:
+            made = (own, manual_with(own.items, portal, language))
+            self._made[utility, portal, language] = made
+        return made[1]
+
+    async def of(self, caller: Caller) -> Manual:
+        """The one of the portal and utility the caller is at."""
+        return await self.get(caller.utility, caller.portal, caller.language)
+
+    async def ask(self, caller: Caller, question: str) -> list[Hit]:
+        """Where the answer stands; a question without one is counted, for the editor to answer."""
+        hits = (await self.of(caller)).search(question)
+        if not hits:
+            await self.note_unanswered(caller, question)
+        return hits
+
+    async def note_unanswered(self, caller: Caller, question: str) -> None:
+        """Who asked is not told, and nobody is held up when notify is away."""
+        asked = NoteManualQuestion(
+            utility=caller.utility, portal=caller.portal, words=question[:MOST_LETTERS]
+        )
+        nobody = self._services.call(asked, key=caller.key, trace=caller.trace)
+        await or_none(nobody, within=LONGEST_WAIT)

@@ -1,0 +1,90 @@
+"""The manual as somebody reads it: the chapters of one portal in one language."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator
+from dataclasses import dataclass, replace
+from functools import cached_property, lru_cache
+
+from gateway.features.manual.search import Hit, Index
+from gateway.settings import Portal
+from gateway.ui.manual.chapter import Chapter, chapter_of
+from gateway.ui.manual.shipped import Group, groups_of, homes, shipped_chapter
+from services.chassis.i18n import Language
+from services.notify.contract.types.manual import ManualChapter
+
+
+@dataclass(frozen=True)
+class Part:
+    """Chapters that belong together, under their heading."""
+
+    name: str
+    title: str
+    roles: frozenset[str]
+    chapters: tuple[Chapter, ...]
+
+
+class Manual:
+    """Of one portal, in one language."""
+
+    def __init__(self, parts: Iterable[Part]) -> None:
+        self.parts = tuple(parts)
+        self.chapters = {each.slug: each for part in self.parts for each in part.chapters}
+
+    def search(self, question: str) -> list[Hit]:
+        """Where the answer stands, most likely first."""
+        return self._index.search(question)
+
+    def parts_for(self, roles: frozenset[str]) -> list[Part]:
+        """Those about one's own work first."""
+        return sorted(
+            self.parts, key=lambda part: bool(part.roles) and roles.isdisjoint(part.roles)
+        )
+
+    @cached_property
+    def _index(self) -> Index:
+        return Index(self.chapters.values())
+
+
+@lru_cache(maxsize=6)
+def shipped_manual(portal: Portal, language: Language) -> Manual:
+    """As it comes with the portal."""
+    return manual_with([], portal, language)
+
+
+def manual_with(own: Iterable[ManualChapter], portal: Portal, language: Language) -> Manual:
+    """The same with what a utility has written: instead of the portal's text, or added to it."""
+    written = {each.slug: each for each in own}
+    groups = groups_of(portal)
+    added = [
+        each for each in written.values() if each.portal == portal and each.slug not in homes()
+    ]
+    known = {group.name for group in groups}
+
+    def chapters(group: Group) -> Iterator[Chapter]:
+        for slug in group.chapters:
+            replaced = written.get(slug)
+            yield read(replaced, language) if replaced else shipped_chapter(slug, language)
+        for each in added:
+            if group.name == each.part or (each.part not in known and group is groups[0]):
+                yield read(each, language)
+
+    return Manual(
+        Part(group.name, group.title[language], group.roles, tuple(chapters(group)))
+        for group in groups
+    )
+
+
+def read(written: ManualChapter, language: Language) -> Chapter:
+    """What an editor has written, in one language; bokmål where there is no other."""
+
+    def in_language(each: Language) -> Chapter:
+        return chapter_of(
+            written.slug,
+            written.title.get(each) or written.title.get("nb", ""),
+            written.text.get(each) or written.text.get("nb", ""),
+            asked_as=written.asked_as.get(each) or written.asked_as.get("nb", ""),
+            anchors=() if each == "nb" else tuple(in_language("nb").anchors.values()),
+        )
+
+    return replace(in_language(language), written_at=written.written_at, files=tuple(written.files))

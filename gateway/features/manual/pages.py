@@ -1,0 +1,57 @@
+"""The manual: its contents, a search in it, and each chapter."""
+
+from __future__ import annotations
+
+from typing import Annotated
+
+from fastapi import Query, Request, Response
+
+from gateway.platform.refusals import PageNotFound
+from gateway.platform.session import Public
+from gateway.platform.state import gateway_of
+from gateway.ui.forms import read_form
+from gateway.ui.page import page, redirect
+from gateway.ui.prose import pieces_of
+from gateway.ui.routes import shared_pages
+
+router = shared_pages()
+
+
+@router.get("/hjelp")
+async def show_manual(
+    request: Request,
+    caller: Public,
+    q: Annotated[str, Query(max_length=200)] = "",
+    takk: bool = False,
+) -> Response:
+    """All chapters, those about one's own work first; or the places that answer a question."""
+    manuals, asked = gateway_of(request).manuals, q.strip()
+    return await page(
+        request,
+        caller,
+        "shared/manual.html",
+        asked=asked,
+        hits=await manuals.ask(caller, asked) if asked and not takk else [],
+        noted=takk,
+        contents=(await manuals.of(caller)).parts_for(caller.actor.roles),
+    )
+
+
+@router.post("/hjelp/ubesvart")
+async def note_unanswered(request: Request, caller: Public) -> Response:
+    """None of the places that were found answers the question."""
+    asked = (await read_form(request)).text("q")
+    if asked:
+        await gateway_of(request).manuals.note_unanswered(caller, asked)
+    return redirect("/hjelp?takk=1")
+
+
+@router.get("/hjelp/{slug}")
+async def show_chapter(request: Request, caller: Public, slug: str) -> Response:
+    """One chapter."""
+    chapter = (await gateway_of(request).manuals.of(caller)).chapters.get(slug)
+    if chapter is None:
+        raise PageNotFound
+    return await page(
+        request, caller, "shared/chapter.html", chapter=chapter, pieces=pieces_of(chapter.text)
+    )

@@ -1,0 +1,93 @@
+"""The manual as one PDF: made when somebody asks, and kept until its text changes."""
+
+from __future__ import annotations
+
+import asyncio
+import base64
+import hashlib
+from collections import OrderedDict
+from collections.abc import Iterable, Iterator
+
+from anyio import to_thread
+
+from gateway.features.manual.manual import Manual, Part
+from gateway.platform.page_previews import open_page
+from gateway.platform.rpc import or_none
+from gateway.platform.session import Caller
+from gateway.platform.texts import texts
+from gateway.ui.manual.shipped import shipped_picture
+from services.chassis.objects import NoSuchObject, ObjectStore
+from services.documents.contract.manual import PrintedChapter, PrintedPart
+from services.documents.contract.operations import PrintManual
+
+MOST_KEPT = 12
+"""Each has some hundred kilobytes."""
+FREEZE = "{{freeze}}"
+"""Stands for what holds now, which paper cannot say."""
+
+
+class Printer:
+    """The PDF files of one gateway process, those last asked for."""
+
+    def __init__(self, objects: ObjectStore) -> None:
+        self._objects = objects
+        self._kept: OrderedDict[str, bytes] = OrderedDict()
+        self._making = asyncio.Lock()
+
+    async def print(self, caller: Caller, manual: Manual, sender: str, home: str) -> bytes:
+        """What concerns the reader, in their language. Raises as any call to documents does."""
+        parts = [part for part in manual.parts if _concerns(part, caller)]
+        asked = PrintManual(
+            language=caller.language,
+            title=texts().text(f"help.printed.{caller.portal}", caller.language),
+            sender=sender,
+            home=home,
+            parts=[
+                PrintedPart(
+                    title=part.title,
+                    chapters=[
+                        PrintedChapter(title=each.title, text=each.text.replace(FREEZE, ""))
+                        for each in part.chapters
+                    ],
+                )
+                for part in parts
+            ],
+        )
+        version = hashlib.sha256(asked.model_dump_json().encode()).hexdigest()
+        async with self._making:  # whoever comes meanwhile waits for the same
+            if version not in self._kept:
+                pictures = await self._pictures(caller, parts)
+                made = await caller.call(asked.model_copy(update={"pictures": pictures}))
+                self._kept[version] = base64.b64decode(made.pdf)
+            self._kept.move_to_end(version)
+            if len(self._kept) > MOST_KEPT:
+                self._kept.popitem(last=False)
+            return self._kept[version]
+
+    async def _pictures(self, caller: Caller, parts: Iterable[Part]) -> dict[str, str]:
+        """By the name the texts have for them; one that cannot be had now is left out."""
+        found = {name: await self._picture(caller, name) for name in _pictures_in(parts)}
+        return {name: base64.b64encode(one).decode() for name, one in found.items() if one}
+
+    async def _picture(self, caller: Caller, name: str) -> bytes:
+        if shipped := shipped_picture(name):
+            return shipped.read_bytes()
+        opened = await or_none(open_page(caller, name, 1, "page"))
+        if opened is None or not opened.key:
+            return b""
+        try:
+            return await to_thread.run_sync(lambda: b"".join(self._objects.get(opened.key)))
+        except NoSuchObject:
+            return b""
+
+
+def _concerns(part: Part, caller: Caller) -> bool:
+    """A member of staff has what is about their own work; whoever is not logged in has all."""
+    roles = caller.actor.roles
+    return not part.roles or not roles or not roles.isdisjoint(part.roles)
+
+
+def _pictures_in(parts: Iterable[Part]) -> Iterator[str]:
+    for part in parts:
+        for chapter in part.chapters:
+            yield from chapter.pictures

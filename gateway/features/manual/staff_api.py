@@ -1,0 +1,73 @@
+"""The editor's part of the manual."""
+
+from __future__ import annotations
+
+from typing import Annotated
+
+from fastapi import Response
+
+from gateway.platform.api.bodies import PathId, from_body
+from gateway.platform.api.router import WRITES, resource
+from gateway.platform.session import Caller, operator
+from gateway.ui.manual.shipped import fingerprint
+from services.notify.contract.operations.manual import (
+    DropManualChapter,
+    ListManualChapters,
+    ListManualQuestions,
+    ListManualVersions,
+    SettleManualQuestion,
+    WriteManualChapter,
+)
+from services.notify.contract.types.manual import (
+    ManualChapter,
+    ManualChapters,
+    ManualQuestions,
+    ManualVersions,
+)
+
+router = resource("operator: manual", *WRITES)
+Editor = Annotated[Caller, operator("editor")]
+
+
+@router.get("/operator/manual", summary="The chapters the utility has written itself")
+async def list_own_manual(caller: Editor) -> ManualChapters:
+    return await caller.call(ListManualChapters(utility=caller.utility))
+
+
+@router.get("/operator/manual/{slug}", summary="All versions of one, newest first")
+async def list_manual_versions(caller: Editor, slug: PathId) -> ManualVersions:
+    return await caller.call(ListManualVersions(slug=slug))
+
+
+@router.put("/operator/manual/{slug}", summary="Write a chapter, for readers at once")
+async def write_manual_chapter(
+    caller: Editor,
+    request: Annotated[
+        WriteManualChapter, from_body(WriteManualChapter, "slug", fill={"shipped": lambda _: ""})
+    ],
+) -> ManualChapter:
+    replaced = fingerprint(request.slug)
+    return await caller.call(request.model_copy(update={"shipped": replaced}))
+
+
+@router.delete(
+    "/operator/manual/{slug}", status_code=204, summary="Back to the portal's own text, or gone"
+)
+async def drop_manual_chapter(caller: Editor, slug: PathId) -> Response:
+    await caller.call(DropManualChapter(slug=slug))
+    return Response(status_code=204)
+
+
+@router.get("/operator/manual-questions", summary="What readers searched for in vain")
+async def list_manual_questions(caller: Editor) -> ManualQuestions:
+    return await caller.call(ListManualQuestions())
+
+
+@router.post(
+    "/operator/manual-questions/settle", status_code=204, summary="A question off the list"
+)
+async def settle_manual_question(
+    caller: Editor, request: Annotated[SettleManualQuestion, from_body(SettleManualQuestion)]
+) -> Response:
+    await caller.call(request)
+    return Response(status_code=204)

@@ -1,0 +1,1 @@
+"""News: API routes for firms."""

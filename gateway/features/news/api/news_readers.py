@@ -1,0 +1,40 @@
+"""News by mail: asked for, confirmed, ended."""
+
+from __future__ import annotations
+
+from typing import Annotated
+
+from fastapi import Response
+
+from gateway.platform.api.bodies import from_body
+from gateway.platform.api.router import resource
+from gateway.platform.session import Public
+from services.notify.contract.operations.news_readers import AskForNews, ConfirmNews, EndNews
+
+router = resource("news", 409, 413)
+_ask = from_body(
+    AskForNews, fill={"utility": lambda c: c.utility, "language": lambda c: c.language}
+)
+
+
+@router.post("/news-subscriptions", status_code=202, summary="Ask for news by mail")
+async def ask_for_news(caller: Public, request: Annotated[AskForNews, _ask]) -> Response:
+    """A link goes to the address; the answer is the same for every address."""
+    await caller.call(request)
+    return Response(status_code=202)
+
+
+@router.post("/news-subscriptions/{secret}/confirm", status_code=204, summary="It is one's own")
+async def confirm_news(
+    caller: Public, request: Annotated[ConfirmNews, from_body(ConfirmNews, "secret")]
+) -> Response:
+    await caller.call(request)
+    return Response(status_code=204)
+
+
+@router.delete("/news-subscriptions/{secret}", status_code=204, summary="No more news by mail")
+async def end_news(
+    caller: Public, request: Annotated[EndNews, from_body(EndNews, "secret")]
+) -> Response:
+    await caller.call(request)
+    return Response(status_code=204)

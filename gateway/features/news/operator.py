@@ -1,0 +1,156 @@
+"""The editor's desk: news posts in three languages."""
+
+from __future__ import annotations
+
+import asyncio
+from typing import Annotated, Any
+
+from fastapi import Request, Response
+from markupsafe import Markup
+
+from gateway.platform.session import Caller, operator
+from gateway.platform.state import gateway_of
+from gateway.ui.forms import LANGUAGES, PostedForm, on_refusal, read_form, submit
+from gateway.ui.page import page, redirect
+from gateway.ui.professions import professions, to_choose
+from gateway.ui.prose import pieces_of
+from gateway.ui.rendering import render
+from gateway.ui.routes import operator_pages
+from services.chassis import clock
+from services.notify.contract.operations.news import (
+    GetNews,
+    ListNews,
+    PublishNews,
+    WithdrawNews,
+    WriteNews,
+)
+from services.notify.contract.operations.news_readers import CountNewsReaders
+from services.notify.contract.types.news import NewsView
+
+router = operator_pages()
+Staff = Annotated[Caller, operator()]
+Editor = Annotated[Caller, operator("editor")]
+TEMPLATE = "operator/desk_post.html"
+NEW = "ny"
+"""Stands for the address of a post that has none yet."""
+LANGUAGE_NAMES = {"nb": "Bokmål", "nn": "Nynorsk", "en": "English"}
+
+
+@router.get("/nyheter")
+async def show_desk(request: Request, caller: Staff) -> Response:
+    """All posts; drafts too for an editor."""
+    editor = caller.actor.has("editor")
+    found = await caller.call(ListNews(utility=caller.utility, drafts=editor, limit=100))
+    return await page(request, caller, "operator/desk.html", posts=found.items, editor=editor)
+
+
+@router.get("/nyheter/ny")
+async def show_new(request: Request, caller: Editor) -> Response:
+    """An empty post."""
+    return await page(request, caller, TEMPLATE, post=None)
+
+
+@router.get("/nyheter/{slug}")
+async def show_post(request: Request, caller: Editor, slug: str) -> Response:
+    """A post to change or publish."""
+    post = await caller.call(GetNews(utility=caller.utility, slug=slug))
+    return await page(request, caller, TEMPLATE, post=post)
+
+
+@router.post("/nyheter/{slug}/forhandsvis")
+async def preview(request: Request, caller: Editor, slug: str) -> Response:
+    """What stands in the form as readers would see it, in each language; nothing is saved."""
+    form = await read_form(request)
+    known = None if slug == NEW else await caller.call(GetNews(utility=caller.utility, slug=slug))
+    post = NewsView(
+        slug=slug,
+        **_texts(form),
+        published_at=(known and known.published_at) or clock.now(),
+        updated_at=clock.now(),
+        author=caller.actor.name,
+        files=[file for file in known.files if file.state == "accepted"] if known else [],
+        corrections=known.corrections if known else [],
+    )
+    site = await gateway_of(request).site.get(caller.utility)
+    seen = [
+        (language, LANGUAGE_NAMES[language], _as_read(post, language, site))
+        for language in LANGUAGES
+        if language in post.title or language == "nb"
+    ]
+    said = "desk.preview_words"
+    return await page(request, caller, "operator/desk_preview.html", seen=seen, said=said)
+
+
+@router.post("/nyheter/ny")
+@on_refusal(show_new)
+async def write(request: Request, caller: Editor) -> Response:
+    """A new draft."""
+    return await _write(request, caller, "", new=True)
+
+
+@router.post("/nyheter/{slug}")
+@on_refusal(show_post)
+async def rewrite(request: Request, caller: Editor, slug: str) -> Response:
+    """Change a post and go on to publish it, or take it down."""
+    form = await read_form(request)
+    go = form.text("go")
+    if go == "withdraw":
+        await submit(request, caller, WithdrawNews, slug=slug)
+        return redirect("/nyheter")
+    written = await _write(request, caller, slug, new=False)
+    return redirect(f"/nyheter/{slug}/publiser") if go == "publish" else written
+
+
+@router.get("/nyheter/{slug}/publiser")
+async def show_publishing(request: Request, caller: Editor, slug: str) -> Response:
+    """When, and who has it by mail: how many they are is said before anything is sent."""
+    form = await read_form(request)
+    chosen = form.all("professions")
+    post, readers, known = await asyncio.gather(
+        caller.call(GetNews(utility=caller.utility, slug=slug)),
+        caller.call(CountNewsReaders(professions=chosen)),
+        professions(caller),
+    )
+    has_it = post.professions if post.mailed_at else []
+    return await page(
+        request,
+        caller,
+        "operator/desk_publish.html",
+        post=post,
+        readers=readers,
+        professions=[each for each in to_choose(known, chosen) if each.code not in has_it],
+        typed=form.typed() or None,
+    )
+
+
+@router.post("/nyheter/{slug}/publiser")
+@on_refusal(show_publishing)
+async def publish(request: Request, caller: Editor, slug: str) -> Response:
+    """Now, or at the time that was chosen; or say first how many have it by mail."""
+    form = await read_form(request)
+    if form.text("go") == "count":
+        return await show_publishing(request, caller, slug)
+    said = {
+        "published_at": form.instant("published_at"),
+        "professions": form.all("professions"),
+    }
+    await submit(request, caller, PublishNews, slug=slug, **said)
+    return redirect("/nyheter")
+
+
+async def _write(request: Request, caller: Caller, slug: str, *, new: bool) -> Response:
+    form = await read_form(request)
+    said = {"correction": form.translations("correction"), **_texts(form)}
+    post = await submit(request, caller, WriteNews, slug=slug, new=new, **said)
+    return redirect(f"/nyheter/{post.slug}")
+
+
+def _texts(form: PostedForm) -> dict[str, Any]:
+    return {part: form.translations(part) for part in ("title", "lead", "body")}
+
+
+def _as_read(post: NewsView, language: Any, site: Any) -> Markup:
+    pieces = pieces_of(post.body.get(language) or post.body.get("nb", ""))
+    values = {"post": post, "pieces": pieces, "site": site}
+    shown = render("shared/parts/post.html", language, values)
+    return Markup(shown)  # noqa: S704 - a template of ours, which escapes

@@ -1,0 +1,58 @@
+"""How somebody wants to hear of what happens: in general, and of one case."""
+
+from __future__ import annotations
+
+from fastapi import Request, Response
+
+from gateway.platform.session import SignedIn
+from gateway.ui.delivery_words import sent_message
+from gateway.ui.forms import on_refusal, read_form, submit
+from gateway.ui.page import page, redirect
+from gateway.ui.routes import shared_pages
+from services.notify.contract.operations.preferences import (
+    GetPreferences,
+    MuteCase,
+    SetPreferences,
+)
+
+router = shared_pages()
+TICKED = ("texts", "gathered", "quiet_days_off")
+
+
+@router.get("/min-side/varsler")
+async def show_preferences(request: Request, caller: SignedIn) -> Response:
+    """One's choices, and what comes whatever one chooses."""
+    own = await caller.call(GetPreferences())
+    always = sorted({sent_message(key, caller.language) for key in own.always}, key=str.casefold)
+    saved = "lagret" in request.query_params
+    template = "shared/notifications.html"
+    return await page(request, caller, template, own=own, always=always, saved=saved)
+
+
+@router.post("/min-side/varsler")
+@on_refusal(show_preferences)
+async def choose(request: Request, caller: SignedIn) -> Response:
+    """From the next message on."""
+    form = await read_form(request)
+    ticked = {name: name in form.all("chosen") for name in TICKED}
+    hours = form.texts("quiet_from", "quiet_until")
+    await submit(request, caller, SetPreferences, **ticked, **hours)
+    return redirect("/min-side/varsler?lagret=1")
+
+
+@router.get("/min-side/varsler/{case_id}")
+async def show_case(request: Request, caller: SignedIn, case_id: str) -> Response:
+    """Whether one hears of everything in the case."""
+    own = await caller.call(GetPreferences())
+    muted = case_id in {each.case_id for each in own.muted}
+    template = "shared/case_notifications.html"
+    return await page(request, caller, template, case_id=case_id, muted=muted)
+
+
+@router.post("/min-side/varsler/{case_id}")
+@on_refusal(show_case)
+async def mute(request: Request, caller: SignedIn, case_id: str) -> Response:
+    """Only of what must be told, or of everything again."""
+    muted = (await read_form(request)).text("muted") == "yes"
+    await submit(request, caller, MuteCase, case_id=case_id, muted=muted)
+    return redirect(f"/min-side/varsler/{case_id}")

@@ -1,0 +1,1 @@
+"""On call: operator portal pages."""

@@ -1,0 +1,52 @@
+"""How incidents ring on until somebody takes them, by severity."""
+
+from __future__ import annotations
+
+from typing import Annotated, Any
+
+from fastapi import Request, Response
+
+from gateway.platform.session import Caller, operator
+from gateway.ui.forms import PostedForm, on_refusal, read_form, submit
+from gateway.ui.page import page, redirect
+from gateway.ui.routes import operator_pages
+from services.notify.contract.operations.escalation import ListEscalationPlans, SetEscalationPlan
+
+router = operator_pages()
+DutyCentre = Annotated[Caller, operator("duty_officer", "administrator")]
+PAGE = "/vaktplan/varsling"
+MOST_STEPS = 10
+"""As many as a plan may have: saving the form takes none away."""
+
+
+@router.get(PAGE)
+async def show_plans(request: Request, caller: DutyCentre) -> Response:
+    """The gravest first."""
+    plans = (await caller.call(ListEscalationPlans())).items
+    return await page(
+        request,
+        caller,
+        "operator/escalation.html",
+        plans=plans,
+        rows=range(MOST_STEPS),
+        tried=str(request.path_params.get("severity", "")),
+    )
+
+
+@router.post(PAGE + "/{severity}")
+@on_refusal(show_plans, steps="steps")
+async def set_plan(request: Request, caller: DutyCentre, severity: str) -> Response:
+    """Steps without a line are left out."""
+    form = await read_form(request)
+    steps = [_step(form, row) for row in range(MOST_STEPS) if form.text(f"line-{row}")]
+    said = {"severity": severity, "steps": steps, "times": form.text("times")}
+    await submit(request, caller, SetEscalationPlan, **said)
+    return redirect(PAGE)
+
+
+def _step(form: PostedForm, row: int) -> dict[str, Any]:
+    return {
+        "line": form.text(f"line-{row}"),
+        "calls": form.text(f"calls-{row}") != "no",
+        "minutes": form.text(f"minutes-{row}"),
+    }

@@ -1,0 +1,120 @@
+"""Who is on call, the roster weeks ahead, and how an incident rings on."""
+
+from __future__ import annotations
+
+from typing import Annotated, Literal
+
+from fastapi import Query, Response
+
+from gateway.platform.api.bodies import PathId, from_body
+from gateway.platform.api.router import WRITES, resource
+from gateway.platform.session import Caller, operator
+from services.notify.contract.operations.escalation import ListEscalationPlans, SetEscalationPlan
+from services.notify.contract.operations.on_call import AskTestCall, GetOnCall, SetOnCall
+from services.notify.contract.operations.roster import (
+    ListRosters,
+    MakeOverride,
+    RemoveOverride,
+    RemoveRotation,
+    SetRotation,
+)
+from services.notify.contract.operations.swaps import AnswerSwap, AskSwap
+from services.notify.contract.types.escalation import EscalationPlans, EscalationPlanView
+from services.notify.contract.types.on_call import OnCall, OnCallNow
+from services.notify.contract.types.roster import OverrideView, Rosters, RotationView, SwapView
+
+router = resource("operator: on call", *WRITES)
+Duty = Annotated[Caller, operator("duty_officer")]
+DutyCentre = Annotated[Caller, operator("duty_officer", "administrator")]
+
+
+@router.get("/operator/on-call", summary="Who is on call now, until when, and who is next")
+async def get_on_call(caller: DutyCentre) -> OnCallNow:
+    return await caller.call(GetOnCall())
+
+
+@router.put("/operator/on-call", summary="Who is rung when nobody on the roster takes it")
+async def set_on_call(
+    caller: Duty,
+    request: Annotated[SetOnCall, from_body(SetOnCall, fill={"utility": lambda c: c.utility})],
+) -> OnCall:
+    return await caller.call(request)
+
+
+@router.post("/operator/on-call/test-call", status_code=204, summary="Ring oneself as a test")
+async def ask_test_call(caller: DutyCentre) -> Response:
+    await caller.call(AskTestCall())
+    return Response(status_code=204)
+
+
+@router.get("/operator/rosters", summary="Each line weeks ahead, with gaps and double bookings")
+async def list_rosters(caller: DutyCentre, request: Annotated[ListRosters, Query()]) -> Rosters:
+    return await caller.call(request)
+
+
+@router.put("/operator/rosters/{line}/rotations/{begins_on}", summary="Who takes turns from a day")
+async def set_rotation(
+    caller: DutyCentre,
+    request: Annotated[SetRotation, from_body(SetRotation, "line", "begins_on")],
+) -> RotationView:
+    return await caller.call(request)
+
+
+@router.delete(
+    "/operator/rosters/{line}/rotations/{begins_on}",
+    status_code=204,
+    summary="The rotation before it goes on",
+)
+async def remove_rotation(
+    caller: DutyCentre,
+    request: Annotated[RemoveRotation, from_body(RemoveRotation, "line", "begins_on")],
+) -> Response:
+    await caller.call(request)
+    return Response(status_code=204)
+
+
+@router.post(
+    "/operator/rosters/{line}/overrides", status_code=201, summary="Take a line over for a while"
+)
+async def make_override(
+    caller: DutyCentre, request: Annotated[MakeOverride, from_body(MakeOverride, "line")]
+) -> OverrideView:
+    return await caller.call(request)
+
+
+@router.delete("/operator/overrides/{override_id}", status_code=204, summary="End an override")
+async def remove_override(caller: DutyCentre, override_id: PathId) -> Response:
+    await caller.call(RemoveOverride(override_id=override_id))
+    return Response(status_code=204)
+
+
+@router.post(
+    "/operator/rosters/{line}/swaps", status_code=201, summary="Ask a colleague to take a shift"
+)
+async def ask_swap(
+    caller: DutyCentre, request: Annotated[AskSwap, from_body(AskSwap, "line")]
+) -> SwapView:
+    return await caller.call(request)
+
+
+@router.post(
+    "/operator/swaps/{swap_id}/actions/{answer}", status_code=204, summary="Answer, or take it back"
+)
+async def answer_swap(
+    caller: DutyCentre, swap_id: PathId, answer: Literal["accept", "decline", "withdraw"]
+) -> Response:
+    await caller.call(AnswerSwap(swap_id=swap_id, answer=answer))
+    return Response(status_code=204)
+
+
+@router.get("/operator/escalation-plans", summary="How incidents of each severity ring on")
+async def list_escalation_plans(caller: DutyCentre) -> EscalationPlans:
+    return await caller.call(ListEscalationPlans())
+
+
+@router.put("/operator/escalation-plans/{severity}", summary="Ring so from now on")
+async def set_escalation_plan(
+    caller: DutyCentre,
+    request: Annotated[SetEscalationPlan, from_body(SetEscalationPlan, "severity")],
+) -> EscalationPlanView:
+    return await caller.call(request)

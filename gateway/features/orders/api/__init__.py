@@ -1,0 +1,1 @@
+"""Orders: API routes for firms."""

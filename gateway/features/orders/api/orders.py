@@ -1,0 +1,80 @@
+"""Orders of work on the public network: what can be had when, and what becomes of each."""
+
+from __future__ import annotations
+
+from typing import Annotated
+
+from fastapi import Query
+
+from gateway.platform.api.bodies import PathId, from_body
+from gateway.platform.api.labels import LabelledCase, with_labels
+from gateway.platform.api.router import WRITES, resource
+from gateway.platform.session import Caller, Contractor, SignedIn, operator
+from services.cases.contract.operations.order_rules import GetOrderRules
+from services.cases.contract.operations.orders import (
+    GetOrder,
+    ListOrderDays,
+    ListOrders,
+    PlaceOrder,
+)
+from services.cases.contract.operations.reading import GetCase
+from services.cases.contract.operations.urgent_orders import RegisterUrgentOrder
+from services.cases.contract.types.enums import OrderKind
+from services.cases.contract.types.orders import OrderDays, OrderRules, Orders, OrderView
+from services.chassis.norway import Day
+
+router = resource("orders", *WRITES)
+Planner = Annotated[Caller, operator("zone_operator", "duty_officer")]
+
+
+@router.get("/order-kinds", summary="What can be ordered, with lead times and windows")
+async def list_order_kinds(caller: SignedIn) -> OrderRules:
+    return await caller.call(GetOrderRules())
+
+
+@router.get("/order-kinds/{kind}/windows", summary="Days and windows one can still order for")
+async def list_order_days(
+    caller: SignedIn,
+    kind: OrderKind,
+    case_id: Annotated[str, Query(max_length=100)],
+    since: Annotated[Day | None, Query(alias="from")] = None,
+    to: Day | None = None,
+) -> OrderDays:
+    return await caller.call(ListOrderDays(kind=kind, case_id=case_id, from_=since, to=to))
+
+
+@router.post("/orders/urgent", status_code=201, summary="Send a crew for a firm that calls")
+async def register_urgent_order(
+    caller: Planner, request: Annotated[RegisterUrgentOrder, from_body(RegisterUrgentOrder)]
+) -> OrderView:
+    return await caller.call(request)
+
+
+@router.post("/cases/{case_id}/orders", status_code=201, summary="Order work for an approved case")
+async def place_order(
+    caller: Contractor, request: Annotated[PlaceOrder, from_body(PlaceOrder, "case_id")]
+) -> OrderView:
+    return await caller.call(request)
+
+
+@router.post("/cases/{case_id}/actions/order_work", summary="The same, answered with the case")
+async def order_work(
+    caller: Contractor, request: Annotated[PlaceOrder, from_body(PlaceOrder, "case_id")]
+) -> LabelledCase:
+    await caller.call(request)
+    return with_labels(await caller.call(GetCase(case_id=request.case_id)), caller.language)
+
+
+@router.get("/cases/{case_id}/orders", summary="The orders of a case, by time")
+async def list_orders_of_case(caller: SignedIn, case_id: PathId) -> Orders:
+    return Orders(items=(await caller.call(GetCase(case_id=case_id))).orders)
+
+
+@router.get("/orders", summary="The firm's orders, or the utility's, by time")
+async def list_orders(caller: SignedIn, request: Annotated[ListOrders, Query()]) -> Orders:
+    return await caller.call(request)
+
+
+@router.get("/orders/{order_id}", summary="One order")
+async def get_order(caller: SignedIn, order_id: PathId) -> OrderView:
+    return await caller.call(GetOrder(order_id=order_id))

@@ -1,0 +1,181 @@
+"""Orders of work on the public network: place one, see it, change it."""
+
+from __future__ import annotations
+
+import asyncio
+from typing import Annotated, Any
+
+from fastapi import Query, Request, Response
+
+from gateway.platform.refusals import PageNotFound
+from gateway.platform.rpc import or_none
+from gateway.platform.session import Caller, Contractor
+from gateway.ui.forms import PostedForm, on_refusal, read_form, submit
+from gateway.ui.page import page, redirect
+from gateway.ui.routes import contractor_pages
+from services.cases.contract.operations.order_rules import GetOrderRules
+from services.cases.contract.operations.orders import (
+    CancelOrder,
+    ChangeOrder,
+    GetOrder,
+    ListOrderDays,
+    ListOrders,
+    PlaceOrder,
+    ReportTold,
+)
+from services.cases.contract.operations.reading import GetCase
+from services.cases.contract.types.enums import OrderKind
+from services.cases.contract.types.moves import OrderAction
+from services.cases.contract.types.orders import OrderDay
+
+router = contractor_pages()
+
+
+@router.get("/saker/{case_id}/bestill")
+async def show_new_order(
+    request: Request,
+    caller: Contractor,
+    case_id: str,
+    kind: Annotated[str, Query(alias="type", max_length=40)] = "",
+) -> Response:
+    """What can be ordered; then the days and windows that are free.
+
+    Whoever has the water shut off says in the same form when it is to be on again.
+    """
+    case, rules = await asyncio.gather(
+        caller.call(GetCase(case_id=case_id)), caller.call(GetOrderRules())
+    )
+    kinds = [each for each in rules.kinds if each.offered and each.kind in case.order_kinds]
+    chosen = next((each for each in kinds if each.kind == kind), None)
+    days: list[OrderDay] = []
+    days_on: list[OrderDay] = []
+    if chosen:
+        days = await _list_days(caller, case_id, chosen.kind)
+    if chosen and chosen.kind == "shut_off" and any(each.kind == "turn_on" for each in kinds):
+        days_on = await _list_days(caller, case_id, "turn_on")
+    return await page(
+        request,
+        caller,
+        "contractor/order_new.html",
+        case=case,
+        kinds=kinds,
+        chosen=chosen,
+        days=days,
+        days_on=days_on,
+    )
+
+
+async def _list_days(caller: Caller, case_id: str, kind: OrderKind) -> list[OrderDay]:
+    return (await caller.call(ListOrderDays(kind=kind, case_id=case_id))).items
+
+
+FIELDS = {
+    "wanted": "window",
+    "turn_on": "window_on",
+    "details.affected": "affected",
+    "details.permit": "permit",
+    "details.fee": "fee",
+    "details.description": "description",
+    "details.on_site": "on_site",
+}
+"""What the service calls otherwise than the form does."""
+
+
+@router.post("/saker/{case_id}/bestill")
+@on_refusal(show_new_order, **FIELDS)
+async def place_order(
+    request: Request,
+    caller: Contractor,
+    case_id: str,
+    kind: Annotated[str, Query(alias="type", max_length=40)] = "",
+) -> Response:
+    """Send the order, and show it."""
+    form = await read_form(request)
+    order = await submit(
+        request,
+        caller,
+        PlaceOrder,
+        case_id=case_id,
+        kind=kind,
+        wanted=_wanted(form, "window"),
+        urgent=form.text("urgent") == "yes",
+        details=_details(form),
+        turn_on=_wanted(form, "window_on"),
+    )
+    return redirect(f"/bestillinger/{order.order_id}")
+
+
+def _wanted(form: PostedForm, field: str) -> dict[str, str] | None:
+    """`2026-12-22T08:00` as a day and the beginning of its window."""
+    day, _, begins = form.text(field).partition("T")
+    return {"date": day, "from": begins} if day else None
+
+
+def _details(form: PostedForm) -> dict[str, Any]:
+    return {
+        **form.texts("description", "dimension", "on_site"),
+        "plans_unchanged": form.text("plans", "yes") == "yes",
+        **_answers(form),
+    }
+
+
+def _answers(form: PostedForm) -> dict[str, Any]:
+    """What must be in order before anybody comes, as far as the form asks for it."""
+    affected = {"who": form.text("affected"), "told_by": form.text("told_by", "firm")}
+    answers: dict[str, Any] = {name: form.text(name) for name in ("permit", "fee")}
+    answers["affected"] = affected if affected["who"] else None
+    return {name: answer for name, answer in answers.items() if answer}
+
+
+@router.get("/bestillinger")
+async def list_orders(request: Request, caller: Contractor, cursor: str = "") -> Response:
+    """The firm's orders: what somebody must still plan, then the latest first."""
+    found = await caller.call(ListOrders(cursor=cursor, latest_first=True))
+    return await page(request, caller, "contractor/orders.html", found=found)
+
+
+@router.get("/bestillinger/{order_id}")
+async def show_order(request: Request, caller: Contractor, order_id: str) -> Response:
+    """One order, with the windows it could have instead, and what was not asked in a hurry."""
+    order = await caller.call(GetOrder(order_id=order_id))
+    days, asks = None, []
+    if any(action.name == "change" and action.enabled for action in order.actions):
+        asked = ListOrderDays(kind=order.kind, case_id=order.case.case_id)
+        days, rules = await asyncio.gather(
+            or_none(caller.call(asked)), caller.call(GetOrderRules())
+        )
+        rule = next(each for each in rules.kinds if each.kind == order.kind)
+        asks = [name for name in rule.asks if getattr(order.details, name) is None]
+    return await page(
+        request,
+        caller,
+        "contractor/order.html",
+        order=order,
+        case=await or_none(caller.call(GetCase(case_id=order.case.case_id))),
+        days=days.items if days else [],
+        asks=asks,
+    )
+
+
+MOVES: dict[str, type[OrderAction]] = {
+    move.action: move for move in (ChangeOrder, CancelOrder, ReportTold)
+}
+
+
+@router.post("/bestillinger/{order_id}/{move}")
+@on_refusal(show_order, **FIELDS)
+async def move_order(request: Request, caller: Contractor, order_id: str, move: str) -> Response:
+    """Another window, or none any more, or those affected have been told."""
+    if move not in MOVES:
+        raise PageNotFound
+    form = await read_form(request)
+    said: dict[str, Any] = {"seen": form.text("seen") or None}
+    if move == "change":
+        said["wanted"] = _wanted(form, "window")
+        if answers := _answers(form):
+            order = await caller.call(GetOrder(order_id=order_id))
+            said["details"] = {**order.details.model_dump(), **answers}
+    elif move == "cancel":
+        said |= {**form.texts("reason"), "sure": form.text("sure") == "yes"}
+    await submit(request, caller, MOVES[move], order_id=order_id, **said)
+    return redirect(f"/bestillinger/{order_id}")

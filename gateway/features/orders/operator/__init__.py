@@ -1,0 +1,1 @@
+"""Orders: operator portal pages."""

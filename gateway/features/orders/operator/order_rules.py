@@ -1,0 +1,55 @@
+"""Lead times, windows, closed days and crews: how the utility takes orders."""
+
+from __future__ import annotations
+
+from typing import Annotated, Any
+
+from fastapi import Request, Response
+
+from gateway.features.orders import order_lines
+from gateway.platform.session import Caller, operator
+from gateway.ui.forms import PostedForm, on_refusal, read_form, submit
+from gateway.ui.page import page, redirect
+from gateway.ui.routes import operator_pages
+from services.cases.contract.operations.order_rules import GetOrderRules, SetOrderRules
+
+router = operator_pages()
+Planner = Annotated[Caller, operator("administrator", "zone_operator")]
+
+
+@router.get("/bestillinger/regler")
+async def show_rules(request: Request, caller: Planner) -> Response:
+    """Everything that decides which windows a firm is offered."""
+    return await page(
+        request,
+        caller,
+        "operator/order_rules.html",
+        rules=await caller.call(GetOrderRules()),
+        as_windows=order_lines.windows_as_lines,
+        as_crews=order_lines.crews_as_lines,
+    )
+
+
+@router.post("/bestillinger/regler")
+@on_refusal(show_rules)
+async def set_rules(request: Request, caller: Planner) -> Response:
+    """One kind, the closed days, or the crews: whatever the form is about."""
+    form = await read_form(request)
+    said: dict[str, Any] = {}
+    if kind := form.text("kind"):
+        said = {"kinds": {kind: _rule(form)}}
+    elif "closed" in form.data:
+        said = {"closed": order_lines.days(form.text("closed"))}
+    else:
+        said = {"crews": order_lines.crews(form.text("crews"))}
+    await submit(request, caller, SetOrderRules, **said)
+    return redirect("/bestillinger/regler")
+
+
+def _rule(form: PostedForm) -> dict[str, Any]:
+    return {
+        "offered": form.text("offered") == "yes",
+        "lead": {"working_days": form.text("lead_days"), "cutoff": form.text("lead_cutoff")},
+        "change": {"working_days": form.text("change_days"), "cutoff": form.text("change_cutoff")},
+        "windows": order_lines.windows(form.text("windows")),
+    }

@@ -1,0 +1,189 @@
+"""The zone's week: orders by crew and day, and every move of an order."""
+
+from __future__ import annotations
+
+import asyncio
+from collections import defaultdict
+from datetime import date
+from typing import Annotated, Any
+
+from fastapi import Query, Request, Response
+
+from gateway.features.cases.operator.case import case_page
+from gateway.platform.refusals import PageNotFound
+from gateway.platform.session import Caller, operator
+from gateway.ui.agenda import WORKING_DAYS, Week
+from gateway.ui.forms import PostedForm, on_refusal, read_form, submit
+from gateway.ui.page import page, redirect
+from gateway.ui.routes import operator_pages
+from services.cases.contract.operations.calendar import GetCalendar
+from services.cases.contract.operations.completion import CheckItem
+from services.cases.contract.operations.order_rules import GetOrderRules
+from services.cases.contract.operations.orders import (
+    AcceptOrder,
+    CompleteOrder,
+    GetOrder,
+    ListOrders,
+    MoveOrder,
+    PostponeOrder,
+    RejectOrder,
+    ReopenOrder,
+    ReportFault,
+    ReportWastedTrip,
+    StartOrder,
+)
+from services.cases.contract.operations.zones import ListZones
+from services.cases.contract.types.moves import OrderAction
+from services.cases.contract.types.orders import Crew, OrderView
+from services.chassis.norway import Day, is_working_day
+
+router = operator_pages()
+Staff = Annotated[Caller, operator()]
+Planner = Annotated[Caller, operator("zone_operator", "duty_officer")]
+Checker = Annotated[Caller, operator("caseworker", "approver", "zone_operator")]
+WAITING = ("sent", "postponed")
+GONE = ("rejected", "cancelled")
+NO_CREW = ("", "")
+Cell = tuple[str, str, date]
+"""Zone and name of a crew, and a day: two zones may call a crew the same."""
+
+
+@router.get("/bestillinger")
+async def show_week(
+    request: Request,
+    caller: Staff,
+    uke: Annotated[Day | None, Query()] = None,
+    sone: Annotated[str, Query(max_length=40)] = "",
+) -> Response:
+    """What is urgent or waits for an answer, then the week by crew.
+
+    `uke` is any day of the week. The weekend is there when somebody goes out.
+    """
+    week = Week.of(uke)
+    water_off, placed, waiting, rules, zones, calendar = await asyncio.gather(
+        _all_orders(caller, water_off=True, zone=sone),
+        _all_orders(caller, from_=week.monday, to=week.sunday, zone=sone),
+        _all_orders(caller, status=list(WAITING), zone=sone),
+        caller.call(GetOrderRules()),
+        caller.call(ListZones(outlines=False)),
+        caller.call(GetCalendar(from_=week.monday, to=week.sunday, zone=sone)),
+    )
+    crews = [crew for crew in rules.crews if sone in {"", crew.zone}]
+    rows = _rows([each for each in placed if each.status not in GONE], crews)
+    busy = {day for _, _, day in rows}
+    days = [day for day in week.days if day.weekday() < WORKING_DAYS or day in busy]
+    return await page(
+        request,
+        caller,
+        "operator/orders.html",
+        week=week,
+        days=days,
+        water_off=water_off,
+        closed=[day for day in days if not is_working_day(day, rules.closed)],
+        waiting=waiting + [each for each in placed if not each.window and each not in waiting],
+        rows=rows,
+        crews=crews,
+        zones=zones.items,
+        zone_names={each.code: each.name for each in zones.items},
+        zone=sone,
+        starts=[entry for entry in calendar.items if entry.kind == "start"],
+    )
+
+
+async def _all_orders(caller: Caller, **wanted: Any) -> list[OrderView]:
+    """Every page of them, 500 at most: more would not be read."""
+    found: list[OrderView] = []
+    cursor: str | None = ""
+    while cursor is not None and len(found) < 500:
+        some = await caller.call(ListOrders(**wanted, cursor=cursor, limit=100))
+        found += some.items
+        cursor = some.next
+    return found
+
+
+def _rows(orders: list[OrderView], crews: list[Crew]) -> dict[Cell, list[OrderView]]:
+    """Orders without a crew, or with one that is no more, stand under `NO_CREW`."""
+    shown = {(crew.zone, crew.name) for crew in crews}
+    cells: defaultdict[Cell, list[OrderView]] = defaultdict(list)
+    for order in orders:
+        if order.window:
+            whose = (order.zone, order.crew)
+            zone, crew = whose if whose in shown else NO_CREW
+            cells[zone, crew, order.window.day].append(order)
+    return dict(cells)
+
+
+@router.get("/bestillinger/{order_id}")
+async def show_order(request: Request, caller: Staff, order_id: str) -> Response:
+    """One order with every move open to the reader."""
+    order, rules = await asyncio.gather(
+        caller.call(GetOrder(order_id=order_id)), caller.call(GetOrderRules())
+    )
+    crews = [crew for crew in rules.crews if crew.zone == order.zone]
+    return await page(request, caller, "operator/order.html", order=order, crews=crews)
+
+
+MOVES: dict[str, type[OrderAction]] = {
+    move.action: move
+    for move in (
+        AcceptOrder,
+        MoveOrder,
+        RejectOrder,
+        StartOrder,
+        CompleteOrder,
+        ReportFault,
+        ReopenOrder,
+        PostponeOrder,
+        ReportWastedTrip,
+    )
+}
+SILENT = ("accept", "start")
+ASKED_IF_SURE = ("move", "reject")
+CHECKED = {"approve": True, "return": False, "undo": None}
+"""What each button says of a part of the documentation."""
+
+
+@router.post("/bestillinger/{order_id}/{move}")
+@on_refusal(
+    show_order,
+    **{"wanted.date": "day", "wanted.from": "from", "wanted.to": "to"},
+)
+async def move_order(request: Request, caller: Planner, order_id: str, move: str) -> Response:
+    """One move of an order."""
+    if move not in MOVES:
+        raise PageNotFound
+    form = await read_form(request)
+    said: dict[str, Any] = {} if move in SILENT else form.texts("reason")
+    said["seen"] = form.text("seen") or None
+    if move == "move":
+        said |= {"wanted": _wanted(form), "crew": form.text("crew")}
+    if move in ASKED_IF_SURE:
+        said["sure"] = form.text("sure") == "yes"
+    await submit(request, caller, MOVES[move], order_id=order_id, **said)
+    return redirect(f"/bestillinger/{order_id}")
+
+
+def _wanted(form: PostedForm) -> dict[str, str | None]:
+    return {
+        "date": form.text("day"),
+        "from": form.text("from") or None,
+        "to": form.text("to") or None,
+    }
+
+
+@router.post("/saker/{case_id}/kontroll/{item}")
+@on_refusal(case_page)
+async def check_item(request: Request, caller: Checker, case_id: str, item: str) -> Response:
+    """A part of the documentation is in order, must be mended, or is to be checked again."""
+    form = await read_form(request)
+    await submit(
+        request,
+        caller,
+        CheckItem,
+        case_id=case_id,
+        item=item,
+        approved=CHECKED.get(form.text("go"), False),
+        reason=form.text("reason"),
+        seen=form.text("seen") or None,
+    )
+    return redirect(f"/saker/{case_id}#del-{item}")

@@ -1,0 +1,113 @@
+"""A firm rings, and the work cannot wait for its application."""
+
+from __future__ import annotations
+
+import asyncio
+from typing import Annotated
+from urllib.parse import quote
+
+from fastapi import Query, Request, Response
+
+from gateway.platform.session import Caller, operator
+from gateway.ui.firm_choice import find_firms, named_firm
+from gateway.ui.forms import on_refusal, read_form, submit
+from gateway.ui.page import page, redirect
+from gateway.ui.routes import operator_pages
+from services.cases.contract.operations.order_rules import GetOrderRules
+from services.cases.contract.operations.urgent_orders import RegisterUrgentOrder
+from services.cases.contract.operations.zones import ListZones
+from services.notify.contract.operations.handling import RecordStep, WriteIncidentLog
+from services.notify.contract.operations.incidents import GetIncident
+from services.notify.contract.operations.reporting import WriteDownReport
+from services.notify.contract.types.incidents import IncidentView
+
+router = operator_pages()
+Planner = Annotated[Caller, operator("zone_operator", "duty_officer")]
+Duty = Annotated[Caller, operator("duty_officer")]
+SEVERITY = "2"
+"""Water runs or is gone, as with a firm's own urgent order."""
+
+
+@router.get("/bestillinger/haster")
+async def show_form(
+    request: Request, caller: Planner, hendelse: Annotated[str, Query(max_length=60)] = ""
+) -> Response:
+    """Who, where and what; the firms to choose between when a name fits several.
+
+    `hendelse` is the incident that calls for it, which has most of the answers.
+    """
+    form = await read_form(request)
+    reference = form.text("incident") or hendelse
+    rules, zones, firms, incident = await asyncio.gather(
+        caller.call(GetOrderRules()),
+        caller.call(ListZones(outlines=False)),
+        find_firms(caller, form.text("orgnr")),
+        _incident(caller, reference),
+    )
+    return await page(
+        request,
+        caller,
+        "operator/urgent_order.html",
+        kinds=[kind for kind in rules.kinds if kind.offered],
+        zones=zones.items,
+        firms=firms,
+        incident=incident,
+    )
+
+
+async def _incident(caller: Caller, reference: str) -> IncidentView | None:
+    return await caller.call(GetIncident(reference=reference)) if reference else None
+
+
+@router.post("/bestillinger/haster")
+@on_refusal(show_form, **{f"details.{name}": name for name in ("description", "on_site")})
+async def register(request: Request, caller: Planner) -> Response:
+    """The crew goes out; the firm hears that its application is still to come."""
+    form = await read_form(request)
+    order = await submit(
+        request,
+        caller,
+        RegisterUrgentOrder,
+        **form.texts("kind", "place", "zone", "incident"),
+        orgnr=await named_firm(caller, form),
+        details=form.texts("description", "on_site"),
+    )
+    incident = form.text("incident")
+    return redirect(
+        f"/hendelser/{quote(incident)}" if incident else f"/bestillinger/{order.order_id}"
+    )
+
+
+@router.post("/bestillinger/haster/uten-foretak")
+@on_refusal(show_form, **{"place.address": "place"})
+async def send_crew(request: Request, caller: Duty) -> Response:
+    """The firm is not approved, and the leak does not wait: the crew goes to an incident, and
+    nothing is ordered in the firm's name.
+    """
+    form = await read_form(request)
+    said = [form.text(name) for name in ("description", "orgnr", "on_site")]
+    words, reference = "\n".join(part for part in said if part), form.text("incident")
+    if reference:
+        await submit(request, caller, WriteIncidentLog, reference=reference, text=words)
+    else:
+        written = await submit(
+            request,
+            caller,
+            WriteDownReport,
+            seen="",
+            place={"address": form.text("place")},
+            description=words,
+            severity=SEVERITY,
+            reporter=_caller(form.text("on_site")),
+        )
+        reference = written.reference
+    incident = await caller.call(GetIncident(reference=reference))
+    if "send_crew" in incident.steps:
+        await caller.call(RecordStep(reference=reference, step="send_crew"))
+    return redirect(f"/hendelser/{quote(reference)}")
+
+
+def _caller(on_site: str) -> dict[str, str]:
+    """Who is to be rung back: a name, and the number behind it if there is one."""
+    name = on_site.rstrip("+0123456789 ")
+    return {"name": name, "phone": on_site.removeprefix(name)}

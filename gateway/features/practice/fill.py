@@ -1,0 +1,140 @@
+"""Fills a new practice while its owner looks around, by the operations everybody uses."""
+
+from __future__ import annotations
+
+import asyncio
+from collections.abc import Coroutine
+from dataclasses import dataclass
+from datetime import time, timedelta
+from typing import TypeVar
+
+from anyio import to_thread
+from pydantic import BaseModel
+
+from gateway.features.practice.moves import MOVES
+from gateway.features.practice.plan import KOMMUNENR, PLAN_OF_PIPES, PlannedCase, plan
+from gateway.platform.rpc import CallFailed, RemoteRefusal, Services
+from services.cases.contract.operations.drafts import CreateCase, SaveForm
+from services.cases.contract.operations.reading import GetCase
+from services.cases.contract.operations.zones import SetZone
+from services.cases.contract.types.zones import ZoneRange
+from services.chassis import clock
+from services.chassis.ids import new_id
+from services.chassis.logging import logger
+from services.chassis.messages import Request
+from services.chassis.objects import ObjectStore
+from services.documents.contract.operations import CompleteUpload, StartUpload
+from services.documents.contract.parts import part_key
+from services.identity.contract.types.practice import PracticeCast
+from services.notify.contract.operations.reporting import ReportEmergency
+from services.notify.contract.operations.roster import SetRotation
+from services.notify.contract.references import new_reference
+from services.notify.contract.types.emergencies import EmergencyReport
+
+log = logger(__name__)
+Reply = TypeVar("Reply", bound=BaseModel)
+CASES_AT_ONCE = 2
+"""In this gateway, however many begin at once: others are at work."""
+NOT_HEARD_OF_YET = {"NotADutyOfficer", "CaseUnknown", "DocumentNotReady"}
+"""One service has not been told yet what another was asked to keep."""
+TRIES, PAUSE_SECONDS = 20, 0.5
+HAND_OVER = time(8)
+ZONE = "ovelse"
+
+
+@dataclass(frozen=True)
+class _Somebody:
+    """Calls the services as one of the cast."""
+
+    services: Services
+    token: str
+
+    async def does(self, request: Request[Reply]) -> Reply:
+        """Once it is possible. Raises CallFailed."""
+        key = new_id()
+        for _ in range(TRIES):
+            try:
+                return await self.services.call(request, token=self.token, key=key, trace=key)
+            except RemoteRefusal as refusal:
+                if refusal.code not in NOT_HEARD_OF_YET:
+                    raise
+            await asyncio.sleep(PAUSE_SECONDS)
+        return await self.services.call(request, token=self.token, key=key, trace=key)
+
+
+class PracticeFilling:
+    """Of one gateway process. One that dies leaves a practice with fewer cases, which may be begun
+    anew.
+    """
+
+    def __init__(self, services: Services, objects: ObjectStore) -> None:
+        self._services = services
+        self._objects = objects
+        self._turns = asyncio.Semaphore(CASES_AT_ONCE)
+        self._under_way: set[asyncio.Task[None]] = set()
+
+    def begin(self, cast: PracticeCast) -> None:
+        """Returns at once; the cases come one after the other."""
+        task = asyncio.create_task(self._fill(cast))
+        self._under_way.add(task)
+        task.add_done_callback(self._under_way.discard)
+
+    async def _fill(self, cast: PracticeCast) -> None:
+        people = {
+            name: _Somebody(self._services, getattr(cast, name))
+            for name in ("firm", "staff", "colleague", "neighbour")
+        }
+        await self._try("zone", _set_up_zone(people["colleague"]))
+        cases = [self._try(case.title, self._make_case(case, people)) for case in plan().cases]
+        await asyncio.gather(*cases, self._try("duty", _set_up_duty(people["staff"], cast)))
+
+    async def _try(self, what: str, doing: Coroutine[None, None, None]) -> None:
+        """What cannot be made is left out."""
+        async with self._turns:
+            try:
+                await doing
+            except CallFailed as problem:
+                log.warning("practice_incomplete", missing=what, problem=str(problem))
+
+    async def _make_case(self, planned: PlannedCase, people: dict[str, _Somebody]) -> None:
+        firm = people["neighbour" if planned.neighbour else "firm"]
+        form = plan().forms[planned.form]
+        case = await firm.does(CreateCase(type=form.type, title=planned.title))
+        files = {
+            field: [await self._upload(firm, case.case_id, kind)]
+            for field, kind in form.files.items()
+        }
+        values = {**plan().values_of(planned), **files}
+        await firm.does(SaveForm(case_id=case.case_id, version=case.version, values=values))
+        for name in planned.moves:
+            move = MOVES[name]
+            somebody = firm if move.by == "firm" else people[move.by]
+            case = await firm.does(GetCase(case_id=case.case_id))
+            await somebody.does(move.request(case))
+
+    async def _upload(self, firm: _Somebody, case_id: str, kind: str) -> str:
+        content = PLAN_OF_PIPES.read_bytes()
+        announced = StartUpload(
+            case_id=case_id, filename=PLAN_OF_PIPES.name, size=len(content), kind=kind
+        )
+        upload = await firm.does(announced)
+        key = part_key(upload.upload_id, 1)
+        await to_thread.run_sync(self._objects.put, key, [content], len(content))
+        return (await firm.does(CompleteUpload(upload_id=upload.upload_id))).document_id
+
+
+async def _set_up_zone(colleague: _Somebody) -> None:
+    everywhere = ZoneRange(kommunenr=KOMMUNENR, gnr_from=1, gnr_to=99_999)
+    await colleague.does(SetZone(code=ZONE, name="Øvingssonen", ranges=[everywhere]))
+
+
+async def _set_up_duty(player: _Somebody, cast: PracticeCast) -> None:
+    """Whoever practises is on call, and somebody has reported a leak."""
+    since = clock.today() - timedelta(days=1)
+    turns = SetRotation(
+        line="first", begins_on=since, hand_over=HAND_OVER, days=7, people=[cast.player_id]
+    )
+    await player.does(turns)
+    told = {"reference": new_reference(), "utility": cast.utility, "reported_at": clock.now()}
+    report = EmergencyReport.model_validate({**told, **plan().emergency})
+    await _Somebody(player.services, "").does(ReportEmergency(report=report))

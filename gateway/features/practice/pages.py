@@ -1,0 +1,106 @@
+"""Øving: the way into one's own practice, what there is to try, and what would have been sent."""
+
+from __future__ import annotations
+
+import asyncio
+from typing import Annotated
+from urllib.parse import urlencode
+
+from fastapi import Depends, Query, Request, Response
+from starlette.responses import RedirectResponse
+
+from gateway.features.practice.tasks import progress_of
+from gateway.platform.refusals import PageNotFound
+from gateway.platform.rpc import RemoteRefusal, or_none
+from gateway.platform.session import Access, Caller, SignedIn, cookies
+from gateway.platform.session.csrf import csrf_token
+from gateway.platform.state import gateway_of
+from gateway.ui.forms import on_refusal
+from gateway.ui.page import SEE_OTHER, local_path, page, redirect
+from gateway.ui.routes import shared_pages
+from services.chassis.messages import is_practice
+from services.identity.contract.operations.practice import EnterPractice, OpenPractice
+from services.notify.contract.operations.practice import ListPracticeMessages
+
+router = shared_pages()
+HOME = "/oving"
+OTHER_SIDE = {"contractor": "operator", "operator": "contractor"}
+Arriving = Annotated[Caller, Depends(Access("public", look=False))]
+Path = Annotated[str, Query(max_length=200)]
+
+
+@router.get(HOME)
+async def show_practice(request: Request, caller: SignedIn) -> Response:
+    """Straight in, from a utility's own portals."""
+    if not is_practice(caller.utility):
+        return await _go(request, caller, OpenPractice())
+    progress, sent = await asyncio.gather(
+        progress_of(caller), or_none(caller.call(ListPracticeMessages()))
+    )
+    return await page(
+        request,
+        caller,
+        "shared/practice.html",
+        progress=progress,
+        messages=sent.items if sent else [],
+    )
+
+
+@router.get(f"{HOME}/inn")
+async def come_in(
+    request: Request, caller: Arriving, billett: Path = "", til: Path = HOME
+) -> Response:
+    """The ticket opens a session, at the utility for training alone, where it ends no other."""
+    if not gateway_of(request).portals.is_for_training(caller.default_utility):
+        raise PageNotFound
+    response = redirect(local_path(til, HOME))
+    try:
+        opened = await caller.call(EnterPractice(ticket=billett or "-", caller=caller.origin))
+    except RemoteRefusal:  # it was used: whoever came back is in already, or begins again
+        return response
+    cookies.open_session(response, opened.secret, csrf_token(opened.secret))
+    cookies.know_device(response, opened.known_as)
+    return response
+
+
+@router.get(f"{HOME}/bytt")
+async def change_sides(
+    request: Request, caller: SignedIn, til: Path = HOME, kollega: Path = ""
+) -> Response:
+    """To the other side of the case; with `kollega` as somebody else at the utility."""
+    if not is_practice(caller.utility):
+        raise PageNotFound
+    portal = "operator" if kollega else OTHER_SIDE[caller.portal]
+    asked = OpenPractice.model_validate({"portal": portal, "as_colleague": bool(kollega)})
+    return await _go(request, caller, asked, til)
+
+
+@router.get(f"{HOME}/ut")
+async def leave(request: Request, caller: SignedIn) -> Response:
+    """Back to where one works; the practice goes on until the night."""
+    if not is_practice(caller.utility):
+        raise PageNotFound
+    return RedirectResponse(gateway_of(request).portals.url_of(caller.portal), SEE_OTHER)
+
+
+@router.post(f"{HOME}/nullstill")
+@on_refusal(show_practice)
+async def begin_anew(request: Request, caller: SignedIn) -> Response:
+    """All that was done is gone, and the cases are as they were."""
+    if not is_practice(caller.utility):
+        raise PageNotFound
+    return await _go(request, caller, OpenPractice(afresh=True))
+
+
+async def _go(request: Request, caller: Caller, asked: OpenPractice, til: str = HOME) -> Response:
+    """Through the door, which is at the portals of the utility for training.
+
+    A link leads there and no form does: our policy lets none lead to another site.
+    """
+    gateway = gateway_of(request)
+    door = await caller.call(asked)
+    if door.cast:
+        gateway.practices.begin(door.cast)
+    home = gateway.portals.url_of(door.portal, door.utility)
+    query = urlencode({"billett": door.ticket, "til": local_path(til, HOME)})
+    return RedirectResponse(f"{home}{HOME}/inn?{query}", SEE_OTHER)

@@ -1,0 +1,87 @@
+"""Feilmeldinger: what people report of the portal itself, seen to by administrators."""
+
+from __future__ import annotations
+
+import asyncio
+from typing import Annotated
+
+from fastapi import Query, Request, Response
+
+from gateway.platform.rpc import or_none
+from gateway.platform.session import Caller, operator
+from gateway.ui.forms import on_refusal, read_form, submit
+from gateway.ui.page import page, redirect
+from gateway.ui.routes import operator_pages
+from services.documents.contract.operations import ListDocuments
+from services.notify.contract.operations.issues import (
+    GetIssue,
+    JoinIssues,
+    ListIssues,
+    PublishIssue,
+    SettleIssue,
+)
+from services.notify.contract.types.issues import WhichIssues
+
+router = operator_pages()
+Administrator = Annotated[Caller, operator("administrator")]
+MOST_TO_JOIN = 100
+
+
+@router.get("/feilmeldinger")
+async def show_issues(
+    request: Request,
+    caller: Administrator,
+    vis: WhichIssues = "open",
+    cursor: Annotated[str, Query(max_length=20)] = "",
+) -> Response:
+    """What waits; or what is settled."""
+    found = await caller.call(ListIssues(which=vis, cursor=cursor))
+    return await page(
+        request, caller, "operator/issues.html", vis=vis, issues=found.items, next=found.next
+    )
+
+
+@router.get("/feilmeldinger/{reference}")
+async def show_issue(request: Request, caller: Administrator, reference: str) -> Response:
+    """One with its pictures, as long as documents answers."""
+    issue, others, pictures = await asyncio.gather(
+        caller.call(GetIssue(reference=reference)),
+        caller.call(ListIssues(limit=MOST_TO_JOIN)),
+        or_none(caller.call(ListDocuments(case_id=reference))),
+    )
+    return await page(
+        request,
+        caller,
+        "operator/issue.html",
+        issue=issue,
+        others=[each for each in others.items if each.reference != reference],
+        pictures=[each for each in pictures.items if each.state == "accepted"] if pictures else [],
+    )
+
+
+@router.post("/feilmeldinger/{reference}")
+@on_refusal(show_issue)
+async def settle_issue(request: Request, caller: Administrator, reference: str) -> Response:
+    """How it stands, and an answer to whoever reported it."""
+    said = (await read_form(request)).texts("state", "answer")
+    await submit(request, caller, SettleIssue, reference=reference, **said)
+    return redirect(f"/feilmeldinger/{reference}")
+
+
+@router.post("/feilmeldinger/{reference}/samme")
+@on_refusal(show_issue)
+async def join_issue(request: Request, caller: Administrator, reference: str) -> Response:
+    """On to the one that stands for both; or it stands alone again."""
+    into = (await read_form(request)).text("into")
+    shown = await submit(request, caller, JoinIssues, reference=reference, into=into)
+    return redirect(f"/feilmeldinger/{shown.reference}")
+
+
+@router.post("/feilmeldinger/{reference}/publiser")
+@on_refusal(show_issue)
+async def publish_issue(request: Request, caller: Administrator, reference: str) -> Response:
+    """Everybody reads of it on the page about how the portal is doing."""
+    form = await read_form(request)
+    words = {name: form.translations(name) for name in ("title", "workaround")}
+    await submit(request, caller, PublishIssue, reference=reference, **words)
+    return redirect(f"/feilmeldinger/{reference}")

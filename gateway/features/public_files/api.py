@@ -1,0 +1,48 @@
+"""Pictures and attachments of what the utility publishes, for everybody who may read the page."""
+
+from __future__ import annotations
+
+from fastapi import Request, Response
+
+from gateway.platform.api.bodies import PathId
+from gateway.platform.api.downloads import download, seen_page
+from gateway.platform.api.router import resource
+from gateway.platform.page_previews import open_page
+from gateway.platform.session import Public
+from gateway.platform.state import gateway_of
+from services.documents.contract.operations import OpenContent
+from services.documents.contract.pages import PageSize
+
+router = resource("public files", 409)
+
+
+@router.get(
+    "/public-files/{document_id}",
+    response_class=Response,
+    summary="An attachment of something the utility has published",
+    responses={
+        200: {"content": {"*/*": {}}, "description": "The whole file, with its own media type"},
+        206: {"content": {"*/*": {}}, "description": "The asked-for range of it"},
+    },
+)
+async def read_public_file(http: Request, caller: Public, document_id: PathId) -> Response:
+    return await download(
+        gateway_of(http).objects,
+        await caller.call(OpenContent(document_id=document_id)),
+        wanted=http.headers.get("range"),
+        unchanged_since=http.headers.get("if-range"),
+    )
+
+
+@router.get(
+    "/public-files/{document_id}/picture",
+    response_class=Response,
+    summary="A picture of something the utility has published",
+    responses={200: {"content": {"image/webp": {}}, "description": "What is seen of it"}},
+)
+async def read_public_picture(
+    http: Request, caller: Public, document_id: PathId, size: PageSize = "page"
+) -> Response:
+    """Painted anew: it carries nothing that the camera wrote into the file."""
+    opened = await open_page(caller, document_id, 1, size)
+    return await seen_page(gateway_of(http).objects, opened.key, size, is_kept=True)

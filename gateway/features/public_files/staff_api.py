@@ -1,0 +1,55 @@
+"""Pictures and attachments of what staff publish: uploaded, put onto a page, taken off it."""
+
+from __future__ import annotations
+
+from typing import Annotated
+
+from fastapi import Request, Response
+
+from gateway.features.documents.api.uploads import UploadLinks, with_links
+from gateway.platform.api.bodies import PathId, from_body
+from gateway.platform.api.router import WRITES, resource
+from gateway.platform.session import Caller, operator
+from services.documents.contract.operations import StartPublicFile
+from services.notify.contract.operations.public_files import (
+    GetPublicFile,
+    PutAttachment,
+    PutPicture,
+    RemovePublicFile,
+)
+from services.notify.contract.types.public_files import PublicFile
+
+router = resource("operator: public files", *WRITES)
+Editor = Annotated[Caller, operator("editor")]
+
+
+@router.post("/operator/public-files", status_code=201, summary="Announce a file to be published")
+async def start_public_file(
+    http: Request, caller: Editor, request: Annotated[StartPublicFile, from_body(StartPublicFile)]
+) -> UploadLinks:
+    return with_links(http, caller, await caller.call(request))
+
+
+@router.get("/operator/public-files/{document_id}", summary="Its words, and how inspection went")
+async def get_public_file(caller: Editor, document_id: PathId) -> PublicFile:
+    return await caller.call(GetPublicFile(document_id=document_id))
+
+
+@router.put("/operator/public-files/{document_id}/picture", summary="A picture onto a page")
+async def put_picture(
+    caller: Editor, request: Annotated[PutPicture, from_body(PutPicture, "document_id")]
+) -> PublicFile:
+    return await caller.call(request)
+
+
+@router.put("/operator/public-files/{document_id}/attachment", summary="An attachment onto a page")
+async def put_attachment(
+    caller: Editor, request: Annotated[PutAttachment, from_body(PutAttachment, "document_id")]
+) -> PublicFile:
+    return await caller.call(request)
+
+
+@router.delete("/operator/public-files/{document_id}", status_code=204, summary="Off its page")
+async def remove_public_file(caller: Editor, document_id: PathId) -> Response:
+    await caller.call(RemovePublicFile(document_id=document_id))
+    return Response(status_code=204)

@@ -1,0 +1,121 @@
+"""What the public is told of its water (driftsmeldinger), as JSON and as a feed."""
+
+from __future__ import annotations
+
+from typing import Annotated, Literal
+
+from fastapi import Query, Request, Response
+
+from gateway.features.case_types.api import UtilityQuery
+from gateway.platform.api.bodies import PathId
+from gateway.platform.api.router import resource
+from gateway.platform.formats import feed
+from gateway.platform.session import Public
+from gateway.platform.state import gateway_of
+from gateway.platform.texts import texts
+from services.cases.contract.types.map import Polygon
+from services.chassis.i18n import Language
+from services.chassis.messages import Message
+from services.notify.contract.operations.public_notices import GetPublicNotice, ListPublicNotices
+from services.notify.contract.types.public_notices import PublicNotices, PublicNoticeView
+
+router = resource("public notices")
+
+
+class AreaFacts(Message):
+    """What the area is called."""
+
+    kind: Literal["drawing"] = "drawing"
+    label: str
+
+
+class AreaFeature(Message):
+    """One part of the area."""
+
+    type: Literal["Feature"] = "Feature"
+    geometry: Polygon
+    properties: AreaFacts
+
+
+class AreaMap(Message):
+    """Where a notice holds."""
+
+    type: Literal["FeatureCollection"] = "FeatureCollection"
+    features: list[AreaFeature]
+
+
+@router.get("/public-notices", summary="Closures, boil-water notices and floods, newest first")
+async def list_public_notices(
+    caller: Public,
+    utility: UtilityQuery = None,
+    which: Literal["holding", "latest", "published"] = "latest",
+    cursor: Annotated[str, Query(max_length=64)] = "",
+    limit: Annotated[int, Query(ge=1, le=100)] = 25,
+) -> PublicNotices:
+    """Those that hold now, the latest of each matter, or every published one."""
+    asked = ListPublicNotices(
+        utility=utility or caller.utility, which=which, cursor=cursor, limit=limit
+    )
+    return await caller.call(asked)
+
+
+@router.get(
+    "/public-notices.rss",
+    response_class=Response,
+    summary="The same as RSS 2.0, each correction and follow-up by itself",
+    responses=feed.ANSWERS,
+)
+async def public_notice_feed(
+    http: Request, caller: Public, utility: UtilityQuery = None
+) -> Response:
+    asked = ListPublicNotices(utility=utility or caller.utility, which="published")
+    language = caller.language
+    home = gateway_of(http).portals.url_of("contractor", caller.default_utility)
+    return feed.as_feed(
+        texts().text("public_notices.title", language),
+        texts().text("public_notices.lead", language),
+        f"{home}/driftsmeldinger",
+        language,
+        [
+            feed.Entry(
+                title=notice.title[language],
+                description=_everything(notice, language),
+                address=f"{home}/driftsmeldinger/{notice.notice_id}",
+                published_at=notice.published_at,
+            )
+            for notice in (await caller.call(asked)).items
+        ],
+    )
+
+
+@router.get(
+    "/public-notices/{notice_id}", summary="All that was told of a notice's matter, newest first"
+)
+async def get_public_notice(
+    caller: Public, notice_id: PathId, utility: UtilityQuery = None
+) -> PublicNotices:
+    return await caller.call(
+        GetPublicNotice(utility=utility or caller.utility, notice_id=notice_id)
+    )
+
+
+@router.get("/public-notices/{notice_id}/map", summary="GeoJSON: the area, where it is drawn")
+async def get_notice_map(
+    caller: Public, notice_id: PathId, utility: UtilityQuery = None
+) -> AreaMap:
+    asked = GetPublicNotice(utility=utility or caller.utility, notice_id=notice_id)
+    matter = await caller.call(asked)
+    notice = next(each for each in matter.items if each.notice_id == notice_id)
+    rings = [[(at.lon, at.lat) for at in (*shape, shape[0])] for shape in notice.shapes]
+    facts = AreaFacts(label=notice.area)
+    return AreaMap(
+        features=[
+            AreaFeature(geometry=Polygon(coordinates=[ring]), properties=facts) for ring in rings
+        ]
+    )
+
+
+def _everything(notice: PublicNoticeView, language: Language) -> str:
+    """What happens and what to do: a program may show nothing but the feed."""
+    note = notice.note.get(language) or notice.note.get("nb", "")
+    return "\n".join(filter(None, (notice.lead[language], note, notice.advice[language])))

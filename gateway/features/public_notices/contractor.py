@@ -1,0 +1,37 @@
+"""Driftsmeldinger: what everybody is told of their water."""
+
+from __future__ import annotations
+
+from typing import Annotated
+
+from fastapi import Query, Request, Response
+
+from gateway.platform.session import Public
+from gateway.platform.state import gateway_of
+from gateway.ui.page import fragment, page
+from gateway.ui.routes import contractor_pages
+from services.notify.contract.operations.public_notices import GetPublicNotice, ListPublicNotices
+
+router = contractor_pages()
+
+
+@router.get("/driftsmeldinger")
+async def show_notices(
+    request: Request, caller: Public, cursor: Annotated[str, Query(max_length=64)] = ""
+) -> Response:
+    """The latest of each matter; the front page asks anew for those that hold."""
+    if request.headers.get("hx-request"):
+        front = await gateway_of(request).front.get(caller.utility)
+        template = "contractor/parts/public_notice_bars.html"
+        return fragment(request, caller, template, holding=front.notices)
+    found = await caller.call(ListPublicNotices(utility=caller.utility, cursor=cursor))
+    return await page(
+        request, caller, "contractor/public_notices.html", notices=found.items, next=found.next
+    )
+
+
+@router.get("/driftsmeldinger/{notice_id}")
+async def show_notice(request: Request, caller: Public, notice_id: str) -> Response:
+    """What was told last of its matter, and under it what was told before."""
+    found = await caller.call(GetPublicNotice(utility=caller.utility, notice_id=notice_id))
+    return await page(request, caller, "contractor/public_notice.html", matter=found.items)

@@ -1,0 +1,167 @@
+"""Driftsmeldinger: written from a template, read as they will stand, and published."""
+
+from __future__ import annotations
+
+from typing import Annotated, Any, get_args
+
+from fastapi import Query, Request, Response
+
+from gateway.platform.refusals import PageNotFound
+from gateway.platform.session import Caller, operator
+from gateway.ui.forms import LANGUAGES, on_refusal, read_form, submit
+from gateway.ui.page import page, redirect
+from gateway.ui.positions import read_shapes, write_shapes
+from gateway.ui.routes import operator_pages
+from services.chassis.messages import FieldError, InvalidRequest
+from services.notify.contract.operations.public_notices import (
+    DiscardPublicNotice,
+    GetPublicNotice,
+    ListPublicNotices,
+    PublishPublicNotice,
+    WritePublicNotice,
+)
+from services.notify.contract.types.public_notices import PublicNoticeKind, PublicNoticeView
+
+router = operator_pages()
+Writer = Annotated[Caller, operator("duty_officer", "zone_operator", "administrator")]
+FIRST_KINDS = ("acute_closure", "planned_closure", "boil_water", "flood")
+"""What begins a matter; all else follows from a notice that stands."""
+LONGEST_AREA = 200
+
+
+@router.get("/driftsmeldinger")
+async def show_desk(
+    request: Request, caller: Writer, cursor: Annotated[str, Query(max_length=64)] = ""
+) -> Response:
+    """What waits to be published, and the latest of each matter."""
+    utility = caller.utility
+    drafts = await caller.call(ListPublicNotices(utility=utility, which="drafts", limit=100))
+    found = await caller.call(ListPublicNotices(utility=utility, cursor=cursor))
+    return await page(
+        request,
+        caller,
+        "operator/public_notices.html",
+        drafts=drafts.items,
+        notices=found.items,
+        next=found.next,
+    )
+
+
+@router.get("/driftsmeldinger/ny")
+async def show_new(
+    request: Request, caller: Writer, etter: str = "", slag: str = "", rett: bool = False
+) -> Response:
+    """The form of a new matter, or of what follows a notice: filled in with what is known.
+
+    An incident's page leads here with `hendelse`, and `sted`, where it is.
+    """
+    if slag not in ("", *get_args(PublicNoticeKind)):
+        raise PageNotFound
+    before = await _find(caller, etter) if etter else None
+    area = before.area if before else request.query_params.get("sted", "")[:LONGEST_AREA]
+    values: dict[str, Any] = {"before": before, "kind": slag, "correction": rett, "area": area}
+    return await _show_form(request, caller, known=before, **values)
+
+
+@router.post("/driftsmeldinger/ny")
+@on_refusal(show_new)
+async def write(
+    request: Request, caller: Writer, etter: str = "", slag: str = "", rett: bool = False
+) -> Response:
+    """A draft, shown as it will stand."""
+    del slag
+    incident = request.query_params.get("hendelse", "")
+    draft = await _write(request, caller, follows=etter, correction=rett, incident=incident)
+    return redirect(f"/driftsmeldinger/{draft.notice_id}")
+
+
+@router.get("/driftsmeldinger/{notice_id}")
+async def show_notice(request: Request, caller: Writer, notice_id: str) -> Response:
+    """In every language, exactly as anybody reads it, or will."""
+    notice = await _find(caller, notice_id)
+    return await page(
+        request, caller, "operator/public_notice.html", notice=notice, languages=LANGUAGES
+    )
+
+
+@router.post("/driftsmeldinger/{notice_id}")
+@on_refusal(show_notice)
+async def decide(request: Request, caller: Writer, notice_id: str) -> Response:
+    """Publish a draft as it was read, or throw it away."""
+    form = await read_form(request)
+    if form.text("go") == "discard":
+        await submit(request, caller, DiscardPublicNotice, notice_id=notice_id)
+        return redirect("/driftsmeldinger")
+    await submit(
+        request,
+        caller,
+        PublishPublicNotice,
+        notice_id=notice_id,
+        revision=form.text("revision"),
+        to_firms=form.text("to_firms") == "yes",
+    )
+    return redirect(f"/driftsmeldinger/{notice_id}")
+
+
+@router.get("/driftsmeldinger/{notice_id}/endre")
+async def show_draft(request: Request, caller: Writer, notice_id: str) -> Response:
+    """A draft, to be written anew."""
+    draft = await _find(caller, notice_id)
+    if draft.published_at:
+        raise PageNotFound
+    return await _show_form(
+        request,
+        caller,
+        known=draft,
+        before=None,
+        kind=draft.kind,
+        correction=draft.correction,
+        area=draft.area,
+    )
+
+
+@router.post("/driftsmeldinger/{notice_id}/endre")
+@on_refusal(show_draft)
+async def rewrite(request: Request, caller: Writer, notice_id: str) -> Response:
+    """The same draft in other words."""
+    await _write(request, caller, notice_id=notice_id)
+    return redirect(f"/driftsmeldinger/{notice_id}")
+
+
+async def _show_form(
+    request: Request, caller: Caller, *, known: PublicNoticeView | None, **values: Any
+) -> Response:
+    return await page(
+        request,
+        caller,
+        "operator/public_notice_form.html",
+        known=known,
+        kinds=FIRST_KINDS,
+        shapes=write_shapes(known.model_dump()["shapes"]) if known else "",
+        languages=LANGUAGES,
+        **values,
+    )
+
+
+async def _write(request: Request, caller: Caller, **which: Any) -> PublicNoticeView:
+    form = await read_form(request)
+    shapes = read_shapes(form.text("shapes"))
+    if isinstance(shapes, str):
+        raise InvalidRequest(errors=[FieldError(field="shapes", code="drawing_invalid")])
+    return await submit(
+        request,
+        caller,
+        WritePublicNotice,
+        kind=form.text("kind") or None,
+        area=form.text("area"),
+        shapes=shapes,
+        starts_at=form.instant("starts_at"),
+        ends_at=form.instant("ends_at"),
+        note=form.translations("note"),
+        **which,
+    )
+
+
+async def _find(caller: Caller, notice_id: str) -> PublicNoticeView:
+    matter = await caller.call(GetPublicNotice(utility=caller.utility, notice_id=notice_id))
+    return next(each for each in matter.items if each.notice_id == notice_id)

@@ -1,0 +1,65 @@
+"""Public notices as they are written and released."""
+
+from __future__ import annotations
+
+from typing import Annotated
+
+from fastapi import Query, Response
+
+from gateway.platform.api.bodies import PathId, from_body
+from gateway.platform.api.router import WRITES, resource
+from gateway.platform.session import Caller, operator
+from services.notify.contract.operations.public_notices import (
+    DiscardPublicNotice,
+    ListPublicNotices,
+    PublishPublicNotice,
+    WritePublicNotice,
+)
+from services.notify.contract.types.public_notices import PublicNotices, PublicNoticeView
+
+router = resource("operator: public notices", *WRITES)
+Writer = Annotated[Caller, operator("duty_officer", "zone_operator", "administrator")]
+
+
+@router.get("/operator/public-notices", summary="Drafts that wait to be published")
+async def list_notice_drafts(
+    caller: Writer,
+    cursor: Annotated[str, Query(max_length=64)] = "",
+    limit: Annotated[int, Query(ge=1, le=100)] = 25,
+) -> PublicNotices:
+    asked = ListPublicNotices(utility=caller.utility, which="drafts", cursor=cursor, limit=limit)
+    return await caller.call(asked)
+
+
+@router.post("/operator/public-notices", status_code=201, summary="Write a draft from a template")
+async def write_public_notice(
+    caller: Writer,
+    request: Annotated[
+        WritePublicNotice, from_body(WritePublicNotice, fill={"notice_id": lambda _: ""})
+    ],
+) -> PublicNoticeView:
+    return await caller.call(request)
+
+
+@router.put("/operator/public-notices/{notice_id}", summary="Write a draft anew")
+async def rewrite_public_notice(
+    caller: Writer,
+    request: Annotated[WritePublicNotice, from_body(WritePublicNotice, "notice_id")],
+) -> PublicNoticeView:
+    return await caller.call(request)
+
+
+@router.post("/operator/public-notices/{notice_id}/publish", summary="Make a draft public as read")
+async def publish_public_notice(
+    caller: Writer,
+    request: Annotated[PublishPublicNotice, from_body(PublishPublicNotice, "notice_id")],
+) -> PublicNoticeView:
+    return await caller.call(request)
+
+
+@router.delete(
+    "/operator/public-notices/{notice_id}", status_code=204, summary="Throw a draft away"
+)
+async def discard_public_notice(caller: Writer, notice_id: PathId) -> Response:
+    await caller.call(DiscardPublicNotice(notice_id=notice_id))
+    return Response(status_code=204)

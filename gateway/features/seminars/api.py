@@ -1,0 +1,148 @@
+"""Seminars (fagdager): read by anybody, signed up for by firms."""
+
+from __future__ import annotations
+
+from typing import Annotated, Literal
+
+from fastapi import Query, Request, Response
+
+from gateway.features.case_types.api import UtilityQuery
+from gateway.features.seminars.exports import calendar_of
+from gateway.platform.api.bodies import PathId, from_body
+from gateway.platform.api.router import WRITES, resource
+from gateway.platform.session import Caller, Contractor, Public, contractor
+from gateway.platform.state import gateway_of
+from services.cases.contract.types.map import Point
+from services.chassis.messages import Message
+from services.notify.contract.operations.seminar_invitations import (
+    ChooseSeminarMail,
+    EndSeminarMail,
+    GetSeminarMail,
+)
+from services.notify.contract.operations.seminar_remarks import GiveFeedback
+from services.notify.contract.operations.seminars import GetSeminar, ListSeminars
+from services.notify.contract.operations.sign_ups import SignUpForSeminar, WithdrawSignUp
+from services.notify.contract.types.seminars import SeminarList, SeminarMail, SeminarView
+
+router = resource("seminars", *WRITES)
+SpeaksForFirm = Annotated[Caller, contractor("firm_admin", "applicant", "field_worker")]
+
+
+class VenueFacts(Message):
+    """What the map says of it."""
+
+    kind: Literal["venue"] = "venue"
+    label: str
+
+
+class VenueFeature(Message):
+    """Where a seminar is held."""
+
+    type: Literal["Feature"] = "Feature"
+    geometry: Point
+    properties: VenueFacts
+
+
+class VenueMap(Message):
+    """GeoJSON (RFC 7946); nothing when the organiser gave no position."""
+
+    type: Literal["FeatureCollection"] = "FeatureCollection"
+    features: list[VenueFeature]
+
+
+@router.get("/seminars", summary="Seminars to come, or those that were held")
+async def list_seminars(
+    caller: Public,
+    utility: UtilityQuery = None,
+    which: Literal["coming", "held"] = "coming",
+    cursor: Annotated[str, Query(max_length=100)] = "",
+    limit: Annotated[int, Query(ge=1, le=100)] = 25,
+) -> SeminarList:
+    asked = ListSeminars(utility=utility or caller.utility, which=which, cursor=cursor, limit=limit)
+    return await caller.call(asked)
+
+
+@router.get(
+    "/seminars/{slug}", summary="One seminar, with what the caller's firm has signed up for"
+)
+async def get_seminar(caller: Public, slug: PathId, utility: UtilityQuery = None) -> SeminarView:
+    return await caller.call(GetSeminar(utility=utility or caller.utility, slug=slug))
+
+
+@router.get("/seminars/{slug}/map", summary="GeoJSON: where it is held")
+async def get_venue_map(caller: Public, slug: PathId, utility: UtilityQuery = None) -> VenueMap:
+    venue = (await get_seminar(caller, slug, utility)).venue
+    if venue.lat is None or venue.lon is None:
+        return VenueMap(features=[])
+    point = Point(coordinates=(venue.lon, venue.lat))
+    return VenueMap(
+        features=[VenueFeature(geometry=point, properties=VenueFacts(label=venue.name))]
+    )
+
+
+@router.get(
+    "/seminars/{slug}/calendar.ics",
+    response_class=Response,
+    summary="Its slots, or one of them, for calendar programs (iCalendar, RFC 5545)",
+    responses={200: {"content": {"text/calendar": {}}}},
+)
+async def get_seminar_calendar(
+    http: Request,
+    caller: Public,
+    slug: PathId,
+    utility: UtilityQuery = None,
+    slot: Annotated[int | None, Query(ge=1, le=100)] = None,
+) -> Response:
+    found = await get_seminar(caller, slug, utility)
+    home = gateway_of(http).portals.url_of("contractor", utility or caller.utility)
+    named = {"Content-Disposition": f'attachment; filename="{found.slug}.ics"'}
+    written = calendar_of(found, home, caller.language, slot)
+    return Response(written, media_type="text/calendar", headers=named)
+
+
+@router.post(
+    "/seminars/{slug}/registrations",
+    status_code=201,
+    summary="Sign the firm up for a slot, or change what it said",
+)
+async def sign_up_for_seminar(
+    caller: SpeaksForFirm, request: Annotated[SignUpForSeminar, from_body(SignUpForSeminar, "slug")]
+) -> SeminarView:
+    return await caller.call(request)
+
+
+@router.delete("/seminars/{slug}/registrations/{slot}", summary="The firm does not come to a slot")
+async def withdraw_sign_up(
+    caller: SpeaksForFirm,
+    request: Annotated[WithdrawSignUp, from_body(WithdrawSignUp, "slug", "slot")],
+) -> SeminarView:
+    return await caller.call(request)
+
+
+@router.post("/seminars/{slug}/feedback", summary="What one thought of it, once it is over")
+async def give_feedback(
+    caller: Contractor, request: Annotated[GiveFeedback, from_body(GiveFeedback, "slug")]
+) -> SeminarView:
+    return await caller.call(request)
+
+
+@router.get("/seminar-mail", summary="Whether the firm is invited to seminars")
+async def get_seminar_mail(caller: Contractor) -> SeminarMail:
+    return await caller.call(GetSeminarMail())
+
+
+@router.put("/seminar-mail", summary="Want invitations, or none")
+async def choose_seminar_mail(
+    caller: SpeaksForFirm, request: Annotated[ChooseSeminarMail, from_body(ChooseSeminarMail)]
+) -> SeminarMail:
+    return await caller.call(request)
+
+
+@router.delete(
+    "/seminar-invitations/{secret}", status_code=204, summary="No more invitations, from the mail"
+)
+async def end_seminar_mail(
+    caller: Public, request: Annotated[EndSeminarMail, from_body(EndSeminarMail, "secret")]
+) -> Response:
+    await caller.call(request)
+    return Response(status_code=204)

@@ -1,0 +1,1 @@
+"""Seminars: operator portal pages."""

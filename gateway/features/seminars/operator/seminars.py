@@ -1,0 +1,125 @@
+"""Fagdager: planned, published, and who comes."""
+
+from __future__ import annotations
+
+import asyncio
+from typing import Annotated
+
+from fastapi import Query, Request, Response
+
+from gateway.features.seminars.plan_form import FIELDS, MOST_SLOTS, read_plan, write_programme
+from gateway.platform.session import Caller, operator
+from gateway.ui.forms import LANGUAGES, on_refusal, read_form, submit
+from gateway.ui.page import page, redirect
+from gateway.ui.positions import write_position
+from gateway.ui.professions import professions, to_choose
+from gateway.ui.routes import operator_pages
+from services.notify.contract.operations.seminar_invitations import InviteToSeminar
+from services.notify.contract.operations.seminars import (
+    CallOffSeminar,
+    GetSeminar,
+    ListSeminars,
+    PublishSeminar,
+    WriteSeminar,
+)
+from services.notify.contract.types.seminars import SeminarView
+
+router = operator_pages()
+Editor = Annotated[Caller, operator("editor")]
+
+
+@router.get("/fagdager")
+async def show_seminars(
+    request: Request, caller: Editor, cursor: Annotated[str, Query(max_length=100)] = ""
+) -> Response:
+    """Drafts, what is coming, and what was held."""
+    utility = caller.utility
+    drafts, coming, held = await asyncio.gather(
+        caller.call(ListSeminars(utility=utility, which="drafts", limit=100)),
+        caller.call(ListSeminars(utility=utility, limit=100)),
+        caller.call(ListSeminars(utility=utility, which="held", cursor=cursor)),
+    )
+    return await page(
+        request,
+        caller,
+        "operator/seminars.html",
+        drafts=drafts.items,
+        coming=coming.items,
+        held=held.items,
+        next=held.next,
+    )
+
+
+@router.get("/fagdager/ny")
+async def show_new(request: Request, caller: Editor) -> Response:
+    """An empty plan."""
+    return await _show_form(request, caller, None)
+
+
+@router.post("/fagdager/ny")
+@on_refusal(show_new, **FIELDS)
+async def plan(request: Request, caller: Editor) -> Response:
+    """A draft, shown as it will stand."""
+    draft = await submit(request, caller, WriteSeminar, **read_plan(await read_form(request)))
+    return redirect(f"/fagdager/{draft.slug}")
+
+
+@router.get("/fagdager/{slug}")
+async def show_seminar(request: Request, caller: Editor, slug: str) -> Response:
+    """As anybody reads it, with what there is to do about it."""
+    seminar, known = await asyncio.gather(_find(caller, slug), professions(caller))
+    return await page(
+        request,
+        caller,
+        "operator/seminar.html",
+        seminar=seminar,
+        professions=known,
+        languages=LANGUAGES,
+    )
+
+
+@router.post("/fagdager/{slug}")
+@on_refusal(show_seminar)
+async def decide(request: Request, caller: Editor, slug: str) -> Response:
+    """Publish it, invite to it, or call it off; a draft that is called off is gone."""
+    form = await read_form(request)
+    if move := {"publish": PublishSeminar, "invite": InviteToSeminar}.get(form.text("go")):
+        await submit(request, caller, move, slug=slug)
+        return redirect(f"/fagdager/{slug}")
+    await submit(request, caller, CallOffSeminar, slug=slug, reason=form.text("reason"))
+    return redirect("/fagdager")
+
+
+@router.get("/fagdager/{slug}/endre")
+async def show_plan(request: Request, caller: Editor, slug: str) -> Response:
+    """The plan, to be changed."""
+    return await _show_form(request, caller, await _find(caller, slug))
+
+
+@router.post("/fagdager/{slug}/endre")
+@on_refusal(show_plan, **FIELDS)
+async def change(request: Request, caller: Editor, slug: str) -> Response:
+    """As written, unless a colleague was first."""
+    await submit(request, caller, WriteSeminar, slug=slug, **read_plan(await read_form(request)))
+    return redirect(f"/fagdager/{slug}")
+
+
+async def _find(caller: Caller, slug: str) -> SeminarView:
+    return await caller.call(GetSeminar(utility=caller.utility, slug=slug))
+
+
+async def _show_form(request: Request, caller: Caller, known: SeminarView | None) -> Response:
+    slots = known.slots if known else []
+    venue = known.venue if known else None
+    chosen = {code for slot in slots for code in slot.professions}
+    return await page(
+        request,
+        caller,
+        "operator/seminar_form.html",
+        known=known,
+        slots=[*slots, *[None] * min(max(1, 2 - len(slots)), MOST_SLOTS - len(slots))],
+        position=write_position(venue.lat, venue.lon) if venue and venue.lat else "",
+        professions=to_choose(await professions(caller), chosen),
+        programme_of=write_programme,
+        languages=LANGUAGES,
+    )

@@ -1,0 +1,72 @@
+"""As-built surveys (innmåling): a file checked before it is sent, and a sent one on the map."""
+
+from __future__ import annotations
+
+from typing import Any
+
+from fastapi import Request
+from fastapi.responses import JSONResponse
+from starlette.datastructures import UploadFile
+
+from gateway.platform.api.bodies import PathId
+from gateway.platform.api.router import WRITES, resource
+from gateway.platform.session import Contractor, SignedIn
+from gateway.ui.surveys import check_survey, survey_case
+from services.chassis.messages import FieldError, InvalidRequest
+from services.documents.contract.operations import GetSurveyMap
+from services.documents.contract.surveys import SurveyMap, SurveyView
+
+router = resource("surveys", *WRITES)
+_FORM: dict[str, Any] = {
+    "requestBody": {
+        "required": True,
+        "content": {
+            "multipart/form-data": {
+                "schema": {
+                    "type": "object",
+                    "required": ["file"],
+                    "properties": {
+                        "file": {
+                            "type": "string",
+                            "contentMediaType": "application/octet-stream",
+                            "description": "SOSI, KOF, GMI or GeoJSON, at most 8 MiB",
+                        },
+                        "case_id": {
+                            "type": "string",
+                            "description": "Checks place and objects against the case as well",
+                        },
+                    },
+                }
+            }
+        },
+    }
+}
+
+
+class GeoJson(JSONResponse):
+    """An answer that map programs know by its type."""
+
+    media_type = "application/geo+json"
+
+
+@router.post(
+    "/survey-checks",
+    summary="What is wrong with a survey file, by line; nothing of it is kept",
+    openapi_extra=_FORM,
+)
+async def check_survey_file(http: Request, caller: Contractor) -> SurveyView:
+    form = await http.form()
+    file, case_id = form.get("file"), form.get("case_id")
+    if not isinstance(file, UploadFile):
+        raise InvalidRequest(errors=[FieldError(field="file", code="no_file")])
+    case = await survey_case(caller, case_id) if isinstance(case_id, str) and case_id else None
+    return await check_survey(caller, file.filename or "", await file.read(), case)
+
+
+@router.get(
+    "/documents/{document_id}/geojson",
+    summary="The points and lines of a survey",
+    response_class=GeoJson,
+)
+async def read_survey_map(caller: SignedIn, document_id: PathId) -> SurveyMap:
+    return await caller.call(GetSurveyMap(document_id=document_id))

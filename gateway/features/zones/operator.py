@@ -1,0 +1,54 @@
+"""Zones: who handles which area, and which caseworker is named on what comes there."""
+
+from __future__ import annotations
+
+import asyncio
+from typing import Annotated
+
+from fastapi import Request, Response
+
+from gateway.features.zones import zone_lines
+from gateway.platform.session import Caller, operator
+from gateway.ui.forms import on_refusal, read_form, refused_form, submit
+from gateway.ui.page import page, redirect
+from gateway.ui.routes import operator_pages
+from services.cases.contract.operations.zones import ListCaseworkers, ListZones, SetZone
+
+router = operator_pages()
+Staff = Annotated[Caller, operator()]
+Administrator = Annotated[Caller, operator("administrator")]
+
+
+@router.get("/soner")
+async def show_zones(request: Request, caller: Staff) -> Response:
+    """Every zone; an administrator may change them."""
+    zones, people = await asyncio.gather(caller.call(ListZones()), caller.call(ListCaseworkers()))
+    code = (await read_form(request)).text("code")
+    refused = refused_form(request)
+    return await page(
+        request,
+        caller,
+        "operator/zones.html",
+        typed={**refused.typed, "code": code} if refused else None,
+        at_fault=code if any(zone.code == code for zone in zones.items) else "",
+        zones=zones.items,
+        caseworkers=people.items,
+        as_lines=zone_lines.as_lines,
+        as_corners=zone_lines.as_corners,
+    )
+
+
+@router.post("/soner")
+@on_refusal(show_zones)
+async def set_zone(request: Request, caller: Administrator) -> Response:
+    """Make or change the zone of the code in the form."""
+    form = await read_form(request)
+    await submit(
+        request,
+        caller,
+        SetZone,
+        **form.texts("code", "name", "email", "phone", "default_caseworker"),
+        ranges=zone_lines.ranges(form.text("ranges")),
+        polygons=zone_lines.polygons(form.text("polygons")),
+    )
+    return redirect("/soner")

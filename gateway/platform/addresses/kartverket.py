@@ -1,0 +1,138 @@
+"""The client of Kartverket's address API (api.kartverket.no/adresser/v1).
+
+Wire format: `sok` and `punktsok` answer `{"metadata": {...}, "adresser": [...]}`; see the stand-in
+in deploy/sandbox/addresses.py. Nothing personal is sent but the words somebody typed.
+"""
+
+from __future__ import annotations
+
+import asyncio
+import re
+from contextlib import suppress
+from email.utils import parsedate_to_datetime
+from typing import Any
+
+import requests
+from anyio import CapacityLimiter, to_thread
+from pydantic import ValidationError
+
+from gateway.platform.addresses.answer import UNAVAILABLE, AddressAnswer, AddressHit, AddressQuery
+from services.chassis import clock
+from services.chassis.logging import logger
+from services.chassis.norway import Property
+from services.chassis.retry_after import pause_after
+
+log = logger(__name__)
+AT_ONCE = 8
+PAUSE_SECONDS = 10.0
+SHOWN = 10
+EVERY_SEARCH = {"treffPerSide": SHOWN, "utkoordsys": 4258}
+"""EPSG 4258 is the system in which the portal stores points."""
+_BROKEN = (requests.RequestException, TimeoutError, ValueError, KeyError, TypeError, AttributeError)
+_OPERATORS = re.compile(r'[\\:!(){}\[\]^?+"~*&|]')
+"""The API removes these or reads them as query syntax, and answers 400 if nothing is left."""
+
+
+class Kartverket:
+    """One per process. After an outage it sends no requests for ten seconds, or `Retry-After`."""
+
+    def __init__(self, url: str, seconds: float) -> None:
+        self._url = url.rstrip("/")
+        self._seconds = seconds
+        self._seats: CapacityLimiter | None = None
+        self._paused_until = float("-inf")
+
+    async def find(self, query: AddressQuery) -> AddressAnswer:
+        """Return the hits, or `UNAVAILABLE` if there is no answer in time. Never raises."""
+        search = _search(query)
+        if search is None:
+            return AddressAnswer(source="kartverket")
+        if clock.monotonic() < self._paused_until:
+            return UNAVAILABLE
+        try:
+            async with asyncio.timeout(self._seconds):
+                return _answer(await self._get(*search))
+        except _BROKEN as problem:
+            if not _is_bad_request(problem):
+                self._paused_until = clock.monotonic() + pause_after(problem, PAUSE_SECONDS)
+            log.warning("addresses_unavailable", problem=type(problem).__name__)
+            return UNAVAILABLE
+
+    async def seconds_off(self) -> float | None:
+        """How far this machine's clock is from the register's; None when it does not answer."""
+        try:
+            async with asyncio.timeout(self._seconds):
+                return await to_thread.run_sync(self._compare_clocks, abandon_on_cancel=True)
+        except _BROKEN:
+            return None
+
+    def _compare_clocks(self) -> float:
+        answer = requests.get(self._url, timeout=self._seconds, allow_redirects=False)
+        return abs((parsedate_to_datetime(answer.headers["Date"]) - clock.now()).total_seconds())
+
+    async def _get(self, path: str, parameters: dict[str, Any]) -> dict[str, Any]:
+        self._seats = self._seats or CapacityLimiter(AT_ONCE)
+
+        def get() -> dict[str, Any]:
+            answer = requests.get(
+                f"{self._url}/{path}",
+                params=parameters | EVERY_SEARCH,
+                headers={"Accept": "application/json"},
+                timeout=(self._seconds / 3, self._seconds * 2 / 3),
+                allow_redirects=False,
+            )
+            answer.raise_for_status()
+            found: dict[str, Any] = answer.json()
+            return found
+
+        return await to_thread.run_sync(get, abandon_on_cancel=True, limiter=self._seats)
+
+
+def _is_bad_request(problem: Exception) -> bool:
+    """A 400 concerns one search, and says nothing about the service."""
+    response = problem.response if isinstance(problem, requests.HTTPError) else None
+    return response is not None and response.status_code == requests.codes.bad_request
+
+
+def _search(query: AddressQuery) -> tuple[str, dict[str, Any]] | None:
+    """Return the path and parameters; None if the query is only punctuation."""
+    words = [word for word in _OPERATORS.sub(" ", query.q).split() if any(map(str.isalnum, word))]
+    if words:
+        *first, last = words
+        last = last.rstrip(".,;/-")
+        is_whole = last[-1].isdigit() or len(last) == 1
+        return "sok", {"sok": " ".join([*first, last if is_whole else f"{last}*"])}
+    if query.lat is not None and query.lon is not None:
+        return "punktsok", {"lat": query.lat, "lon": query.lon, "radius": query.radius}
+    numbers = {"kommunenummer": query.kommunenr, "gardsnummer": query.gnr, "bruksnummer": query.bnr}
+    return None if None in numbers.values() else ("sok", numbers)
+
+
+def _answer(found: dict[str, Any]) -> AddressAnswer:
+    """Every field may be null in the API; an address without a whole property is left out."""
+    hits = []
+    for address in found["adresser"]:
+        with suppress(ValidationError, KeyError):
+            hits.append(_hit(address))
+    total = found["metadata"]["totaltAntallTreff"]
+    return AddressAnswer(source="kartverket", items=hits, total=total)
+
+
+def _hit(address: dict[str, Any]) -> AddressHit:
+    point = address.get("representasjonspunkt") or {}
+    return AddressHit(
+        address=address["adressetekst"],
+        postcode=address["postnummer"] or "",
+        town=address["poststed"] or "",
+        municipality=address["kommunenavn"] or "",
+        property=Property(
+            kommunenr=address["kommunenummer"],
+            gnr=address["gardsnummer"],
+            bnr=address["bruksnummer"],
+            fnr=address["festenummer"] or 0,
+            address=address["adressetekst"],
+        ),
+        lat=point.get("lat"),
+        lon=point.get("lon"),
+        metres=address.get("meterDistanseTilPunkt"),
+    )

@@ -1,0 +1,1 @@
+"""Platform: API routes for firms."""

@@ -1,0 +1,97 @@
+"""A request to a service from what came over HTTP: body, path and caller.
+
+The body's schema is the contract's request less the fields the gateway fills in itself, so the
+description of the API and its validation follow from the contract.
+"""
+
+from __future__ import annotations
+
+import inspect
+from collections.abc import Callable, Mapping
+from functools import cache
+from typing import Annotated, Any, TypeVar
+
+from fastapi import Body, Depends, Path, Request
+from fastapi.exceptions import RequestValidationError
+from pydantic import BaseModel, ValidationError, create_model
+
+from gateway.platform.api.json_types import TYPES_OF_JSON
+from gateway.platform.session import Caller
+from services.chassis.messages import Message
+
+Asked = TypeVar("Asked", bound=BaseModel)
+Filled = Mapping[str, Callable[[Caller], Any]]
+PathId = Annotated[str, Path(max_length=100)]
+
+
+def _validate(asked: type[BaseModel], values: Mapping[str, Any]) -> BaseModel:
+    """The request; what stands in the address is checked here, by the contract as well.
+
+    Raises RequestValidationError, as FastAPI does of a body.
+    """
+    try:
+        return asked.model_validate(values)
+    except ValidationError as problem:
+        raise RequestValidationError(
+            [
+                {**error, "loc": ("path", *error["loc"])}
+                for error in problem.errors(include_url=False, include_input=False)
+            ]
+        ) from None
+
+
+@cache
+def body_model(asked: type[BaseModel], without: frozenset[str]) -> type[BaseModel]:
+    """The fields a client sends, with the contract's own checks."""
+    fields: dict[str, Any] = {
+        name: (field.annotation, field)
+        for name, field in asked.model_fields.items()
+        if name not in without
+    }
+    return create_model(_name_of(asked, without), __base__=Message, __doc__=asked.__doc__, **fields)
+
+
+_TAKEN: dict[str, frozenset[str]] = {}
+
+
+def _name_of(asked: type[BaseModel], without: frozenset[str]) -> str:
+    """Client generators want one name for one schema; a request may be asked for in two ways."""
+    name = f"{asked.__name__}Body"
+    if _TAKEN.setdefault(name, without) == without:
+        return name
+    left_out = "".join(field.title().replace("_", "") for field in sorted(without))
+    return f"{name}Without{left_out}" if left_out else f"Whole{name}"
+
+
+def from_body(asked: type[BaseModel], *path: str, fill: Filled | None = None) -> Any:
+    """A dependency giving the request: `path` names fields that stand in the address.
+
+    `fill` gives those the caller decides; a body may be left out when nothing in it is required.
+    """
+    filled = dict(fill or {})
+    model = body_model(asked, frozenset((*path, *filled)))
+    optional = not any(field.is_required() for field in model.model_fields.values())
+
+    async def build(http: Request, **given: Any) -> BaseModel:  # any other runs in a thread
+        body: BaseModel | None = given.pop("body", None)
+        values = body.model_dump(exclude_unset=True) if body is not None else {}
+        caller: Caller = http.scope["caller"][1]
+        values |= given | {name: value(caller) for name, value in filled.items()}
+        return _validate(asked, values)
+
+    keyword = inspect.Parameter.KEYWORD_ONLY
+    parameters = [
+        inspect.Parameter("http", inspect.Parameter.POSITIONAL_OR_KEYWORD, annotation=Request),
+        *(inspect.Parameter(name, keyword, annotation=PathId) for name in path),
+    ]
+    if model.model_fields:
+        parameters.append(
+            inspect.Parameter(
+                "body",
+                keyword,
+                annotation=Annotated[model | None if optional else model, TYPES_OF_JSON, Body()],
+                default=None if optional else inspect.Parameter.empty,
+            )
+        )
+    build.__signature__ = inspect.Signature(parameters)  # type: ignore[attr-defined]  # functions carry it
+    return Depends(build)

@@ -1,0 +1,74 @@
+"""A letter before it is sent: cases says what it would tell, and documents writes the letter.
+
+Of what identity decides about a firm, the firm and the decision say all.
+"""
+
+from __future__ import annotations
+
+import base64
+from typing import Any
+from urllib.parse import quote
+
+from fastapi import Response
+
+from gateway.platform.session import Caller
+from services.cases.contract.operations.appeals import PrepareAppeal, PreviewAppealLetter
+from services.cases.contract.operations.corrected_decisions import (
+    CorrectDecision,
+    PreviewCorrection,
+)
+from services.cases.contract.operations.decisions import (
+    AnswerStatement,
+    DecideCase,
+    PreviewDecision,
+    PreviewProposal,
+    PreviewStatement,
+    ProposeDecision,
+)
+from services.cases.contract.operations.deficiencies import (
+    CloseUnanswered,
+    PreviewClosing,
+    PreviewInformationRequest,
+    RequestInformation,
+)
+from services.cases.contract.types.moves import Move
+from services.chassis.messages import Event, Query
+from services.documents.contract.operations import PreviewFirmLetter, PreviewLetter
+from services.documents.contract.types import FirmDecision, LetterPreview
+from services.identity.contract.operations.firms import GetFirm
+
+PREVIEWS: dict[type[Move], type[Query[Any]]] = {
+    RequestInformation: PreviewInformationRequest,
+    ProposeDecision: PreviewProposal,
+    DecideCase: PreviewDecision,
+    CorrectDecision: PreviewCorrection,
+    PrepareAppeal: PreviewAppealLetter,
+    AnswerStatement: PreviewStatement,
+    CloseUnanswered: PreviewClosing,
+}
+"""Moves a letter follows from."""
+
+
+async def preview_letter(caller: Caller, move: Move) -> Response:
+    """The PDF, to be looked at in the browser. Refuses as the move would."""
+    told: Event = await caller.call(PREVIEWS[type(move)].model_validate({"move": move}))
+    facts = told.model_dump(mode="json")
+    asked = PreviewLetter(case_id=move.case_id, event=told.type_name(), facts=facts)
+    return _shown(await caller.call(asked))
+
+
+async def preview_firm_letter(
+    caller: Caller, firm_id: str, decision: FirmDecision, words: str
+) -> Response:
+    """The same of a decision about a firm, with the reason or note that goes with it."""
+    firm = await caller.call(GetFirm(firm_id=firm_id))
+    named = {"firm_id": firm_id, "name": firm.name, "orgnr": firm.orgnr}
+    return _shown(await caller.call(PreviewFirmLetter(**named, decision=decision, words=words)))
+
+
+def _shown(letter: LetterPreview) -> Response:
+    headers = {
+        "Content-Disposition": f"inline; filename*=UTF-8''{quote(letter.filename, safe='')}",
+        "Cache-Control": "no-store",
+    }
+    return Response(base64.b64decode(letter.pdf), headers=headers, media_type="application/pdf")

@@ -1,0 +1,94 @@
+"""How often somebody may ask: a bucket for each caller, in memory, refilled by the clock.
+
+When there are more callers than can be remembered, newcomers share one bucket. Several gateways
+tell each other what was spent (`shared_rates.py`), so that a caller gains little by using many.
+"""
+
+from __future__ import annotations
+
+from collections import OrderedDict
+from collections.abc import Mapping
+from dataclasses import dataclass
+
+from gateway.platform.refusals import TooManyRequests
+from services.chassis import clock
+
+MOST_REMEMBERED = 20_000
+_EVERYBODY_ELSE = ""
+_SHARE_TOLD = 20
+"""A caller's requests are told to other gateways once they are a twentieth of the limit."""
+
+
+@dataclass(slots=True)
+class _Bucket:
+    spent: float
+    at: float
+    untold: int = 0
+
+
+class Rate:
+    """So many at once, and so many a minute after that."""
+
+    def __init__(self, *, at_once: int, a_minute: float, most: int = MOST_REMEMBERED) -> None:
+        self._at_once = at_once
+        self._refill_seconds = 60.0 / a_minute
+        self._most = most
+        self._buckets: OrderedDict[str, _Bucket] = OrderedDict()
+        self._to_tell: set[str] = set()
+
+    def count(self, who: str) -> None:
+        """One more. Refuses TooManyRequests, saying when to try again; then nothing is counted."""
+        name, bucket = self._refilled_bucket(who)
+        self._ensure_room(bucket)
+        bucket.spent += 1
+        bucket.untold += 1
+        if bucket.untold * _SHARE_TOLD >= self._at_once:
+            self._to_tell.add(name)
+        self._keep(name, bucket)
+
+    def ensure_room(self, who: str) -> None:
+        """Refuses TooManyRequests when one more would be too many; counts nothing."""
+        self._ensure_room(self._refilled_bucket(who)[1])
+
+    def take_untold(self) -> dict[str, int]:
+        """What callers have spent here since it was last taken, of those who spend much."""
+        untold = {}
+        for name in self._to_tell:
+            if bucket := self._buckets.get(name):
+                untold[name], bucket.untold = bucket.untold, 0
+        self._to_tell.clear()
+        return untold
+
+    def add(self, spent: Mapping[str, int]) -> None:
+        """What callers have spent at another gateway; never more than empties the bucket."""
+        for who, times in spent.items():
+            name, bucket = self._refilled_bucket(who)
+            bucket.spent = min(bucket.spent + times, self._at_once)
+            self._keep(name, bucket)
+
+    def _ensure_room(self, bucket: _Bucket) -> None:
+        over = bucket.spent + 1 - self._at_once
+        if over > 0:
+            raise TooManyRequests(retry_after=int(over * self._refill_seconds) + 1)
+
+    def _refilled_bucket(self, who: str) -> tuple[str, _Bucket]:
+        """The caller's own bucket, or everybody else's when no more can be remembered."""
+        now = clock.monotonic()
+        if who not in self._buckets and len(self._buckets) >= self._most:
+            oldest, longest_silent = next(iter(self._buckets.items()))
+            self._refill(longest_silent, now)
+            if longest_silent.spent:
+                who = _EVERYBODY_ELSE
+            else:
+                del self._buckets[oldest]
+        bucket = self._buckets.get(who) or _Bucket(0.0, now)
+        self._refill(bucket, now)
+        return who, bucket
+
+    def _refill(self, bucket: _Bucket, now: float) -> None:
+        bucket.spent = max(0.0, bucket.spent - (now - bucket.at) / self._refill_seconds)
+        bucket.at = now
+
+    def _keep(self, name: str, bucket: _Bucket) -> None:
+        self._buckets[name] = bucket
+        self._buckets.move_to_end(name)

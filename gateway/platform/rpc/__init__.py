@@ -1,0 +1,19 @@
+"""Calls to the services over RabbitMQ, and the events they tell."""
+
+from gateway.platform.rpc.failures import (
+    CallFailed,
+    CallTimedOut,
+    RemoteRefusal,
+    ServiceUnavailable,
+    or_none,
+)
+from gateway.platform.rpc.services import Services
+
+__all__ = [
+    "CallFailed",
+    "CallTimedOut",
+    "RemoteRefusal",
+    "ServiceUnavailable",
+    "Services",
+    "or_none",
+]

@@ -1,0 +1,232 @@
+"""`services.call(request)`: one connection, a future per call, a deadline on every wait."""
+
+from __future__ import annotations
+
+import asyncio
+import contextlib
+from collections.abc import Callable
+from functools import cache
+from typing import Any, Generic, TypeVar, cast
+from uuid import uuid4
+
+import pika
+from pika.adapters.asyncio_connection import AsyncioConnection
+from pika.channel import Channel
+from pydantic import BaseModel, ConfigDict
+
+from gateway.platform.rpc.concurrency import ConcurrencyLimiter
+from gateway.platform.rpc.connection import (
+    AMQPError,
+    AsyncChannel,
+    connect,
+    log_if_refused,
+    open_channel,
+)
+from gateway.platform.rpc.failures import CallTimedOut, RemoteRefusal, ServiceUnavailable
+from gateway.platform.rpc.presence import Presence
+from gateway.platform.rpc.subscription import Subscription
+from services.chassis import clock
+from services.chassis.logging import logger
+from services.chassis.messages import Envelope, FieldError, Request
+
+log = logger(__name__)
+Reply = TypeVar("Reply", bound=BaseModel)
+EXCHANGE = "nameko-rpc"
+MOST_WAITING = 2000
+
+
+class Answer(BaseModel, Generic[Reply]):
+    """What a service sends back: its reply or its refusal."""
+
+    model_config = ConfigDict(hide_input_in_errors=True, defer_build=True)
+
+    result: Reply | None
+    error: dict[str, Any] | None
+
+
+@cache
+def _answer_type(reply_type: Any) -> type[Answer[Any]]:
+    return Answer[reply_type]
+
+
+class Services:
+    """The gateway's side of the bus; the connection is kept up behind the calls."""
+
+    def __init__(self, uri: str) -> None:
+        self._uri = uri
+        self._waiting: dict[str, tuple[str, asyncio.Future[bytes]]] = {}
+        self._calls: AsyncChannel | None = None
+        self._connection: AsyncioConnection | None = None
+        self._reply_to = ""
+        self._lost = asyncio.Event()
+        self._closed = asyncio.Event()
+        self._ready = asyncio.Event()
+        self._subscription = Subscription()
+        self._heavy: dict[str, ConcurrencyLimiter] = {}
+        self._connecting: asyncio.Task[None] | None = None
+        self.presence = Presence(self._canary)
+
+    async def start(self) -> None:
+        """Begin to connect; waits a moment so that the first call finds the broker."""
+        self._connecting = asyncio.create_task(self._keep_connected())
+        with contextlib.suppress(TimeoutError):
+            async with asyncio.timeout(3):
+                await self._ready.wait()
+
+    async def stop(self) -> None:
+        """Close; what waits fails."""
+        if self._connecting:
+            self._connecting.cancel()
+            with contextlib.suppress(asyncio.CancelledError):
+                await self._connecting
+        self._disconnected()
+        if self._connection and not self._connection.is_closed:
+            with contextlib.suppress(TimeoutError):
+                async with asyncio.timeout(2):
+                    await self._closed.wait()
+            await asyncio.sleep(0)
+
+    def events(self, on_event: Callable[[Envelope], None]) -> None:
+        """Hear every event of every service from now on; none is kept while the gateway is away."""
+        self._subscription.on_event.append(on_event)
+
+    def peers(self, on_told: Callable[[bytes], None]) -> None:
+        """Hear what other gateways tell."""
+        self._subscription.on_peer.append(on_told)
+
+    def tell_peers(self, body: bytes) -> None:
+        """To every other gateway; nothing while the broker is away."""
+        if self._calls is not None and self._calls.is_open:
+            self._subscription.tell_peers(self._calls, body)
+
+    @property
+    def connected(self) -> bool:
+        """The broker is there."""
+        return self._calls is not None and self._calls.is_open
+
+    async def call(
+        self, request: Request[Reply], *, token: str = "", key: str = "", trace: str = ""
+    ) -> Reply:
+        """The reply. Raises RemoteRefusal, ServiceUnavailable (nothing happened), CallTimedOut."""
+        service = request.served_by()
+        if request.heavy:
+            limiter = self._heavy.setdefault(service, ConcurrencyLimiter(service))
+            async with limiter.slot():
+                return await self._ask(request, token, key, trace)
+        return await self._ask(request, token, key, trace)
+
+    async def _ask(self, request: Request[Reply], token: str, key: str, trace: str) -> Reply:
+        service = request.served_by()
+        await self.presence.ensure(service)
+        headers = {"x-token": token, "x-key": key, "x-trace": trace}
+        body = await self._exchange(
+            service, request.operation(), request.model_dump_json(), headers, request.seconds
+        )
+        answer = _answer_type(request.reply_type()).model_validate_json(body)
+        if answer.error is not None:
+            raise _refusal(answer.error)
+        return cast("Reply", answer.result)
+
+    async def _exchange(
+        self, service: str, operation: str, body: str, headers: dict[str, str], seconds: float
+    ) -> bytes:
+        channel = self._calls
+        if channel is None or not channel.is_open or len(self._waiting) >= MOST_WAITING:
+            raise ServiceUnavailable(service)
+        correlation_id = uuid4().hex
+        future: asyncio.Future[bytes] = asyncio.get_running_loop().create_future()
+        self._waiting[correlation_id] = (service, future)
+        try:
+            channel.raw.basic_publish(
+                EXCHANGE,
+                f"{service}.{operation}",
+                body.encode(),
+                pika.BasicProperties(
+                    content_type="application/json",
+                    reply_to=self._reply_to,
+                    correlation_id=correlation_id,
+                    delivery_mode=1,
+                    expiration=str(int(seconds * 1000)),
+                    headers={**headers, "x-deadline": str(clock.now().timestamp() + seconds)},
+                ),
+            )
+            async with asyncio.timeout(seconds):
+                return await future
+        except TimeoutError:
+            self.presence.suspect(service)
+            raise CallTimedOut(service) from None
+        except (AMQPError, OSError):
+            raise ServiceUnavailable(service) from None
+        finally:
+            self._waiting.pop(correlation_id, None)
+
+    async def _canary(self, service: str) -> bool:
+        """The service answers within a second; proves consumption, not a connection."""
+        try:
+            await self._exchange(service, "canary", "{}", {}, 1.0)
+        except (CallTimedOut, ServiceUnavailable):
+            return False
+        return True
+
+    async def _keep_connected(self) -> None:
+        pause = 0.2
+        while True:
+            self._lost.clear()
+            try:
+                await self._connect()
+                pause = 0.2
+                await self._lost.wait()
+                log.warning("broker_lost")
+            except (AMQPError, OSError, TimeoutError) as problem:
+                if not log_if_refused(problem):
+                    log.warning("broker_unreachable", problem=type(problem).__name__)
+            self._disconnected()
+            await asyncio.sleep(pause)
+            pause = min(pause * 2, 2)
+
+    async def _connect(self) -> None:
+        self._closed.clear()
+        connection = await connect(self._uri, self._connection_closed)
+        self._connection = connection
+        calls = await open_channel(connection)
+        name = f"reply.gateway.{uuid4().hex}"
+        await calls.call("queue_declare", name, exclusive=True, auto_delete=True)
+        await calls.call("queue_bind", name, EXCHANGE, name)
+        await calls.call("basic_consume", name, self._on_reply, auto_ack=True)
+        calls.on_close(self._lost.set)
+        (await self._subscription.open(connection)).on_close(self._lost.set)
+        self.presence.use(await open_channel(connection), connection)
+        self._reply_to, self._calls = name, calls
+        self._ready.set()
+        log.info("broker_connected")
+
+    def _connection_closed(self) -> None:
+        self._closed.set()
+        self._lost.set()
+
+    def _disconnected(self) -> None:
+        self._calls = None
+        self._ready.clear()
+        self.presence.forget()
+        waiting, self._waiting = self._waiting, {}
+        for service, future in waiting.values():
+            if not future.done():
+                future.set_exception(CallTimedOut(service))
+        if self._connection and self._connection.is_open:
+            self._connection.close()
+
+    def _on_reply(self, _channel: Channel, _method: Any, properties: Any, body: bytes) -> None:
+        """A reply nobody waits for any more is dropped."""
+        _service, future = self._waiting.get(properties.correlation_id, ("", None))
+        if future is not None and not future.done():
+            future.set_result(body)
+
+
+def _refusal(error: dict[str, Any]) -> RemoteRefusal:
+    return RemoteRefusal(
+        code=error["code"],
+        kind=error["kind"],
+        facts=error.get("facts") or {},
+        errors=[FieldError.model_validate(item) for item in error.get("errors") or []],
+        retry_after=error.get("retry_after"),
+    )

@@ -1,0 +1,71 @@
+"""What this gateway hears: events of every service, and what other gateways tell it."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from typing import Any
+from uuid import uuid4
+
+from pika.adapters.asyncio_connection import AsyncioConnection
+from pika.channel import Channel
+
+from gateway.platform.rpc.connection import AsyncChannel, open_channel
+from services.chassis.logging import logger
+from services.chassis.messages import Envelope, events_exchange
+from services.chassis.messages.contracts import event_types_of
+from services.chassis.metrics import EVENTS_REJECTED
+
+log = logger(__name__)
+SERVICES = ("identity", "cases", "documents", "notify")
+PEERS_EXCHANGE = "gateway.peers"
+MOST_HELD = 10_000
+
+
+class Subscription:
+    """An exclusive queue: nothing is kept for a gateway that is away."""
+
+    def __init__(self) -> None:
+        self.on_event: list[Callable[[Envelope], None]] = []
+        self.on_peer: list[Callable[[bytes], None]] = []
+        self._name = ""
+
+    async def open(self, connection: AsyncioConnection) -> AsyncChannel:
+        """Listen on a channel of its own. Raises AMQPError, TimeoutError."""
+        channel = await open_channel(connection)
+        self._name = f"gateway.events.{uuid4().hex}"
+        limit = {"x-max-length": MOST_HELD}
+        await channel.call(
+            "queue_declare", self._name, exclusive=True, auto_delete=True, arguments=limit
+        )
+        for service in SERVICES:
+            await channel.call("queue_bind", self._name, events_exchange(service), "#")
+        await channel.call("queue_bind", self._name, PEERS_EXCHANGE, "")
+        await channel.call("basic_consume", self._name, self.on_message, auto_ack=True)
+        return channel
+
+    def tell_peers(self, channel: AsyncChannel, body: bytes) -> None:
+        """To every other gateway there is."""
+        channel.raw.basic_publish(PEERS_EXCHANGE, self._name, body)
+
+    def on_message(self, _channel: Channel, method: Any, _properties: Any, body: bytes) -> None:
+        """One listener's failure is not another's."""
+        if method.exchange == PEERS_EXCHANGE:
+            if method.routing_key != self._name:
+                self._pass_on(self.on_peer, body)
+            return
+        try:
+            envelope = Envelope.received(body, method.exchange, method.routing_key)
+        except ValueError:
+            envelope = None
+        if envelope is None or envelope.type not in event_types_of(envelope.source):
+            EVENTS_REJECTED.labels("gateway").inc()
+            log.warning("not_an_event", exchange=method.exchange, routing_key=method.routing_key)
+            return
+        self._pass_on(self.on_event, envelope)
+
+    def _pass_on(self, listeners: list[Callable[[Any], None]], told: Any) -> None:
+        for listener in listeners:
+            try:
+                listener(told)
+            except Exception:
+                log.exception("listener_failed")

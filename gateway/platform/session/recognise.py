@@ -1,0 +1,138 @@
+"""From a request to its caller."""
+
+from __future__ import annotations
+
+import re
+
+from starlette.requests import Request
+
+from gateway.platform.limits.client_address import client_network
+from gateway.platform.refusals import MalformedRequest, SignInNeeded
+from gateway.platform.rpc import CallFailed, RemoteRefusal
+from gateway.platform.session import cookies
+from gateway.platform.session.caller import Caller
+from gateway.platform.session.csrf import SAFE_METHODS, ensure_csrf, ensure_own_origin
+from gateway.platform.session.devices import device_name
+from gateway.platform.state import Gateway
+from services.chassis.i18n import as_language, negotiate
+from services.chassis.i18n.language import Language, is_language
+from services.chassis.ids import new_id
+from services.chassis.messages import is_practice
+from services.identity.contract.types.api_keys import API_KEY_BEGINS
+from services.identity.contract.types.login import CheckedSession
+
+_KEY = re.compile(r"[\x21-\x7e]{1,100}")
+_LONGEST_SECRET = 200
+UNATTENDED = "x-unattended"
+"""Sent with what a page fetches by itself: that does not count as use of the session."""
+
+
+async def recognise(
+    request: Request, gateway: Gateway, *, look: bool = True, required: bool, any_origin: bool
+) -> Caller:
+    """Who calls. A stranger is refused when a session is `required`; `look` False asks nobody.
+
+    At the utility for training there are no strangers, and no session is good both there and
+    elsewhere, so that nobody takes one for the other. Refuses CsrfFailed, MalformedRequest,
+    SignInNeeded, or as the session check fails.
+    """
+    portal, utility = request.scope["portal"], request.scope["utility"]
+    required = required or gateway.portals.is_for_training(utility)
+    unsafe = request.method not in SAFE_METHODS
+    secret, by_cookie = _secret(request)
+    if unsafe and not any_origin and (by_cookie or not secret):
+        ensure_own_origin(request, gateway.portals.url_of(portal, utility))
+    session = await _session(request, gateway, secret, required=required) if look else None
+    if session and by_cookie and unsafe:
+        await ensure_csrf(request, secret)
+    return Caller(
+        services=gateway.services,
+        portal=portal,
+        default_utility=utility,
+        language=_language(request, session),
+        trace=request.scope["trace"],
+        key=_key(request),
+        address=client_network(request),
+        device=device_name(request.headers.get("user-agent", "")[:400]),
+        known_as=request.cookies.get(cookies.DEVICE, "")[:_LONGEST_SECRET],
+        secret=secret if session else "",
+        by_cookie=by_cookie,
+        session=session,
+    )
+
+
+def language_of(request: Request) -> Language:
+    """The reader's language before, or without, knowing who it is."""
+    chosen = request.cookies.get(cookies.LANGUAGE, "")
+    if is_language(chosen):
+        return as_language(chosen)
+    return negotiate(request.headers.get("accept-language"))
+
+
+def _language(request: Request, session: CheckedSession | None) -> Language:
+    """A person's own; of a stranger and a firm's software, what the request asks for."""
+    if session is None or session.scopes is not None:
+        return language_of(request)
+    return session.actor.language
+
+
+def _secret(request: Request) -> tuple[str, bool]:
+    """The session's secret and whether it came by cookie; a Bearer token goes first.
+
+    A key of a firm's software is no cookie: a browser that sends one was made to.
+    """
+    scheme, _, token = request.headers.get("authorization", "").partition(" ")
+    if scheme.lower() == "bearer":
+        return token.strip()[:_LONGEST_SECRET], False
+    kept = request.cookies.get(cookies.SESSION, "")[:_LONGEST_SECRET]
+    return ("" if kept.startswith(API_KEY_BEGINS) else kept), True
+
+
+async def _session(
+    request: Request, gateway: Gateway, secret: str, *, required: bool
+) -> CheckedSession | None:
+    """A stranger, or one whose session is over, still reads what is public."""
+    if not secret:
+        if required:
+            raise SignInNeeded
+        return None
+    portal = request.scope["portal"]
+    address = client_network(request)
+    wrong = gateway.rates.wrong_secrets
+    if not gateway.sessions.knows(secret, portal):
+        wrong.ensure_room(address)
+    try:
+        checked = await gateway.sessions.check(
+            secret,
+            portal,
+            request.scope["trace"],
+            passive=UNATTENDED in request.headers,
+            address=address,
+        )
+    except RemoteRefusal as refusal:
+        wrong.count(address)
+        if not required:
+            return None
+        if refusal.kind in ("unauthenticated", "invalid", "not_found"):
+            raise SignInNeeded from None
+        raise
+    except CallFailed:
+        if required:
+            raise
+        return None
+    practises = gateway.portals.is_for_training(request.scope["utility"])
+    is_elsewhere = is_practice(checked.actor.utility) != practises
+    if checked.portal != portal or checked.actor.audience != portal or is_elsewhere:
+        if required:
+            raise SignInNeeded
+        return None
+    return checked
+
+
+def _key(request: Request) -> str:
+    given = request.headers.get("idempotency-key")
+    if given is None:
+        return new_id()
+    if not _KEY.fullmatch(given):
+        raise MalformedRequest(header="Idempotency-Key")
+    return given

@@ -1,0 +1,101 @@
+"""What a firm's own software may reach: one table over the routes, and nothing outside it.
+
+A route that does not stand here is closed to keys, so a new one is closed until somebody decides.
+What strangers may do, a key may do as well.
+"""
+
+from __future__ import annotations
+
+from fastapi import Request
+
+from gateway.platform.refusals import ScopeMissing
+from services.identity.contract.types.api_keys import ApiScope
+
+ROUTES: dict[ApiScope, tuple[str, ...]] = {
+    "firm:read": (
+        "GET /api/v1/firm",
+        "GET /api/v1/firm/letters",
+        "GET /api/v1/firm/qualifications",
+        "GET /api/v1/firm/utilities",
+    ),
+    "cases:read": (
+        "GET /api/v1/cases",
+        "GET /api/v1/cases.csv",
+        "GET /api/v1/overview",
+        "GET /api/v1/cases/{case_id}",
+        "GET /api/v1/cases/{case_id}/check",
+        "GET /api/v1/cases/{case_id}/map",
+        "GET /api/v1/cases/{case_id}/messages",
+        "GET /api/v1/cases/{case_id}/submissions",
+        "GET /api/v1/cases/{case_id}/timeline",
+        "GET /api/v1/cases/{case_id}/checklist",
+        "GET /api/v1/cases/{case_id}/orders",
+        "GET /api/v1/calendar",
+        "GET /api/v1/duties",
+        "GET /api/v1/owed-documentation",
+        "GET /api/v1/order-kinds",
+        "GET /api/v1/order-kinds/{kind}/windows",
+        "GET /api/v1/orders",
+        "GET /api/v1/orders/{order_id}",
+        "GET /api/v1/case-invitations",
+        "GET /api/v1/former-cases",
+        "GET /api/v1/events",
+    ),
+    "cases:write": (
+        "POST /api/v1/cases",
+        "PATCH /api/v1/cases/{case_id}/form",
+        "POST /api/v1/cases/{case_id}/form/renew",
+        "DELETE /api/v1/cases/{case_id}/form",
+        "POST /api/v1/case-invitations/{party_id}/{answer}",
+        "POST /api/v1/cases/{case_id}/contact",
+        "POST /api/v1/cases/{case_id}/parties",
+        "POST /api/v1/parties/{party_id}/end",
+        "POST /api/v1/cases/{case_id}/messages",
+        "POST /api/v1/cases/{case_id}/messages/read",
+        "POST /api/v1/cases/{case_id}/actions/answer_duty",
+        "POST /api/v1/cases/{case_id}/actions/appeal",
+        "POST /api/v1/cases/{case_id}/actions/deliver_completion",
+        "POST /api/v1/cases/{case_id}/actions/deliver_final_documentation",
+        "POST /api/v1/cases/{case_id}/actions/order_work",
+        "POST /api/v1/cases/{case_id}/actions/report_start",
+        "POST /api/v1/cases/{case_id}/actions/submit",
+        "POST /api/v1/cases/{case_id}/actions/supplement",
+        "POST /api/v1/cases/{case_id}/actions/withdraw",
+        "POST /api/v1/cases/{case_id}/actions/withdraw_appeal",
+        "POST /api/v1/cases/{case_id}/checklist/{item}",
+        "POST /api/v1/cases/{case_id}/checklist/{item}/take-back",
+        "POST /api/v1/cases/{case_id}/orders",
+        "POST /api/v1/orders/{order_id}/actions/cancel",
+        "POST /api/v1/orders/{order_id}/actions/change",
+        "POST /api/v1/orders/{order_id}/actions/report_told",
+    ),
+    "documents:read": (
+        "GET /api/v1/cases/{case_id}/documents",
+        "GET /api/v1/cases/{case_id}/documents.pdf",
+        "GET /api/v1/cases/{case_id}/documents.zip",
+        "GET /api/v1/documents/{document_id}",
+        "GET /api/v1/documents/{document_id}/content",
+        "GET /api/v1/documents/{document_id}/geojson",
+        "GET /api/v1/documents/{document_id}/page",
+        "POST /api/v1/survey-checks",
+    ),
+    "documents:write": (
+        "POST /api/v1/cases/{case_id}/uploads",
+        "GET /api/v1/uploads/{upload_id}",
+        "POST /api/v1/uploads/{upload_id}/complete",
+        "DELETE /api/v1/cases/{case_id}/files/{document_id}",
+    ),
+}
+SCOPE_OF: dict[str, ApiScope] = {
+    route: scope for scope, routes in ROUTES.items() for route in routes
+}
+
+
+def ensure_scope(request: Request, held: frozenset[ApiScope]) -> None:
+    """Refuses ScopeMissing when the route is closed to keys, or asks for a scope not held."""
+    path = getattr(request.scope.get("route"), "path", "")
+    needed = SCOPE_OF.get(f"{request.method} {path}")
+    if needed is None:
+        raise ScopeMissing(needs="")
+    if needed not in held:
+        raise ScopeMissing(needs=needed)

@@ -1,0 +1,14 @@
+"""Every text the gateway shows, read once."""
+
+from __future__ import annotations
+
+from functools import lru_cache
+
+from gateway.platform.resources import resource_folders
+from services.chassis.i18n import Catalogue
+
+
+@lru_cache(maxsize=1)
+def texts() -> Catalogue:
+    """The gateway's catalogue in all three languages."""
+    return Catalogue.load(resource_folders("locales"))

@@ -1,1 +1,0 @@
-"""Pages of the contractor portal, a module for each group."""

@@ -1,1 +1,0 @@
-"""Pages of the operator portal, a module for each group."""

@@ -1,1 +1,0 @@
-"""Pages both portals have."""

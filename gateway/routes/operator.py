@@ -1,0 +1,80 @@
+"""The operator portal: caseworkers, approvers, registrars, editors and the duty centre."""
+
+from __future__ import annotations
+
+from fastapi import APIRouter
+
+from gateway.features.accounts.operator import audit_log, people
+from gateway.features.administration.operator import contacts, readiness, running, setup
+from gateway.features.case_types import operator as case_types_operator
+from gateway.features.cases.operator import (
+    absences,
+    case,
+    case_actions,
+    corrections,
+    handovers,
+    queue,
+)
+from gateway.features.completion.operator import documentation, duties
+from gateway.features.documents.operator import documents, journal
+from gateway.features.firms import operator as firms_operator
+from gateway.features.freezes import operator as freezes_operator
+from gateway.features.imports.operator import legacy_cases, user_import
+from gateway.features.incidents.operator import board, incident, incidents, phoned_report
+from gateway.features.login import operator as login_operator
+from gateway.features.manual import operator as manual_operator
+from gateway.features.news import operator as news_operator
+from gateway.features.notifications import operator as notifications_operator
+from gateway.features.on_call.operator import escalation, rosters
+from gateway.features.orders.operator import order_rules, orders, urgent_order
+from gateway.features.practice import operator as practice_operator
+from gateway.features.problem_reports import operator as problem_reports_operator
+from gateway.features.public_files import operator as public_files_operator
+from gateway.features.public_notices import operator as public_notices_operator
+from gateway.features.seminars.operator import seminar_afterwards, seminar_day, seminars
+from gateway.features.zones import operator as zones_operator
+
+ROUTERS: tuple[APIRouter, ...] = (
+    queue.router,
+    absences.router,
+    handovers.router,
+    documents.router,
+    order_rules.router,
+    urgent_order.router,
+    orders.router,
+    duties.router,
+    documentation.router,
+    journal.router,
+    board.router,
+    case.router,
+    corrections.router,
+    case_actions.router,
+    user_import.router,  # `/foretak/import` is no firm
+    firms_operator.router,
+    freezes_operator.router,
+    news_operator.router,
+    manual_operator.router,
+    phoned_report.router,
+    incidents.router,
+    incident.router,
+    escalation.router,
+    rosters.router,
+    setup.router,
+    practice_operator.router,
+    readiness.router,
+    legacy_cases.router,
+    case_types_operator.router,
+    zones_operator.router,
+    contacts.router,
+    running.router,
+    problem_reports_operator.router,
+    notifications_operator.router,
+    people.router,
+    audit_log.router,
+    login_operator.router,
+    public_files_operator.router,
+    public_notices_operator.router,
+    seminars.router,
+    seminar_day.router,
+    seminar_afterwards.router,
+)

@@ -1,0 +1,45 @@
+"""What a document is called: what it is first, what its file is called second."""
+
+from __future__ import annotations
+
+import re
+from pathlib import PurePath
+
+from gateway.platform.texts import texts
+from services.chassis.i18n import Language
+from services.chassis.text import clean_line
+from services.documents.contract.types import DocumentView
+
+LONGEST_NAME = 100
+MAX_STEM_BYTES = 200
+MAX_SUFFIX = 10
+"""With a counter for duplicates, a name stays within the 255 bytes that Linux allows."""
+_NOT_IN_NAMES = re.compile(r'[\\/:*?"<>|\x00-\x1f]+')
+"""Characters that some system allows in no file's name."""
+
+
+def name_of(document: DocumentView, language: Language) -> str:
+    """«Situasjonsplan»; what has no kind of its own goes by its title."""
+    key = f"document_kind.{document.kind}"
+    has_own_title = document.letter is not None or document.direction != "incoming"
+    if has_own_title or not texts().has(key):
+        return document.title or document.filename
+    return texts().text(key, language)
+
+
+def file_name_of(document: DocumentView, number: int, language: Language) -> str:
+    """Return a name like `003 2026-12-23 Situasjonsplan (plan rev B).pdf`, in journal order.
+
+    The name is legal on Windows, macOS and Linux. The leading number rules out Windows' reserved
+    names, and the shielding mark comes before the title so that it is never truncated.
+    """
+    name, file = name_of(document, language), PurePath(document.filename)
+    title = name if file.stem in name or document.letter else f"{name} ({file.stem})"
+    mark = texts().text("bundle.mark", language) if document.shielding else ""
+    stem = _legal(f"{number:03d} {document.dated_on} {mark} {title}")[:LONGEST_NAME]
+    stem = stem.encode()[:MAX_STEM_BYTES].decode(errors="ignore").strip()
+    return (stem + _legal(file.suffix.lower())[:MAX_SUFFIX]).rstrip(". ")
+
+
+def _legal(text: str) -> str:
+    return clean_line(_NOT_IN_NAMES.sub(" ", text))

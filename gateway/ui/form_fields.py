@@ -1,0 +1,185 @@
+"""A step of a case's form: what the browser sent to values, and values to what a page shows."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass, field
+from typing import Any
+
+from gateway.platform.problem import Problem
+from gateway.ui.forms import PostedForm
+from gateway.ui.positions import read_shapes, write_shapes
+from gateway.ui.property_points import FOUND, NUMBERS, POINT, POSITION, shown_point, with_point
+from services.cases.contract.types.catalogue import FieldView, StepView
+from services.cases.contract.types.enums import FieldType
+from services.documents.contract.types import DocumentView
+
+PROPERTY_PARTS = (*NUMBERS, "fnr", "snr", "address", POINT, POSITION, FOUND)
+SAID = tuple(part for part in PROPERTY_PARTS if part not in (POINT, FOUND))
+"""What somebody sees and can have written."""
+MOST_ROWS = 20
+Values = dict[str, Any]
+
+
+@dataclass(frozen=True)
+class ShownField:
+    """A field as it stands on the page."""
+
+    view: FieldView
+    value: Any
+    shown: bool
+    needed: bool
+    error: str = ""
+    row_errors: dict[str, str] = field(default_factory=dict)
+    """Errors inside a property: `0.gnr` -> message."""
+    files: list[DocumentView | str] = field(default_factory=list)
+    """Documents by state; the bare id of one that documents has not told of yet."""
+
+
+def read_step(form: PostedForm, step: StepView) -> Values:
+    """The step's values as they were sent; None removes one. Checked by cases, not here."""
+    return {view.name: read_field(form, view) for view in step.fields}
+
+
+def read_field(form: PostedForm, view: FieldView) -> Any:
+    """What was written in one field."""
+    match view.type:
+        case "choices" | "attachment":
+            return form.all(view.name)
+        case "properties" | "rows":
+            return answered_rows(view.type, group_rows(form, view))
+        case "line" | "area":
+            return read_shapes(form.text(view.name)) or None
+        case _:
+            return form.text(view.name) or None
+
+
+def answered_rows(kind: FieldType, rows: list[dict[str, str]]) -> list[dict[str, str]]:
+    """Return the rows of a repeating field as they are saved: without empty rows and cells."""
+    if kind == "properties":
+        return filled_rows(rows)
+    answered = ({part: value for part, value in row.items() if value} for row in rows)
+    return [row for row in answered if row]
+
+
+def filled_rows(rows: list[dict[str, str]]) -> list[dict[str, str]]:
+    """Those in which something is written, with their point and without their empty parts."""
+    return [
+        {part: value for part, value in with_point(row).items() if value}
+        for row in rows
+        if any(row.get(part) for part in SAID)
+    ]
+
+
+def property_rows(form: PostedForm, name: str) -> list[dict[str, str]]:
+    """Every property as it was sent, empty ones too."""
+    return _typed(form, name, PROPERTY_PARTS, MOST_ROWS)
+
+
+def group_rows(form: PostedForm, view: FieldView) -> list[dict[str, str]]:
+    """Every row of a repeating group as it was sent, empty ones too."""
+    if view.type == "properties":
+        return property_rows(form, view.name)
+    parts = tuple(column.name for column in view.columns)
+    return _typed(form, view.name, parts, view.most or MOST_ROWS)
+
+
+def _typed(form: PostedForm, name: str, parts: tuple[str, ...], most: int) -> list[dict[str, str]]:
+    """One row more than may be is read, so that too many are refused and not lost unseen."""
+    return [
+        row
+        for at in range(most + 1)
+        if (
+            row := {
+                part: form.text(f"{name}.{at}.{part}")
+                for part in parts
+                if f"{name}.{at}.{part}" in form.data
+            }
+        )
+    ]
+
+
+def shown_fields(
+    step: StepView,
+    values: Values,
+    documents: dict[str, DocumentView],
+    problem: Problem | None,
+) -> list[ShownField]:
+    """The fields of a step with their values, states and errors."""
+    return [show_field(view, values, documents, problem) for view in step.fields]
+
+
+def show_field(
+    view: FieldView, values: Values, documents: dict[str, DocumentView], problem: Problem | None
+) -> ShownField:
+    """One field, given all values it may depend on."""
+    return ShownField(
+        view=view,
+        value=_shown(view, values.get(view.name)),
+        shown=holds(view.shown_when, values),
+        needed=view.required or (bool(view.required_when) and holds(view.required_when, values)),
+        error=_error(problem, view.name),
+        row_errors=_row_errors(problem, view.name),
+        files=[documents.get(name, name) for name in values.get(view.name) or []]
+        if view.type == "attachment"
+        else [],
+    )
+
+
+def holds(condition: dict[str, list[str]], values: Values) -> bool:
+    """True when every named field has one of the named values; cases decides for good."""
+    return all(
+        not set(_named(values.get(name))).isdisjoint(wanted) for name, wanted in condition.items()
+    )
+
+
+def known_elsewhere(step: StepView, values: Values) -> dict[str, list[str]]:
+    """What other steps answered that fields of this one depend on, for the page's own scripts."""
+    conditions = [each for view in step.fields for each in (view.shown_when, view.required_when)]
+    asked = {name for condition in conditions for name in condition}
+    elsewhere = sorted(asked - {view.name for view in step.fields})
+    return {name: _named(values[name]) for name in elsewhere if values.get(name) is not None}
+
+
+def _named(value: Any) -> list[str]:
+    if isinstance(value, bool):
+        return ["yes" if value else "no"]
+    return [str(part) for part in value] if isinstance(value, list) else [str(value)]
+
+
+def _shown(view: FieldView, value: Any) -> Any:
+    """As the field of a form holds it."""
+    match view.type:
+        case "properties":
+            shown: Any = [{**row, **shown_point(row)} for row in value or [{}]]
+        case "rows":
+            shown = [
+                {column.name: _shown(column, row.get(column.name)) for column in view.columns}
+                for row in value or [{}]
+            ]
+        case "line" | "area":
+            shown = write_shapes(value or "")
+        case "choices" | "attachment":
+            shown = value or []
+        case "yes_no":
+            shown = _named(value)[0] if value is not None else ""
+        case "number":
+            shown = "" if value is None else str(value).removesuffix(".0").replace(".", ",")
+        case _:
+            shown = "" if value is None else str(value)
+    return shown
+
+
+def _error(problem: Problem | None, name: str) -> str:
+    for error in problem.errors if problem else ():
+        if error.field == name:
+            return error.message
+    return ""
+
+
+def _row_errors(problem: Problem | None, name: str) -> dict[str, str]:
+    start = f"{name}."
+    return {
+        error.field.removeprefix(start): error.message
+        for error in (problem.errors if problem else ())
+        if error.field.startswith(start)
+    }

@@ -1,0 +1,16 @@
+"""Who is on call, for the head of every page of those who may be."""
+
+from __future__ import annotations
+
+from gateway.platform.last_known import LONGEST_WAIT
+from gateway.platform.rpc import or_none
+from gateway.platform.session import Caller
+from services.notify.contract.operations.on_call import GetOnCall
+from services.notify.contract.types.on_call import OnCallNow
+
+
+async def on_call_now(caller: Caller) -> OnCallNow | None:
+    """None for everybody else, and when nobody answers at once: no page waits for it."""
+    if caller.portal != "operator" or not caller.actor.has("duty_officer", "administrator"):
+        return None
+    return await or_none(caller.call(GetOnCall()), within=LONGEST_WAIT)

@@ -1,0 +1,120 @@
+"""A page as an answer: a template, what every page shows, and who reads it."""
+
+from __future__ import annotations
+
+import asyncio
+from typing import Any
+from urllib.parse import urlsplit
+
+from fastapi import Request
+from fastapi.responses import HTMLResponse, RedirectResponse
+
+from gateway.platform.session import Caller
+from gateway.platform.state import gateway_of
+from gateway.settings import Portal
+from gateway.ui.forms import refused_form
+from gateway.ui.manual.shipped import place_of
+from gateway.ui.on_call import on_call_now
+from gateway.ui.releases import unread_releases
+from gateway.ui.rendering import render
+from gateway.ui.summaries import with_names
+from services.chassis import clock
+from services.chassis.ids import new_id
+
+SEE_OTHER = 303
+FIRST_PAGES: dict[Portal, tuple[str, ...]] = {
+    "contractor": ("/saker",),
+    "operator": ("/", "/bestillinger", "/hendelser", "/foretak", "/nyheter"),
+}
+"""Where the login leads, and whoever is new is introduced to the portal."""
+WORK_FIRST = ("/hendelser",)
+"""Here it stands below: what is urgent is on top, on a phone too."""
+OPENS = ("secret", "token", "registration_id")
+"""Parts of an address that let in whoever has them."""
+LONGEST_ADDRESS = 200
+
+
+async def page(
+    request: Request, caller: Caller, template: str, *, status: int | None = None, **values: Any
+) -> HTMLResponse:
+    """A whole page with header, banners and footer.
+
+    A form that was refused is shown with its problem, which also gives the status.
+    """
+    site, on_call = await asyncio.gather(
+        gateway_of(request).site.get(caller.utility), on_call_now(caller)
+    )
+    whole = {**_common_values(request, caller), "site": site, "on_call": on_call, **values}
+    if status is None:
+        status = whole["problem"].status if whole["problem"] else 200
+    return _html(render(template, caller.language, whole), caller, status)
+
+
+def fragment(request: Request, caller: Caller, template: str, **values: Any) -> HTMLResponse:
+    """A part of a page, fetched by the page it belongs to."""
+    body = render(template, caller.language, {**_common_values(request, caller), **values})
+    return _html(body, caller, 200)
+
+
+def redirect(path: str) -> RedirectResponse:
+    """On to another page of ours after a form, so that a reload sends nothing again."""
+    return RedirectResponse(path, SEE_OTHER)
+
+
+def local_path(wanted: str, otherwise: str = "/") -> str:
+    """The path when it is one of ours; an address of somebody else's is not followed."""
+    parts = urlsplit(wanted)
+    ours = not parts.scheme and not parts.netloc and wanted.startswith("/")
+    return wanted if ours and not wanted.startswith("//") and "\\" not in wanted else otherwise
+
+
+def _common_values(request: Request, caller: Caller) -> dict[str, Any]:
+    gateway = gateway_of(request)
+    here = local_path(request.url.path)
+    refused = refused_form(request)
+    return {
+        "caller": caller,
+        "actor": caller.actor,
+        "signed_in": caller.session is not None,
+        "idle_seconds": _idle_seconds(caller),
+        "introduce": bool(
+            caller.session and caller.session.introduce and here in FIRST_PAGES[caller.portal]
+        ),
+        "introduce_below": here in WORK_FIRST,
+        "portal": caller.portal,
+        "csrf": caller.csrf,
+        "new_key": new_id,
+        "posted": request.method == "POST",
+        "path": here,
+        "here": f"{here}?{request.url.query}" if request.url.query else here,
+        "help_at": place_of(caller.portal, getattr(request.scope.get("route"), "path", "")),
+        "told_address": _without_keys(request),
+        "unread_releases": unread_releases(request),
+        "build": gateway.settings.build_id,
+        "map_tiles": gateway.settings.map_tiles,
+        "contractor_url": gateway.portals.url_of("contractor", caller.utility),
+        "problem": refused.problem if refused else None,
+        "typed": refused.typed if refused else None,
+        "tried": refused.name if refused else "",
+    }
+
+
+def _without_keys(request: Request) -> str:
+    """Where one is, as anybody may be told: whoever reports a fault sends it along."""
+    path = local_path(request.url.path)
+    for name in OPENS:
+        if key := request.path_params.get(name):
+            path = path.replace(key, "…")
+    return path[:LONGEST_ADDRESS]
+
+
+def _idle_seconds(caller: Caller) -> int:
+    """How long the session lives when nobody uses it from now on; 0 without one."""
+    if caller.session is None:
+        return 0
+    return max(0, int((caller.session.idle_until - clock.now()).total_seconds()))
+
+
+def _html(body: str, caller: Caller, status: int) -> HTMLResponse:
+    headers = {"Content-Language": caller.language, "Vary": "Cookie, Accept-Language"}
+    return HTMLResponse(with_names(body), status, headers)

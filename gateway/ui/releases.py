@@ -1,0 +1,59 @@
+"""«Nytt i portalen»: what each release brought, and which of them somebody has not read of."""
+
+from __future__ import annotations
+
+from datetime import date, timedelta
+from functools import lru_cache
+from pathlib import Path
+
+import yaml
+from fastapi import Request
+from pydantic import BaseModel, ConfigDict, Field
+
+from gateway.platform.session import cookies
+from services.chassis import clock
+
+FOLDER = Path(__file__).with_name("release_notes")
+STAYS_NEW = timedelta(days=30)
+"""For a browser in which nobody has read of any."""
+
+
+class InLanguages(BaseModel):
+    """A text in each language."""
+
+    model_config = ConfigDict(frozen=True, extra="forbid")
+
+    nb: str = Field(min_length=1)
+    nn: str = Field(min_length=1)
+    en: str = Field(min_length=1)
+
+
+class Release(BaseModel):
+    """A file of the folder; its name is the version."""
+
+    model_config = ConfigDict(frozen=True, extra="forbid")
+
+    version: str
+    day: date
+    title: InLanguages
+    """What matters most, in a few words."""
+    text: InLanguages
+    """Markdown."""
+
+
+@lru_cache(maxsize=1)
+def releases() -> tuple[Release, ...]:
+    """All of them, the newest first."""
+    files = FOLDER.glob("*.yaml")
+    found = [
+        Release(version=each.stem, **yaml.safe_load(each.read_text("utf-8"))) for each in files
+    ]
+    return tuple(sorted(found, key=lambda each: each.day, reverse=True))
+
+
+def unread_releases(request: Request) -> list[Release]:
+    """Those that have come since somebody last read of them in this browser."""
+    read = request.cookies.get(cookies.RELEASE, "")
+    last = next((each.day for each in releases() if each.version == read), None)
+    since = last or clock.today() - STAYS_NEW
+    return [each for each in releases() if each.day > since]

@@ -1,0 +1,318 @@
+"""From a template to a page: texts, formats and icons at hand, everything escaped."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterable, Mapping, Sequence
+from datetime import date, datetime
+from functools import lru_cache
+from typing import Any, cast
+
+from jinja2 import (
+    Environment,
+    FileSystemLoader,
+    PrefixLoader,
+    StrictUndefined,
+    pass_context,
+    select_autoescape,
+)
+from jinja2.runtime import Context
+from markupsafe import Markup, escape
+
+from gateway.platform.problem import why_rejected
+from gateway.platform.resources import resource_folders
+from gateway.platform.texts import texts
+from gateway.ui import surveys
+from gateway.ui.assets import assets
+from gateway.ui.document_names import name_of
+from gateway.ui.emoji import with_quiet_emoji, without_emoji
+from gateway.ui.form_answers import answer_of
+from gateway.ui.icons import icon
+from gateway.ui.prose import as_html
+from services.cases.contract.types.catalogue import MOST_FILES
+from services.chassis import clock
+from services.chassis.i18n import (
+    Language,
+    last_day,
+    show_date,
+    show_datetime,
+    show_deadline,
+    show_number,
+    show_relative,
+    show_start,
+    show_time,
+    show_weekday,
+)
+from services.chassis.i18n.formats import DateStyle
+from services.chassis.norway import format_orgnr, show_phone
+from services.documents.contract.surveys import STORED_SURVEY_ENDINGS, SURVEY_ENDINGS, SurveyView
+from services.documents.contract.types import DocumentView
+
+_NUMBER = re.compile(r"(?<!\d)(?:\+47 ?)?\d(?: ?\d){7}(?!\d)")
+"""A Norwegian telephone number, spaced in any way."""
+_KIBI = 1024
+
+
+@lru_cache(maxsize=1)
+def environment() -> Environment:
+    """Templates of both portals; `shared/layout.html` names its folder first."""
+    folders = {
+        name: FileSystemLoader(resource_folders(f"templates/{name}"))
+        for name in ("shared", "contractor", "operator")
+    }
+    made = Environment(
+        loader=PrefixLoader(folders),
+        autoescape=select_autoescape(default=True),
+        undefined=StrictUndefined,
+        auto_reload=False,
+        trim_blocks=True,
+        lstrip_blocks=True,
+    )
+    made.filters.update(
+        say=_say,
+        day=_iso_day,
+        date=_date,
+        time=_time,
+        weekday=_weekday,
+        datetime=_datetime,
+        in_field=_in_field,
+        deadline=_deadline,
+        last_day=_last_day,
+        start=_start,
+        ago=_ago,
+        number=_number,
+        size=_size,
+        phone=_phone,
+        orgnr=_orgnr,
+        prose=_prose,
+        worded=_worded,
+        document_name=_document_name,
+        with_numbers=_with_numbers,
+        quiet_emoji=with_quiet_emoji,
+        no_emoji=without_emoji,
+    )
+    made.globals.update(
+        icon=icon,
+        asset=lambda name: assets().url(name),
+        now=clock.now,
+        error_of=_error_of,
+        why_rejected=_why_rejected,
+        same_before=_same_before,
+        survey_faults=_survey_faults,
+        survey_endings=sorted(SURVEY_ENDINGS),
+        survey_upload_endings=sorted(SURVEY_ENDINGS | STORED_SURVEY_ENDINGS),
+        system_name=_system_name,
+        typed_of=_typed_of,
+        was_left_alone=_was_left_alone,
+        is_overtaken=_is_overtaken,
+        answer_of=answer_of,
+        most_files=MOST_FILES,
+    )
+    return made
+
+
+def render(template: str, language: Language, values: Mapping[str, Any]) -> str:
+    """The template's text in the reader's language."""
+    bound = texts().bound(language)
+    return (
+        environment()
+        .get_template(template)
+        .render(language=language, t=bound, has_text=_has_text, **values)
+    )
+
+
+def _has_text(key: str) -> bool:
+    return texts().has(key)
+
+
+def _language(context: Context) -> Language:
+    return cast(Language, context["language"])
+
+
+@pass_context
+def _say(context: Context, words: Mapping[str, str] | None) -> str:
+    """The reader's language of a text that comes as data; bokmål where it is not written."""
+    if not words:
+        return ""
+    return words.get(_language(context)) or words.get("nb", "")
+
+
+@pass_context
+def _worded(context: Context, codes: Iterable[object], texts_of: str) -> list[tuple[str, str]]:
+    """Codes with their words, as a field takes its options; `texts_of` begins the texts' keys."""
+    return [(str(code), context["t"](f"{texts_of}{code}")) for code in codes]
+
+
+@pass_context
+def _date(context: Context, day: date | datetime, style: DateStyle = "long") -> str:
+    return show_date(day, _language(context), style)
+
+
+@pass_context
+def _iso_day(context: Context, day: str) -> str:
+    """A day as forms keep it, `2026-03-31`, as people write it; as it is when it is no day."""
+    try:
+        return show_date(date.fromisoformat(day), _language(context))
+    except ValueError:
+        return day
+
+
+@pass_context
+def _time(context: Context, instant: datetime) -> str:
+    return show_time(instant, _language(context))
+
+
+@pass_context
+def _weekday(context: Context, day: date | datetime) -> str:
+    return show_weekday(day, _language(context))
+
+
+@pass_context
+def _datetime(context: Context, instant: datetime, style: DateStyle = "long") -> str:
+    return show_datetime(instant, _language(context), style)
+
+
+def _in_field(instant: datetime) -> str:
+    """As a browser's field for date and time takes it, by Oslo's clock."""
+    return instant.astimezone(clock.OSLO).strftime("%Y-%m-%dT%H:%M")
+
+
+@pass_context
+def _deadline(context: Context, instant: datetime, style: DateStyle = "long") -> str:
+    return show_deadline(instant, _language(context), style)
+
+
+@pass_context
+def _last_day(context: Context, instant: datetime) -> str:
+    return show_date(last_day(instant), _language(context))
+
+
+@pass_context
+def _start(context: Context, instant: datetime) -> str:
+    return show_start(instant, _language(context))
+
+
+@pass_context
+def _ago(context: Context, instant: datetime) -> str:
+    return show_relative(instant, _language(context))
+
+
+@pass_context
+def _number(context: Context, number: float, decimals: int | None = None) -> str:
+    return show_number(number, _language(context), decimals)
+
+
+@pass_context
+def _size(context: Context, size: int) -> str:
+    """Bytes as people say them: `734 kB`, `2,1 MB`."""
+    language = _language(context)
+    if size < _KIBI * _KIBI:
+        return f"{show_number(max(1, round(size / _KIBI)), language)} kB"
+    return f"{show_number(size / _KIBI / _KIBI, language, 1)} MB"
+
+
+@pass_context
+def _prose(_context: Context, source: str, anchors: Mapping[str, str] | None = None) -> Markup:
+    return as_html(source, anchors)
+
+
+def _phone(number: str) -> str:
+    """Spaced the Norwegian way; as it is when it is no number."""
+    try:
+        return show_phone(number)
+    except ValueError:
+        return number
+
+
+def _with_numbers(words: str) -> Markup:
+    """What somebody wrote, with each telephone number in it to tap."""
+
+    def link(number: re.Match[str]) -> str:
+        return f'<a href="tel:{"".join(number[0].split())}">{number[0]}</a>'
+
+    return Markup(_NUMBER.sub(link, str(escape(words))))  # noqa: S704 - what was written is escaped
+
+
+def _orgnr(number: str) -> str:
+    """Three groups of three; as it is when it is no organisation number."""
+    try:
+        return format_orgnr(number)
+    except ValueError:
+        return number
+
+
+@pass_context
+def _error_of(context: Context, name: str) -> str:
+    """What is wrong with the field of that name, or nothing."""
+    problem = context.get("problem")
+    for error in problem.errors if problem else ():
+        if error.field == name:
+            return str(error.message)
+    return ""
+
+
+@pass_context
+def _why_rejected(context: Context, file: DocumentView) -> str:
+    """Why inspection refused the file."""
+    return why_rejected(file.filename, file.reason, _language(context))
+
+
+def _same_before(file: DocumentView, files: Sequence[DocumentView | str]) -> str:
+    """Name of an earlier file of the field that holds the very same; empty for none."""
+    for other in files[: files.index(file)]:
+        if isinstance(other, DocumentView) and file.sha256 and other.sha256 == file.sha256:
+            return other.filename
+    return ""
+
+
+@pass_context
+def _document_name(context: Context, document: DocumentView) -> str:
+    return name_of(document, _language(context))
+
+
+@pass_context
+def _survey_faults(context: Context, survey: SurveyView) -> list[surveys.FaultOfLines]:
+    return surveys.faults_by_sentence(survey, _language(context))
+
+
+@pass_context
+def _system_name(context: Context, code: str) -> str:
+    return surveys.system_name(code, _language(context))
+
+
+@pass_context
+def _typed_of(context: Context, name: str, otherwise: Any = "") -> Any:
+    """What was typed in the field before it was refused, else what is known.
+
+    A field that did not come stands in another form of the page, which keeps what it holds.
+    """
+    typed = context.get("typed")
+    if typed is None or _was_left_alone(context, name):
+        return otherwise
+    return typed.get(name, otherwise)
+
+
+@pass_context
+def _was_left_alone(context: Context, name: str) -> bool:
+    """Somebody else was first, and nothing was changed in the field: what they saved stands."""
+    problem, typed = context.get("problem"), context.get("typed")
+    if problem is None or typed is None or problem.code != "Overtaken":
+        return False
+    return name in str(typed.get("untouched", "")).split()
+
+
+@pass_context
+def _is_overtaken(context: Context, name: str, saved: Any) -> bool:
+    """Somebody else was first, and what they have `saved` in the field is not what was typed."""
+    problem, typed = context.get("problem"), context.get("typed")
+    if problem is None or problem.code != "Overtaken" or name not in typed:
+        return False
+    if _was_left_alone(context, name):
+        return False
+    return _in_lines(typed[name]) != _in_lines(saved)
+
+
+def _in_lines(said: Any) -> list[str]:
+    """Of a text, a number or several choices; browsers end lines their own way."""
+    parts = [said] if isinstance(said, str | int | float) else said or ()
+    return [line for part in parts for line in str(part).strip().splitlines()]

@@ -1,0 +1,97 @@
+"""Files that come in a page's own form, for browsers without scripts."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import replace
+from typing import Any
+
+from fastapi import Request
+from starlette.datastructures import UploadFile
+
+from gateway.platform.rpc import RemoteRefusal, or_none
+from gateway.platform.session import Caller
+from gateway.platform.whole_files import send_whole
+from gateway.ui.forms import read_form, with_idempotency_key
+from gateway.ui.surveys import with_survey_case
+from services.cases.contract.operations.files import RemoveFile
+from services.chassis.messages import FieldError
+from services.documents.contract.operations import StartFirmUpload, StartUpload
+from services.documents.contract.types import DocumentView, Entry
+
+OTHER = "ANNET"
+"""The kind of a file that says by its name, its title or what stands beside it what it is."""
+
+
+async def upload_file(
+    request: Request,
+    caller: Caller,
+    file: UploadFile,
+    *,
+    case_id: str,
+    kind: str = OTHER,
+    answers: str | None = None,
+    entry: Entry | None = None,
+) -> DocumentView:
+    """One file into quarantine, by the same way a script would have sent it.
+
+    The caller has a key of the file's own, so that a form sent twice makes no second copy.
+    Refuses as StartUpload and CompleteUpload do.
+    """
+    announcement = StartUpload(
+        case_id=case_id,
+        filename=(file.filename or "fil")[-200:],
+        size=file.size or 0,
+        kind=kind,
+        answers=answers,
+        entry=entry,
+    )
+    announcement = await with_survey_case(caller, announcement)
+    upload = await caller.call_with_retry(announcement, "CaseUnknown")
+    return await send_whole(request, caller, file, upload)
+
+
+async def upload_files(
+    request: Request,
+    caller: Caller,
+    files: Sequence[UploadFile],
+    *,
+    case_id: str,
+    answers: str,
+    field: str,
+) -> list[str]:
+    """Several one after the other, each with a key of its own; gives the documents' ids.
+
+    A refused file keeps none of the others back: those wait in the form they `answers` for, and the
+    refusal, of the last such file, names it at the `field`.
+    """
+    documents, refused = [], None
+    for at, file in enumerate(files):
+        own = replace(caller, key=f"{caller.key}.{at}")
+        try:
+            document = await upload_file(request, own, file, case_id=case_id, answers=answers)
+        except RemoteRefusal as refusal:
+            refused = refusal
+            named = FieldError(field=field, code="not_taken", facts={"filename": file.filename})
+            refused.errors = [named]
+        else:
+            documents.append(document.document_id)
+    if refused:
+        raise refused
+    return documents
+
+
+async def remove_unsent(
+    request: Request, caller: Caller, case_id: str, document_id: str
+) -> dict[str, Any]:
+    """Erase a file that was chosen and not sent; gives what else was typed in its form."""
+    form = await read_form(request)
+    asked = RemoveFile(case_id=case_id, document_id=document_id)
+    await or_none(with_idempotency_key(caller, form).call_with_retry(asked, "DocumentNotReady"))
+    return form.typed()
+
+
+async def upload_firm_file(request: Request, caller: Caller, file: UploadFile) -> DocumentView:
+    """The same for a file of the firm's own."""
+    announcement = StartFirmUpload(filename=(file.filename or "fil")[-200:], size=file.size or 0)
+    return await send_whole(request, caller, file, await caller.call(announcement))

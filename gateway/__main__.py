@@ -10,6 +10,7 @@ from pydantic.warnings import UnsupportedFieldAttributeWarning
 
 from gateway.app import build_app, build_gateway
 from gateway.edge.timed_connection import TimedConnection
+from gateway.platform.live.streams import Streams
 from gateway.platform.rpc import Services
 from gateway.platform.state import Gateway
 from gateway.settings import GatewaySettings, gateway_settings
@@ -29,7 +30,7 @@ class Server(uvicorn.Server):
         if self.gateway is not None:
             log.info("draining")
             self.gateway.draining.set()
-            self.gateway.streams.end_all("draining")
+            self.gateway.part(Streams).end_all("draining")
         await super().shutdown(sockets)
 
 

@@ -59,24 +59,26 @@ def build_gateway(settings: GatewaySettings, services: Services) -> Gateway:
         settings=settings,
         portals=portals,
         services=services,
-        sessions=SessionCheck(services),
-        taken=TakenForms(),
-        emergencies=EmergencyLane(Spool(Path(settings.spool_dir)), services, rates.late, addresses),
-        streams=Streams(),
         objects=objects,
         addresses=addresses,
         rates=rates,
-        site=SiteContextCache(services, portals, settings.duty_phone_shown),
-        front=FrontPageCache(services),
-        manuals=Library(services),
-        printer=Printer(objects),
-        practices=PracticeFilling(services, objects),
     )
-    services.events(gateway.sessions.on_event)
-    services.events(gateway.streams.on_event)
-    services.events(gateway.site.on_event)
-    services.events(gateway.front.on_event)
-    services.events(gateway.manuals.on_event)
+    gateway.register(
+        SessionCheck(services),
+        TakenForms(),
+        EmergencyLane(Spool(Path(settings.spool_dir)), services, rates.late, addresses),
+        Streams(),
+        SiteContextCache(services, portals, settings.duty_phone_shown),
+        FrontPageCache(services),
+        Library(services),
+        Printer(objects),
+        PracticeFilling(services, objects),
+    )
+    services.events(gateway.part(SessionCheck).on_event)
+    services.events(gateway.part(Streams).on_event)
+    services.events(gateway.part(SiteContextCache).on_event)
+    services.events(gateway.part(FrontPageCache).on_event)
+    services.events(gateway.part(Library).on_event)
     return gateway
 
 
@@ -84,7 +86,7 @@ def heartbeat_of(gateway: Gateway) -> Heartbeat:
     """Tells the outside watcher that emergencies are in time."""
     settings = gateway.settings
     lifeline = Path(settings.lifeline_dir)
-    drain = gateway.emergencies.drain
+    drain = gateway.part(EmergencyLane).drain
     return Heartbeat(settings.heartbeat.url, drain, gateway.services, lifeline)
 
 
@@ -95,7 +97,7 @@ def build_app(settings: GatewaySettings, make: Callable[[], Gateway]) -> FastAPI
     async def lifespan(app: FastAPI) -> AsyncIterator[None]:
         gateway = app.state.gateway = make()
         await gateway.services.start()
-        await gateway.emergencies.start()
+        await gateway.part(EmergencyLane).start()
         aside = [
             asyncio.create_task(SharedRates(gateway.rates, gateway.services).run()),
             asyncio.create_task(heartbeat_of(gateway).run()),
@@ -103,7 +105,7 @@ def build_app(settings: GatewaySettings, make: Callable[[], Gateway]) -> FastAPI
         yield
         for task in aside:
             task.cancel()
-        await gateway.emergencies.stop()
+        await gateway.part(EmergencyLane).stop()
         await gateway.services.stop()
 
     app = FastAPI(

@@ -24,6 +24,7 @@ from gateway.platform.state import gateway_of
 from gateway.settings import Portal
 from gateway.ui.page import SEE_OTHER, page, redirect
 from gateway.ui.rendering import render
+from gateway.ui.site_context import SiteContextCache
 from gateway.ui.step_up import Afterwards, form_page, step_up_path
 from services.chassis.i18n import Language
 from services.chassis.messages import Refusal
@@ -74,7 +75,7 @@ async def _ask_to_step_up(request: Request, problem: Problem) -> Response:
 
 def _wait_page(request: Request, problem: Problem) -> Response:
     """To one who asks too often: it costs no call and next to no work, however many come."""
-    utility = gateway_of(request).site.last_known(request.scope["utility"])
+    utility = gateway_of(request).part(SiteContextCache).last_known(request.scope["utility"])
     portal = request.scope["portal"]
     body = _small_page(portal, problem.language, problem.title, utility.duty_phone, utility.theme)
     return Response(body, problem.status, media_type="text/html")

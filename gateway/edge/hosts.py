@@ -13,6 +13,7 @@ from gateway.edge.answers import refuse
 from gateway.platform.refusals import UnknownHost
 from gateway.platform.state import gateway_of
 from gateway.settings import GatewaySettings
+from gateway.ui.site_context import SiteContextCache
 
 ANY_HOST = ("/healthz", "/readyz", "/hooks/")
 
@@ -38,7 +39,7 @@ class Hosts:
         gateway = gateway_of(Request(scope))
         place = gateway.portals.place_of(host)
         if place is None and not path.startswith(ANY_HOST):
-            place = await gateway.site.find_place(host)
+            place = await gateway.part(SiteContextCache).find_place(host)
         scope["portal"], scope["utility"] = place or ("contractor", self._settings.utility)
         if place is not None or path.startswith(ANY_HOST):
             await self._app(scope, receive, send)

@@ -7,6 +7,7 @@ from starlette.responses import JSONResponse
 
 from gateway.features.administration.health import Health, is_whole
 from gateway.platform.state import gateway_of
+from gateway.ui.site_context import SiteContextCache
 
 router = APIRouter(include_in_schema=False)
 
@@ -18,7 +19,7 @@ async def alive(request: Request, domain: str = "") -> JSONResponse:
     Asked with a `domain`: 404 unless a portal is there. A TLS proxy asks so before it fetches a
     certificate.
     """
-    if domain and await gateway_of(request).site.find_place(domain) is None:
+    if domain and await gateway_of(request).part(SiteContextCache).find_place(domain) is None:
         return JSONResponse({"status": "no portal"}, 404)
     return JSONResponse({"status": "alive"})
 

@@ -13,6 +13,7 @@ from typing import Annotated, Any
 
 from fastapi import APIRouter, Query, Request, Response
 
+from gateway.emergency.lane import EmergencyLane
 from gateway.emergency.on_call import phones_on_call
 from gateway.hooks import answering
 from gateway.hooks.signature import Parameters, Signed
@@ -96,7 +97,7 @@ async def recorded(
 ) -> Response:
     """Spool the URL of a finished recording."""
     if is_reference(ref) and (recording := told.get("RecordingUrl")):
-        await gateway_of(http).emergencies.keep_recording(ref, recording)
+        await gateway_of(http).part(EmergencyLane).keep_recording(ref, recording)
     return Response(status_code=204)
 
 
@@ -146,7 +147,7 @@ async def _keep(
         },
     }
     try:
-        report = await gateway.emergencies.take_call(facts, call, caller, answered_by)
+        report = await gateway.part(EmergencyLane).take_call(facts, call, caller, answered_by)
     except OSError as problem:
         log.error("call_not_kept", call=call, problem=type(problem).__name__)
         return ""

@@ -9,6 +9,7 @@ from collections.abc import Iterable
 from contextlib import suppress
 from dataclasses import dataclass, replace
 
+from gateway.emergency.lane import EmergencyLane
 from gateway.emergency.receipt import LONGEST_WAIT
 from gateway.features.incidents.logbook import national
 from gateway.platform.rpc import CallFailed
@@ -71,12 +72,14 @@ class AlarmCall:
 
     async def _take(self, phone: str) -> Said:
         try:
-            told = await self.gateway.emergencies.acknowledge(self.reference, phone, clock.now())
+            told = await self.gateway.part(EmergencyLane).acknowledge(
+                self.reference, phone, clock.now()
+            )
         except (CallFailed, OSError):
             return await self._again("voice.not_recorded", phone)
         if is_test(self.reference):
             return Said(_say("voice.test_heard"))
-        spool = self.gateway.emergencies.spool
+        spool = self.gateway.part(EmergencyLane).spool
         first = (spool.marked(self.reference, "acked") or {}).get("phone", phone)
         if told is None and first != phone:  # with notify away the name is not known
             return Said(_say("voice.taken_by", name=_say("voice.colleague")))
@@ -104,7 +107,7 @@ class AlarmCall:
         with suppress(CallFailed, TimeoutError):
             async with asyncio.timeout(LONGEST_WAIT):
                 return await self.gateway.services.call(asked, trace=self.reference)
-        report = self.gateway.emergencies.spool.report(self.reference)
+        report = self.gateway.part(EmergencyLane).spool.report(self.reference)
         return Alarm(report=report) if report else None
 
 

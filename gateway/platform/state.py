@@ -1,53 +1,48 @@
-"""What the running gateway consists of; built at start, reached through `gateway_of(request)`."""
+"""The gateway's long-lived objects: built at start-up, reached through `gateway_of(request)`."""
 
 from __future__ import annotations
 
 import asyncio
 from dataclasses import dataclass, field
-from typing import TYPE_CHECKING, cast
+from typing import TypeVar, cast
 
 from starlette.requests import Request
 
-if TYPE_CHECKING:  # the parts themselves reach the gateway through this module
-    from gateway.emergency.lane import EmergencyLane
-    from gateway.features.home.front_page import FrontPageCache
-    from gateway.features.manual.library import Library
-    from gateway.features.manual.printing import Printer
-    from gateway.features.practice.fill import PracticeFilling
-    from gateway.platform.addresses.kartverket import Kartverket
-    from gateway.platform.limits.caller_rates import CallerRates
-    from gateway.platform.live.streams import Streams
-    from gateway.platform.portal_addresses import PortalAddresses
-    from gateway.platform.rpc import Services
-    from gateway.platform.session.check import SessionCheck
-    from gateway.platform.session.taken_forms import TakenForms
-    from gateway.settings import GatewaySettings
-    from gateway.ui.site_context import SiteContextCache
-    from services.chassis.objects import ObjectStore
+from gateway.platform.addresses.kartverket import Kartverket
+from gateway.platform.limits.caller_rates import CallerRates
+from gateway.platform.portal_addresses import PortalAddresses
+from gateway.platform.rpc import Services
+from gateway.settings import GatewaySettings
+from services.chassis.objects import ObjectStore
+
+Part = TypeVar("Part")
 
 
 @dataclass
 class Gateway:
-    """The parts requests are served with."""
+    """Clients that every layer uses, and a registry of the higher layers' own objects.
+
+    The registry is keyed by class, so that this module need not import those layers.
+    """
 
     settings: GatewaySettings
     portals: PortalAddresses
     services: Services
-    sessions: SessionCheck
-    taken: TakenForms
-    emergencies: EmergencyLane
-    streams: Streams
     objects: ObjectStore
     addresses: Kartverket
     rates: CallerRates
-    site: SiteContextCache
-    front: FrontPageCache
-    manuals: Library
-    printer: Printer
-    practices: PracticeFilling
     draining: asyncio.Event = field(default_factory=asyncio.Event)
+    _parts: dict[type, object] = field(default_factory=dict, init=False)
+
+    def register(self, *parts: object) -> None:
+        """Add one object of each class; `app.build_gateway` is the only caller."""
+        self._parts.update((type(part), part) for part in parts)
+
+    def part(self, kind: type[Part]) -> Part:
+        """Return the registered object of that class. Raises KeyError."""
+        return cast(Part, self._parts[kind])
 
 
 def gateway_of(request: Request) -> Gateway:
-    """The gateway that serves this request."""
+    """Return the gateway that serves this request."""
     return cast(Gateway, request.app.state.gateway)

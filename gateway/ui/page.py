@@ -17,6 +17,7 @@ from gateway.ui.manual.shipped import place_of
 from gateway.ui.on_call import on_call_now
 from gateway.ui.releases import unread_releases
 from gateway.ui.rendering import render
+from gateway.ui.site_context import SiteContextCache
 from gateway.ui.summaries import with_names
 from services.chassis import clock
 from services.chassis.ids import new_id
@@ -42,7 +43,7 @@ async def page(
     A form that was refused is shown with its problem, which also gives the status.
     """
     site, on_call = await asyncio.gather(
-        gateway_of(request).site.get(caller.utility), on_call_now(caller)
+        gateway_of(request).part(SiteContextCache).get(caller.utility), on_call_now(caller)
     )
     whole = {**_common_values(request, caller), "site": site, "on_call": on_call, **values}
     if status is None:

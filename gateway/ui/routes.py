@@ -10,6 +10,7 @@ from starlette.routing import Match
 from starlette.types import Scope
 
 from gateway.platform.session import AccessRoute, cookies
+from gateway.platform.session.taken_forms import TakenForms
 from gateway.platform.state import gateway_of
 from gateway.settings import Portal
 from gateway.ui.forms import KEY, is_carried_out, read_form, refused_form
@@ -46,7 +47,7 @@ class PageRoute(AccessRoute):
 def _tell_taken(request: Request, response: Response, key: str = "") -> None:
     """The form that was taken in now, and earlier ones whose answer was lost on the way."""
     session = request.scope["caller"][1].session
-    taken = gateway_of(request).taken
+    taken = gateway_of(request).part(TakenForms)
     keys = taken.take(session.session_id) if session else []
     if session and key:
         taken.remember(session.session_id, key)

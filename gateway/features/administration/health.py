@@ -9,6 +9,7 @@ from typing import Any
 from anyio import to_thread
 from fastapi import Request
 
+from gateway.emergency.lane import EmergencyLane
 from gateway.features.administration.housekeeping import HOUSEKEEPING
 from gateway.platform.rpc import CallFailed
 from gateway.platform.state import Gateway
@@ -56,7 +57,7 @@ async def _look(gateway: Gateway) -> dict[str, str]:
     }
     checks["broker"] = _broker(gateway)
     checks["objects"] = to_thread.run_sync(gateway.objects.ensure_reachable)
-    checks["spool"] = to_thread.run_sync(gateway.emergencies.spool.ensure_writable)
+    checks["spool"] = to_thread.run_sync(gateway.part(EmergencyLane).spool.ensure_writable)
     states = await asyncio.gather(*(_state(check) for check in checks.values()))
     parts = dict(zip(checks, states, strict=True))
     if gateway.draining.is_set():

@@ -7,6 +7,7 @@ from urllib.parse import quote
 
 from fastapi import Query, Request, Response
 
+from gateway.features.home.front_page import FrontPageCache
 from gateway.platform.rpc import RemoteRefusal, or_none
 from gateway.platform.session import Caller, Public
 from gateway.platform.state import gateway_of
@@ -26,7 +27,7 @@ TOPICS: tuple[Topic, ...] = get_args(Topic)
 @router.get("/")
 async def show_front(request: Request, caller: Public) -> Response:
     """What this is, where to begin, what is new; stands although news or catalogue is away."""
-    front = await gateway_of(request).front.get(caller.utility)
+    front = await gateway_of(request).part(FrontPageCache).get(caller.utility)
     return await page(
         request,
         caller,

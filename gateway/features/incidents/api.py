@@ -7,6 +7,7 @@ from typing import Annotated
 from fastapi import Request, Response
 
 from gateway.emergency.duty_centre import duty_centre_of
+from gateway.emergency.lane import EmergencyLane
 from gateway.emergency.receipt import Receipt, secret_of
 from gateway.emergency.report import EmergencyBody
 from gateway.features.incidents.photos import own_report, take_photo
@@ -16,6 +17,7 @@ from gateway.platform.api.photo_form import PHOTO_FORM
 from gateway.platform.api.router import resource
 from gateway.platform.session import AnyOrigin
 from gateway.platform.state import Gateway, gateway_of
+from gateway.ui.site_context import SiteContextCache
 from services.chassis.messages import Message, is_practice
 
 router = resource("emergencies", 409, 413)
@@ -38,8 +40,8 @@ async def report_emergency(
     facts = body.facts()
     facts["utility"] = await _existing(gateway, body.utility, await duty_centre_of(http, caller))
     facts["language"] = caller.language
-    report = await gateway.emergencies.take_in(facts, caller.key, caller.address)
-    phone = gateway.site.last_known(report.utility).duty_phone
+    report = await gateway.part(EmergencyLane).take_in(facts, caller.key, caller.address)
+    phone = gateway.part(SiteContextCache).last_known(report.utility).duty_phone
     secret = secret_of(report.reference)
     return Taken(reference=report.reference, duty_phone=phone, secret=secret)
 
@@ -49,7 +51,7 @@ async def follow_report(
     http: Request, caller: AnyOrigin, reference: PathId, secret: PathId
 ) -> Receipt:
     del caller
-    return await gateway_of(http).emergencies.receipt(reference, secret)
+    return await gateway_of(http).part(EmergencyLane).receipt(reference, secret)
 
 
 @router.post(
@@ -71,6 +73,6 @@ async def _existing(gateway: Gateway, stated: str | None, here: str) -> str:
     """
     if stated is None or is_practice(here) or gateway.portals.is_for_training(stated):
         return here
-    if stated == here or not await gateway.site.may_exist(stated):
+    if stated == here or not await gateway.part(SiteContextCache).may_exist(stated):
         return here
     return stated

@@ -8,6 +8,7 @@ from fastapi import Request, Response
 
 from gateway.emergency import receipt
 from gateway.emergency.duty_centre import duty_centre_of
+from gateway.emergency.lane import EmergencyLane
 from gateway.emergency.report import EmergencyBody
 from gateway.features.incidents.photos import own_report, take_photo
 from gateway.features.incidents.reporter import find_reporter
@@ -49,7 +50,7 @@ async def report_emergency(request: Request, caller: AnyOrigin) -> Response:
     utility = await duty_centre_of(request, caller)
     facts = {**body.facts(), "utility": utility, "language": caller.language}
     key = with_idempotency_key(caller, form).key
-    report = await gateway_of(request).emergencies.take_in(facts, key, caller.address)
+    report = await gateway_of(request).part(EmergencyLane).take_in(facts, key, caller.address)
     return redirect(f"/akutt/{report.reference}/{receipt.secret_of(report.reference)}")
 
 
@@ -58,7 +59,7 @@ async def show_receipt(
     request: Request, caller: AnyOrigin, reference: str, secret: str, vist: str = ""
 ) -> Response:
     """How far the report has come; a page that shows it already (`vist`) is told of news alone."""
-    found = await gateway_of(request).emergencies.receipt(reference, secret)
+    found = await gateway_of(request).part(EmergencyLane).receipt(reference, secret)
     shown: dict[str, Any] = {"receipt": found, "address": f"/akutt/{reference}/{secret}"}
     if request.headers.get("hx-request"):
         if vist == found.news:

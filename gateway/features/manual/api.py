@@ -7,6 +7,8 @@ from typing import Annotated
 
 from fastapi import Query, Request, Response
 
+from gateway.features.manual.library import Library
+from gateway.features.manual.printing import Printer
 from gateway.platform.api.bodies import PathId
 from gateway.platform.api.downloads import KEPT_SECONDS, SANDBOX, disposition
 from gateway.platform.api.router import resource
@@ -16,6 +18,7 @@ from gateway.platform.state import gateway_of
 from gateway.platform.texts import texts
 from gateway.ui.manual.chapter import Chapter, Place
 from gateway.ui.manual.shipped import shipped_picture
+from gateway.ui.site_context import SiteContextCache
 from services.chassis.messages import Message
 from services.notify.contract.types.public_files import PublicFile
 
@@ -56,7 +59,7 @@ class ManualText(Message):
 async def list_manual(
     http: Request, caller: Public, q: Annotated[str, Query(max_length=200)] = ""
 ) -> ManualRows:
-    manuals = gateway_of(http).manuals
+    manuals = gateway_of(http).part(Library)
     if q.strip():
         hits = await manuals.ask(caller, q)
         return ManualRows(items=[_row(hit.chapter, hit.place) for hit in hits])
@@ -72,10 +75,10 @@ async def list_manual(
 )
 async def print_manual(http: Request, caller: Public) -> Response:
     gateway = gateway_of(http)
-    manual = await gateway.manuals.of(caller)
-    sender = (await gateway.site.get(caller.utility)).utility.name
+    manual = await gateway.part(Library).of(caller)
+    sender = (await gateway.part(SiteContextCache).get(caller.utility)).utility.name
     home = gateway.portals.url_of(caller.portal, caller.utility)
-    pdf = await gateway.printer.print(caller, manual, sender, home)
+    pdf = await gateway.part(Printer).print(caller, manual, sender, home)
     name = texts().text(f"help.printed.{caller.portal}", caller.language)
     headers = {
         "Content-Disposition": disposition(f"{name}.pdf"),
@@ -102,7 +105,7 @@ async def read_manual_picture(caller: Public, name: PathId) -> Response:
 
 @router.get("/manual/{slug}", summary="One chapter")
 async def get_manual_chapter(http: Request, caller: Public, slug: PathId) -> ManualText:
-    chapter = (await gateway_of(http).manuals.of(caller)).chapters.get(slug)
+    chapter = (await gateway_of(http).part(Library).of(caller)).chapters.get(slug)
     if chapter is None:
         raise PageNotFound
     return ManualText(

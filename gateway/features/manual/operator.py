@@ -22,6 +22,7 @@ from gateway.ui.page import page, redirect
 from gateway.ui.prose import pieces_of
 from gateway.ui.rendering import render
 from gateway.ui.routes import operator_pages
+from gateway.ui.site_context import SiteContextCache
 from services.chassis import clock
 from services.chassis.norway import plain_words
 from services.notify.contract.operations.manual import (
@@ -147,7 +148,7 @@ async def preview(request: Request, caller: Editor, slug: str) -> Response:
         written_by=caller.actor.name,
         files=[file for file in own.files if file.state == "accepted"] if own else [],
     )
-    site = await gateway_of(request).site.get(caller.utility)
+    site = await gateway_of(request).part(SiteContextCache).get(caller.utility)
     seen = [
         (language, LANGUAGE_NAMES[language], _as_read(written, language, site))
         for language in LANGUAGES

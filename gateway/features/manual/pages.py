@@ -6,6 +6,7 @@ from typing import Annotated
 
 from fastapi import Query, Request, Response
 
+from gateway.features.manual.library import Library
 from gateway.platform.refusals import PageNotFound
 from gateway.platform.session import Public
 from gateway.platform.state import gateway_of
@@ -25,7 +26,7 @@ async def show_manual(
     takk: bool = False,
 ) -> Response:
     """All chapters, those about one's own work first; or the places that answer a question."""
-    manuals, asked = gateway_of(request).manuals, q.strip()
+    manuals, asked = gateway_of(request).part(Library), q.strip()
     return await page(
         request,
         caller,
@@ -42,14 +43,14 @@ async def note_unanswered(request: Request, caller: Public) -> Response:
     """None of the places that were found answers the question."""
     asked = (await read_form(request)).text("q")
     if asked:
-        await gateway_of(request).manuals.note_unanswered(caller, asked)
+        await gateway_of(request).part(Library).note_unanswered(caller, asked)
     return redirect("/hjelp?takk=1")
 
 
 @router.get("/hjelp/{slug}")
 async def show_chapter(request: Request, caller: Public, slug: str) -> Response:
     """One chapter."""
-    chapter = (await gateway_of(request).manuals.of(caller)).chapters.get(slug)
+    chapter = (await gateway_of(request).part(Library).of(caller)).chapters.get(slug)
     if chapter is None:
         raise PageNotFound
     return await page(

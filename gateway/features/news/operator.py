@@ -16,6 +16,7 @@ from gateway.ui.professions import professions, to_choose
 from gateway.ui.prose import pieces_of
 from gateway.ui.rendering import render
 from gateway.ui.routes import operator_pages
+from gateway.ui.site_context import SiteContextCache
 from services.chassis import clock
 from services.notify.contract.operations.news import (
     GetNews,
@@ -71,7 +72,7 @@ async def preview(request: Request, caller: Editor, slug: str) -> Response:
         files=[file for file in known.files if file.state == "accepted"] if known else [],
         corrections=known.corrections if known else [],
     )
-    site = await gateway_of(request).site.get(caller.utility)
+    site = await gateway_of(request).part(SiteContextCache).get(caller.utility)
     seen = [
         (language, LANGUAGE_NAMES[language], _as_read(post, language, site))
         for language in LANGUAGES

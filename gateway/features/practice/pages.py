@@ -9,6 +9,7 @@ from urllib.parse import urlencode
 from fastapi import Depends, Query, Request, Response
 from starlette.responses import RedirectResponse
 
+from gateway.features.practice.fill import PracticeFilling
 from gateway.features.practice.tasks import progress_of
 from gateway.platform.refusals import PageNotFound
 from gateway.platform.rpc import RemoteRefusal, or_none
@@ -100,7 +101,7 @@ async def _go(request: Request, caller: Caller, asked: OpenPractice, til: str = 
     gateway = gateway_of(request)
     door = await caller.call(asked)
     if door.cast:
-        gateway.practices.begin(door.cast)
+        gateway.part(PracticeFilling).begin(door.cast)
     home = gateway.portals.url_of(door.portal, door.utility)
     query = urlencode({"billett": door.ticket, "til": local_path(til, HOME)})
     return RedirectResponse(f"{home}{HOME}/inn?{query}", SEE_OTHER)

@@ -11,6 +11,7 @@ from gateway.platform.last_known import LONGEST_WAIT
 from gateway.platform.rpc import or_none
 from gateway.platform.session import Caller
 from gateway.platform.state import gateway_of
+from gateway.ui.site_context import SiteContextCache
 from services.cases.contract.types.freezes import FreezeView
 from services.chassis.messages import Message
 from services.notify.contract.operations.issues import ListKnownIssues
@@ -49,7 +50,7 @@ async def status_of(request: Request, caller: Caller) -> PortalStatus:
     """Freeze windows as last known."""
     gateway = gateway_of(request)
     parts = await Health.of(request).parts(gateway)
-    site = await gateway.site.get(caller.utility)
+    site = await gateway.part(SiteContextCache).get(caller.utility)
     known = await known_issues(caller)
     return PortalStatus(
         tasks=[

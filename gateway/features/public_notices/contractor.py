@@ -6,6 +6,7 @@ from typing import Annotated
 
 from fastapi import Query, Request, Response
 
+from gateway.features.home.front_page import FrontPageCache
 from gateway.platform.session import Public
 from gateway.platform.state import gateway_of
 from gateway.ui.page import fragment, page
@@ -21,7 +22,7 @@ async def show_notices(
 ) -> Response:
     """The latest of each matter; the front page asks anew for those that hold."""
     if request.headers.get("hx-request"):
-        front = await gateway_of(request).front.get(caller.utility)
+        front = await gateway_of(request).part(FrontPageCache).get(caller.utility)
         template = "contractor/parts/public_notice_bars.html"
         return fragment(request, caller, template, holding=front.notices)
     found = await caller.call(ListPublicNotices(utility=caller.utility, cursor=cursor))

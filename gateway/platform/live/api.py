@@ -7,6 +7,7 @@ from starlette.responses import StreamingResponse
 
 from gateway.platform.api.router import SESSION, resource
 from gateway.platform.live.feed import feed
+from gateway.platform.live.streams import Streams
 from gateway.platform.session import SignedIn
 from gateway.platform.state import gateway_of
 
@@ -22,7 +23,7 @@ router = resource("events", *SESSION)
 async def open_event_stream(http: Request, caller: SignedIn) -> StreamingResponse:
     gateway = gateway_of(http)
     http.scope["untimed"] = True
-    stream = gateway.streams.open(caller)
+    stream = gateway.part(Streams).open(caller)
     return StreamingResponse(
         feed(gateway, stream),
         media_type="text/event-stream",

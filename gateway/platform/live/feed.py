@@ -7,8 +7,10 @@ from collections.abc import AsyncIterator
 from dataclasses import replace
 
 from gateway.platform.live.stream import Stream
+from gateway.platform.live.streams import Streams
 from gateway.platform.live.topics import Concern, Note, case_note
 from gateway.platform.rpc import CallFailed, RemoteRefusal
+from gateway.platform.session.check import SessionCheck
 from gateway.platform.state import Gateway
 from services.cases.contract.operations.reading import GetCase
 from services.chassis import clock
@@ -44,7 +46,7 @@ async def feed(gateway: Gateway, stream: Stream) -> AsyncIterator[bytes]:
                 said_at = clock.monotonic()
         yield as_text(Note("end", {"why": stream.ended}, "end"))
     finally:
-        gateway.streams.close(stream)
+        gateway.part(Streams).close(stream)
 
 
 async def _renew(gateway: Gateway, stream: Stream) -> None:
@@ -55,7 +57,7 @@ async def _renew(gateway: Gateway, stream: Stream) -> None:
     """
     caller = stream.caller
     try:
-        checked = await gateway.sessions.check(
+        checked = await gateway.part(SessionCheck).check(
             caller.secret, caller.portal, caller.trace, passive=True
         )
     except RemoteRefusal:
@@ -89,5 +91,5 @@ async def _resolve(gateway: Gateway, stream: Stream) -> None:
         active = {party.firm.firm_id for party in case.parties if party.state == "active"}
         draft = case.status == "draft"
         concern = Concern(case.firm.firm_id, case.utility, draft, frozenset(active))
-        gateway.streams.learn(case_id, concern)
+        gateway.part(Streams).learn(case_id, concern)
         stream.push(case_note(case_id, sequence))

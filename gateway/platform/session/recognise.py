@@ -11,6 +11,7 @@ from gateway.platform.refusals import MalformedRequest, SignInNeeded
 from gateway.platform.rpc import CallFailed, RemoteRefusal
 from gateway.platform.session import cookies
 from gateway.platform.session.caller import Caller
+from gateway.platform.session.check import SessionCheck
 from gateway.platform.session.csrf import SAFE_METHODS, ensure_csrf, ensure_own_origin
 from gateway.platform.session.devices import device_name
 from gateway.platform.state import Gateway
@@ -99,10 +100,10 @@ async def _session(
     portal = request.scope["portal"]
     address = client_network(request)
     wrong = gateway.rates.wrong_secrets
-    if not gateway.sessions.knows(secret, portal):
+    if not gateway.part(SessionCheck).knows(secret, portal):
         wrong.ensure_room(address)
     try:
-        checked = await gateway.sessions.check(
+        checked = await gateway.part(SessionCheck).check(
             secret,
             portal,
             request.scope["trace"],

@@ -8,6 +8,7 @@ import pytest
 from fastapi import FastAPI
 from httpx import AsyncClient
 
+from gateway.emergency.lane import EmergencyLane
 from gateway.platform.rpc import RemoteRefusal
 from gateway.platform.state import Gateway
 from gateway.settings import GatewaySettings
@@ -45,7 +46,9 @@ async def test_with_notify_away_the_page_says_what_the_gateway_knows(
     assert "Vi får ikke sjekket akkurat nå" in page.text
     assert DUTY_PHONE in page.text
     gateway: Gateway = app.state.gateway
-    await gateway.emergencies.acknowledge(own_page.split("/")[2], "+4799900001", clock.now())
+    await gateway.part(EmergencyLane).acknowledge(
+        own_page.split("/")[2], "+4799900001", clock.now()
+    )
     assert "Vakten har tatt meldingen" in (await client.get(own_page)).text
 
 

@@ -10,6 +10,7 @@ from fastapi import FastAPI
 from httpx import AsyncClient, Response
 from twilio.request_validator import RequestValidator
 
+from gateway.emergency.lane import EmergencyLane
 from gateway.platform.state import Gateway
 from services.chassis import clock
 from services.chassis.messages import Nothing
@@ -90,7 +91,7 @@ async def test_a_signature_covers_every_parameter(client: AsyncClient) -> None:
 
 async def test_the_alarm_is_read_from_the_spool(client: AsyncClient, gateway: Gateway) -> None:
     facts: dict[str, Any] = FACTS | {"description": "Vann & is i gaten <nå>!"}
-    kept = await gateway.emergencies.take_in(facts, "key", "192.0.2.1")
+    kept = await gateway.part(EmergencyLane).take_in(facts, "key", "192.0.2.1")
     address = f"/hooks/twilio/voice/announce?ref={kept.reference}"
     answer = await provider(client, address, {"CallSid": "CA1"})
     assert answer.headers["content-type"].startswith("text/xml")
@@ -109,11 +110,11 @@ async def test_an_unknown_alarm_is_still_an_alarm(client: AsyncClient, reference
 
 
 async def test_a_1_acknowledges_with_notify_away(client: AsyncClient, gateway: Gateway) -> None:
-    kept = await gateway.emergencies.take_in(FACTS, "key", "192.0.2.1")
+    kept = await gateway.part(EmergencyLane).take_in(FACTS, "key", "192.0.2.1")
     address = f"/hooks/twilio/voice/ack?ref={kept.reference}"
     answer = await provider(client, address, {"Digits": "1", "To": "+4799900001"})
     assert "Du har tatt hendelsen" in answer.text
-    marked = gateway.emergencies.spool.marked(kept.reference, "acked") or {}
+    marked = gateway.part(EmergencyLane).spool.marked(kept.reference, "acked") or {}
     assert marked["phone"] == "+4799900001"
 
 
@@ -143,14 +144,14 @@ async def press(client: AsyncClient, reference: str, digit: str, to: str = "+479
 async def test_who_comes_second_hears_who_has_it(
     client: AsyncClient, gateway: Gateway, bus: Bus
 ) -> None:
-    kept = await gateway.emergencies.take_in(FACTS, "key", "192.0.2.1")
+    kept = await gateway.part(EmergencyLane).take_in(FACTS, "key", "192.0.2.1")
     assert "Du har tatt hendelsen" in await press(client, kept.reference, "1")
     second = "+4799900002"
     assert "En kollega har allerede tatt" in await press(client, kept.reference, "1", second)
     dagfinn = {"acknowledged_by": "Dagfinn Vakt", "acknowledged_phone": "+4799900001"}
     bus.answer(ReportEmergency, incident(kept.reference))
     bus.answer(AcknowledgeIncident, incident(kept.reference).model_copy(update=dagfinn))
-    await gateway.emergencies.drain.round()
+    await gateway.part(EmergencyLane).drain.round()
     heard = await press(client, kept.reference, "1", second)
     assert "Dagfinn Vakt har allerede tatt hendelsen." in heard
     assert "<Gather" not in heard
@@ -160,9 +161,9 @@ async def test_who_comes_second_hears_who_has_it(
 async def test_a_text_that_was_first_is_known_to_whoever_presses_a_key(
     client: AsyncClient, gateway: Gateway, bus: Bus
 ) -> None:
-    kept = await gateway.emergencies.take_in(FACTS, "key", "192.0.2.1")
+    kept = await gateway.part(EmergencyLane).take_in(FACTS, "key", "192.0.2.1")
     bus.answer(ReportEmergency, incident(kept.reference))
-    await gateway.emergencies.drain.round()
+    await gateway.part(EmergencyLane).drain.round()
     dagfinn = {"acknowledged_by": "Dagfinn Vakt", "acknowledged_phone": "+4799900002"}
     bus.answer(AcknowledgeIncident, incident(kept.reference).model_copy(update=dagfinn))
     assert "Dagfinn Vakt har allerede tatt" in await press(client, kept.reference, "1")
@@ -171,7 +172,7 @@ async def test_a_text_that_was_first_is_known_to_whoever_presses_a_key(
 async def test_keys_to_hear_more_and_to_pass_on(
     client: AsyncClient, gateway: Gateway, bus: Bus
 ) -> None:
-    kept = await gateway.emergencies.take_in(FACTS, "key", "192.0.2.1")
+    kept = await gateway.part(EmergencyLane).take_in(FACTS, "key", "192.0.2.1")
     more = await press(client, kept.reference, "2")
     assert "Vannet spruter opp av gaten. Meldt av Kari Forbi, telefon 90 00 00 77. Trykk 1" in more
     assert "Vi fikk ikke registrert det" in await press(client, kept.reference, "3")
@@ -179,7 +180,7 @@ async def test_keys_to_hear_more_and_to_pass_on(
     assert "Vi ringer neste på vaktlisten." in await press(client, kept.reference, "3")
     (*_, call) = bus.of(PassOnIncident)
     assert (call.request.reference, call.request.phone) == (kept.reference, "+4799900001")
-    assert gateway.emergencies.spool.marked(kept.reference, "acked") is None
+    assert gateway.part(EmergencyLane).spool.marked(kept.reference, "acked") is None
 
 
 async def test_what_only_notify_has_is_read_out_with_danger_water_and_who_says_so(
@@ -210,13 +211,13 @@ async def test_what_only_notify_has_is_read_out_with_danger_water_and_who_says_s
 async def test_after_another_key_one_hears_it_again(
     client: AsyncClient, gateway: Gateway, digits: str
 ) -> None:
-    kept = await gateway.emergencies.take_in(FACTS, "key", "192.0.2.1")
+    kept = await gateway.part(EmergencyLane).take_in(FACTS, "key", "192.0.2.1")
     address = f"/hooks/twilio/voice/ack?ref={kept.reference}&more=2"
     answer = await provider(client, address, {"Digits": digits})
     assert "Den tasten virker ikke her. Kritisk hendelse. Eksempelveien 14." in answer.text
     assert "Det er kommet to meldinger til." in answer.text
     assert f"/hooks/twilio/voice/ack?ref={kept.reference}&amp;more=2" in answer.text
-    assert gateway.emergencies.spool.marked(kept.reference, "acked") is None
+    assert gateway.part(EmergencyLane).spool.marked(kept.reference, "acked") is None
 
 
 @pytest.mark.parametrize(

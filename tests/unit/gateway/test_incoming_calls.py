@@ -12,6 +12,7 @@ import pytest
 from fastapi import FastAPI
 from httpx import AsyncClient
 
+from gateway.emergency.lane import EmergencyLane
 from gateway.platform.state import Gateway
 from gateway.settings import GatewaySettings
 from services.chassis import clock
@@ -51,7 +52,7 @@ def gateway(app: FastAPI) -> Gateway:
 
 def kept(gateway: Gateway) -> EmergencyReport | None:
     """The call's report, once there is one."""
-    return gateway.emergencies.spool.report(reference_for(CALL))
+    return gateway.part(EmergencyLane).spool.report(reference_for(CALL))
 
 
 async def ring(client: AsyncClient, step: int = 0, **told: str) -> str:
@@ -87,9 +88,11 @@ async def test_who_answers_has_the_incident_and_nobody_is_rung(
     report = kept(gateway)
     assert report is not None
     assert (report.reporter.phone, report.severity) == (CALLER, 3)
-    assert (gateway.emergencies.spool.marked(report.reference, "acked") or {})["phone"] == ADA
-    assert len(list(gateway.emergencies.spool.references())) == 1
-    await gateway.emergencies.drain.round()
+    assert (gateway.part(EmergencyLane).spool.marked(report.reference, "acked") or {})[
+        "phone"
+    ] == ADA
+    assert len(list(gateway.part(EmergencyLane).spool.references())) == 1
+    await gateway.part(EmergencyLane).drain.round()
     assert {asked.request.taken for asked in bus.of(ReportEmergency)} == {True}
 
 
@@ -105,14 +108,14 @@ async def test_a_call_nobody_answers_is_critical_and_recorded(
     recording = {"RecordingSid": "RE1", "RecordingUrl": "https://opptak.example/RE1"}
     address = f"{VOICE}/recorded?ref={report.reference}"
     assert (await provider(client, address, {"RecordingSid": "RE1"})).status_code == 204
-    assert gateway.emergencies.spool.recordings(report.reference) == {}
+    assert gateway.part(EmergencyLane).spool.recordings(report.reference) == {}
     assert (await provider(client, address, recording)).status_code == 204
-    await gateway.emergencies.drain.round()
+    await gateway.part(EmergencyLane).drain.round()
     assert bus.of(KeepRecording) == [], "notify is away, and is told when it is back"
     bus.answer(ReportEmergency, incident(report.reference))
     bus.answer(KeepRecording, Nothing())
     for _ in range(2):
-        await gateway.emergencies.drain.round()
+        await gateway.part(EmergencyLane).drain.round()
     (told,) = bus.of(KeepRecording)
     assert told.request.recording == recording["RecordingUrl"]
 
@@ -136,7 +139,7 @@ async def test_a_call_is_not_lost_in_another_utilitys_report_of_the_same_name(
 ) -> None:
     for utility in ("vestvik", "fjordby"):
         await provider(client, f"{VOICE}/ended?utility={utility}", TOLD)
-    spool = gateway.emergencies.spool
+    spool = gateway.part(EmergencyLane).spool
     reports = [spool.report(reference) for reference in spool.references()]
     assert sorted(report.utility for report in reports if report) == ["fjordby", "vestvik"]
 
@@ -146,7 +149,7 @@ async def test_only_the_provider_rings(client: AsyncClient, gateway: Gateway, pa
     address = f"{VOICE}{path}?utility=fjordby&call={CALL}&ref=A-222222"
     forged = await provider(client, address, {**TOLD, "Digits": "1"}, key="another")
     assert (forged.status_code, forged.json()["code"]) == (403, "SignatureInvalid")
-    assert list(gateway.emergencies.spool.references()) == []
+    assert list(gateway.part(EmergencyLane).spool.references()) == []
 
 
 async def test_each_recording_of_a_call_reaches_notify_under_its_own_key(
@@ -161,8 +164,8 @@ async def test_each_recording_of_a_call_reaches_notify_under_its_own_key(
     bus.answer(ReportEmergency, incident(reference))
     bus.answer(KeepRecording, Nothing())
     async with asyncio.timeout(10):
-        while gateway.emergencies.spool.unsettled():
-            await gateway.emergencies.drain.round()
+        while gateway.part(EmergencyLane).spool.unsettled():
+            await gateway.part(EmergencyLane).drain.round()
     sent = {each.key: each.request.recording for each in bus.of(KeepRecording)}
     assert sorted(sent.values()) == urls
 

@@ -9,9 +9,11 @@ from fastapi import FastAPI
 
 from gateway.platform.live.feed import feed
 from gateway.platform.live.stream import MOST_WAITING, Stream
+from gateway.platform.live.streams import Streams
 from gateway.platform.live.topics import Concern, case_note
 from gateway.platform.rpc import RemoteRefusal, ServiceUnavailable
 from gateway.platform.session import Caller
+from gateway.platform.session.check import SessionCheck
 from gateway.platform.state import Gateway
 from services.cases.contract.events.freezes import FreezeChanged
 from services.cases.contract.events.life import CaseCreated
@@ -48,12 +50,12 @@ async def caller_of(gateway: Gateway, bus: Bus, actor: Actor) -> Caller:
         address="",
         device="",
         secret=actor.user_id,
-        session=await gateway.sessions.check(actor.user_id, portal),
+        session=await gateway.part(SessionCheck).check(actor.user_id, portal),
     )
 
 
 async def stream_of(gateway: Gateway, bus: Bus, actor: Actor) -> Stream:
-    return gateway.streams.open(await caller_of(gateway, bus, actor))
+    return gateway.part(Streams).open(await caller_of(gateway, bus, actor))
 
 
 def created(status: str = "draft") -> CaseCreated:
@@ -140,7 +142,7 @@ async def test_a_files_case_is_looked_up_once_as_the_subscriber(gateway: Gateway
     assert list(ola.unresolved) == ["case-1"]
     texts = feed(gateway, ola)
     await opening(texts)
-    gateway.streams.learn("case-2", Concern("firm-2", "fjordby", draft=True))
+    gateway.part(Streams).learn("case-2", Concern("firm-2", "fjordby", draft=True))
     ola.push(case_note("case-2", 1))
     assert b"case-2" in await anext(texts)
     assert [asked.token for asked in bus.of(GetCase)] == ["token of Kari Rør"]
@@ -185,7 +187,7 @@ async def test_a_stream_ends_when_the_session_is_found_dead(gateway: Gateway, bu
     texts = feed(gateway, stream)
     await opening(texts)
     bus.end_session("kari")
-    gateway.sessions.forget("kari", "contractor")
+    gateway.part(SessionCheck).forget("kari", "contractor")
     stream.push(case_note("case-1", 1))
     assert await anext(texts) == b'event: end\ndata: {"why": "signed_out"}\n\n'
     await texts.aclose()
@@ -196,7 +198,7 @@ async def test_acting_for_another_firm_ends_the_old_view(gateway: Gateway, bus: 
     texts = feed(gateway, stream)
     await opening(texts)
     bus.open_session("kari", KARI.model_copy(update={"firm_id": "firm-9"}))
-    gateway.sessions.forget("kari", "contractor")
+    gateway.part(SessionCheck).forget("kari", "contractor")
     stream.push(case_note("case-1", 1))
     assert await anext(texts) == b'event: end\ndata: {"why": "acting_changed"}\n\n'
     await texts.aclose()
@@ -209,7 +211,7 @@ async def test_with_identity_away_the_browser_is_sent_to_come_back(
     texts = feed(gateway, stream)
     await opening(texts)
     bus.answer(CheckSession, ServiceUnavailable("identity"))
-    gateway.sessions.forget("kari", "contractor")
+    gateway.part(SessionCheck).forget("kari", "contractor")
     stream.push(case_note("case-1", 1))
     assert await anext(texts) == b'event: end\ndata: {"why": "unavailable"}\n\n'
     await texts.aclose()
@@ -219,12 +221,12 @@ async def test_a_new_stream_takes_the_old_ones_place(gateway: Gateway, bus: Bus)
     old = await stream_of(gateway, bus, KARI)
     new = await stream_of(gateway, bus, KARI)
     assert (old.ended, new.ended) == ("replaced", "")
-    gateway.streams.close(old)
+    gateway.part(Streams).close(old)
     bus.tell(created())
     assert new.taken()
 
 
 async def test_draining_ends_them_all(gateway: Gateway, bus: Bus) -> None:
     streams = [await stream_of(gateway, bus, who) for who in (KARI, OLA, SIGRID)]
-    gateway.streams.end_all("draining")
+    gateway.part(Streams).end_all("draining")
     assert {stream.ended for stream in streams} == {"draining"}

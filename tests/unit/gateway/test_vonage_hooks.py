@@ -12,6 +12,7 @@ import jwt
 import pytest
 from httpx import AsyncClient, Response
 
+from gateway.emergency.lane import EmergencyLane
 from gateway.platform.state import Gateway
 from gateway.settings import GatewaySettings, VonageSignature
 from services.chassis import clock
@@ -66,7 +67,7 @@ async def provider(
 
 
 async def test_the_alarm_is_heard_and_a_1_takes_it(client: AsyncClient, gateway: Gateway) -> None:
-    kept = await gateway.emergencies.take_in(FACTS, "key", "192.0.2.1")
+    kept = await gateway.part(EmergencyLane).take_in(FACTS, "key", "192.0.2.1")
     heard = await provider(client, address("announce", ref=kept.reference, more=2), PRESSED)
     talk, listen = heard.json()
     assert "Kritisk hendelse. Eksempelveien 14." in talk["text"]
@@ -77,12 +78,12 @@ async def test_the_alarm_is_heard_and_a_1_takes_it(client: AsyncClient, gateway:
 
     again = await provider(client, path, {**PRESSED, "dtmf": {"digits": "7"}})
     assert again.json()[0]["text"].startswith("Den tasten virker ikke her.")
-    assert gateway.emergencies.spool.marked(kept.reference, "acked") is None
+    assert gateway.part(EmergencyLane).spool.marked(kept.reference, "acked") is None
     thanks = await provider(client, path, PRESSED)
     assert thanks.json() == [
         {"action": "talk", "text": "Takk. Du har tatt hendelsen.", "language": "nb-NO"}
     ]
-    marked = gateway.emergencies.spool.marked(kept.reference, "acked") or {}
+    marked = gateway.part(EmergencyLane).spool.marked(kept.reference, "acked") or {}
     assert marked["phone"] == "+4799900001"
 
 
@@ -95,7 +96,7 @@ async def test_who_presses_nothing_is_left_in_peace(client: AsyncClient) -> None
 async def test_no_forged_altered_or_old_key_press_takes_it(
     client: AsyncClient, gateway: Gateway
 ) -> None:
-    kept = await gateway.emergencies.take_in(FACTS, "key", "192.0.2.1")
+    kept = await gateway.part(EmergencyLane).take_in(FACTS, "key", "192.0.2.1")
     ack = address("ack", ref=kept.reference)
     another_call = address("ack", ref="A-222222")
     refused = [
@@ -107,7 +108,7 @@ async def test_no_forged_altered_or_old_key_press_takes_it(
         await client.post(ack, json=PRESSED),
     ]
     assert {answer.status_code for answer in refused} == {403}
-    assert gateway.emergencies.spool.marked(kept.reference, "acked") is None
+    assert gateway.part(EmergencyLane).spool.marked(kept.reference, "acked") is None
 
 
 @pytest.mark.parametrize(

@@ -11,6 +11,7 @@ from typing import Any
 
 import pytest
 
+from gateway.emergency.lane import EmergencyLane
 from services.notify.contract.references import reference_for
 from services.notify.lifeline.fallback import Fallback
 from services.notify.lifeline.on_call import OnCallList
@@ -28,7 +29,7 @@ def test_the_officer_is_called_from_our_own_number(site: Site, caller: str, stor
     assert (leg["to"], leg["from"]) == (ON_CALL[0], PORTAL_NUMBER)
     assert "Trykk 1 for å svare" in leg["body"]
     site.sandbox.press(leg["id"], "1")
-    report = until(lambda: site.gateway.emergencies.spool.report(reference_for(call)))
+    report = until(lambda: site.gateway.part(EmergencyLane).spool.report(reference_for(call)))
     assert report is not None
     assert report.reporter.phone == stored
     site.hang_up(call)

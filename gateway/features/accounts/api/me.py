@@ -12,6 +12,7 @@ from gateway.features.accounts.own_data import Part, WholeExport, as_file, gathe
 from gateway.platform.api.bodies import from_body
 from gateway.platform.api.router import WRITES, resource
 from gateway.platform.session import SignedIn, cookies
+from gateway.platform.session.check import SessionCheck
 from gateway.platform.state import gateway_of
 from services.chassis.messages.own_data import OwnEntries
 from services.identity.contract.operations.people import GetMe, UpdateMe
@@ -39,7 +40,7 @@ async def update_me(
     http: Request, caller: SignedIn, request: Annotated[UpdateMe, from_body(UpdateMe)]
 ) -> PersonView:
     person = await caller.call(request)
-    gateway_of(http).sessions.forget(caller.secret, caller.portal)
+    gateway_of(http).part(SessionCheck).forget(caller.secret, caller.portal)
     return person
 
 
@@ -57,7 +58,7 @@ async def act_for(
     http: Request, caller: SignedIn, request: Annotated[ActFor, from_body(ActFor)]
 ) -> PersonView:
     person = await caller.call(request)
-    gateway_of(http).sessions.forget(caller.secret, caller.portal)
+    gateway_of(http).part(SessionCheck).forget(caller.secret, caller.portal)
     return person
 
 
@@ -113,7 +114,7 @@ async def mute_case(
 @router.delete("/me", status_code=204, summary="Delete one's account for good")
 async def erase_me(http: Request, caller: SignedIn) -> Response:
     await caller.call(EraseMe())
-    gateway_of(http).sessions.forget(caller.secret, caller.portal)
+    gateway_of(http).part(SessionCheck).forget(caller.secret, caller.portal)
     response = Response(status_code=204)
     cookies.end_session(response)
     return response

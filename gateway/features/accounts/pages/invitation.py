@@ -7,6 +7,7 @@ from typing import Any
 from fastapi import Request, Response
 
 from gateway.platform.session import Caller, Public
+from gateway.platform.session.check import SessionCheck
 from gateway.platform.state import gateway_of
 from gateway.ui.forms import on_refusal, read_form, submit
 from gateway.ui.page import page
@@ -36,7 +37,7 @@ async def answer(request: Request, caller: Public, token: str) -> Response:
     form = await read_form(request)
     if form.text("go") == "accept":
         joined = await submit(request, caller, AcceptInvitation, token=token)
-        gateway_of(request).sessions.forget(caller.secret, caller.portal)
+        gateway_of(request).part(SessionCheck).forget(caller.secret, caller.portal)
         return await page(request, caller, "shared/invitation_joined.html", joined=joined)
     step = await submit(
         request,

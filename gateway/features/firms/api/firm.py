@@ -9,6 +9,7 @@ from fastapi import Request
 from gateway.platform.api.bodies import PathId, from_body
 from gateway.platform.api.router import WRITES, resource
 from gateway.platform.session import Contractor, Public
+from gateway.platform.session.check import SessionCheck
 from gateway.platform.state import gateway_of
 from services.documents.contract.operations import ListFirmLetters
 from services.documents.contract.types import DocumentList
@@ -35,7 +36,7 @@ async def update_firm(
     http: Request, caller: Contractor, request: Annotated[UpdateFirm, from_body(UpdateFirm)]
 ) -> FirmProfile:
     profile = await caller.call(request)
-    gateway_of(http).sessions.forget(caller.secret, caller.portal)
+    gateway_of(http).part(SessionCheck).forget(caller.secret, caller.portal)
     return profile
 
 

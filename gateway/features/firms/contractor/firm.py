@@ -8,6 +8,7 @@ from fastapi import Request, Response
 
 from gateway.platform.rpc import or_none
 from gateway.platform.session import Contractor
+from gateway.platform.session.check import SessionCheck
 from gateway.platform.state import gateway_of
 from gateway.ui.forms import (
     PostedForm,
@@ -66,7 +67,7 @@ async def update_firm(request: Request, caller: Contractor) -> Response:
     await submit(
         request, caller, UpdateFirm, **({} if form.text("go") == "confirm" else _profile(form))
     )
-    gateway_of(request).sessions.forget(caller.secret, caller.portal)
+    gateway_of(request).part(SessionCheck).forget(caller.secret, caller.portal)
     return redirect("/foretaket?lagret=1")
 
 

@@ -9,6 +9,7 @@ from gateway.platform.state import gateway_of
 from gateway.ui.manual.shipped import shipped_chapter
 from gateway.ui.page import fragment, page
 from gateway.ui.routes import shared_pages
+from gateway.ui.site_context import SiteContextCache
 
 router = shared_pages()
 
@@ -40,7 +41,7 @@ async def show_contact_points(request: Request, caller: Public) -> Response:
 @router.get("/varsler")
 async def show_notices(request: Request, caller: Public) -> Response:
     """The banners of freeze windows, fetched anew when one has changed."""
-    site = await gateway_of(request).site.get(caller.utility)
+    site = await gateway_of(request).part(SiteContextCache).get(caller.utility)
     return fragment(request, caller, "shared/parts/notices.html", site=site)
 
 

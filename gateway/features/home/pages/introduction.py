@@ -8,6 +8,7 @@ from fastapi import Query, Request, Response
 
 from gateway.features.login.pages.login import HOME
 from gateway.platform.session import SignedIn
+from gateway.platform.session.check import SessionCheck
 from gateway.platform.state import gateway_of
 from gateway.ui.forms import submit
 from gateway.ui.page import page, redirect
@@ -30,5 +31,5 @@ async def show_introduction(
 async def end_introduction(request: Request, caller: SignedIn) -> Response:
     """Seen, or passed over: on to the work."""
     await submit(request, caller, EndIntroduction)
-    gateway_of(request).sessions.forget(caller.secret, caller.portal)
+    gateway_of(request).part(SessionCheck).forget(caller.secret, caller.portal)
     return redirect(HOME[caller.portal])

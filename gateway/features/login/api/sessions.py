@@ -11,6 +11,7 @@ from gateway.platform.api.bodies import PathId, from_body
 from gateway.platform.api.json_types import TYPES_OF_JSON
 from gateway.platform.api.router import WRITES, resource
 from gateway.platform.session import Public, SignedIn, cookies
+from gateway.platform.session.check import SessionCheck
 from gateway.platform.session.cookies import login_attempt
 from gateway.platform.session.csrf import csrf_token
 from gateway.platform.state import gateway_of
@@ -163,7 +164,7 @@ async def list_sessions(caller: SignedIn) -> SessionRows:
 @router.delete("/sessions", status_code=204, summary="Sign out everywhere")
 async def end_every_session(http: Request, caller: SignedIn) -> Response:
     await caller.call(EndEverySession())
-    gateway_of(http).sessions.forget(caller.secret, caller.portal)
+    gateway_of(http).part(SessionCheck).forget(caller.secret, caller.portal)
     response = Response(status_code=204)
     cookies.end_session(response)
     return response
@@ -172,7 +173,7 @@ async def end_every_session(http: Request, caller: SignedIn) -> Response:
 @router.delete("/sessions/current", status_code=204, summary="Log out")
 async def end_current_session(http: Request, caller: SignedIn) -> Response:
     await caller.call(EndSession())
-    gateway_of(http).sessions.forget(caller.secret, caller.portal)
+    gateway_of(http).part(SessionCheck).forget(caller.secret, caller.portal)
     response = Response(status_code=204)
     cookies.end_session(response)
     return response

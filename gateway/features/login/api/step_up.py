@@ -10,6 +10,7 @@ from gateway.features.login.api.sessions import SignedInPerson, signed_in_person
 from gateway.platform.api.json_types import TYPES_OF_JSON
 from gateway.platform.api.router import WRITES, resource
 from gateway.platform.session import SignedIn
+from gateway.platform.session.check import SessionCheck
 from gateway.platform.state import gateway_of
 from services.chassis.messages import Message
 from services.identity.contract.operations.step_up import AskStepUpPasskey, SendStepUpCode, StepUp
@@ -46,5 +47,5 @@ async def step_up(
     http: Request, response: Response, caller: SignedIn, proof: Annotated[Proof, TYPES_OF_JSON]
 ) -> SignedInPerson:
     opened = await caller.call(StepUp(method=proof.method, code=proof.code))
-    gateway_of(http).sessions.forget(caller.secret, caller.portal)
+    gateway_of(http).part(SessionCheck).forget(caller.secret, caller.portal)
     return signed_in_person(response, opened, token=not caller.by_cookie)

@@ -18,6 +18,7 @@ from gateway.features.accounts.pages.chosen_firm import (
 )
 from gateway.platform.rpc import CallTimedOut, or_none
 from gateway.platform.session import Caller, Public, SignedIn, cookies
+from gateway.platform.session.check import SessionCheck
 from gateway.platform.session.cookies import login_attempt
 from gateway.platform.session.csrf import csrf_token
 from gateway.platform.state import gateway_of
@@ -178,7 +179,7 @@ async def complete_login(request: Request, caller: Public) -> Response:
 async def log_out(request: Request, caller: SignedIn) -> Response:
     """The session is over at once, everywhere."""
     await caller.call(EndSession())
-    gateway_of(request).sessions.forget(caller.secret, caller.portal)
+    gateway_of(request).part(SessionCheck).forget(caller.secret, caller.portal)
     response = redirect("/logg-inn?utlogget=1" if caller.portal == "operator" else "/")
     cookies.end_session(response)
     return response

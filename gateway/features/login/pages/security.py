@@ -10,6 +10,7 @@ from fastapi import Query, Request, Response
 
 from gateway.platform.problem import Problem
 from gateway.platform.session import Caller, SignedIn, cookies
+from gateway.platform.session.check import SessionCheck
 from gateway.platform.session.csrf import csrf_token
 from gateway.platform.state import gateway_of
 from gateway.ui.forms import FAILURES, problem_for, read_form, submit
@@ -72,7 +73,7 @@ async def end_session(request: Request, caller: SignedIn, session_id: str) -> Re
 async def end_every_session(request: Request, caller: SignedIn) -> Response:
     """This session too."""
     await submit(request, caller, EndEverySession)
-    gateway_of(request).sessions.forget(caller.secret, caller.portal)
+    gateway_of(request).part(SessionCheck).forget(caller.secret, caller.portal)
     response = redirect("/logg-inn?utlogget=1")
     cookies.end_session(response)
     return response
@@ -107,7 +108,7 @@ async def step_up(request: Request, caller: SignedIn) -> Response:
         return await step_up_page(
             request, caller, til, sent=sent, problem=problem, afterwards=afterwards
         )
-    gateway_of(request).sessions.forget(caller.secret, caller.portal)
+    gateway_of(request).part(SessionCheck).forget(caller.secret, caller.portal)
     response: Response
     if afterwards is None:
         response = redirect(til)

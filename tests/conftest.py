@@ -25,7 +25,10 @@ settings.register_profile("suite", deadline=None, derandomize=True)
 settings.register_profile("proofs", deadline=None, derandomize=False)  # obeys --hypothesis-seed
 settings.load_profile("suite")
 """Every run tries the same examples. No deadline, because it would measure the machine's load."""
-ONE_S3_SERVER = ("tests/unit/chassis/objects/", "tests/storage/documents/test_moving_files.py")
+ONE_S3_SERVER = (
+    "tests/unit/chassis/objects/",
+    "tests/storage/documents/inspector/test_moving_files.py",
+)
 """Tests that share a server, which takes some seconds to start."""
 SYSTEM_FIXTURES = frozenset({"bed", "browser", "mail_server", "s3_server"})
 """A test that uses one of these is a system test, marked or not."""

@@ -25,16 +25,6 @@ def requests_of(service: str) -> dict[str, str]:
     return {request.operation(): request.__name__ for request in asked}
 
 
-def topics_of(service: str) -> dict[str, str]:
-    """Operation -> module of the contract that asks for it; none for a contract of one module."""
-    package = f"services.{service}.contract.operations"
-    return {
-        request.operation(): request.__module__.rpartition(".")[2]
-        for request in declared_in(package, Request)
-        if request.__module__ != package
-    }
-
-
 def events_of(service: str) -> list[type[Event]]:
     """The events a service tells; what only gathers their common fields is none."""
     told = contracts.events_of(service)

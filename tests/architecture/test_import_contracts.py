@@ -17,7 +17,7 @@ COLOUR = re.compile(r"\x1b\[\d+m")
 PLANTED = {
     "contracts-only": {
         "gateway/planted_store.py": "from services.identity import store",
-        "services/notify/reactions/planted_foreign.py": "from services.identity import model",
+        "services/notify/news/planted_foreign.py": "from services.identity import model",
     },
     "gateway-chassis": {
         "gateway/planted_database.py": "from services.chassis.db.work import Work",
@@ -25,31 +25,34 @@ PLANTED = {
     },
     "services-below": {"services/identity/store/planted_page.py": "import gateway.texts"},
     "chassis-below": {"services/chassis/planted_case.py": "import services.cases.contract.types"},
-    "rooms": {
-        "services/identity/store/planted_up.py": "from services.identity import operations",
-        "services/identity/domain/planted_model.py": "from services.identity import model",
-        "services/documents/planted_room.py": "",
+    "notify": {
+        "services/notify/delivery/planted_up.py": "import services.notify.incidents.pager",
+        "services/notify/planted_loose.py": "",
     },
+    "identity": {"services/identity/login/planted_up.py": "import services.identity.firms"},
+    "cases": {"services/cases/case/planted_up.py": "import services.cases.orders"},
+    "documents": {"services/documents/store/planted_up.py": "import services.documents.files"},
     "gateway-layers": {
-        "gateway/api/planted_page.py": "from gateway.portals.shared import page",
-        "gateway/ui/planted_resource.py": "from gateway.api import cases",
-        "gateway/platform/session/planted_edge.py": "from gateway.edge import answers",
+        "gateway/ui/planted_feature.py": "import gateway.features.seminars",
+        "gateway/platform/planted_page.py": "from gateway.ui import page",
+    },
+    "gateway-features": {
+        "gateway/features/cases/planted_up.py": "import gateway.features.drafts",
+    },
+    "feature-layers": {
+        "services/notify/seminars/store/planted_up.py": "import services.notify.seminars.sweeps",
     },
     "portals": {
-        "gateway/portals/operator/planted_portal.py": "import gateway.portals.contractor",
-        "gateway/ui/planted_portal.py": "from gateway.portals import operator",
+        "gateway/features/cases/operator/planted_portal.py": (
+            "import gateway.features.cases.contractor"
+        ),
     },
     "operations": {
-        "services/identity/operations/planted_sibling.py": (
-            "from services.identity.operations.people import get_me"
-        ),
-        "services/documents/reactions/planted_sibling.py": (
-            "from services.documents.reactions.cases import follow_case"
-        ),
+        "services/notify/seminars/planted_caller.py": "import services.notify.seminars.operations",
     },
     "pure-domain": {
         "services/cases/domain/planted_query.py": "import sqlalchemy",
-        "services/notify/domain/planted_database.py": "from services.chassis.db import work",
+        "services/notify/on_call/rules/planted_database.py": "from services.chassis.db import work",
     },
     "contract-imports": {
         "services/cases/contract/planted_clock.py": "from services.chassis import clock",
@@ -59,7 +62,7 @@ PLANTED = {
         "services/documents/contract/planted_other.py": "from services.cases.contract import types",
     },
     "transport": {
-        "services/identity/operations/planted_expose.py": (
+        "services/identity/firms/planted_expose.py": (
             "from services.chassis.transport import expose"
         ),
     },

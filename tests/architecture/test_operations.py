@@ -1,24 +1,16 @@
-"""What a contract asks for is done once, exposed, tested, and stands in the service's README."""
+"""Every request in a contract is implemented once, exposed and tested."""
 
 from __future__ import annotations
-
-from typing import get_args
 
 import pytest
 
 from services.chassis.messages import snake_case
-from services.identity.contract.types.enums import FirmRole, StaffRole
-from tests.architecture.checks import meanings, readmes
-from tests.architecture.checks.sources import ROOT, SERVICES, Source, files, python
+from tests.architecture.checks import meanings
+from tests.architecture.checks.sources import ROOT, SERVICES, Source, python
 from tests.architecture.services_map import (
     answered_by_chassis,
-    events_by_reaction,
-    events_of,
     exposed_by,
-    loops_of,
     requests_of,
-    subscriptions,
-    topics_of,
 )
 from tests.architecture.verdict import none_of
 
@@ -27,12 +19,9 @@ EVERY_SERVICE_HAS = (
     "__init__.py",
     "contract/__init__.py",
     "contract/errors.py",
-    "domain/__init__.py",
-    "operations/__init__.py",
     "service.py",
-    "store/__init__.py",
 )
-MODULE_OR_PACKAGE = ("model", "contract/events", "contract/operations")
+MODULE_OR_PACKAGE = ("contract/events", "contract/operations")
 EVERY_SERVICE_ANSWERS = {"canary", "list_parked", "replay_parked"}
 NOT_STORIES = ("tests/architecture", "tests/support", "tests/bench")
 """Tests of the map, and what is no test."""
@@ -54,14 +43,10 @@ def test_every_service_has_the_same_skeleton(service: str) -> None:
 
 @pytest.mark.parametrize("service", SERVICES)
 def test_every_request_has_one_operation_of_its_name(service: str) -> None:
-    done = meanings.operations_in(files(f"services/{service}/operations", ".py"))
+    own = [each for each in python(f"services/{service}") if "/operations" in each.path]
+    done = meanings.operations_in(own)
     done |= answered_by_chassis(service)
     none_of(meanings.unmatched(requests_of(service), done, exposed_by(service)))
-
-
-@pytest.mark.parametrize("service", SERVICES)
-def test_an_operation_stands_in_the_module_of_its_topic(service: str) -> None:
-    none_of(meanings.misplaced(topics_of(service), files(f"services/{service}/operations", ".py")))
 
 
 @pytest.mark.parametrize("service", SERVICES)
@@ -77,23 +62,9 @@ def test_every_operation_is_in_a_test(service: str) -> None:
 
 
 @pytest.mark.parametrize("service", SERVICES)
-def test_the_readme_lists_what_there_is(service: str) -> None:
-    text = (ROOT / "services" / service / "README.md").read_text("utf-8")
-    told = {snake_case(event.__name__): event.audit_only for event in events_of(service)}
-    published = {name for name, audit_only in told.items() if not audit_only}
-    every = {snake_case(event.__name__) for event in subscriptions(service)}
-    heard = {*every}
-    for reaction, events in events_by_reaction(service).items():
-        if reaction in readmes.listed(text, readmes.HEARD):  # it stands for its events
-            heard = heard - events | {reaction}
-    refusals = meanings.descendants(python("services"), "Refusal")
-    beside = {*loops_of(service), *get_args(FirmRole), *get_args(StaffRole)}
-    beside |= {snake_case(name) for name in refusals}
-    none_of(
-        readmes.differences(text, readmes.OPERATIONS, exposed_by(service), beside)
-        + readmes.differences(text, readmes.TOLD, published, told)
-        + readmes.differences(text, readmes.HEARD, heard, every)
-    )
+def test_the_root_holds_only_the_service_its_settings_and_entry_points(service: str) -> None:
+    modules = {file.stem for file in (ROOT / "services" / service).glob("*.py")}
+    assert modules <= {"__init__", "service", "settings", "set_up", "bring_files"}
 
 
 def test_mismatches_are_found() -> None:
@@ -108,48 +79,11 @@ def test_mismatches_are_found() -> None:
     ]
 
 
-def test_an_operation_is_read_off_its_module_and_found_in_a_wrong_one() -> None:
-    code = "def get_case(request: GetCase, work: Work) -> CaseView: ...\ndef other(request: B): ..."
-    reading, own, wrong = (
-        Source(f"services/cases/operations/{name}.py", code)
-        for name in ("reading", "get_case", "drafts")
-    )
-    assert meanings.operations_in([reading]) == {"get_case": "GetCase"}
-    assert meanings.misplaced({"get_case": "reading"}, [reading, own, wrong]) == [
-        "get_case: in drafts.py, belongs in reading.py"
-    ]
-
-
 def test_a_name_in_a_comment_or_of_another_service_is_no_test() -> None:
-    cases = "from services.cases.operations import canary\n"
+    cases = "from services.cases.service import canary\n"
     assert meanings.mentioned("canary", [Source("t.py", f"{cases}canary()")], "services.cases")
     assert not meanings.mentioned("canary", [Source("t.py", f"{cases}# canary")], "services.cases")
     assert not meanings.mentioned("canary", [Source("t.py", f"{cases}canary()")], "services.notify")
-
-
-README = """
-## Operations
-| staff | `get_case` `list_cases` |
-By the clock: `expire_sessions`. Only an `approver` decides.
-## Tells
-`case_received.v1` (with its `revision`), `CaseLost`
-## Hears
-None.
-"""
-
-
-def test_a_readme_that_lies_is_found() -> None:
-    real = ["get_case", "submit_case"]
-    assert readmes.differences(README, readmes.OPERATIONS, real, ["expire_sessions"]) == [
-        "Operations: submit_case is missing",
-        "Operations: there is no list_cases",
-    ]
-    assert readmes.differences(README, readmes.TOLD, ["case_received"]) == [
-        "Events told: there is no case_lost"
-    ]
-    assert readmes.differences(README, readmes.HEARD, ["firm_approved"]) == [
-        "Events heard: firm_approved is missing"
-    ]
 
 
 def test_requests_are_named_as_their_operations() -> None:

@@ -14,7 +14,7 @@ from tests.architecture.verdict import none_of
 SHORT_OR_OURS = {
     "gateway/ui/icons.py": "files of a pinned package",
     "gateway/ui/summaries.py": "our own pages, in which nobody else's text has a `<`",
-    "gateway/platform/session/access.py": "what must stand before it lets the search begin once only",
+    "gateway/platform/session/access.py": "its fixed prefix allows only one match attempt",
     "services/chassis/transport/unit_of_work.py": "as in the gateway",
     "services/identity/catalogue/common_passwords.py": "a password has at most 128 letters",
 }

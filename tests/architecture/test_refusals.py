@@ -49,7 +49,7 @@ def test_refusals_of_every_package_are_known() -> None:
     homes = {source.parts[:2] for source in refusals().values()}
     services = ("chassis", "identity", "cases", "documents", "notify")
     assert homes >= {("services", service) for service in services}
-    assert ("gateway", "refusals.py") in homes
+    assert ("gateway", "platform") in homes
 
 
 def test_a_refusal_never_raised_is_found() -> None:

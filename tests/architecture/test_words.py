@@ -8,8 +8,7 @@ from tests.architecture.verdict import none_of
 
 HEADING = "One word for one thing, in what people read"
 TEXTS = (
-    "gateway/locales",
-    "gateway/ui/manual/chapters",
+    "gateway",
     "services/notify/delivery/messages/texts",
     "services/notify/delivery/messages",
     "services/documents/letters/texts",

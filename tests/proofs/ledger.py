@@ -29,7 +29,7 @@ PROOFS = (
             "tests/wire/test_events.py",
             "tests/journeys/test_parts_down.py",
             "tests/journeys/test_emergencies_parts_down.py",
-            "tests/storage/documents/test_inspector.py",
+            "tests/storage/documents/inspector/test_inspector.py",
         ),
     ),
     Proof(
@@ -43,15 +43,15 @@ PROOFS = (
         "when the provider's answer is lost, an emergency message is resent after 15 s, an "
         "ordinary SMS is looked up at the provider, and a one-time code is never resent "
         "automatically",
-        ("tests/storage/notify/test_ambiguity.py",),
+        ("tests/storage/notify/delivery/test_ambiguity.py",),
     ),
     Proof(
         "guesses",
         "of parallel guesses at most five are compared and all are counted; an authenticator code "
         "works once",
         (
-            "tests/storage/identity/test_parallel_guesses.py",
-            "tests/storage/identity/test_totp.py",
+            "tests/storage/identity/login/test_parallel_guesses.py",
+            "tests/storage/identity/login/test_totp.py",
             "tests/proofs/test_guesses.py",
         ),
     ),
@@ -61,8 +61,8 @@ PROOFS = (
         "sign-on has expired is still called",
         (
             "tests/proofs/test_single_sign_on.py",
-            "tests/storage/identity/test_independent_provider.py",
-            "tests/storage/identity/test_provider_on_call.py",
+            "tests/storage/identity/login/test_independent_provider.py",
+            "tests/storage/identity/login/test_provider_on_call.py",
         ),
     ),
     Proof(
@@ -70,8 +70,8 @@ PROOFS = (
         "a stolen password enrols no phone, app or passkey and opens no case",
         (
             "tests/journeys/test_factors_api.py",
-            "tests/storage/identity/test_stolen_password.py",
-            "tests/storage/identity/test_enrolment.py",
+            "tests/storage/identity/login/test_stolen_password.py",
+            "tests/storage/identity/login/test_enrolment.py",
         ),
     ),
     Proof(
@@ -84,7 +84,7 @@ PROOFS = (
         "viruses",
         "no file is served until the virus scanner has reported it clean: the test virus in nine "
         "container formats, and twelve scanner failures",
-        ("tests/storage/documents/test_viruses.py",),
+        ("tests/storage/documents/inspector/test_viruses.py",),
     ),
     Proof(
         "broker",
@@ -103,8 +103,8 @@ PROOFS = (
         (
             "tests/storage/test_any_arrival.py",
             "tests/storage/cases/test_any_order.py",
-            "tests/storage/documents/test_following.py",
-            "tests/storage/notify/test_any_order.py",
+            "tests/storage/documents/updates/test_following.py",
+            "tests/storage/notify/notifications/test_any_order.py",
         ),
     ),
     Proof(
@@ -135,17 +135,17 @@ PROOFS = (
         "callbacks",
         "of 10,000 forged, altered, repeated and reordered SMS provider callbacks, only the "
         "genuine ones change a delivery's status",
-        ("tests/proofs/test_callbacks.py", "tests/unit/notify/test_callback_words.py"),
+        ("tests/proofs/test_callbacks.py", "tests/unit/notify/delivery/test_callback_words.py"),
     ),
     Proof(
         "hostile-files",
         "every hostile file gets a verdict, and no other firm's file waits more than 5 s for its "
         "inspection",
         (
-            "tests/unit/documents/test_hostile_files.py",
-            "tests/unit/documents/test_hostile_surveys.py",
-            "tests/storage/documents/test_hostile_files.py",
-            "tests/unit/documents/test_isolation.py",
+            "tests/unit/documents/inspection/test_hostile_files.py",
+            "tests/unit/documents/surveys/test_hostile_surveys.py",
+            "tests/storage/documents/inspector/test_hostile_files.py",
+            "tests/unit/documents/inspection/test_isolation.py",
             "tests/architecture/test_patterns.py",
         ),
     ),
@@ -154,7 +154,7 @@ PROOFS = (
         "during ten minutes of floods, large bodies, guesses and false emergencies from 50 "
         "addresses, users wait at most twice as long, a real emergency rings within 5 s, and the "
         "phone rings at most 6 times a minute",
-        ("tests/proofs/test_floods.py", "tests/unit/gateway/test_served.py"),
+        ("tests/proofs/test_floods.py", "tests/unit/gateway/features/documents/test_served.py"),
     ),
     Proof(
         "interruptions",
@@ -171,7 +171,10 @@ PROOFS = (
         "previews",
         "each of 200 hostile PDF, image and Office files is previewed or given up within its "
         "limits, external links are not followed, and the next file is previewed",
-        ("tests/unit/documents/test_page_pictures.py", "tests/unit/documents/test_office_pages.py"),
+        (
+            "tests/unit/documents/inspection/test_page_pictures.py",
+            "tests/unit/documents/inspection/test_office_pages.py",
+        ),
     ),
     Proof(
         "real-servers",

@@ -19,8 +19,8 @@ from deploy.local.testbed import Testbed
 from services.chassis import clock
 from services.chassis.db.transaction import begin
 from tests.storage.conftest import forget_settings
+from tests.storage.notify.delivery.test_account_faults import addresses, queue
 from tests.storage.notify.desk import SYSTEM
-from tests.storage.notify.test_account_faults import addresses, queue
 from tests.support.servers.mail import PASSWORD, MailServers
 from tests.support.waiting import until
 

@@ -26,6 +26,7 @@ from services.chassis.transport.specs import ListenerSpec, declared, service_cla
 from tests.architecture.checks.sources import SERVICES
 from tests.storage.conftest import Databases, forget_settings
 from tests.storage.heard_samples import UTILITY, envelope, sample
+from tests.support.databases import metadata_of
 
 ARRIVALS = int(os.environ.get("ARRIVALS", "3"))
 MOST_ROUNDS = 12
@@ -87,7 +88,7 @@ def start_anew(service: str, heard: Heard) -> None:
 
 def empty(service: str) -> None:
     """Nothing is known."""
-    own = importlib.import_module(f"services.{service}.model").Base.metadata
+    own = metadata_of(service)
     with begin(Actor.system(service)) as work:
         names = [*own.tables, Outbox.__tablename__, EndedSession.__tablename__]
         every = ", ".join(f'"{name}"' for name in names)
@@ -119,7 +120,7 @@ def _handled(service: str, spec: ListenerSpec, event: Event, told: Envelope) -> 
 
 def outcome(service: str) -> dict[str, Any]:
     """Every row the service keeps, without the instants and random ids of this run."""
-    own = importlib.import_module(f"services.{service}.model").Base.metadata
+    own = metadata_of(service)
     with begin(Actor.system(service)) as work:
         kept: dict[str, Any] = {
             table.name: Counter(_row(table, row) for row in work.session.execute(select(table)))

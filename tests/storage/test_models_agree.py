@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import importlib
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from typing import Any
@@ -15,6 +14,7 @@ from sqlalchemy.types import TypeEngine
 
 from services.chassis.db.tables import Outbox
 from tests.storage.conftest import Databases
+from tests.support.databases import metadata_of
 
 pytestmark = pytest.mark.filterwarnings(
     # alembic leaves an index with an operator class uncompared, and says so.
@@ -26,8 +26,7 @@ SERVICES = ("identity", "cases", "documents", "notify")
 def described(service: str) -> MetaData:
     """What the service's models and the chassis's describe, in one."""
     both = MetaData()
-    models = importlib.import_module(f"services.{service}.model")
-    for metadata in (Outbox.metadata, models.Base.metadata):
+    for metadata in (Outbox.metadata, metadata_of(service)):
         for table in metadata.sorted_tables:
             table.to_metadata(both)
     return both

@@ -5,13 +5,26 @@ from __future__ import annotations
 import os
 from collections.abc import Iterator
 from contextlib import contextmanager
+from importlib import import_module
 
-from sqlalchemy import create_engine, text
+from sqlalchemy import MetaData, create_engine, text
 from sqlalchemy.engine import make_url
 
 from services.chassis.db.migrate import migrate
 
 EXTENSIONS = ("pg_trgm", "unaccent")
+BASES = {
+    "identity": "model.base",
+    "cases": "model.base",
+    "documents": "model.base",
+    "notify": "directory.base",
+}
+
+
+def metadata_of(service: str) -> MetaData:
+    """All tables of a service; importing its service class loads every feature's models."""
+    import_module(f"services.{service}.service")
+    return import_module(f"services.{service}.{BASES[service]}").Base.metadata
 
 
 @contextmanager

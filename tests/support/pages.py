@@ -19,7 +19,9 @@ def pages() -> Iterator[tuple[str, str]]:
         route = context.original_route
         if not isinstance(route, APIRoute) or "GET" not in route.methods:
             continue
-        if route.endpoint.__module__.startswith("gateway.portals"):
+        if route.endpoint.__module__.startswith(
+            ("gateway.features", "gateway.ui")
+        ) and not route.path.startswith("/api/"):
             named = [access.portal for access in access_of(route.dependant) if access.portal]
             yield getattr(route, "portal", None) or (named or ["both"])[0], route.path
 

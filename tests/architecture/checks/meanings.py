@@ -80,20 +80,6 @@ def operations_in(folder: Iterable[Source]) -> dict[str, str]:
     }
 
 
-def misplaced(topics: Mapping[str, str], folder: Iterable[Source]) -> list[str]:
-    """Operations outside the module of their topic, which is named as the contract's.
-
-    A long one may have a module of its own, named after it.
-    """
-    return [
-        f"{operation}: in {source.parts[-1]}, belongs in {topics[operation]}.py"
-        for source in folder
-        for operation in operations_in([source])
-        if operation in topics
-        and source.parts[-1] not in {f"{topics[operation]}.py", f"{operation}.py"}
-    ]
-
-
 def built(sources: Iterable[Source]) -> frozenset[str]:
     """Names that are called, made by a class method, or handed to a call.
 

@@ -33,12 +33,19 @@ from services.chassis.norway import end_of_day
 from services.identity.contract.events.firms import FirmApproved, FirmMerged, FirmSuspended
 from tests.storage.cases.complete_forms import PROPERTY
 from tests.storage.cases.desk import Desk
+from tests.storage.cases.freezes.test_freezes import _plan
+from tests.storage.cases.legacy_import.test_legacy_cases import (
+    ENDED,
+    HEADER,
+    OPEN,
+    brought,
+    stage,
+    work_on,
+)
 from tests.storage.cases.ordering import FRIDAY, ordering
+from tests.storage.cases.parties.test_parties import ORGNR, PRO, joined, know
 from tests.storage.cases.people import ADMINISTRATOR, APPROVER, CASEWORKER, FIRM
-from tests.storage.cases.test_firms_change import WHO
-from tests.storage.cases.test_freezes import _plan
-from tests.storage.cases.test_legacy_cases import ENDED, HEADER, OPEN, brought, stage, work_on
-from tests.storage.cases.test_parties import ORGNR, PRO, joined, know
+from tests.storage.cases.updates.test_firms_change import WHO
 
 NEIGHBOUR = "askoy"
 THEIR_SYSTEM = Actor.system("identity", NEIGHBOUR)

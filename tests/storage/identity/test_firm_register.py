@@ -11,7 +11,7 @@ from services.identity.firms.store.enhetsregisteret import ask
 from services.identity.firms.sweeps import look_up_waiting
 from services.identity.settings import identity_settings
 from tests.storage.identity.desk import ORGNR, OTHER_ORGNR, Desk
-from tests.storage.identity.test_finding_firms import _Register, register
+from tests.storage.identity.firms.test_finding_firms import _Register, register
 from tests.unit.sandbox.outside import Sandbox
 
 __all__ = ["register"]

@@ -12,7 +12,7 @@ from services.identity.contract.operations.factors import AddPasskey, BeginPassk
 from services.identity.domain.lifetimes import PASSKEY_CHALLENGE
 from services.identity.settings import identity_settings
 from tests.storage.identity.desk import Desk
-from tests.storage.identity.test_passkeys import asked, by_passkey
+from tests.storage.identity.login.test_passkeys import asked, by_passkey
 from tests.support import seeded
 from tests.support.authenticator import (
     EDDSA,

@@ -18,7 +18,7 @@ from services.notify.contract.operations.roster import (
 from services.notify.contract.types.on_call import DutyLine, OnCall
 from services.notify.contract.types.roster import Rosters
 from tests.storage.notify.desk import UTILITY, Desk
-from tests.storage.notify.test_incidents import SEED, escalate, report
+from tests.storage.notify.incidents.test_incidents import SEED, escalate, report
 
 ADA, BIRK, CATO = "+4799900021", "+4799900022", "+4799900023"
 MOBILES = {"ada": ADA, "birk": BIRK, "cato": CATO}

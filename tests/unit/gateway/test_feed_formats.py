@@ -20,7 +20,7 @@ from gateway.platform.formats.icalendar import CalendarEvent, write
 from services.chassis.norway.calendar import at_local_time
 from services.chassis.text import clean_text
 from services.notify.contract.types.on_call import Watch
-from tests.unit.gateway.test_calendar_feed import SEMINAR
+from tests.unit.gateway.features.calendar.test_calendar_feed import SEMINAR
 
 AT = datetime(2026, 3, 2, 8, 0, tzinfo=UTC)
 HOME = "https://vann.example"

@@ -16,7 +16,7 @@ from services.notify.delivery.messages.rendering import sms_of
 from services.notify.delivery.providers.telephone import Provider
 from services.notify.delivery.rules.outcome import Accepted
 from services.notify.incidents.texts import page_values
-from tests.unit.gateway.test_emergencies import FACTS
+from tests.unit.gateway.emergency.test_emergencies import FACTS
 from tests.unit.sandbox.outside import PERSON, until
 from tests.unit.telephone.site import Site
 

@@ -15,7 +15,7 @@ from gateway.emergency.lane import EmergencyLane
 from services.notify.contract.references import reference_for
 from services.notify.lifeline.fallback import Fallback
 from services.notify.lifeline.on_call import OnCallList
-from tests.unit.notify.test_lifeline_disk import changed
+from tests.unit.notify.lifeline.test_lifeline_disk import changed
 from tests.unit.sandbox.outside import PORTAL_NUMBER, Sandbox, until
 from tests.unit.telephone.site import ON_CALL, Site
 

@@ -1,5 +1,5 @@
 # Which place in the manual explains each screen, by its route: a chapter, and a heading in it. The heading is named as in
-# the address, after its words in bokmål. tests/unit/gateway/test_manual.py finds a screen that has none.
+# the address, after its words in bokmål. tests/unit/gateway/features/manual/test_manual.py finds a screen that has none.
 contractor:
   /: kom-i-gang
   /akutt: akutt

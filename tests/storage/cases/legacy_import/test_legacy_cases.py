@@ -1,0 +1,262 @@
+"""Cases of an earlier system: read, mended, brought over, and again."""
+
+from __future__ import annotations
+
+from typing import Any
+
+import pytest
+
+from services.cases.contract.operations.handling import AssignCase
+from services.cases.contract.operations.legacy_cases import (
+    BringOverLegacyCases,
+    DiscardLegacyRows,
+    ExplainLegacyWord,
+    GetLegacyImport,
+    ListLegacyRows,
+    MendLegacyRow,
+    StageLegacyCases,
+)
+from services.cases.contract.operations.reading import GetCase, GetTimeline, ListCases
+from services.cases.contract.types.case import CaseView
+from services.cases.contract.types.legacy_cases import LegacyImport, StagedRows
+from services.chassis.db import cursors
+from services.chassis.messages import Actor
+from services.identity.contract.events.firms import FirmChanged
+from tests.storage.cases.desk import Desk, reasons
+from tests.storage.cases.parties.test_parties import EMAILS, ORGNR, PRO, SYSTEM_OF_BERGEN, know
+from tests.storage.cases.people import ADMINISTRATOR, CASEWORKER, FIRM, OTHER_STAFF, STRANGER
+
+HEADER = "Saksnr;Sakstype;Status;Tittel;Mottatt;Avsluttet;Orgnr;Foretak;Eiendom;Prosjekterende"
+ENDED = (
+    "2019/1234;Rørleggermelding;Godkjent;Ny stikkledning;12.03.2019;02.05.2019;311153056;Muffe;"
+    "4601-164/123;"
+)
+OPEN = (
+    "2026/88;Rørleggermelding;Under behandling;Bytte av rør;05.01.2026;;311153056;Muffe;"
+    f"4601-12/7;{ORGNR}"
+)
+
+
+def stage(desk: Desk, *lines: str, upload: str = "første") -> StagedRows:
+    """Taken in, and looked at by the sweep."""
+    rows = [line.split(";") for line in lines]
+    asked = StageLegacyCases(upload=upload, columns=HEADER.split(";"), rows=rows, first_line=2)
+    staged = desk.ask(asked, ADMINISTRATOR)
+    work_on(desk)
+    return staged
+
+
+def work_on(desk: Desk) -> None:
+    """Until the sweep finds nothing more to do."""
+    while desk.swept("bring_legacy_cases"):
+        pass
+
+
+def brought(desk: Desk, *lines: str, upload: str = "første") -> LegacyImport:
+    """Taken in and brought over."""
+    stage(desk, *lines, upload=upload)
+    desk.ask(BringOverLegacyCases(), ADMINISTRATOR)
+    work_on(desk)
+    return desk.ask(GetLegacyImport(), ADMINISTRATOR)
+
+
+def found(desk: Desk, q: str, actor: Actor = CASEWORKER) -> list[str]:
+    return [row.case_id for row in desk.ask(ListCases(q=q), actor).items]
+
+
+def the_case(desk: Desk, number: str, actor: Actor = CASEWORKER) -> CaseView:
+    """Found by the number it has always had."""
+    [case_id] = found(desk, number, actor)
+    return desk.look(CaseView.model_construct(case_id=case_id), actor)
+
+
+@pytest.fixture(autouse=True)
+def _firms(desk: Desk) -> None:
+    """Muffe and Sluk are in the portal."""
+    know(desk, "muffe", "311153056", name="Muffe Rør AS")
+    know(desk)
+
+
+def test_nothing_is_made_before_somebody_says_so(desk: Desk) -> None:
+    staged = stage(desk, ENDED, OPEN, ";RORM;Ny;Uten nummer", "; ;;")
+    assert (staged.new, staged.changed, staged.without_number) == (2, 0, [4])
+    assert desk.ask(GetLegacyImport(), ADMINISTRATOR).ready == 2
+    assert desk.ask(ListCases(), CASEWORKER).items == []
+    assert desk.told("legacy_cases_brought") == []
+
+
+def test_each_firm_sees_its_own_with_number_status_and_parties(desk: Desk) -> None:
+    report = brought(desk, ENDED, OPEN)
+    assert (report.done, report.ready, report.missing, report.running) == (2, 0, 0, False)
+    ended = the_case(desk, "2019/1234", FIRM)
+    assert (ended.status, ended.title, ended.decision is not None) == (
+        "approved",
+        "Ny stikkledning",
+        True,
+    )
+    assert ended.properties[0].plot == "4601-164/123"
+    assert list(ended.values) == ["properties"], "what the file does not say is not answered"
+    running = the_case(desk, "2026/88", FIRM)
+    assert (running.waiting_on, running.zone_name) == ("utility", "")
+    shared = desk.look(running, PRO)
+    assert (shared.standing, [party.role for party in shared.parties]) == (
+        "contribute",
+        ["SOK", "PRO"],
+    )
+    assert found(desk, "2019/1234", STRANGER) == []
+    assert found(desk, "2019/1234", OTHER_STAFF) == []
+    steps = desk.ask(GetTimeline(case_id=running.case_id), FIRM).items
+    assert [step.action for step in steps] == ["bring_over"]
+
+
+def test_an_open_case_goes_on_here(desk: Desk) -> None:
+    brought(desk, OPEN)
+    case = the_case(desk, "2026/88")
+    assert reasons(case)["propose_decision"] is None
+    desk.ask(AssignCase(case_id=case.case_id), CASEWORKER)
+    assert desk.look(case, CASEWORKER).caseworker is not None
+
+
+def test_the_same_file_again_makes_no_case_twice_and_a_newer_one_changes_them(desk: Desk) -> None:
+    brought(desk, ENDED, OPEN)
+    told = len(desk.told("legacy_cases_brought"))
+    again = stage(desk, ENDED, OPEN, upload="andre")
+    assert (again.new, again.changed, again.unchanged) == (0, 0, 2)
+    assert len(desk.told("legacy_cases_brought")) == told
+
+    closed = OPEN.replace("Under behandling", "Avsluttet")
+    assert brought(desk, ENDED, closed, upload="tredje").done == 2
+    assert the_case(desk, "2026/88").status == "closed"
+    assert len(desk.ask(ListCases(), CASEWORKER).items) == 2
+
+
+def test_what_was_done_here_is_not_undone_by_the_file(desk: Desk) -> None:
+    brought(desk, OPEN)
+    desk.ask(AssignCase(case_id=the_case(desk, "2026/88").case_id), CASEWORKER)
+    brought(desk, OPEN.replace("Under behandling", "Avsluttet"), upload="andre")
+    assert the_case(desk, "2026/88").status == "in_progress"
+    [row] = desk.ask(ListLegacyRows(problem="changed_here"), ADMINISTRATOR).items
+    assert row.number == "2026/88"
+
+
+def test_what_is_wrong_is_counted_mended_in_place_and_stays_mended(desk: Desk) -> None:
+    wrong = ENDED.replace("12.03.2019", "i mars")
+    report = brought(desk, wrong, OPEN)
+    assert (report.stopped, report.done) == (1, 1)
+    [problem] = [each for each in report.problems if each.keeps_out]
+    assert (problem.column, problem.code, problem.rows) == ("received", "date_invalid", 1)
+    [row] = desk.ask(ListLegacyRows(problem="date_invalid", column="received"), ADMINISTRATOR).items
+
+    mended = MendLegacyRow(number=row.number, cells={"received": "12.03.2019"})
+    desk.ask(mended, ADMINISTRATOR)
+    assert brought(desk, wrong, OPEN, upload="samme fil").done == 2
+    assert the_case(desk, "2019/1234").received_at is not None
+
+
+def test_a_word_is_explained_once_for_all_rows(desk: Desk) -> None:
+    report = brought(
+        desk, *(ENDED.replace("Godkjent", "Ferdigattest").replace("1234", n) for n in "12")
+    )
+    assert [(word.written, word.rows) for word in report.words] == [("Ferdigattest", 2)]
+    means: dict[str, Any] = {"column": "status", "written": "Ferdigattest"}
+    assert (
+        desk.refused(ExplainLegacyWord(**means, means="draft"), ADMINISTRATOR).code
+        == "InvalidRequest"
+    )
+    desk.ask(ExplainLegacyWord(**means, means="closed"), ADMINISTRATOR)
+    desk.ask(BringOverLegacyCases(), ADMINISTRATOR)
+    work_on(desk)
+    assert the_case(desk, "2019/1").status == "closed"
+    by = ("legacy_import:bergen", "adam")
+    assert desk.recorded("legacy_word_explained") == [(*by, {**means, "means": "closed"})]
+    assert desk.recorded("legacy_cases_brought_over") == [(*by, {"go": True})] * 2
+
+
+def test_a_number_that_stands_twice_waits_for_somebody_to_look(desk: Desk) -> None:
+    other = ENDED.replace("Ny stikkledning", "Noe annet")
+    third = ENDED.replace("Ny stikkledning", "Noe tredje")
+    assert brought(desk, ENDED, other, third).stopped == 1
+    [row] = desk.ask(ListLegacyRows(problem="repeated"), ADMINISTRATOR).items
+    assert row.cells["title"] == "Ny stikkledning"
+    assert row.other
+    assert (row.other.line, row.other.cells["title"]) == (3, "Noe annet")
+    desk.ask(MendLegacyRow(number=row.number, cells={}), ADMINISTRATOR)
+    assert brought(desk, ENDED, other, third, upload="samme fil").done == 1
+    looked_at = {"number": "2019/1234", "changed": {}}
+    assert desk.recorded("legacy_row_mended") == [("legacy_import:bergen", "adam", looked_at)]
+
+
+def test_a_number_of_the_portals_own_is_taken(desk: Desk) -> None:
+    number = desk.submitted().number or ""
+    report = brought(desk, ENDED.replace("2019/1234", number))
+    assert [(each.code, each.keeps_out) for each in report.problems] == [("number_taken", True)]
+
+
+def test_a_firm_that_comes_later_finds_its_cases(desk: Desk) -> None:
+    unknown = ENDED.replace("311153056", "313264688").replace("Muffe", "Vannplan")
+    report = brought(desk, unknown)
+    assert [(firm.orgnr, firm.name, firm.rows) for firm in report.firms] == [
+        ("313264688", "Vannplan", 1)
+    ]
+    late = FIRM.model_copy(update={"firm_id": "vannplan", "firm_orgnr": "313264688"})
+    said = {"name": "Vannplan AS", "professions": [], "emails": EMAILS}
+    waiting = FirmChanged(
+        firm_id="vannplan", orgnr="313264688", revision=1, status="waiting", **said
+    )
+    desk.hear(waiting, SYSTEM_OF_BERGEN)
+    assert desk.swept("find_firms_of_legacy_cases") == 0, "anybody can register with its number"
+    assert found(desk, "2019/1234", late) == []
+    know(desk, "vannplan", "313264688", name="Vannplan AS", revision=2)
+    assert desk.swept("find_firms_of_legacy_cases") == 1
+    assert the_case(desk, "2019/1234", late).firm.name == "Vannplan AS"
+    assert desk.told("legacy_cases_brought")[-1]["cases"][0]["firm_id"] == "vannplan"
+    assert desk.swept("find_firms_of_legacy_cases") == 0
+
+
+def test_a_designer_let_in_later_takes_part_in_its_cases(desk: Desk) -> None:
+    closed = ENDED.replace("Godkjent", "Avsluttet")
+    brought(desk, OPEN.replace(ORGNR, "313264688"), f"{closed}313264688")
+    late = PRO.model_copy(update={"firm_id": "vannplan", "firm_orgnr": "313264688"})
+    running, ended = the_case(desk, "2026/88"), the_case(desk, "2019/1234")
+    assert desk.refused(GetCase(case_id=running.case_id), late).code == "CaseNotFound"
+    know(desk, "vannplan", "313264688", name="Vannplan AS")
+    assert desk.swept("find_firms_of_legacy_cases") == 2
+    assert [desk.look(case, late).standing for case in (running, ended)] == ["contribute", "read"]
+    told = desk.told("legacy_cases_brought")[-1]["cases"]
+    assert {case["parties"]["vannplan"] for case in told} == {"contribute", "read"}
+    assert desk.swept("find_firms_of_legacy_cases") == 0
+
+
+def test_rows_can_be_discarded_and_only_administrators_do_any_of_it(desk: Desk) -> None:
+    stage(desk, ENDED, OPEN)
+    for request in (
+        GetLegacyImport(),
+        ListLegacyRows(),
+        BringOverLegacyCases(),
+        DiscardLegacyRows(),
+        StageLegacyCases(upload="x", columns=HEADER.split(";"), rows=[], first_line=2),
+        MendLegacyRow(number="2019/1234", cells={}),
+        ExplainLegacyWord(column="status", written="Godkjent", means="closed"),
+    ):
+        assert desk.refused(request, CASEWORKER).code == "RoleMissing"
+    wrong = StageLegacyCases(upload="x", columns=["navn"], rows=[], first_line=2)
+    assert desk.refused(wrong, ADMINISTRATOR).code == "UnreadableLegacyFile"
+    missing = MendLegacyRow(number="1999/1", cells={})
+    assert desk.refused(missing, ADMINISTRATOR).code == "LegacyRowNotFound"
+    forged = ListLegacyRows(cursor=cursors.write("første", "2019/1234"))
+    assert desk.refused(forged, ADMINISTRATOR).code == "InvalidRequest"
+    desk.ask(DiscardLegacyRows(), ADMINISTRATOR)
+    assert desk.ask(GetLegacyImport(), ADMINISTRATOR).ready == 0
+    assert desk.recorded("legacy_rows_discarded") == [("legacy_import:bergen", "adam", {})]
+    brought(desk, ENDED, upload="andre")
+    desk.ask(DiscardLegacyRows(), ADMINISTRATOR)
+    assert desk.ask(GetLegacyImport(), ADMINISTRATOR).done == 1, "what was brought over stays"
+
+
+def test_an_applicant_that_is_its_own_designer_is_on_the_case_once(desk: Desk) -> None:
+    later = OPEN.replace("311153056", "313264688").replace(ORGNR, "313264688")
+    brought(desk, OPEN.replace(ORGNR, "311153056"), later.replace("2026/88", "2026/89"))
+    know(desk, "vannplan", "313264688", name="Vannplan AS")
+    assert desk.swept("find_firms_of_legacy_cases") == 1
+    for number in ("2026/88", "2026/89"):
+        assert [party.role for party in the_case(desk, number).parties] == ["SOK"]

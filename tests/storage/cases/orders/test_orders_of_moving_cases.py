@@ -1,0 +1,131 @@
+"""An order follows its case: to another firm or zone, and to its end."""
+
+from __future__ import annotations
+
+from datetime import time
+
+from services.cases.contract.operations.appeals import AppealDecision, OverturnDecision
+from services.cases.contract.operations.order_rules import SetOrderRules
+from services.cases.contract.operations.orders import (
+    AcceptOrder,
+    CancelOrder,
+    GetOrder,
+    ListOrders,
+    MoveOrder,
+)
+from services.cases.contract.operations.parties import AnswerInvitation, EndParty, InviteParty
+from services.cases.contract.operations.zones import RouteCase, SetZone
+from services.cases.contract.types.case import CaseView
+from services.cases.contract.types.orders import Crew, OrderView, WantedTime
+from services.identity.contract.events.firms import FirmMerged
+from tests.storage.cases.desk import Desk
+from tests.storage.cases.ordering import FRIDAY, MONDAY, THURSDAY, ZONE, ordering
+from tests.storage.cases.parties.test_parties import (
+    EMAILS,
+    ORGNR,
+    PRO,
+    SYSTEM_OF_BERGEN,
+    THIRD,
+    joined,
+    know,
+)
+from tests.storage.cases.parties.test_transfers import transfer
+from tests.storage.cases.people import ADMINISTRATOR, APPROVER, CASEWORKER, COLLEAGUE, FIRM
+
+
+def _told_of(desk: Desk, order: OrderView) -> tuple[str, str | None]:
+    """Whom the zone's confirmation goes to: the firm, and somebody there."""
+    desk.ask(AcceptOrder(order_id=order.order_id), ZONE)
+    about = desk.told("order_planned")[-1]["order"]
+    return about["firm"]["firm_id"], about["contact"] and about["contact"]["person_id"]
+
+
+def test_the_firm_that_took_the_case_over_is_told_when_the_crew_comes(
+    desk: Desk, approved: CaseView
+) -> None:
+    order = desk.ask(ordering(approved), FIRM)
+    know(desk)
+    desk.ask(transfer(approved), CASEWORKER)
+    assert _told_of(desk, order) == (PRO.firm_id, None)
+    assert desk.ask(GetOrder(order_id=order.order_id), PRO).firm.name == "Sluk AS"
+
+
+def test_what_a_firm_that_left_had_ordered_is_the_applicants(
+    desk: Desk, approved: CaseView
+) -> None:
+    party_id = joined(desk, approved, "contribute")
+    order = desk.ask(ordering(approved), PRO)
+    applicants = CancelOrder(order_id=desk.ask(ordering(approved, at=10), FIRM).order_id)
+    assert desk.refused(applicants, PRO).code == "RoleMissing", "it changes only its own"
+    given_up = desk.ask(ordering(approved, kind="meter"), PRO)
+    desk.ask(CancelOrder(order_id=given_up.order_id), PRO)
+    colleagues = desk.ask(ordering(approved, FRIDAY, kind="inspection"), COLLEAGUE)
+    other = desk.decided(outcome="approved")
+    joined(desk, other, "contribute")
+    on_another_case = desk.ask(ordering(other, FRIDAY, at=10), PRO)
+    desk.ask(EndParty(party_id=party_id), PRO)
+    assert _told_of(desk, order) == (FIRM.firm_id, FIRM.user_id)
+    assert _told_of(desk, colleagues) == (FIRM.firm_id, COLLEAGUE.user_id)
+    assert _told_of(desk, on_another_case) == (PRO.firm_id, PRO.user_id)
+    assert desk.ask(GetOrder(order_id=given_up.order_id), ZONE).firm.firm_id == PRO.firm_id
+
+
+def test_a_firm_changes_what_one_that_was_merged_into_it_had_ordered(
+    desk: Desk, approved: CaseView
+) -> None:
+    joined(desk, approved, "contribute")
+    order = desk.ask(ordering(approved), PRO)
+    merged = FirmMerged(
+        firm_id=PRO.firm_id,
+        orgnr=ORGNR,
+        name="Sluk AS",
+        emails=EMAILS,
+        language="nb",
+        revision=5,
+        into=THIRD.firm_id,
+        into_orgnr="314007913",
+        into_name="Tredje AS",
+    )
+    applicants = desk.ask(ordering(approved, FRIDAY, kind="inspection"), FIRM)
+    desk.hear(merged, SYSTEM_OF_BERGEN)
+    assert desk.refused(CancelOrder(order_id=applicants.order_id), THIRD).code == "RoleMissing"
+    fourth = PRO.model_copy(update={"user_id": "frida", "firm_id": "fjerde"})
+    know(desk, "fjerde", "313264688", name="Fjerde AS")
+    asked = InviteParty(case_id=approved.case_id, orgnr="313264688", role="UTF", right="contribute")
+    party_id = desk.ask(asked, FIRM).parties[-1].party_id or ""
+    desk.ask(AnswerInvitation(party_id=party_id, accept=True), fourth)
+    assert desk.refused(CancelOrder(order_id=order.order_id), fourth).code == "RoleMissing"
+    assert desk.ask(CancelOrder(order_id=order.order_id), THIRD).status == "cancelled"
+
+
+def test_another_zone_finds_the_orders_of_a_case_it_gets(desk: Desk, approved: CaseView) -> None:
+    north = SetZone(code="nord", name="Nord", email="nord@vann.example", ranges=[])
+    desk.ask(north, ADMINISTRATOR)
+    crews = [Crew(code="1", name=f"Lag {zone}", zone=zone) for zone in ("sentrum", "nord")]
+    desk.ask(SetOrderRules(crews=crews), ZONE)
+    order = desk.ask(ordering(approved), FIRM)
+    desk.ask(AcceptOrder(order_id=order.order_id), ZONE)
+    desk.ask(RouteCase(case_id=approved.case_id, zone="nord"), CASEWORKER)
+    [found] = desk.ask(ListOrders(zone="nord"), ZONE).items
+    assert (found.number, found.window, found.crew) == (order.number, order.window, "")
+    assert found.status == "sent", "the new zone has promised nothing"
+    assert desk.told("order_routed")[0]["zone_email"] == "nord@vann.example"
+    assert [each["order"] for each in desk.noted(approved, "order_route")] == [order.number]
+    accept = AcceptOrder(order_id=order.order_id)
+    assert desk.refused(accept, ZONE).facts["reason"] == "no_crew"
+    wanted = WantedTime(day=THURSDAY, from_=time(8), to=time(10))
+    planned = desk.ask(MoveOrder(order_id=order.order_id, wanted=wanted), ZONE)
+    assert (planned.status, planned.crew) == ("planned", "Lag nord")
+    assert desk.ask(ordering(approved, at=10), FIRM).zone == "nord"
+
+
+def test_nobody_comes_when_the_approval_is_overturned(desk: Desk) -> None:
+    desk.at(MONDAY)
+    case = desk.decided(outcome="approved_with_conditions")
+    order = desk.ask(ordering(case), FIRM)
+    desk.ask(AppealDecision(case_id=case.case_id, text="Vilkåret er for strengt"), FIRM)
+    why = "Vedtaket bygger på feil kart"
+    again = desk.ask(OverturnDecision(case_id=case.case_id, reason=why), APPROVER)
+    assert [each.status for each in again.orders] == ["cancelled"]
+    [told] = desk.told("order_cancelled")
+    assert (told["order"]["number"], told["called_off"]) == (order.number, True)

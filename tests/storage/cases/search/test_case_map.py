@@ -1,0 +1,69 @@
+"""A case on the map: its own places, and what the reader may see around them."""
+
+from __future__ import annotations
+
+from typing import Any
+
+from services.cases.contract.operations.drafts import WithdrawCase
+from services.cases.contract.operations.endings import AcceptNotice
+from services.cases.contract.operations.maps import GetCaseMap
+from services.cases.contract.types.case import CaseView
+from services.cases.search.store.nearby import METRES_PER_DEGREE
+from services.chassis.messages import Actor
+from tests.storage.cases.desk import Desk
+from tests.storage.cases.parties.test_parties import know
+from tests.storage.cases.parties.test_transfers import transfer
+from tests.storage.cases.people import CASEWORKER, FIRM, STRANGER
+
+HERE = (60.39292, 5.3221)
+
+
+def place(north: float = 0, **changes: Any) -> dict[str, Any]:
+    """A property so many metres north of the first one."""
+    plot = {"kommunenr": "4601", "gnr": 164, "bnr": 123, "address": "Eksempelveien 14"}
+    return {**plot, "lat": HERE[0] + north / METRES_PER_DEGREE, "lon": HERE[1], **changes}
+
+
+def around(desk: Desk, case: CaseView, actor: Actor) -> set[str]:
+    """The other cases the reader is shown."""
+    shown = desk.ask(GetCaseMap(case_id=case.case_id), actor).features
+    return {each.properties.case_id for each in shown if each.properties.kind == "nearby"}
+
+
+def test_a_place_is_geojson_with_the_longitude_first(desk: Desk) -> None:
+    second = place(lat=None, lon=None, address="")
+    case = desk.submitted(properties=[place(), second])
+    found = desk.ask(GetCaseMap(case_id=case.case_id), FIRM).model_dump(mode="json")
+    [feature] = found["features"]
+    assert (found["type"], feature["type"]) == ("FeatureCollection", "Feature")
+    assert feature["geometry"] == {"type": "Point", "coordinates": [HERE[1], HERE[0]]}
+    assert feature["properties"]["label"] == "Eksempelveien 14"
+
+
+def test_staff_see_all_open_cases_nearby_and_a_firm_its_own(desk: Desk) -> None:
+    case = desk.submitted(properties=[place()])
+    own = desk.submitted(properties=[place(100)])
+    others = desk.submitted(actor=STRANGER, properties=[place(-250)])
+    desk.submitted(properties=[place(310)])
+    desk.submitted(properties=[place(lon=HERE[1] + 0.01)])
+    desk.draft(properties=[place(10)])
+    building = desk.assigned(properties=[place(30)])
+    desk.ask(AcceptNotice(case_id=building.case_id), CASEWORKER)
+    ended = desk.submitted(properties=[place(20)])
+    desk.ask(WithdrawCase(case_id=ended.case_id), FIRM)
+    assert around(desk, case, CASEWORKER) == {own.case_id, others.case_id, building.case_id}
+    assert around(desk, case, FIRM) == {own.case_id, building.case_id}
+
+
+def test_a_case_nobody_has_placed_is_on_no_map(desk: Desk) -> None:
+    case = desk.submitted()
+    assert desk.ask(GetCaseMap(case_id=case.case_id), CASEWORKER).features == []
+
+
+def test_a_firm_that_had_the_case_sees_where_it_was_and_nothing_around_it(desk: Desk) -> None:
+    case = desk.assigned(properties=[place()])
+    desk.submitted(properties=[place(10)])
+    know(desk)
+    desk.ask(transfer(case), CASEWORKER)
+    shown = desk.ask(GetCaseMap(case_id=case.case_id), FIRM).features
+    assert [each.properties.kind for each in shown] == ["property"]

@@ -1,0 +1,85 @@
+"""The journals of all cases, as whoever keeps the archive reads them."""
+
+from __future__ import annotations
+
+from datetime import timedelta
+
+import pytest
+
+from services.chassis import clock
+from services.chassis.messages import InvalidRequest
+from services.chassis.objects import ObjectStore
+from services.documents.contract.journals import JournalPage, JournalView
+from services.documents.contract.operations import ListJournal, SettleFollowUp
+from tests.storage.documents.entries import ARCHIVIST, entered, redacted, sent, shield
+from tests.storage.documents.letters.test_letters import utility
+from tests.storage.documents.stories import (
+    NUMBER,
+    OTHER_UTILITY,
+    SIRI,
+    ask,
+    created,
+    hear,
+    received,
+    submitted,
+)
+
+
+def listed(view: JournalView, **more: object) -> list[str]:
+    page = ask(ListJournal.model_validate({"view": view, **more}), ARCHIVIST)
+    return [each.document.title for each in page.items]
+
+
+def test_each_list_holds_what_it_says(store: ObjectStore, monkeypatch: pytest.MonkeyPatch) -> None:
+    hear(utility(), created(), submitted(), received())
+    soon = entered(store, "U", "Åpnes snart")
+    late = entered(store, "U", "Åpnes om lenge")
+    waits = entered(store, "N", "Ring naboen")
+    shield(soon.document_id, ends_on=clock.today() + timedelta(days=9))
+    shield(late.document_id, ends_on=clock.today() + timedelta(days=90))
+    everything = ["Ring naboen", "Åpnes om lenge", "Åpnes snart", "Kvittering på mottatt sak"]
+    assert listed("today") == listed("week") == everything
+    today = clock.today()
+    tomorrow = today + timedelta(days=1)
+    assert listed("period", since=today, until=today) == listed("period") == everything
+    assert listed("period", since=tomorrow) == []
+    assert listed("period", until=today - timedelta(days=1)) == []
+    assert listed("ending") == ["Åpnes snart"]
+    assert listed("follow_up") == ["Ring naboen"]
+    [entry] = ask(ListJournal(view="follow_up"), ARCHIVIST).items
+    assert entry.case_number == NUMBER
+    assert ask(ListJournal(), OTHER_UTILITY) == JournalPage(items=[])
+
+    editor = SIRI.model_copy(update={"roles": frozenset({"editor"})})
+    assert ask(ListJournal(), editor) == JournalPage(items=[]), "who reads no cases"
+    ask(SettleFollowUp(document_id=waits.document_id), SIRI)
+    assert listed("follow_up") == []
+    monkeypatch.setenv("ENVIRONMENT", "sandbox")
+    monkeypatch.setenv("CLOCK_OFFSET", str(timedelta(days=8).total_seconds()))
+    assert (listed("today"), listed("week"), listed("ending")) == ([], [], ["Åpnes snart"])
+
+
+def test_pages_follow_each_other_without_gap_or_repetition(store: ObjectStore) -> None:
+    hear(utility(), created(), submitted(), received())
+    for title in ("Første", "Andre", "Tredje"):
+        entered(store, "N", title)
+    views: tuple[JournalView, ...] = ("today", "follow_up")
+    for view in views:
+        page = ask(ListJournal(view=view, limit=1), ARCHIVIST)
+        read = [each.document.title for each in page.items]
+        while page.next:
+            page = ask(ListJournal(view=view, limit=1, cursor=page.next), ARCHIVIST)
+            read += [each.document.title for each in page.items]
+        assert read == listed(view)
+    with pytest.raises(InvalidRequest):
+        ask(ListJournal(cursor="tull"), ARCHIVIST)
+
+
+def test_a_redacted_edition_and_what_has_no_number_are_no_entries(store: ObjectStore) -> None:
+    hear(utility(), created(), submitted())
+    plan = sent(store, "plan.pdf")
+    assert listed("period") == []
+    hear(received())
+    shield(plan)
+    redacted(store, plan)
+    assert listed("period") == ["Kvittering på mottatt sak", "plan"]

@@ -1,0 +1,120 @@
+"""A letter that names a shielded file is kept from firms with it."""
+
+from __future__ import annotations
+
+import pytest
+
+from services.chassis.objects import ObjectStore
+from services.documents.contract.operations import GetDocument, ShieldDocument
+from services.documents.contract.types import Entry
+from services.documents.inspector.inspect_files import inspect_next_file
+from services.documents.inspector.write_letters import write_next_letter
+from tests.storage.documents.entries import BASIS, lift, seen, sent, shield
+from tests.storage.documents.letters.test_letters import utility
+from tests.storage.documents.stories import (
+    KARI,
+    SIRI,
+    ask,
+    created,
+    hear,
+    information_requested,
+    journal,
+    received,
+    submitted,
+    told,
+    uploaded,
+)
+from tests.support.inputs import oversized
+
+
+@pytest.fixture
+def file_id(store: ObjectStore) -> str:
+    """A file of the firm's, before the case is received."""
+    hear(created(), submitted())
+    return sent(store, "tørr grøft æøå.pdf")
+
+
+def receipt_naming(filename: str) -> str:
+    """The receipt of the case, which lists what was sent in."""
+    label = {"nb": "Vedlegg", "nn": "Vedlegg", "en": "Attachment"}
+    hear(utility(), received().model_copy(update={"summary": [(label, f"{filename}, annet.pdf")]}))
+    [letter] = [each for each in journal(SIRI) if each.letter == "receipt"]
+    return letter.document_id
+
+
+def receipt_naming_again(filename: str) -> str:
+    """Another letter of the case, that names the file."""
+    hear(information_requested(f"Hva viser {filename}?"))
+    assert write_next_letter() == 1
+    [letter] = [each for each in journal(SIRI) if each.letter == "deficiency"]
+    return letter.document_id
+
+
+def test_letters_that_name_the_file_go_and_come_back_with_it(file_id: str) -> None:
+    letter_id = receipt_naming("tørr grøft æøå.pdf")
+    [named_in] = ask(GetDocument(document_id=file_id), SIRI).named_in
+    assert named_in.document_id == letter_id
+    assert ask(GetDocument(document_id=file_id), KARI).named_in == []
+    shield(file_id)
+    assert seen() == []
+    assert told().count("document_shielded.v1") == 2
+    lift(file_id)
+    assert seen() == [file_id, letter_id]
+
+
+def test_letters_stay_that_name_another_or_are_to_stay(file_id: str) -> None:
+    letter_id = receipt_naming("dyp-tørr grøft æøå.pdf")
+    shield(file_id)
+    assert seen() == [letter_id]
+    lift(file_id)
+    named = receipt_naming_again("tørr grøft æøå.pdf")
+    said = {"basis": BASIS, "reason": "Gjelder naboens helse.", "letters": []}
+    ask(ShieldDocument(document_id=file_id, **said), SIRI)
+    assert seen() == [letter_id, named]
+
+
+def test_a_neighbours_letter_takes_no_receipt_of_a_file_called_the_same(
+    store: ObjectStore, file_id: str
+) -> None:
+    letter_id = receipt_naming("tørr grøft æøå.pdf")
+    entry = Entry(journal_type="I", title="Brev fra naboen")
+    paper = uploaded(store, oversized(2048), "tørr grøft æøå.pdf", actor=SIRI, entry=entry)
+    inspect_next_file()
+    assert ask(GetDocument(document_id=paper.document_id), SIRI).named_in == []
+    shield(paper.document_id)
+    assert seen() == [file_id, letter_id]
+
+
+def test_a_letter_comes_back_with_the_last_of_the_files_it_names(
+    store: ObjectStore, file_id: str
+) -> None:
+    other = sent(store, "annet.pdf")
+    letter_id = receipt_naming("tørr grøft æøå.pdf")
+    shield(file_id)
+    shield(other)
+    lift(file_id)
+    assert seen() == [file_id]
+    lift(other)
+    assert seen() == [file_id, other, letter_id]
+
+
+def test_files_and_letters_of_another_case_have_no_part_in_it(
+    store: ObjectStore, file_id: str
+) -> None:
+    name = "tørr grøft æøå.pdf"
+    letter_id = receipt_naming(name)
+    another = (created(), submitted(), information_requested(f"Hva viser {name}?"))
+    hear(*(each.model_copy(update={"case_id": "case-2"}) for each in another))
+    assert write_next_letter() == 1
+    entry = Entry(journal_type="U", title="Skisse")
+    uploaded(store, oversized(2048), name, actor=SIRI, case_id="case-2", entry=entry)
+    inspect_next_file()
+    named_in = ask(GetDocument(document_id=file_id), SIRI).named_in
+    assert [each.document_id for each in named_in] == [letter_id]
+
+
+def test_a_letter_shielded_for_its_own_sake_does_not_come_back_with_a_file(file_id: str) -> None:
+    shield(receipt_naming("tørr grøft æøå.pdf"))
+    shield(file_id)
+    lift(file_id)
+    assert seen() == [file_id]

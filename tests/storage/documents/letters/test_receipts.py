@@ -1,0 +1,148 @@
+"""A receipt stands in the journal from the event on; its PDF is made when somebody needs it."""
+
+from __future__ import annotations
+
+import os
+import threading
+from concurrent.futures import ThreadPoolExecutor
+from typing import Any
+
+import pytest
+from sqlalchemy import select, update
+
+from services.chassis.db.transaction import begin
+from services.chassis.objects import NoSuchObject, ObjectStore
+from services.documents.contract.errors import DocumentNotFound
+from services.documents.contract.operations import GetDocument, OpenContent
+from services.documents.contract.types import DocumentView, OpenDocument
+from services.documents.inspector.write_letters import (
+    typeset_next_receipt,
+    typeset_receipts_when_idle,
+    write_next_letter,
+)
+from services.documents.letters import issuing
+from services.documents.model import Document
+from services.identity.contract.events.firms import FirmRegistered
+from tests.storage.documents.entries import shield
+from tests.storage.documents.letters.test_letters import FIRM, text_of, utility
+from tests.storage.documents.stories import (
+    KARI,
+    SIRI,
+    SYSTEM,
+    ask,
+    created,
+    decision_recorded,
+    hear,
+    journal,
+    received,
+    submitted,
+    told,
+)
+
+
+@pytest.fixture(autouse=True)
+def receipt(store: ObjectStore) -> DocumentView:
+    """Nobody has opened it."""
+    del store
+    hear(utility(), created(), submitted(), received())
+    [entered] = journal()
+    return entered
+
+
+def opened(document: DocumentView) -> OpenDocument:
+    return ask(OpenContent(document_id=document.document_id))
+
+
+def forget_pdf() -> None:
+    """As after a process that died before it committed."""
+    with begin(SYSTEM) as work:
+        work.session.execute(update(Document).values(sha256=None, size=0))
+
+
+def test_the_first_to_open_it_has_it_made(store: ObjectStore, receipt: DocumentView) -> None:
+    assert (receipt.state, receipt.size, receipt.sha256) == ("accepted", 0, "")
+    content = opened(receipt)
+    pdf = b"".join(store.get(content.key))
+    assert pdf.startswith(b"%PDF-")
+    [known] = journal()
+    assert (known.size, known.sha256) == (len(pdf), content.sha256)
+    assert opened(receipt) == content
+    assert told() == ["receipt_issued.v1"]
+
+
+def test_no_receipt_names_bytes_that_were_erased_as_they_were_stored(
+    store: ObjectStore, receipt: DocumentView, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    with monkeypatch.context() as erasing:
+        erasing.setattr(type(store), "put", lambda *_: None)
+        with pytest.raises(NoSuchObject):
+            typeset_next_receipt()
+    assert journal()[0].sha256 == ""
+    assert store.head(opened(receipt).key)
+
+
+def test_no_letter_is_entered_whose_bytes_were_erased_as_they_were_stored(
+    store: ObjectStore, receipt: DocumentView, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    hear(decision_recorded())
+    monkeypatch.setattr(type(store), "put", lambda *_: None)
+    with pytest.raises(NoSuchObject):
+        write_next_letter()
+    assert (journal(), told()) == ([receipt], ["receipt_issued.v1"])
+
+
+def test_making_it_again_gives_the_same_bytes(receipt: DocumentView) -> None:
+    first = opened(receipt)
+    forget_pdf()
+    assert typeset_next_receipt() == 1
+    assert opened(receipt) == first
+
+
+def test_many_who_open_it_at_once_have_it_made_once(
+    receipt: DocumentView, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    together, made, typeset = threading.Barrier(4), [], issuing.typeset
+
+    def counted(sheet: dict[str, Any]) -> bytes:
+        made.append(sheet)
+        return typeset(sheet)
+
+    def open_together(_: int) -> OpenDocument:
+        together.wait()
+        return opened(receipt)
+
+    monkeypatch.setattr(issuing, "typeset", counted)
+    with ThreadPoolExecutor(4) as readers:
+        contents = list(readers.map(open_together, range(4)))
+    assert len(made) == 1
+    assert contents == [contents[0]] * 4
+
+
+def test_what_it_says_was_fixed_with_the_event(store: ObjectStore, receipt: DocumentView) -> None:
+    renamed = utility("Ny kommune").model_copy(update={"short_name": "Ny"})
+    hear(renamed, FirmRegistered(**FIRM, municipality="Bergen", language="en", revision=9))
+    text = text_of(store, receipt.document_id)
+    assert "Eksempel kommune" in text
+    assert "Kvittering på mottatt sak" in text
+
+
+def test_an_idle_machine_makes_those_nobody_opened(
+    receipt: DocumentView, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(os, "getloadavg", lambda: (99.0, 99.0, 99.0))
+    assert typeset_receipts_when_idle() == 0
+    monkeypatch.setattr(os, "getloadavg", lambda: (0.0, 0.0, 0.0))
+    assert [typeset_receipts_when_idle() for _ in range(2)] == [1, 0]
+    made = ask(GetDocument(document_id=receipt.document_id))
+    assert made.size > 0
+    assert opened(receipt).sha256 == made.sha256
+
+
+def test_it_is_shielded_like_any_other(receipt: DocumentView) -> None:
+    shield(receipt.document_id)
+    assert journal(KARI) == []
+    with pytest.raises(DocumentNotFound):
+        opened(receipt)
+    with begin(SYSTEM) as work:
+        assert work.session.scalars(select(Document.sha256)).one() is None, "nothing was made"
+    assert ask(OpenContent(document_id=receipt.document_id), SIRI).size > 0

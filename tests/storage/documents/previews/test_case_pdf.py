@@ -1,0 +1,131 @@
+"""All that somebody may read of a case as one PDF with a list of contents."""
+
+from __future__ import annotations
+
+import ctypes
+import io
+from collections.abc import Callable, Iterator
+
+import pypdfium2
+import pypdfium2.raw as pdfium
+import pytest
+from pypdf import PdfReader
+
+from services.chassis.db.transaction import begin
+from services.chassis.messages import Actor
+from services.chassis.objects import ObjectStore
+from services.documents.contract.errors import CaseUnknown, TooMuchForOnePdf
+from services.documents.contract.operations import BindCaseFiles
+from services.documents.previews import sweeps as previews_sweeps
+from services.documents.previews.operations import case_pdf
+from services.documents.store.files import BOUND
+from tests.storage.documents.entries import sent, shield
+from tests.storage.documents.previews.test_pages import arrived
+from tests.storage.documents.stories import (
+    CASE,
+    KARI,
+    SIRI,
+    STRANGER,
+    SYSTEM,
+    ask,
+    created,
+    hear,
+    journal,
+    later,
+    submitted,
+    trail,
+)
+from tests.support.inputs import jpeg_trench_photo, pdf_fdv_separator
+from tests.unit.documents.samples import DWG
+
+BROKEN = b"%PDF-1.4\n" + b"x" * 99 + b"\nstartxref\n9\n%%EOF\n"
+
+
+@pytest.fixture(autouse=True)
+def opened_case(store: ObjectStore) -> None:
+    hear(created(), submitted())
+
+
+def bound(store: ObjectStore, actor: Actor = KARI) -> tuple[bytes, list[str]]:
+    """The PDF, and the words of each of its pages."""
+    names = {each.document_id: each.title.upper() for each in journal(actor)}
+    file = ask(BindCaseFiles(case_id=CASE, names=names), actor)
+    content = b"".join(store.get(file.key))
+    assert len(content) == file.size
+    pages = PdfReader(io.BytesIO(content)).pages
+    return content, [" ".join(page.extract_text().split()) for page in pages]
+
+
+def heard(content: bytes) -> list[list[str]]:
+    """What a screen reader learns of each page: kinds of elements, and what pictures show."""
+
+    def said(ask: Callable[..., int], element: object) -> str:
+        text = ctypes.create_string_buffer(400)
+        size = ask(element, text, 400)
+        return text.raw[:size].decode("utf-16-le").rstrip("\0")
+
+    def walk(element: object) -> Iterator[str]:
+        yield said(pdfium.FPDF_StructElement_GetType, element)
+        yield said(pdfium.FPDF_StructElement_GetAltText, element)
+        for at in range(pdfium.FPDF_StructElement_CountChildren(element)):
+            if child := pdfium.FPDF_StructElement_GetChildAtIndex(element, at):
+                yield from walk(child)
+
+    learnt = []
+    for page in pypdfium2.PdfDocument(content):
+        tree = pdfium.FPDF_StructTree_GetForPage(page)
+        tops = range(pdfium.FPDF_StructTree_CountChildren(tree))
+        found = (walk(pdfium.FPDF_StructTree_GetChildAtIndex(tree, at)) for at in tops)
+        learnt.append([each for words in found for each in words if each])
+    return learnt
+
+
+def test_every_page_follows_a_list_that_says_where(store: ObjectStore) -> None:
+    plan, photo, _drawing, _broken = (
+        arrived(store, content, name)
+        for name, content in {
+            "fdv.pdf": pdf_fdv_separator(),
+            "grøft.jpg": jpeg_trench_photo(),
+            "tegning.dwg": DWG,
+            "ødelagt.pdf": BROKEN,
+        }.items()
+    )
+    hidden = sent(store, "nabo.pdf")
+    shield(hidden)
+    content, pages = bound(store)
+    contents, first, *_, last = pages
+    assert len(pages) == 1 + 2 + 1
+    assert "oljeutskiller" in first
+    assert last == "", "a photo"
+    kinds = heard(content)
+    assert {"H1", "Table"} <= {*kinds[0]} & {*kinds[1]}, "a list, and the paper's own headings"
+    assert kinds[-1] == ["Figure", "GRØFT"]
+    for said in ("FDV", "GRØFT", "TEGNING", "ØDELAGT"):
+        assert said in contents
+    assert "NABO" not in contents
+    assert contents.count("egen fil") == 2
+    assert b"GPS" not in content
+    assert b"Exif" not in content
+    read = [entry.facts["document_id"] for entry in trail("document_read")]
+    assert {plan, photo} <= {*read}
+    assert hidden not in read
+    assert "NABO" in bound(store, SIRI)[1][0]
+    with pytest.raises(CaseUnknown):
+        bound(store, STRANGER)
+
+
+def test_what_does_not_fit_is_said_and_nothing_stays(
+    store: ObjectStore, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    arrived(store, pdf_fdv_separator())
+    for limit, most in (("MOST_PARTS", 0), ("MOST_BYTES", 100)):
+        with monkeypatch.context() as narrow:
+            narrow.setattr(case_pdf, limit, most)
+            with pytest.raises(TooMuchForOnePdf):
+                bound(store)
+    bound(store)
+    for moment, cleared in ((later(minutes=50), 0), (later(minutes=70), 1)):
+        monkeypatch.setattr("services.chassis.clock.now", lambda at=moment: at)
+        with begin(SYSTEM) as work:
+            assert previews_sweeps.clear_bound(work) == cleared
+    assert list(store.walk(BOUND)) == []

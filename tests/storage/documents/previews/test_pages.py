@@ -1,0 +1,283 @@
+"""Documents are seen page by page, by exactly those who may read them."""
+
+from __future__ import annotations
+
+import io
+import os
+
+import pytest
+from PIL import Image
+from pypdf import PdfReader
+from sqlalchemy import update
+
+from services.cases.contract.events.drafts import FilesRemoved
+from services.chassis.db.transaction import begin
+from services.chassis.messages import Actor, Busy
+from services.chassis.objects import ObjectStore
+from services.documents.contract.errors import DocumentNotFound, NotAccepted
+from services.documents.contract.operations import (
+    BindCaseFiles,
+    DrawPage,
+    GetDocument,
+    GetStoredFiles,
+    OpenContent,
+    OpenPage,
+)
+from services.documents.contract.pages import OpenedPage, PageSize
+from services.documents.files.sweeps import erase_removed
+from services.documents.inspection import as_pdf
+from services.documents.inspection.isolation import InspectionFailed
+from services.documents.inspector.draw_pages import draw_next_page, draw_pages_when_idle
+from services.documents.inspector.inspect_files import inspect_next_file
+from services.documents.model import PagePicture
+from services.documents.previews import page_pictures
+from tests.storage.documents.entries import shield
+from tests.storage.documents.letters.test_letters import utility
+from tests.storage.documents.stories import (
+    ADMINISTRATOR,
+    CASE,
+    ELSEWHERE,
+    KARI,
+    NOBODY,
+    OTHER_UTILITY,
+    SIRI,
+    STRANGER,
+    SYSTEM,
+    about,
+    ask,
+    created,
+    hear,
+    journal,
+    received,
+    send_in,
+    submitted,
+    trail,
+    uploaded,
+)
+from tests.support.inputs import docx_method, heic_phone_photo, pdf_fdv_separator
+from tests.unit.documents.samples import DWG, picture
+
+
+@pytest.fixture(autouse=True)
+def _case(store: ObjectStore) -> None:
+    hear(created(), submitted())
+
+
+def arrived(store: ObjectStore, content: bytes, filename: str = "plan.pdf") -> str:
+    """Inspected and sent."""
+    document = uploaded(store, content, filename)
+    inspect_next_file()
+    send_in(document)
+    return document.document_id
+
+
+def pages_of(document_id: str) -> int | None:
+    return ask(GetDocument(document_id=document_id)).pages
+
+
+def seen(store: ObjectStore, document_id: str, page: int, size: PageSize) -> Image.Image:
+    opened = ask(DrawPage(document_id=document_id, page=page, size=size))
+    return Image.open(io.BytesIO(b"".join(store.get(opened.key))))
+
+
+def test_a_blank_picture_is_flagged_also_when_an_earlier_release_drew_it(
+    store: ObjectStore,
+) -> None:
+    document_id = arrived(store, picture("TIFF"), "grått.tif")
+    assert ask(DrawPage(document_id=document_id)).is_blank
+    with begin(SYSTEM) as work:
+        work.session.execute(update(PagePicture).values(is_blank=None))
+
+    assert ask(OpenPage(document_id=document_id)).is_new
+    assert ask(DrawPage(document_id=document_id)).is_blank
+    assert not ask(OpenPage(document_id=document_id)).is_new
+
+
+def test_the_first_to_look_has_the_page_drawn(
+    store: ObjectStore, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    document_id = arrived(store, pdf_fdv_separator())
+    assert ask(OpenPage(document_id=document_id)).is_new
+
+    assert seen(store, document_id, 2, "page").size == (1132, 1600)
+    assert seen(store, document_id, 2, "large").height == 4800
+    monkeypatch.setattr(page_pictures, "read_isolated", None)  # from here on nothing is drawn
+    assert seen(store, document_id, 2, "small").height == 192
+    opened = ask(OpenPage(document_id=document_id, page=2))
+    assert (opened.pages, opened.width, opened.height, opened.is_new) == (2, 595, 842, False)
+    beyond = ask(OpenPage(document_id=document_id, page=3))
+    assert (beyond.key, beyond.is_new) == ("", False)
+
+
+def test_who_may_not_read_the_file_sees_no_page(store: ObjectStore) -> None:
+    document_id = arrived(store, picture("PNG"), "skisse.png")
+    look = DrawPage(document_id=document_id, size="small")
+    assert ask(look, SIRI).key
+    for actor in (STRANGER, ELSEWHERE, OTHER_UTILITY, NOBODY, SYSTEM):
+        with pytest.raises(DocumentNotFound):
+            ask(OpenPage(document_id=document_id, size="small"), actor)
+    shield(document_id)
+    assert ask(look, SIRI).key
+    with pytest.raises(DocumentNotFound):
+        ask(look, KARI)
+
+
+def test_what_is_not_accepted_has_no_pages(store: ObjectStore) -> None:
+    document_id = uploaded(store, picture("PNG"), "skisse.png").document_id
+    with pytest.raises(NotAccepted):
+        ask(DrawPage(document_id=document_id))
+
+
+def test_reading_a_page_is_noted_and_a_list_is_no_reading(store: ObjectStore) -> None:
+    def readers(actor: Actor, size: PageSize) -> list[str]:
+        ask(DrawPage(document_id=document_id, size=size), actor)
+        return [entry.actor["user_id"] for entry in trail("document_read")]
+
+    document_id = arrived(store, heic_phone_photo(), "IMG_0001.HEIC")
+    assert readers(KARI, "small") == []
+    assert readers(KARI, "page") == ["kari"]
+    assert sorted(readers(SIRI, "large")) == ["kari", "siri"]
+
+
+def test_a_page_is_read_as_text_by_who_may_see_it(store: ObjectStore) -> None:
+    document_id = arrived(store, pdf_fdv_separator())
+    said = DrawPage(document_id=document_id, page=2, size="text")
+    words = b"".join(store.get(ask(said).key)).decode()
+    assert len(words.split()) > 10
+    assert [entry.actor["user_id"] for entry in trail("document_read")] == ["kari"]
+    with pytest.raises(DocumentNotFound):
+        ask(said, STRANGER)
+    photo = arrived(store, picture("PNG"), "skisse.png")
+    opened = ask(DrawPage(document_id=photo, size="text"))
+    assert (b"".join(store.get(opened.key)).strip(), opened.pages) == (b"", 1)
+
+
+@pytest.mark.skipif(not as_pdf.is_possible("docx"), reason="LibreOffice is missing")
+def test_an_office_file_is_seen_and_its_bytes_stay_as_they_came(store: ObjectStore) -> None:
+    document_id = uploaded(store, docx_method(), "metode.docx").document_id
+    inspect_next_file()
+    page = seen(store, document_id, 1, "page")
+    assert page.height > page.width
+    opened = ask(DrawPage(document_id=document_id, size="text"))
+    assert "frostfritt" in b"".join(store.get(opened.key)).decode()
+    file = ask(OpenContent(document_id=document_id))
+    assert b"".join(store.get(file.key)) == docx_method()
+
+    bound = ask(BindCaseFiles(case_id=CASE, names={}))
+    pages = PdfReader(io.BytesIO(b"".join(store.get(bound.key)))).pages
+    assert "frostfritt" in pages[1].extract_text()
+    store.delete(bound.key)
+
+    hear(FilesRemoved(**about(0, "submitted"), document_ids=[document_id]))
+    with begin(SYSTEM) as work:
+        erase_removed(work)
+    assert list(store.walk("pages")) == []
+
+
+def test_without_libreoffice_nothing_is_settled(
+    store: ObjectStore, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(as_pdf, "is_possible", lambda _: False)
+    document_id = arrived(store, docx_method(), "metode.docx")
+    assert ask(DrawPage(document_id=document_id)) == OpenedPage(pages=None, is_new=True)
+    assert draw_next_page() == 0, "nobody tries again and again"
+    assert not ask(GetStoredFiles(), ADMINISTRATOR).shows_office
+    monkeypatch.setattr(as_pdf, "is_possible", lambda _: True)
+    assert ask(OpenPage(document_id=document_id)).is_new, "it is seen from now on"
+
+
+def test_a_file_that_cannot_be_drawn_is_only_downloaded(store: ObjectStore) -> None:
+    drawing = arrived(store, DWG, "tegning.dwg")
+    assert (pages_of(drawing), ask(DrawPage(document_id=drawing)).key) == (0, "")
+
+    broken = arrived(store, b"%PDF-1.4\n" + b"x" * 99 + b"\nstartxref\n9\n%%EOF\n")
+    assert pages_of(broken) is None
+    assert ask(DrawPage(document_id=broken)).key == ""
+    assert pages_of(broken) == 0
+    again = arrived(store, b"%PDF-1.4\n" + b"x" * 99 + b"\nstartxref\n9\n%%EOF\n")
+    assert not ask(OpenPage(document_id=again)).is_new, "the same bytes are not tried again"
+    assert ask(OpenContent(document_id=broken)).size
+
+
+def test_a_page_too_much_for_a_large_picture_is_seen_in_a_smaller(
+    store: ObjectStore, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    document_id = arrived(store, pdf_fdv_separator())
+    page = ask(DrawPage(document_id=document_id))
+    monkeypatch.setattr(page_pictures, "read_isolated", lambda *_: b"too_complex")
+    assert ask(DrawPage(document_id=document_id, size="large")) == page
+    assert pages_of(document_id) == 2
+
+
+@pytest.mark.parametrize("said", [b"", b"{}", b'{"pages":1,"width":1,"height":1,"lengths":[9]}\n'])
+def test_a_reader_that_was_taken_over_shows_nothing(
+    store: ObjectStore, monkeypatch: pytest.MonkeyPatch, said: bytes
+) -> None:
+    document_id = arrived(store, pdf_fdv_separator())
+    monkeypatch.setattr(page_pictures, "read_isolated", lambda *_: said)
+    assert ask(DrawPage(document_id=document_id)) == OpenedPage(pages=0)
+
+
+def test_a_reader_that_gives_no_answer_settles_nothing(
+    store: ObjectStore, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    def hang(*_: object) -> bytes:
+        raise InspectionFailed("deadline")
+
+    document_id = arrived(store, pdf_fdv_separator())
+    monkeypatch.setattr(page_pictures, "read_isolated", hang)
+    with pytest.raises(Busy):
+        ask(DrawPage(document_id=document_id))
+    assert ask(OpenPage(document_id=document_id)).is_new
+    assert draw_next_page() == 1  # nobody waits for it: it would hold up the files behind it
+    assert pages_of(document_id) == 0
+
+
+def test_an_idle_machine_looks_at_new_files(
+    store: ObjectStore, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    hear(utility(), received())
+    older, newer = (arrived(store, picture("PNG", 64, side), "a.png") for side in (50, 60))
+    monkeypatch.setattr(os, "getloadavg", lambda: (99.0, 99.0, 99.0))
+    assert draw_pages_when_idle() == 0
+    monkeypatch.setattr(os, "getloadavg", lambda: (0.0, 0.0, 0.0))
+    assert draw_pages_when_idle() == 1
+    assert (pages_of(older), pages_of(newer)) == (None, 1)
+    assert [draw_pages_when_idle() for _ in range(2)] == [1, 0]  # a receipt few ever open waits
+
+
+def test_a_receipt_nobody_has_opened_is_made_to_be_seen(store: ObjectStore) -> None:
+    hear(utility(), received())
+    [receipt] = journal()
+    assert seen(store, receipt.document_id, 1, "page").height == 1600
+
+
+def test_an_equal_file_that_comes_later_has_all_its_pages_too(store: ObjectStore) -> None:
+    ask(DrawPage(document_id=arrived(store, pdf_fdv_separator())))
+    later = arrived(store, pdf_fdv_separator())
+    assert ask(OpenPage(document_id=later)).is_new
+    assert ask(DrawPage(document_id=later)).pages == pages_of(later) == 2
+
+
+def test_what_is_erased_leaves_no_picture(store: ObjectStore) -> None:
+    chosen = [uploaded(store, pdf_fdv_separator()).document_id for _ in range(2)]
+    for _ in chosen:
+        inspect_next_file()
+    key = ask(DrawPage(document_id=chosen[0], size="small")).key
+    assert [pages_of(each) for each in chosen] == [2, 2]
+    for each, is_left in zip(chosen, (True, False), strict=True):
+        hear(FilesRemoved(**about(0, "submitted"), document_ids=[each]))
+        with begin(SYSTEM) as work:
+            erase_removed(work)
+        assert (store.head(key) is not None) == is_left
+
+
+def test_it_looks_at_no_file_in_quarantine_and_at_none_a_month_old(
+    store: ObjectStore, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    uploaded(store, picture("PNG"), "skisse.png")
+    assert draw_next_page() == 0
+    inspect_next_file()
+    monkeypatch.setenv("ENVIRONMENT", "sandbox")
+    monkeypatch.setenv("CLOCK_OFFSET", str(31 * 24 * 3600))
+    assert draw_next_page() == 0

@@ -1,0 +1,33 @@
+"""The files and letters of a practice are erased with it; no others are."""
+
+from __future__ import annotations
+
+from services.chassis.objects import ObjectStore
+from services.documents.inspector.inspect_files import inspect_next_file
+from services.identity.contract.events.practice import PracticeErased
+from services.identity.contract.events.utilities import UtilityConfigured
+from tests.storage.documents.files.test_sent_files import erased, rows
+from tests.storage.documents.stories import CASE, KARI, created, hear, journal, received, uploaded
+from tests.support.inputs import oversized
+
+PRACTICE = "ovingsvann-0123456789ab"
+PLAYER = KARI.model_copy(update={"utility": PRACTICE})
+
+
+def test_files_and_letters_go_with_the_practice(store: ObjectStore) -> None:
+    sender = UtilityConfigured(
+        utility_id=PRACTICE,
+        name="ØVELSE Øvingsvann",
+        short_name="Øvingsvann",
+        duty_phone="+4712345678",
+        training=True,
+    )
+    hear(sender, created(), utility=PRACTICE)
+    file = uploaded(store, oversized(2000), actor=PLAYER)
+    inspect_next_file()
+    hear(received(file), utility=PRACTICE)
+    assert len(journal(PLAYER)) == 2, "the file, and a receipt"
+    hear(PracticeErased(utility_id=PRACTICE), utility=PRACTICE)
+    assert erased() == 2
+    assert rows() == (0, 0)
+    assert not [each for each in store.walk("") if CASE in each.key or file.document_id in each.key]

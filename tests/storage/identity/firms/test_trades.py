@@ -1,0 +1,67 @@
+"""Professions and qualifications are words of a file."""
+
+from __future__ import annotations
+
+import pytest
+
+from services.chassis.messages import Actor, InvalidRequest
+from services.identity.catalogue import trades
+from services.identity.contract.operations.firm_profile import UpdateFirm
+from services.identity.contract.operations.firms import GetFirm
+from services.identity.contract.operations.trades import ListTrades
+from services.identity.contract.operations.utilities import DescribeUtility
+from tests.storage.identity.desk import BERGEN, Desk, registration
+from tests.storage.identity.utilities.test_set_up import BOSS
+
+
+def test_anybody_reads_them_with_titles_in_three_languages(desk: Desk) -> None:
+    listed = desk.ask(ListTrades())
+    codes = [profession.code for profession in listed.professions]
+    assert codes[:3] == ["rorlegger", "entreprenor", "konsulent"]
+    assert {"bronnborer", "landmaler", "utskillerleverandor"} <= set(codes)
+    assert {kind.code for kind in listed.qualifications} >= {"adk1", "sentral_godkjenning"}
+    titles = [word.title for word in listed.professions]
+    titles += [word.title for word in listed.qualifications]
+    assert all(set(title) == {"nb", "nn", "en"} and all(title.values()) for title in titles)
+
+
+def test_a_profession_added_to_the_file_can_be_registered(
+    desk: Desk, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    refused = desk.refused(registration(professions=["dykker"]))
+    assert isinstance(refused, InvalidRequest)
+    assert [(error.field, error.code) for error in refused.errors] == [
+        ("professions", "literal_error")
+    ]
+    read = trades._read
+    diver = {"dykker": {"nb": "Dykker", "nn": "Dykkar", "en": "Diver"}}
+    monkeypatch.setattr(
+        trades, "_read", lambda name: read(name) | (diver if name == "professions" else {})
+    )
+    trades.trades.cache_clear()
+    try:
+        desk.registered(professions=["dykker"])
+        [told] = desk.told("firm_registered")
+        assert told["professions"] == ["dykker"]
+        view = desk.ask(GetFirm(firm_id=told["firm_id"]), desk.registrar())
+        assert [word.title["nn"] for word in view.trades] == ["Dykkar"]
+    finally:
+        monkeypatch.undo()
+        trades.trades.cache_clear()
+
+
+def test_a_profession_that_left_the_file_is_shown_by_its_code() -> None:
+    [word] = trades.with_titles(["tankvogn"])
+    assert word.title["nb"] == "tankvogn"
+
+
+def test_a_utility_works_with_the_professions_it_has_chosen(desk: Desk, nora: Actor) -> None:
+    desk.ask(DescribeUtility(professions=["entreprenor"]), BOSS)
+    listed = desk.ask(ListTrades(utility=BERGEN)).professions
+    assert [each.code for each in listed if each.offered] == ["entreprenor"]
+    assert desk.told("utility_configured")[-1]["professions"] == ["entreprenor"]
+    assert isinstance(desk.refused(registration(professions=["rorlegger"])), InvalidRequest)
+    kept = desk.ask(UpdateFirm(professions=["rorlegger"]), nora)
+    assert kept.professions == ["rorlegger"]
+    assert isinstance(desk.refused(UpdateFirm(professions=["landmaler"]), nora), InvalidRequest)
+    assert isinstance(desk.refused(DescribeUtility(professions=["dykker"]), BOSS), InvalidRequest)

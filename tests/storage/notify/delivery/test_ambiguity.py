@@ -1,0 +1,83 @@
+"""What becomes of a message whose fate nobody knows: the real telephone client, and a provider that
+takes a message and drops it, or takes it and breaks off before it says so."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+
+import pytest
+
+from services.notify.delivery import lanes
+from tests.storage.notify.delivery.test_ordinary import tell_nora
+from tests.storage.notify.delivery.test_providers import telephone
+from tests.storage.notify.desk import NORAS_MOBILE, Desk, code_issued
+from tests.storage.notify.incidents.test_incidents import FIRST, report, watch
+from tests.storage.notify.outside import Outside
+
+__all__ = ["watch"]
+DROPPED, ANSWER_LOST = "accept-then-drop", "answer-lost"
+Texts = Callable[[], int]
+
+
+@pytest.fixture
+def provider(healed: Outside, monkeypatch: pytest.MonkeyPatch) -> Outside:
+    """Its callbacks reach nobody."""
+    real = telephone(healed.url)
+    monkeypatch.setattr(lanes, "telephone", lambda: real)
+    return healed
+
+
+def new_texts(provider: Outside, phone: str) -> Texts:
+    """How many have reached the phone since now."""
+    before = len(provider.received(phone, "sms"))
+    return lambda: len(provider.received(phone, "sms")) - before
+
+
+def wait(desk: Desk, *, minutes: int) -> None:
+    """All lanes work on."""
+    for _ in range(minutes):
+        desk.later(minutes=1)
+        desk.deliver()
+
+
+@pytest.mark.parametrize(("mode", "arrived", "after"), [(DROPPED, 0, 1), (ANSWER_LOST, 1, 2)])
+def test_an_emergency_is_sent_again_after_15_seconds(
+    watch: Desk, provider: Outside, mode: str, arrived: int, after: int
+) -> None:
+    provider.fail("sms", mode, count=1)
+    texts = new_texts(provider, FIRST)
+    watch.ask(report())
+    watch.deliver()
+    assert texts() == arrived
+    watch.later(seconds=14)
+    watch.deliver()
+    assert texts() == arrived
+    watch.later(seconds=2)
+    watch.deliver()
+    assert texts() == after
+
+
+@pytest.mark.parametrize(("mode", "arrived"), [(DROPPED, 0), (ANSWER_LOST, 1)])
+def test_an_ordinary_text_is_asked_for_and_not_sent_again(
+    desk: Desk, provider: Outside, mode: str, arrived: int
+) -> None:
+    provider.fail("sms", mode, count=1)
+    texts = new_texts(provider, NORAS_MOBILE)
+    tell_nora(desk)
+    desk.deliver()
+    wait(desk, minutes=12)
+    assert texts() == arrived
+    assert desk.delivery().state in {"sent", "delivered"}
+
+
+@pytest.mark.parametrize(("mode", "arrived"), [(DROPPED, 0), (ANSWER_LOST, 1)])
+def test_a_code_is_never_sent_again_by_itself(
+    desk: Desk, provider: Outside, mode: str, arrived: int
+) -> None:
+    provider.fail("sms", mode, count=1)
+    texts = new_texts(provider, NORAS_MOBILE)
+    desk.hear(code_issued())
+    desk.deliver()
+    wait(desk, minutes=6)
+    assert texts() == arrived
+    assert len(desk.attempts()) == 1

@@ -1,0 +1,90 @@
+"""What can wait is told as its reader wishes; what must be told always comes."""
+
+from __future__ import annotations
+
+from datetime import time
+
+from services.cases.contract.events.deficiencies import SupplementAccepted
+from services.cases.contract.events.dialogue import MessagesWaiting
+from services.cases.contract.events.endings import CaseClosed
+from services.chassis.db.transaction import begin
+from services.chassis.messages import Actor
+from services.notify.contract.operations.preferences import (
+    GetPreferences,
+    MuteCase,
+    SetPreferences,
+)
+from services.notify.delivery import sweeps as delivery_sweeps
+from tests.storage.notify.case_events import CASE, NUMBER, happened
+from tests.storage.notify.delivery.test_nights import wait_until
+from tests.storage.notify.desk import NORA, NORAS_EMAIL, OTHER_UTILITY, SYSTEM, UTILITY, Desk, staff
+
+AS_NORA = Actor(audience="contractor", user_id=NORA, name="Nora", firm_id="muffe", utility=UTILITY)
+
+
+def told(desk: Desk) -> tuple[list[str], int]:
+    """Subjects of Nora's mails, and how many texts she got, since the last look."""
+    desk.deliver()
+    subjects = [mail.subject for to, mail in desk.post.mails if to == NORAS_EMAIL]
+    texts = len(desk.telephone.texts)
+    desk.post.mails.clear()
+    desk.telephone.texts.clear()
+    return subjects, texts
+
+
+def test_a_text_for_what_can_wait_is_left_out(known: Desk) -> None:
+    waiting = happened(MessagesWaiting, to="firm", count=1)
+    known.telephone.texts.clear()
+    known.hear(waiting)
+    subjects, texts = told(known)
+    assert (len(subjects), texts) == (1, 1)
+    known.ask(SetPreferences(texts=False), AS_NORA)
+    known.hear(waiting)
+    assert told(known) == (subjects, 0)
+    assert known.trail("preferences") == [("preferences_set", {})]
+
+
+def test_of_a_muted_case_only_what_must_be_told_comes(known: Desk) -> None:
+    accepted = happened(SupplementAccepted, letter=1)
+    known.hear(accepted)
+    assert len(told(known)[0]) == 1
+    muted = known.ask(MuteCase(case_id=CASE), AS_NORA).muted
+    assert [each.number for each in muted] == [NUMBER]
+    known.hear(accepted)
+    assert told(known)[0] == []
+    known.hear(happened(CaseClosed, status="closed", reason="Ferdig."))
+    assert len(told(known)[0]) == 1
+    always = known.ask(GetPreferences(), AS_NORA).always
+    assert "case_closed" in always
+    assert not {"firm_approved", "login_code", "supplement_accepted"} & {*always}
+    assert known.ask(MuteCase(case_id=CASE, muted=False), AS_NORA).muted == []
+    known.hear(accepted)
+    assert len(told(known)[0]) == 1
+
+
+def test_what_is_gathered_comes_in_one_mail_on_the_next_working_day(known: Desk) -> None:
+    known.ask(SetPreferences(gathered=True), AS_NORA)
+    for letter in (1, 2):
+        known.hear(happened(SupplementAccepted, letter=letter))
+    assert told(known)[0] == []
+    with begin(SYSTEM) as work:
+        assert delivery_sweeps.send_digests(work) == 0
+    for _ in range(10):  # over Christmas and Easter as well
+        wait_until(known, time(7, 0, 1))
+        with begin(SYSTEM) as work:
+            if delivery_sweeps.send_digests(work):
+                break
+    known.deliver()
+    [(to, mail)] = known.post.mails
+    assert to == NORAS_EMAIL
+    assert mail.text.count(f"/saker/{CASE}") == 2
+
+
+def test_muting_the_case_of_others_does_not_tell_its_number(known: Desk) -> None:
+    known.hear(happened(SupplementAccepted, letter=1))
+    for actor, number in (
+        (staff("caseworker"), NUMBER),
+        (staff("caseworker", utility=OTHER_UTILITY), ""),
+        (AS_NORA.model_copy(update={"firm_id": "sluk"}), ""),
+    ):
+        assert [each.number for each in known.ask(MuteCase(case_id=CASE), actor).muted] == [number]

@@ -1,0 +1,218 @@
+"""Mail that comes back is marked on its case and told to identity; an answer gets an answer."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from email.message import EmailMessage
+
+import pytest
+from prometheus_client import REGISTRY
+from pydantic import SecretStr
+from sqlalchemy import create_engine
+from sqlalchemy.exc import OperationalError
+from sqlalchemy.orm import sessionmaker
+
+from deploy.sandbox.portal_mailbox import PortalMailbox
+from deploy.sandbox.settings import Inbox
+from services.cases.contract.events.endings import CaseClosed
+from services.chassis.db import transaction
+from services.notify.contract.operations.deliveries import ListDeliveries, ListFailedDeliveries
+from services.notify.delivery.inbound import mailbox
+from services.notify.delivery.providers import imap
+from services.notify.settings import MailboxAccount, MailSettings
+from tests.storage.notify.case_events import CASE, happened
+from tests.storage.notify.delivery.test_account_faults import alarm
+from tests.storage.notify.delivery.test_mail_answers import answer, mail_with_reply_address
+from tests.storage.notify.desk import NORAS_EMAIL, OTHER_UTILITY, Desk, staff
+from tests.storage.notify.notifications.test_people_news import invitation
+from tests.support.mails import HEADERS, file_part, multipart
+from tests.support.ports import free_port
+from tests.unit.sandbox.outside import Sandbox
+
+REPORT = """From: MAILER-DAEMON@mx.example
+Content-Type: multipart/report; report-type=delivery-status; boundary=x
+
+--x
+Content-Type: text/plain
+
+It could not be delivered.
+--x
+Content-Type: message/delivery-status
+
+Reporting-MTA: dns; mx.example
+
+Final-Recipient: rfc822; nora@muffe.example
+Action: {action}
+Status: {status}
+
+--x
+Content-Type: text/rfc822-headers
+
+Message-ID: <{delivery}@vann.example>
+Subject: Saken er avsluttet
+
+--x--
+"""
+
+
+@pytest.fixture
+def mails(monkeypatch: pytest.MonkeyPatch) -> Iterator[PortalMailbox]:
+    """The portal's mailbox, served over IMAP by the sandbox."""
+    sandbox = Sandbox(inbox=Inbox(port=0, user="portal", password="secret"))
+    assert sandbox.ports is not None
+    account = MailboxAccount(
+        host="127.0.0.1",
+        port=sandbox.ports.imap_port or 0,
+        user="portal",
+        password=SecretStr("secret"),
+        encrypted=False,
+    )
+    monkeypatch.setattr(mailbox, "mailbox", lambda: account)
+    monkeypatch.setattr(mailbox, "mail_settings", lambda: MailSettings(environment="sandbox"))
+    yield sandbox.ports.world.portal_mailbox
+    sandbox.close()
+
+
+@pytest.fixture
+def sent(known: Desk) -> str:
+    """A mail to Nora that her server took."""
+    known.hear(happened(CaseClosed, status="closed", reason="Ferdig."))
+    known.deliver()
+    known.post.mails.clear()
+    return next(each.id for each in known.deliveries() if each.recipient == NORAS_EMAIL)
+
+
+def test_what_comes_back_later_is_marked_once(known: Desk, sent: str, mails: PortalMailbox) -> None:
+    delayed = REPORT.format(delivery=sent, action="delayed", status="4.4.1")
+    mails.deliver(delayed.encode())
+    assert mailbox.read_inbox() == 1
+    assert known.ask(ListFailedDeliveries(case_id=CASE), staff("caseworker")).items == []
+    back = REPORT.format(delivery=sent, action="failed", status="5.1.1").encode()
+    for _ in range(2):
+        mails.deliver(back)
+    assert mailbox.read_inbox() == 2
+    [failed] = known.ask(ListFailedDeliveries(case_id=CASE), staff("caseworker")).items
+    assert (failed.delivery_id, failed.problem) == (sent, "smtp 5.1.1")
+    assert [told["email"] for told in known.emitted("address_bounced")] == [NORAS_EMAIL]
+    assert mailbox.read_inbox() == 0
+
+
+def test_who_answers_is_told_where_to_write_and_a_machine_is_not(
+    known: Desk, sent: str, mails: PortalMailbox
+) -> None:
+    senders = ((NORAS_EMAIL, "auto-replied"), ("x@y.example", ""), (NORAS_EMAIL, ""))
+    for sender, automatic in senders:
+        reply = EmailMessage()
+        reply["From"] = f"Nora Muffe <{sender}>"
+        reply["In-Reply-To"] = f"<{sent}@vann.example>"
+        if automatic:
+            reply["Auto-Submitted"] = automatic
+        reply.set_content("Takk!")
+        for _ in range(2):
+            mails.deliver(reply.as_bytes())
+    mailbox.read_inbox()
+    known.deliver()
+    [(to, mail)] = known.post.mails
+    assert to == NORAS_EMAIL
+    assert f"/saker/{CASE}" in mail.text
+
+
+def test_an_invitation_that_did_not_arrive_waits_until_it_is_sent_again(
+    desk: Desk, mails: PortalMailbox
+) -> None:
+    offered = invitation(portal="operator", firm_id="", place="Bergen Vann")
+    desk.hear(offered)
+    desk.deliver()
+    report = REPORT.format(delivery=desk.delivery().id, action="failed", status="5.1.1")
+    mails.deliver(report.encode())
+    mailbox.read_inbox()
+    failed = ListDeliveries(failed=True)
+    [waits] = desk.ask(failed, staff("administrator")).items
+    assert waits.message == "staff_invitation"
+    desk.hear(offered, utility=OTHER_UTILITY)
+    assert desk.ask(failed, staff("administrator")).items == [waits], "that was the neighbour's"
+    desk.hear(offered)
+    assert desk.ask(failed, staff("administrator")).items == []
+
+
+def test_a_server_that_gives_up_with_a_temporary_status_fails_the_delivery(
+    known: Desk, sent: str, mails: PortalMailbox
+) -> None:
+    mails.deliver(REPORT.format(delivery=sent, action="failed", status="4.4.1").encode())
+    mailbox.read_inbox()
+    [failed] = known.ask(ListFailedDeliveries(case_id=CASE), staff("caseworker")).items
+    assert (failed.delivery_id, failed.problem) == (sent, "smtp 4.4.1")
+    assert known.emitted("address_bounced") == []
+
+
+def test_a_bounce_that_blames_our_domain_raises_the_alarm_and_is_sent_again(
+    known: Desk, sent: str, mails: PortalMailbox
+) -> None:
+    status = "5.7.1\nDiagnostic-Code: smtp; 550 5.7.1 Rejected by the\n sender's DMARC policy"
+    bounce = REPORT.format(delivery=sent, action="failed", status=status).encode()
+    for hours in (1, 2, 4, 8, 16, 32):
+        mails.deliver(bounce)
+        mailbox.read_inbox()
+        assert alarm("sender", "MAIL_FROM") == 1
+        known.later(hours=hours, seconds=1)
+        known.deliver()
+    assert [to for to, _ in known.post.mails] == [NORAS_EMAIL] * 6
+    assert alarm("sender", "MAIL_FROM") is None
+    mails.deliver(bounce)
+    mailbox.read_inbox()
+    [failed] = known.ask(ListFailedDeliveries(case_id=CASE), staff("caseworker")).items
+    assert (failed.may_be_resent, known.emitted("address_bounced")) == (True, [])
+
+
+def bounce_of(delivery_id: str) -> bytes:
+    return REPORT.format(delivery=delivery_id, action="failed", status="5.1.1").encode()
+
+
+def test_an_unreadable_mail_is_set_aside_and_later_mails_are_processed(
+    known: Desk, sent: str, mails: PortalMailbox
+) -> None:
+    odd_name = file_part(b"%PDF", 'attachment; filename="=?windows-874?Q?tilbud.pdf?="')
+    mails.deliver(HEADERS + multipart("mixed", odd_name))
+    unreadable = mails.deliver(HEADERS + multipart("mixed", *[b"\nx"] * 1001))
+    mails.deliver(bounce_of(sent))
+    assert [mailbox.read_inbox(), mailbox.read_inbox()] == [3, 0]
+    assert (mails.mails, unreadable.is_flagged) == ([unreadable], True)
+    assert REGISTRY.get_sample_value("inbound_mails_set_aside") == 1
+    assert len(known.emitted("address_bounced")) == 1
+    unreadable.flags.clear()
+    assert mailbox.read_inbox() == 1, "an operator removes the flag to have it tried again"
+
+
+def test_a_mail_is_retried_when_the_database_is_down(
+    known: Desk, sent: str, mails: PortalMailbox, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    bounce = mails.deliver(bounce_of(sent))
+    down = sessionmaker(create_engine(f"postgresql+psycopg2://127.0.0.1:{free_port()}/notify"))
+    with monkeypatch.context() as outage:
+        search = imap.Inbox.waiting
+
+        def search_and_fail(inbox: imap.Inbox) -> list[str]:
+            outage.setattr(transaction, "sessions", lambda: down)
+            return search(inbox)
+
+        outage.setattr(imap.Inbox, "waiting", search_and_fail)
+        with pytest.raises(OperationalError):
+            mailbox.read_inbox()
+    assert (mails.mails, bounce.flags) == ([bounce], set())
+    assert mailbox.read_inbox() == 1
+    assert (mails.mails, len(known.emitted("address_bounced"))) == ([], 1)
+
+
+def test_a_reply_that_cannot_reach_its_case_is_set_aside_and_reported(
+    known: Desk, mails: PortalMailbox, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    address = mail_with_reply_address(known, monkeypatch).reply_to
+    monkeypatch.setattr(mailbox, "MAX_BYTES", 2000)
+    mails.deliver(answer(address, more=[bytes(2000)]))
+    mails.deliver(answer(address, sender="kollega@muffe.example"))
+    mailbox.read_inbox()
+    known.deliver()
+    assert [each.is_flagged for each in mails.mails] == [True, True]
+    assert known.emitted("mail_answered") == []
+    told = [(to, mail.subject) for to, mail in known.post.mails]
+    assert told == [(NORAS_EMAIL, "Svaret ditt ble ikke lest")]

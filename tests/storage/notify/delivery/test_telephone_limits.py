@@ -1,0 +1,115 @@
+"""Errors that arrive in a status callback, Retry-After, and the pace of ordinary SMS."""
+
+from __future__ import annotations
+
+from datetime import timedelta
+from types import SimpleNamespace
+from typing import Any
+
+import pytest
+from pydantic import SecretStr
+from twilio.rest.api.v2010.account.message import MessageList
+
+from services.chassis import clock
+from services.notify.contract.operations.deliveries import RecordDeliveryStatus
+from services.notify.delivery import lanes
+from services.notify.delivery.providers.telephone import Telephone
+from services.notify.delivery.providers.twilio import Twilio
+from services.notify.delivery.rules.outcome import Accepted, NotTaken
+from services.notify.domain.delivery import Urgency
+from services.notify.domain.text_pace import BURST
+from services.notify.settings import TwilioSettings, text_pace
+from tests.storage.notify.delivery.test_account_faults import queue, wait
+from tests.storage.notify.desk import NORAS_MOBILE, Desk, code_issued
+from tests.unit.telephone.test_errors import alarm
+
+CREATED = SimpleNamespace(sid="SM1", status="queued")
+
+
+def callback(desk: Desk, status: str, error: str = "", delivery_id: str = "") -> None:
+    request = RecordDeliveryStatus(
+        provider_id="SM1", delivery_id=delivery_id, status=status, error=error
+    )
+    desk.ask(request)
+
+
+def send_one(desk: Desk, to: str = NORAS_MOBILE) -> None:
+    desk.telephone.planned = [Accepted("SM1")]
+    queue([to], channel="sms")
+    desk.deliver()
+
+
+@pytest.mark.parametrize("error", ["30001", "30002", "21408", "1000", "1070"])
+def test_an_sms_that_failed_on_our_side_is_sent_again_once(desk: Desk, error: str) -> None:
+    send_one(desk)
+    callback(desk, "failed", error)
+    callback(desk, "sent")
+    wait(desk, 30)
+    callback(desk, "failed", error)
+    wait(desk, 200, step=50)
+    assert len(desk.telephone.texts) == 2
+    assert [each.state for each in desk.deliveries()] == ["sent"]
+
+
+def test_the_callback_may_overtake_the_response(desk: Desk) -> None:
+    queue([NORAS_MOBILE], channel="sms")
+    [task] = lanes.claim("ordinary")
+    callback(desk, "rejected", "1000", task.delivery_id)
+    lanes.finish(task, Accepted("SM1"))
+    wait(desk, 30)
+    assert len(desk.telephone.texts) == 1
+
+
+@pytest.mark.parametrize(("to", "error"), [(NORAS_MOBILE, "30003"), ("+46701234567", "21408")])
+def test_a_fault_of_the_recipient_is_final(desk: Desk, to: str, error: str) -> None:
+    send_one(desk, to)
+    callback(desk, "failed", error)
+    assert [each.state for each in desk.deliveries()] == ["failed"]
+
+
+def test_an_emergency_fails_at_once_and_raises_the_alarm(desk: Desk) -> None:
+    desk.telephone.planned = [Accepted("SM1")]
+    queue([NORAS_MOBILE], "emergency", "sms")
+    desk.deliver()
+    callback(desk, "rejected", "1120")
+    assert [each.state for each in desk.deliveries()] == ["failed"]
+    assert alarm("vonage", "sms", "VONAGE") == 1
+
+
+@pytest.mark.parametrize(("urgency", "tries"), [("ordinary", 1), ("emergency", 2)])
+def test_only_an_emergency_ignores_retry_after(desk: Desk, urgency: Urgency, tries: int) -> None:
+    desk.telephone.planned = [NotTaken("twilio 20429", retry_after=300)]
+    queue([NORAS_MOBILE], urgency, "sms")
+    desk.deliver()
+    desk.later(seconds=100)
+    desk.deliver()
+    assert len(desk.telephone.texts) == tries
+
+
+def test_many_ordinary_sms_leave_slowly_and_an_emergency_at_once(
+    desk: Desk, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setenv("TEXTS_A_MINUTE", "1")
+    text_pace.cache_clear()
+    phones = queue([f"+479990{number:04}" for number in range(100, 120)], channel="sms")
+    desk.deliver()
+    queue([NORAS_MOBILE], "emergency", "sms")
+    desk.deliver()
+    assert [to for to, _ in desk.telephone.texts] == [*phones[:BURST], NORAS_MOBILE]
+    wait(desk, 8 * 60, step=30)
+    assert [to for to, _ in desk.telephone.texts if to != NORAS_MOBILE] == phones[: BURST + 8]
+
+
+def test_a_code_expires_in_the_providers_queue_too(
+    desk: Desk, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    sent: list[dict[str, Any]] = []
+    monkeypatch.setattr(MessageList, "create", lambda _, **form: sent.append(form) or CREATED)
+    settings = TwilioSettings(twilio_account_sid="AC1", twilio_auth_token=SecretStr("token"))
+    twilio = Twilio(settings, "http://localhost:1", pooled=False, timeout=1)
+    monkeypatch.setattr(lanes, "telephone", lambda: Telephone([twilio]))
+    desk.know_nora()
+    desk.hear(code_issued(expires_at=clock.now() + timedelta(minutes=10)))
+    desk.deliver()
+    [form] = sent
+    assert 300 < form["validity_period"] <= 600

@@ -1,0 +1,342 @@
+"""Colleagues of the duty centre: who has an emergency, who takes over, what belongs together."""
+
+from __future__ import annotations
+
+import os
+from collections import Counter
+from concurrent.futures import ThreadPoolExecutor
+
+import pytest
+from sqlalchemy import text
+
+from services.chassis import clock
+from services.chassis.db.transaction import begin
+from services.chassis.messages import Actor
+from services.notify.contract.operations.closing import ReopenIncident, ResolveIncident
+from services.notify.contract.operations.deliveries import RecordDeliveryStatus
+from services.notify.contract.operations.handling import DescribeIncident, RecordStep
+from services.notify.contract.operations.incidents import GetIncident, ListIncidents
+from services.notify.contract.operations.joining import JoinIncidents, PartIncident
+from services.notify.contract.operations.shift_notes import ListShiftNotes, WriteShiftNote
+from services.notify.contract.operations.taking import (
+    AcknowledgeByText,
+    AcknowledgeIncident,
+    AskColleague,
+    HearIncident,
+    PassOnIncident,
+    RingNext,
+    TakeOverIncident,
+)
+from services.notify.contract.types.incidents import IncidentView
+from services.notify.incidents.operations import joining
+from tests.storage.notify.desk import OTHER_UTILITY, UTILITY, Desk, staff
+from tests.storage.notify.incidents.test_incidents import (
+    DUTY,
+    FIRST,
+    REFERENCE,
+    SECOND,
+    escalate,
+    report,
+    watch,
+)
+from tests.support.waiting import until
+
+__all__ = ["watch"]
+KOLBEIN = staff("duty_officer").model_copy(update={"user_id": "kolbein", "name": "Kolbein Kollega"})
+OTHER = "A-222222"
+RACES = int(os.environ.get("RACES", "1"))
+"""How many incidents 200 officers take at once."""
+WAITING = text("SELECT count(*) FROM pg_locks WHERE NOT granted")
+
+
+@pytest.fixture
+def two(watch: Desk) -> Desk:
+    """Vera and Kolbein are of the duty centre, and both can be texted."""
+    for who, mobile in ((DUTY, FIRST), (KOLBEIN, SECOND)):
+        known = {"person_id": who.user_id, "name": who.name, "mobile": mobile}
+        watch.know_nora(**known, staff_of=[UTILITY], staff_roles=["duty_officer"])
+    return watch
+
+
+def page(desk: Desk, reference: str = REFERENCE) -> IncidentView:
+    """The incident as Vera sees it."""
+    return desk.ask(GetIncident(reference=reference), DUTY)
+
+
+def test_of_two_hundred_who_take_it_at_once_one_wins_and_all_are_told_who(watch: Desk) -> None:
+    officers = [
+        DUTY.model_copy(update={"user_id": f"v{number}", "name": f"Vakt {number}"})
+        for number in range(200)
+    ]
+
+    for race in range(RACES):
+        reference = f"A-{race:06}"
+        watch.ask(report(reference=reference, source=reference))
+
+        def take(officer: Actor, wanted: str = reference) -> str:
+            return str(watch.ask(AcknowledgeIncident(reference=wanted), officer).acknowledged_by)
+
+        with ThreadPoolExecutor(10) as at_once:
+            told = Counter(at_once.map(take, officers))
+        assert (len(told), sum(told.values())) == (1, 200)
+        taken = watch.emitted("incident_acknowledged")
+        assert [each["by"] for each in taken if each["reference"] == reference] == list(told)
+
+
+def test_who_takes_over_has_it_and_whoever_had_it_is_told(two: Desk) -> None:
+    two.ask(report())
+    assert two.refused(TakeOverIncident(reference=REFERENCE), KOLBEIN) == "IncidentMovedOn"
+    two.ask(AcknowledgeIncident(reference=REFERENCE), DUTY)
+    two.deliver()
+    two.telephone.texts.clear()
+    two.ask(RecordStep(reference=REFERENCE, step="arrive"), DUTY)
+    for _ in range(2):
+        two.ask(TakeOverIncident(reference=REFERENCE), KOLBEIN)
+    two.deliver()
+    ((to, words),) = two.telephone.texts
+    assert to == FIRST
+    assert words.startswith("Kolbein Kollega har tatt over hendelsen etter deg: Storgata 1.")
+    taken = page(two)
+    assert (taken.state, taken.acknowledged_by_id) == ("on_site", "kolbein")
+    assert (taken.log[-1].kind, taken.log[-1].text) == ("take_over", DUTY.name)
+    told = [(each["what"], each["by"]) for each in two.emitted("incident_changed")]
+    assert told == [("arrive", DUTY.name), ("take_over", KOLBEIN.name)]
+
+
+def test_a_colleague_who_is_asked_takes_over_with_a_1_and_nobody_lets_go_before(two: Desk) -> None:
+    two.ask(report())
+    two.ask(AcknowledgeIncident(reference=REFERENCE), DUTY)
+    for person, mobile in (("ada", None), ("birk", "+4799900022")):
+        two.know_nora(
+            person_id=person,
+            name=person.title(),
+            mobile=mobile,
+            staff_of=[UTILITY],
+            staff_roles=["duty_officer"],
+        )
+    assert [each.name for each in page(two).colleagues] == ["Birk", KOLBEIN.name]
+    two.ask(AskColleague(reference=REFERENCE, person_id="kolbein"), DUTY)
+    two.deliver()
+    to, words = next(each for each in two.telephone.texts if "ber deg" in each[1])
+    assert (to, words[:36]) == (SECOND, "Vera Vakt ber deg ta over. KRITISK. ")
+    assert two.telephone.rings == [(SECOND, REFERENCE)]
+    for other in (PassOnIncident, AcknowledgeIncident):  # from a phone that was not asked
+        two.ask(other(reference=REFERENCE, phone="+4799900077"))
+    heard = two.ask(HearIncident(reference=REFERENCE, phone=SECOND))
+    assert (heard.asked_by, heard.taken_by) == (DUTY.name, ""), "no new alarm"
+    waiting = page(two)
+    assert (waiting.acknowledged_by, waiting.asked) == (DUTY.name, KOLBEIN.name)
+    assert waiting.asked_id == "kolbein"
+    assert ("ask_colleague", KOLBEIN.name) in [(each.kind, each.text) for each in waiting.log]
+    assert two.ask(AcknowledgeByText(phone=FIRST, at=clock.now())).outcome != "taken"
+    assert two.ask(AcknowledgeByText(phone=SECOND, at=clock.now())).outcome == "taken"
+    taken = page(two)
+    assert (taken.acknowledged_by, taken.asked) == (KOLBEIN.name, "")
+
+
+@pytest.mark.parametrize("ended", ["no-answer", "completed"])
+def test_who_asked_hears_that_the_colleague_did_not_take_over(two: Desk, ended: str) -> None:
+    two.ask(report())
+    two.ask(AcknowledgeIncident(reference=REFERENCE), DUTY)
+    two.ask(AskColleague(reference=REFERENCE, person_id="kolbein"), DUTY)
+    two.deliver()
+    two.telephone.texts.clear()
+    (call,) = (each for each in two.deliveries() if each.channel == "call" and each.provider_id)
+    for _ in range(2):
+        two.ask(RecordDeliveryStatus(provider_id=call.provider_id or "", status=ended))
+    two.deliver()
+    ((to, words),) = two.telephone.texts
+    assert to == FIRST
+    assert words.startswith("Kolbein Kollega har ikke tatt over. Du har fortsatt hendelsen: Storga")
+    two.ask(AcknowledgeByText(phone=SECOND, at=clock.now()))
+    assert page(two).acknowledged_by == KOLBEIN.name, "it is not too late"
+
+
+def test_a_colleague_who_says_no_is_not_waited_for(two: Desk) -> None:
+    two.ask(report())
+    two.ask(AcknowledgeIncident(reference=REFERENCE), DUTY)
+    two.ask(AskColleague(reference=REFERENCE, person_id="kolbein"), DUTY)
+    two.deliver()
+    two.ask(PassOnIncident(reference=REFERENCE, phone=SECOND))
+    two.deliver()
+    assert two.telephone.texts[-1][0] == FIRST
+    told = page(two)
+    assert (told.acknowledged_by, told.asked) == (DUTY.name, "")
+
+
+def test_who_is_asked_takes_over_all_that_was_joined_meanwhile(two: Desk) -> None:
+    for reference in (REFERENCE, OTHER):
+        two.ask(report(reference=reference, source=reference))
+    two.ask(AcknowledgeIncident(reference=REFERENCE), DUTY)
+    two.ask(AskColleague(reference=REFERENCE, person_id="kolbein"), DUTY)
+    two.deliver()
+    two.ask(JoinIncidents(reference=REFERENCE, into=OTHER), DUTY)
+    two.ask(AcknowledgeIncident(reference=REFERENCE, phone=SECOND))
+    assert page(two, OTHER).acknowledged_by == KOLBEIN.name
+
+
+def test_only_the_duty_centre_can_be_asked_and_only_while_it_is_open(two: Desk) -> None:
+    two.ask(report())
+    two.know_nora(staff_of=[UTILITY], staff_roles=["caseworker"])
+    asked = AskColleague(reference=REFERENCE, person_id="nora")
+    assert two.refused(asked, DUTY) == "ColleagueNotFound"
+    two.ask(ResolveIncident(reference=REFERENCE, note="Reparert"), DUTY)
+    late = AskColleague(reference=REFERENCE, person_id="kolbein")
+    assert two.refused(late, DUTY) == "IncidentMovedOn"
+
+
+def test_the_next_is_rung_at_once_when_somebody_says_so(two: Desk) -> None:
+    two.ask(report())
+    two.deliver()
+    assert escalate(two) == 0
+    two.ask(RingNext(reference=REFERENCE), DUTY)
+    assert escalate(two) == 1
+    assert [to for to, _ in two.telephone.rings] == [FIRST, SECOND]
+    two.ask(AcknowledgeIncident(reference=REFERENCE), DUTY)
+    assert two.refused(RingNext(reference=REFERENCE), DUTY) == "IncidentMovedOn"
+    assert ("ring_next", DUTY.name) in [(each.kind, each.by) for each in page(two).log]
+
+
+@pytest.fixture
+def joined(two: Desk) -> Desk:
+    """Two people have reported one leak; the first knows of a danger."""
+    two.ask(report(hazards=["electricity"], source="one"))
+    two.later(minutes=1)
+    two.ask(report(reference=OTHER, hazards=["ice"], source="other"))
+    two.ask(JoinIncidents(reference=REFERENCE, into=OTHER), DUTY)
+    return two
+
+
+def test_two_reports_of_one_leak_are_one_incident_with_all_dangers(joined: Desk) -> None:
+    (row,) = joined.ask(ListIncidents(), DUTY).items
+    assert (row.reference, row.state, row.hazards) == (
+        OTHER,
+        "acknowledged",
+        ["ice", "electricity"],
+    )
+    assert [each.reference for each in row.joined] == [REFERENCE]
+    joined.later(hours=1)
+    assert escalate(joined) == 0
+    joined.ask(RecordStep(reference=REFERENCE, step="send_crew"), DUTY)
+    assert (page(joined, OTHER).state, page(joined).part_of) == ("crew_sent", OTHER)
+
+
+def test_what_is_joined_brings_all_it_knows_and_no_officer_is_passed_over(two: Desk) -> None:
+    two.ask(report(severity=2, source="one"))
+    two.ask(AcknowledgeIncident(reference=REFERENCE), DUTY)
+    two.ask(DescribeIncident(reference=REFERENCE, severity=2, streets="Torget"), DUTY)
+    two.ask(report(reference=OTHER, severity=1, water_off="yes", source="other"))
+    two.ask(RecordStep(reference=OTHER, step="shut_off"), KOLBEIN)
+    two.ask(RecordStep(reference=OTHER, step="start_repair"), KOLBEIN)
+    streets = "Storgata\nTorget"
+    found = DescribeIncident(reference=OTHER, severity=1, streets=streets, crew="Lag 2")
+    two.ask(found, KOLBEIN)
+    two.deliver()
+    two.telephone.texts.clear()
+    two.ask(JoinIncidents(reference=OTHER, into=REFERENCE), DUTY)
+    whole = page(two)
+    assert (whole.severity, whole.state, whole.water_off) == (1, "under_repair", "yes")
+    assert (whole.acknowledged_by, whole.is_water_off) == (DUTY.name, True)
+    assert (whole.facts.streets, whole.facts.crew) == ("Torget\nStorgata", "Lag 2")
+    two.deliver()
+    ((to, words),) = two.telephone.texts
+    assert to == SECOND
+    assert words.startswith("Vera Vakt har tatt over hendelsen etter deg")
+
+
+def test_what_nobody_had_taken_goes_to_whoever_has_the_other(two: Desk) -> None:
+    two.ask(report(source="one"))
+    two.ask(report(reference=OTHER, source="other"))
+    two.ask(AcknowledgeIncident(reference=OTHER), KOLBEIN)
+    two.ask(JoinIncidents(reference=OTHER, into=REFERENCE), DUTY)
+    assert page(two).acknowledged_by == KOLBEIN.name
+
+
+def test_the_log_says_of_which_report_and_says_nothing_twice(joined: Desk) -> None:
+    joined.ask(ResolveIncident(reference=OTHER, note="Skiftet kran"), DUTY)
+    log = page(joined, OTHER).log
+    assert [(entry.kind, entry.report) for entry in log] == [
+        ("report", REFERENCE),
+        ("report", ""),
+        ("acknowledge", ""),
+        ("join", ""),
+        ("resolve", ""),
+    ]
+
+
+def test_they_are_closed_and_opened_together_and_parted_again(joined: Desk) -> None:
+    def states() -> list[str]:
+        return [page(joined, each).state for each in (OTHER, REFERENCE)]
+
+    joined.ask(ResolveIncident(reference=OTHER, cause="valve", note="Skiftet kran"), DUTY)
+    assert (states(), page(joined).cause) == (["resolved"] * 2, "valve")
+    joined.ask(ReopenIncident(reference=OTHER), DUTY)
+    assert states() == ["acknowledged"] * 2
+    joined.ask(PartIncident(reference=REFERENCE), KOLBEIN)
+    taken = {row.reference: row.acknowledged_by for row in joined.ask(ListIncidents(), DUTY).items}
+    assert taken == {OTHER: DUTY.name, REFERENCE: KOLBEIN.name}
+    told = [(each["reference"], each["what"]) for each in joined.emitted("incident_changed")]
+    assert told[:3] == [(REFERENCE, "join"), (OTHER, "join"), (REFERENCE, "part")]
+
+
+@pytest.mark.parametrize("into", [REFERENCE, OTHER])
+def test_what_cannot_be_joined(two: Desk, into: str) -> None:
+    for reference in (REFERENCE, OTHER):
+        two.ask(report(reference=reference, source=reference))
+    two.ask(ResolveIncident(reference=OTHER, note="Falsk"), DUTY)
+    assert two.refused(JoinIncidents(reference=REFERENCE, into=into), DUTY) == "NotToBeJoined"
+
+
+def test_nothing_is_joined_to_what_becomes_a_part_at_the_same_moment(two: Desk) -> None:
+    last = "A-333333"
+    for reference in (REFERENCE, OTHER, last):
+        two.ask(report(reference=reference, source=reference))
+    late = JoinIncidents(reference=REFERENCE, into=OTHER)
+    with ThreadPoolExecutor(1) as colleague:
+        with begin(DUTY) as work:
+            joining.join_incidents(JoinIncidents(reference=OTHER, into=last), work)
+            refused = colleague.submit(two.refused, late, KOLBEIN)
+            until(lambda: work.session.scalar(WAITING), what="the colleague to wait")
+        assert refused.result() == "NotToBeJoined"
+    assert {row.reference for row in two.ask(ListIncidents(), DUTY).items} == {REFERENCE, last}
+
+
+def test_a_shift_tells_the_next_and_no_other_utility(watch: Desk) -> None:
+    for note in ("Alt rolig", "Kran 12 i Storgata er stengt"):
+        watch.ask(WriteShiftNote(text=note), DUTY)
+    (latest, earlier) = watch.ask(ListShiftNotes(), KOLBEIN).items
+    assert (latest.text, latest.by, earlier.text) == (
+        "Kran 12 i Storgata er stengt",
+        DUTY.name,
+        "Alt rolig",
+    )
+    neighbour = staff("duty_officer", utility=OTHER_UTILITY)
+    assert watch.ask(ListShiftNotes(), neighbour).items == []
+    assert watch.refused(WriteShiftNote(text="Hei"), staff("caseworker")) == "RoleMissing"
+    assert watch.refused(ListShiftNotes(), staff("caseworker")) == "RoleMissing"
+    written = ("shift_note_written.v1", {"utility_id": UTILITY, "by": DUTY.name})
+    assert watch.trail("shift_note") == [written, written]
+
+
+def test_nobody_is_texted_that_they_have_taken_over_from_themselves(two: Desk) -> None:
+    for reference in (REFERENCE, OTHER):
+        two.ask(report(reference=reference, source=reference))
+        two.ask(AcknowledgeIncident(reference=reference), DUTY)
+
+    two.ask(JoinIncidents(reference=OTHER, into=REFERENCE), DUTY)
+    two.know_nora(revision=2, person_id="kolbein", mobile=FIRST)  # they share a phone
+    two.ask(TakeOverIncident(reference=REFERENCE), KOLBEIN)
+
+    assert "incident_taken_over" not in [each.message for each in two.deliveries()]
+
+
+def test_who_has_no_mobile_is_not_texted_that_a_colleague_has_taken_over(watch: Desk) -> None:
+    watch.know_nora(person_id="kolbein", mobile=SECOND)
+    for reference in (REFERENCE, OTHER):
+        watch.ask(report(reference=reference, source=reference))
+        watch.ask(AcknowledgeIncident(reference=reference), DUTY)
+
+    watch.ask(TakeOverIncident(reference=REFERENCE), KOLBEIN)
+    watch.ask(JoinIncidents(reference=OTHER, into=REFERENCE), KOLBEIN)
+
+    assert "incident_taken_over" not in [each.message for each in watch.deliveries()]

@@ -1,0 +1,119 @@
+"""The weekly test of the alarm, and what the outside watcher is told."""
+
+from __future__ import annotations
+
+from datetime import timedelta
+
+import pytest
+
+from services.chassis import clock
+from services.chassis.clock import OSLO
+from services.chassis.db.transaction import begin
+from services.notify.contract.operations.incidents import ListIncidents
+from services.notify.contract.operations.logbook import CountIncidents
+from services.notify.contract.operations.taking import AcknowledgeByText, AcknowledgeIncident
+from services.notify.contract.operations.watching import CheckWatch
+from services.notify.contract.types.incidents import IncidentRow
+from services.notify.domain.weekly_test import WeeklyTest
+from services.notify.incidents import sweeps
+from tests.storage.notify.desk import OTHER_UTILITY, SYSTEM, UTILITY, Desk
+from tests.storage.notify.duty_roster import ADA, BIRK, deliver, officer, roster, rotate, told
+from tests.storage.notify.incidents.test_incidents import REFERENCE, escalate, report
+
+__all__ = ["roster"]
+
+
+@pytest.fixture
+def weekly(roster: Desk, monkeypatch: pytest.MonkeyPatch) -> Desk:
+    """The alarm is tried in this very hour; Birk is the leader."""
+    now = clock.now().astimezone(OSLO)
+    rotate(roster, "leader", "birk", begins=now - timedelta(days=1))
+    told(roster)
+    tests = {UTILITY: WeeklyTest(now.isoweekday(), now.hour)}
+    monkeypatch.setattr(sweeps, "weekly_tests", lambda: tests)
+    return roster
+
+
+def sweep(desk: Desk) -> int:
+    """Time does its work, and what it asks for is sent."""
+    with begin(SYSTEM) as work:
+        count = sweeps.try_the_alarm(work)
+    deliver(desk)
+    return count
+
+
+def only(desk: Desk) -> IncidentRow:
+    """The test as the duty centre sees it."""
+    (found,) = desk.ask(ListIncidents(), officer("ada")).items
+    return found
+
+
+def test_it_rings_whoever_is_on_call_once_and_says_that_it_is_a_test(weekly: Desk) -> None:
+    assert [sweep(weekly), sweep(weekly)] == [1, 0]
+    reference = only(weekly).reference
+    assert reference.startswith("T-")
+    assert only(weekly).place == "Ukentlig prøve av vaktvarslingen"
+    assert weekly.telephone.rings == [(ADA, reference)]
+    ((phone, words),) = weekly.telephone.texts
+    assert (phone, words[:6]) == (ADA, "PRØVE:")
+    assert weekly.emitted("incident_reported") == [{"reference": reference, "severity": 4}]
+
+
+def test_who_takes_it_ends_it_and_it_counts_for_nothing(weekly: Desk) -> None:
+    sweep(weekly)
+    answer = weekly.ask(AcknowledgeByText(phone=ADA, at=clock.now()))
+    assert (answer.outcome, answer.said) == ("taken", "Varslingen virker.")
+    sweep(weekly)
+    ended = only(weekly)
+    assert (ended.state, ended.acknowledged_by, ended.note) == (
+        "resolved",
+        "Ada",
+        "Varslingen virker.",
+    )
+    weekly.later(minutes=11)
+    assert escalate(weekly) == 0
+    assert weekly.ask(CountIncidents(), officer("ada")).items == []
+    [(_, closed)] = weekly.trail("incident_resolved")
+    assert (closed["reference"], closed["by"]) == (ended.reference, "Ada")
+
+
+def test_when_nobody_takes_it_the_leader_hears_of_it_once(weekly: Desk) -> None:
+    sweep(weekly)
+    assert escalate(weekly) == 0
+    weekly.later(minutes=11)
+    assert [escalate(weekly), escalate(weekly)] == [1, 0]
+    assert [phone for phone, _ in weekly.telephone.rings] == [ADA, BIRK]
+    assert "Ingen på vakt tok" in weekly.telephone.texts[-1][1]
+    weekly.later(hours=5)
+    assert escalate(weekly) == 0
+
+
+def test_it_waits_while_a_real_one_does(weekly: Desk) -> None:
+    weekly.ask(report())
+    weekly.deliver()
+    assert sweep(weekly) == 0
+    weekly.ask(AcknowledgeIncident(reference=REFERENCE, phone=ADA))
+    weekly.ask(report(reference="A-222222", utility=OTHER_UTILITY))
+    assert sweep(weekly) == 1, "the neighbour's does not hold it up"
+    assert weekly.trail("incident_resolved") == [], "a real one is closed by a person"
+
+
+def test_the_watcher_hears_of_what_is_a_minute_late(roster: Desk) -> None:
+    assert roster.ask(CheckWatch()).late == []
+    roster.ask(report())
+    assert roster.ask(CheckWatch()).late == []
+    roster.later(seconds=61)
+    assert roster.ask(CheckWatch()).late == ["emergency messages", "incidents"]
+    deliver(roster)
+    assert roster.ask(CheckWatch()).late == []
+    roster.later(minutes=5)
+    assert roster.ask(CheckWatch()).late == ["incidents"], "the next phone should have rung"
+
+
+def test_what_was_taken_before_anybody_was_rung_is_not_late(roster: Desk) -> None:
+    roster.ask(report())
+    roster.ask(AcknowledgeIncident(reference=REFERENCE), officer("ada"))
+    roster.deliver()
+    roster.later(seconds=61)
+
+    assert roster.ask(CheckWatch()).late == []

@@ -1,0 +1,129 @@
+"""When somebody takes an incident, the other phones that ring about it fall silent."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+
+import pytest
+
+from services.notify.contract.operations.closing import ResolveIncident
+from services.notify.contract.operations.deliveries import ListDeliveries, RecordDeliveryStatus
+from services.notify.contract.operations.joining import JoinIncidents
+from services.notify.contract.operations.taking import AcknowledgeByText, AcknowledgeIncident
+from services.notify.delivery.model.deliveries import Delivery
+from services.notify.delivery.rules.outcome import Unknown
+from tests.storage.notify.desk import Desk, staff
+from tests.storage.notify.incidents.test_incidents import (
+    DUTY,
+    FIRST,
+    REFERENCE,
+    SECOND,
+    escalate,
+    report,
+    watch,
+)
+from tests.storage.notify.incidents.test_taking import texted
+
+__all__ = ["watch"]
+OTHER = "A-222222"
+
+
+def join(desk: Desk) -> None:
+    """Another report of the same leak is in somebody's hands already."""
+    desk.ask(report(reference=OTHER, source="other"))
+    desk.ask(AcknowledgeIncident(reference=OTHER), DUTY)
+    desk.ask(JoinIncidents(reference=REFERENCE, into=OTHER), DUTY)
+
+
+def call_to(desk: Desk, phone: str) -> Delivery:
+    """The latest."""
+    calls = [each for each in desk.deliveries() if each.channel == "call"]
+    return [each for each in calls if each.recipient == phone][-1]
+
+
+def say(desk: Desk, phone: str, status: str) -> None:
+    """The provider tells how the latest call to it is doing."""
+    name = call_to(desk, phone).provider_id or ""
+    desk.ask(RecordDeliveryStatus(provider_id=name, status=status))
+
+
+def ring_both(desk: Desk) -> None:
+    """The first has answered and listens, the second rings."""
+    desk.ask(report())
+    desk.deliver()
+    say(desk, FIRST, "in-progress")
+    desk.later(minutes=5, seconds=1)
+    escalate(desk)
+    say(desk, SECOND, "ringing")
+
+
+@pytest.mark.parametrize(
+    "taken",
+    [
+        lambda desk: desk.ask(AcknowledgeIncident(reference=REFERENCE, phone=FIRST)),
+        lambda desk: desk.ask(texted()),
+        lambda desk: desk.ask(AcknowledgeIncident(reference=REFERENCE), DUTY),
+        lambda desk: desk.ask(
+            ResolveIncident(reference=REFERENCE, cause="false_report", note="Øvelse"), DUTY
+        ),
+        join,
+    ],
+    ids=["key", "text", "portal", "closed", "joined"],
+)
+def test_the_phone_that_rings_falls_silent_and_whoever_talks_goes_on(
+    watch: Desk, taken: Callable[[Desk], object]
+) -> None:
+    ring_both(watch)
+    taken(watch)
+    watch.deliver()
+    rang = call_to(watch, SECOND)
+    assert watch.telephone.ended == [rang.provider_id]
+    say(watch, SECOND, "canceled")
+    assert rang.id not in {
+        each.delivery_id
+        for each in watch.ask(ListDeliveries(failed=True), staff("administrator")).items
+    }, "nothing failed"
+
+
+def test_a_call_that_tells_of_another_that_waits_rings_on(watch: Desk) -> None:
+    for number in range(2):
+        watch.ask(report(reference=f"A-{number:06}", source=str(number)))
+    watch.deliver()
+    for each in watch.deliveries():
+        told = RecordDeliveryStatus(provider_id=each.provider_id or "", status="delivered")
+        watch.ask(told)
+    watch.later(minutes=5, seconds=1)
+    escalate(watch)
+    say(watch, SECOND, "ringing")
+    call, rung = call_to(watch, SECOND).provider_id, len(watch.telephone.rings)
+    watch.ask(AcknowledgeIncident(reference="A-000000"), DUTY)
+    watch.deliver()
+    assert call not in watch.telephone.ended
+    assert len(watch.telephone.rings) == rung, "and nobody is rung anew"
+    watch.ask(AcknowledgeIncident(reference="A-000001"), DUTY)
+    watch.deliver()
+    assert call in watch.telephone.ended
+
+
+def test_a_call_that_was_being_made_ends_when_the_phone_rings(watch: Desk) -> None:
+    watch.ask(report())
+    watch.deliver()
+    watch.telephone.ending = Unknown("answer lost")
+    watch.ask(AcknowledgeIncident(reference=REFERENCE), DUTY)
+    watch.deliver()
+    watch.telephone.ending = None
+    watch.later(minutes=1)
+    watch.deliver()
+    assert len(watch.telephone.ended) == 1, "not asked again and again"
+    say(watch, FIRST, "ringing")
+    watch.deliver()
+    assert len(watch.telephone.ended) == 2
+
+
+def test_a_1_by_text_silences_the_own_phone_too(watch: Desk) -> None:
+    watch.ask(report())
+    watch.deliver()
+    say(watch, FIRST, "ringing")
+    watch.ask(AcknowledgeByText(phone=FIRST, at=call_to(watch, FIRST).created_at))
+    watch.deliver()
+    assert watch.telephone.ended == [call_to(watch, FIRST).provider_id]

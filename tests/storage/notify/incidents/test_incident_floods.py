@@ -1,0 +1,330 @@
+"""Emergencies in floods: every one is kept and told, and the phone on call stays usable."""
+
+from __future__ import annotations
+
+from collections import Counter
+
+import pytest
+
+from services.chassis import clock
+from services.chassis.db.transaction import begin
+from services.notify.contract.operations.closing import ResolveIncident, ResolveSource
+from services.notify.contract.operations.deliveries import RecordDeliveryStatus
+from services.notify.contract.operations.incidents import GetIncident, ListIncidents
+from services.notify.contract.operations.on_call import SetOnCall
+from services.notify.contract.operations.reporting import ReportEmergency
+from services.notify.contract.operations.taking import AcknowledgeIncident
+from services.notify.contract.types.emergencies import EmergencyReport, Place, Reporter
+from services.notify.contract.types.incidents import IncidentRow
+from services.notify.contract.types.on_call import OnCall
+from services.notify.delivery.rules.call_limits import MOST_CALLS, MOST_GATHERED_CALLS
+from services.notify.delivery.rules.outcome import NotTaken, Refused
+from services.notify.incidents.store import incident_list, incidents
+from services.notify.incidents.sweeps import escalate_incidents
+from tests.storage.notify.desk import OTHER_UTILITY, SYSTEM, UTILITY, Desk, code_issued, staff
+from tests.storage.notify.incidents.test_incidents import DUTY, FIRST, SECOND, SEED, watch
+from tests.storage.notify.incidents.test_incidents import report as burst_main
+from tests.storage.notify.incidents.test_taking import hang_up
+
+__all__ = ["watch"]
+
+
+def send(desk: Desk, reference: str, source: str, count: int = 1, severity: int = 1) -> None:
+    """A source reports, and what follows at once is done."""
+    report(desk, reference, source, count, severity)
+    deliver(desk)
+
+
+def report(desk: Desk, reference: str, source: str, count: int = 1, severity: int = 1) -> None:
+    """A source reports; `count` is how many it has sent."""
+    told = EmergencyReport(
+        reference=reference,
+        utility=UTILITY,
+        reported_at=clock.now(),
+        place=Place(address="Storgata 1"),
+        description=f"Hendelse {reference}",
+        severity=severity,
+        reporter=Reporter(name="Kari Eksempel", phone="+4799900009"),
+        source=source,
+        source_count=count,
+    )
+    desk.ask(ReportEmergency(report=told))
+
+
+def deliver(desk: Desk) -> None:
+    """What is due is sent; somebody answers each call and is still listening."""
+    desk.deliver()
+    for row in desk.deliveries():
+        if row.state == "sent" and row.provider_id:
+            desk.ask(RecordDeliveryStatus(provider_id=row.provider_id, status="in-progress"))
+
+
+def flood(desk: Desk, source: str, count: int) -> list[str]:
+    """One source sends many; their references."""
+    references = [f"{source}-{number:03}" for number in range(1, count + 1)]
+    for number, reference in enumerate(references, start=1):
+        send(desk, reference, source, number)
+    return references
+
+
+def sweep(desk: Desk) -> int:
+    """The sweep runs, and what it asks for is sent."""
+    with begin(SYSTEM) as work:
+        count = escalate_incidents(work)
+    deliver(desk)
+    return count
+
+
+def rows(desk: Desk) -> dict[str, IncidentRow]:
+    """The duty centre's list, in its order."""
+    return {row.reference: row for row in desk.ask(ListIncidents(), DUTY).items}
+
+
+def test_a_flood_is_told_by_a_few_calls_and_texts(watch: Desk) -> None:
+    references = flood(watch, "S", 40)
+    assert [reference for _, reference in watch.telephone.rings] == references[:3]
+    assert len(watch.telephone.texts) == 3
+    watch.later(seconds=75)
+    assert sweep(watch) == 37
+    assert watch.telephone.more == [0, 0, 0, 36]
+    assert "36 meldinger til" in watch.telephone.texts[-1][1]
+    assert len(watch.telephone.texts) == 4
+    assert all(row.paged_at for row in rows(watch).values())
+    told = {each for event in watch.emitted("page_accepted") for each in event["also"]}
+    assert len(told) == 36
+
+
+def test_one_call_tells_of_more_than_are_looked_at_one_by_one(
+    watch: Desk, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(incidents, "MOST_AT_ONCE", 5)
+    for number in range(20):
+        report(watch, f"S-{number}", "S", 9)
+    watch.later(seconds=11)
+    sweep(watch)
+    assert watch.telephone.more == [19]
+    assert "19 meldinger til" in watch.telephone.texts[-1][1]
+    (told,) = watch.emitted("page_accepted")
+    assert len(told["also"]) == 19
+    watch.later(seconds=75)
+    assert sweep(watch) == 0
+
+
+def test_another_source_is_texted_at_once_and_begins_the_next_call(watch: Desk) -> None:
+    flood(watch, "S", 10)
+    send(watch, "REAL", "T")
+    assert "Hendelse REAL" in watch.telephone.texts[-1][1]
+    assert len(watch.telephone.rings) == MOST_CALLS
+    assert watch.emitted("page_accepted")[-1]["reference"] == "REAL"
+    assert sweep(watch) == 0
+    watch.later(seconds=75)
+    assert sweep(watch) == 8
+    assert watch.telephone.rings[-1] == (FIRST, "REAL")
+    assert len(watch.telephone.texts) == 5
+
+
+def test_one_that_was_gathered_is_told_of_with_the_next_from_another_source(watch: Desk) -> None:
+    report(watch, "S-9", "S", 9)
+    watch.later(seconds=11)
+
+    send(watch, "REAL", "T")
+
+    assert (watch.telephone.rings, watch.telephone.more) == ([(FIRST, "REAL")], [1])
+    assert all(row.paged_at for row in rows(watch).values())
+
+
+def test_a_third_report_has_no_text_of_its_own_after_ten_within_a_minute(watch: Desk) -> None:
+    for number in range(11):
+        report(watch, f"S-{number:02}", f"S{number}", 3)
+    deliver(watch)
+    assert len(watch.telephone.texts) == 10
+
+
+def test_each_phone_has_its_own_calls_and_texts_and_a_new_minute_has_room_again(
+    watch: Desk,
+) -> None:
+    watch.ask(SetOnCall(utility=OTHER_UTILITY, on_call=OnCall(phones=[SECOND])), SEED)
+    watch.hear(code_issued().model_copy(update={"mobile": FIRST}))
+    for utility in (UTILITY, OTHER_UTILITY):
+        for number in range(10):
+            name = f"{utility}-{number}"
+            watch.ask(burst_main(reference=name, utility=utility, source=name, source_count=3))
+    deliver(watch)
+
+    assert Counter(to for to, _ in watch.telephone.rings) == {FIRST: 3, SECOND: 3}
+    assert Counter(to for to, _ in watch.telephone.texts) == {FIRST: 1 + 10, SECOND: 10}
+
+    watch.later(seconds=75)
+    watch.telephone.texts.clear()
+    for number in range(5):
+        report(watch, f"S-{number}", f"S{number}", 3)
+    deliver(watch)
+    assert len(watch.telephone.texts) == 5
+
+
+def test_calls_about_gathered_reports_leave_one_for_another_source(watch: Desk) -> None:
+    for number in range(MOST_GATHERED_CALLS + 2):
+        send(watch, f"S-{number}", "S", 10)
+        watch.later(seconds=11)
+        sweep(watch)
+    assert len(watch.telephone.rings) == MOST_GATHERED_CALLS
+    send(watch, "REAL", "T")
+    assert watch.telephone.rings[-1] == (FIRST, "REAL")
+
+
+def test_a_call_without_an_answer_is_repeated_within_the_limit(watch: Desk) -> None:
+    report(watch, "REAL", "T")
+    watch.deliver()
+    for second in range(5, 70, 5):
+        watch.later(seconds=5)
+        watch.deliver()
+        assert len(watch.telephone.rings) <= MOST_CALLS, second
+    assert len(watch.telephone.rings) == MOST_CALLS
+    watch.later(seconds=20)
+    watch.deliver()
+    assert len(watch.telephone.rings) == MOST_CALLS + 1
+
+
+def test_what_the_provider_did_not_take_does_not_count(watch: Desk) -> None:
+    watch.telephone.planned = [NotTaken("twilio 20429")] * 10
+    send(watch, "REAL", "T")
+    for _ in range(6):
+        watch.later(seconds=2)
+        watch.deliver()
+    assert len(watch.emitted("page_accepted")) == 1
+
+
+@pytest.mark.parametrize("are_taken", [True, False])
+def test_calls_that_never_went_out_leave_room_for_the_next(watch: Desk, are_taken: bool) -> None:
+    """Somebody took the incidents first, or the provider did not take the calls."""
+    for name in "ABC":
+        report(watch, name, name)
+        if are_taken:
+            watch.ask(AcknowledgeIncident(reference=name), DUTY)
+    watch.telephone.planned = [NotTaken("twilio 20429")] * 6
+    watch.deliver()
+
+    report(watch, "REAL", "T")
+
+    assert "REAL" in [each.subject for each in watch.deliveries() if each.channel == "call"]
+
+
+def test_a_call_about_many_that_fails_rings_the_next_phone_about_all(watch: Desk) -> None:
+    for number in range(4):
+        send(watch, f"S-{number}", "S", 9)
+    watch.later(seconds=11)
+    watch.telephone.planned = [Refused("twilio 21211")]
+    sweep(watch)
+    assert sweep(watch) == 4
+    assert [phone for phone, _ in watch.telephone.rings] == [FIRST, SECOND]
+    assert watch.telephone.more == [3, 3]
+
+
+def test_a_key_press_takes_all_the_call_told_of_and_nothing_else(watch: Desk) -> None:
+    flood(watch, "S", 8)
+    watch.later(seconds=75)
+    sweep(watch)
+    _, lead = watch.telephone.rings[-1]
+    watch.ask(AcknowledgeIncident(reference=lead, phone=FIRST))
+    states = {reference: row.state for reference, row in rows(watch).items()}
+    assert {name for name, state in states.items() if state == "reported"} == {
+        "S-001",
+        "S-002",
+        "S-003",
+    }
+    (told,) = watch.emitted("incident_acknowledged")
+    assert {told["reference"], *told["also"]} == {f"S-00{number}" for number in range(4, 9)}
+
+
+def test_a_duty_officer_takes_one_at_a_time(watch: Desk) -> None:
+    flood(watch, "S", 8)
+    watch.later(seconds=75)
+    sweep(watch)
+    _, lead = watch.telephone.rings[-1]
+    watch.ask(AcknowledgeIncident(reference=lead), DUTY)
+    assert [row.state for row in rows(watch).values()].count("acknowledged") == 1
+
+
+def test_nobody_takes_them_and_the_next_phone_is_rung_once_about_all(watch: Desk) -> None:
+    flood(watch, "S", 8)
+    watch.later(seconds=75)
+    sweep(watch)
+    watch.later(seconds=75 + 301)
+    assert sweep(watch) == 8
+    assert [phone for phone, _ in watch.telephone.rings].count(SECOND) == 1
+
+
+def test_the_fourth_of_a_network_stands_first_while_nobody_has_it_and_rings_on(
+    watch: Desk,
+) -> None:
+    """A hospital, a block of flats or a mobile operator is one network to us."""
+    send(watch, "CALM", "T", severity=3)
+    flood(watch, "S", 3)
+    for reference in ("CALM", "S-001", "S-002", "S-003"):
+        watch.ask(AcknowledgeIncident(reference=reference), DUTY)
+    watch.later(minutes=2)
+    report(watch, "GRAVE", "S", 4)
+    assert sweep(watch) == 0, "it waits a moment for more"
+    watch.later(seconds=11)
+    sweep(watch)
+    assert list(rows(watch)) == ["GRAVE", "S-003", "S-002", "S-001", "CALM"]
+    hang_up(watch)
+    watch.later(seconds=45)
+    assert sweep(watch) == 1
+    assert watch.telephone.rings[-2:] == [(FIRST, "GRAVE"), (SECOND, "GRAVE")]
+
+
+def test_a_flood_leaves_the_list_room_for_others(
+    watch: Desk, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(incident_list, "MOST_LISTED", 4)
+    report(watch, "REAL", "T", severity=4)
+    for number in range(1, 7):
+        report(watch, f"S-{number}", "S", number)
+    assert list(rows(watch)) == ["S-3", "S-2", "S-1", "REAL"]
+
+
+def test_the_list_shows_how_many_a_source_sent_and_hides_no_other(watch: Desk) -> None:
+    send(watch, "REAL", "T")
+    flood(watch, "S", 5)
+    listed = rows(watch)
+    assert list(listed)[-2:] == ["S-005", "S-004"]
+    assert listed["REAL"].same_source == 1
+    assert listed["S-001"].same_source == 5
+
+
+def test_a_flood_is_closed_at_once(watch: Desk) -> None:
+    send(watch, "REAL", "T")
+    flood(watch, "S", 5)
+    watch.ask(ResolveIncident(reference="S-001", note="Falsk"), DUTY)
+    closing = ResolveSource(reference="S-002", note="Falske meldinger")
+    assert watch.ask(closing, DUTY).count == 4
+    assert watch.ask(closing, DUTY).count == 0
+    assert [row.reference for row in watch.ask(ListIncidents(open_only=True), DUTY).items] == [
+        "REAL"
+    ]
+    watch.later(hours=1)
+    assert sweep(watch) == 1
+
+
+def test_who_may_not_close_a_flood(watch: Desk) -> None:
+    send(watch, "S-1", "S")
+    send(watch, "OLD", "")
+    closing = ResolveSource(reference="S-1", note="Falske meldinger")
+    assert watch.refused(closing, staff("caseworker")) == "RoleMissing"
+    other = staff("duty_officer", utility=OTHER_UTILITY)
+    assert watch.refused(closing, other) == "IncidentNotFound"
+    unknown = ResolveSource(reference="OLD", note="Falske meldinger")
+    assert watch.refused(unknown, DUTY) == "IncidentNotFound"
+
+
+def test_its_log_has_the_call_it_shared_with_an_older_one_and_none_before(watch: Desk) -> None:
+    send(watch, "OLD", "S")
+    watch.later(minutes=1)
+    send(watch, "NEW", "S", 2)
+    watch.later(minutes=6)
+    sweep(watch)
+
+    assert watch.telephone.rings[-1] == (SECOND, "OLD")
+    log = watch.ask(GetIncident(reference="NEW"), DUTY).log
+    assert [entry.phone for entry in log if entry.kind == "ring"] == [FIRST, SECOND]

@@ -1,0 +1,79 @@
+"""When a photo came stands in the incident's log, and the photo with it."""
+
+from __future__ import annotations
+
+from services.chassis import clock
+from services.chassis.messages.photos import Taken
+from services.documents.contract.events import PhotoAccepted, PhotoRefused
+from services.notify.contract.operations.handling import RemovePhoto
+from services.notify.contract.operations.joining import JoinIncidents
+from services.notify.contract.operations.reporting import FollowReport
+from services.notify.contract.types.incidents import IncidentPhoto
+from tests.storage.notify.desk import OTHER_UTILITY, UTILITY, Desk, staff
+from tests.storage.notify.incidents.test_handling import page
+from tests.storage.notify.incidents.test_incidents import DUTY, REFERENCE, report, watch
+
+__all__ = ["watch"]
+OTHER = "A-222222"
+
+
+def photo(reference: str, document_id: str, by: str = "") -> PhotoAccepted:
+    """Documents has inspected it."""
+    taken = Taken(at=clock.now(), lat=60.39, lon=5.32, accuracy=8)
+    return PhotoAccepted(reference=reference, document_id=document_id, by=by, taken=taken)
+
+
+def test_photos_stand_in_the_log_with_those_of_reports_joined_to_it(watch: Desk) -> None:
+    watch.ask(report())
+    watch.ask(report(reference=OTHER, source="other"))
+    assert watch.ask(FollowReport(reference=REFERENCE)).utility == UTILITY
+    first = photo(REFERENCE, "one")
+    watch.hear(first)
+    watch.hear(photo(OTHER, "two", by="Birgit Bakvakt"))
+    watch.ask(JoinIncidents(reference=OTHER, into=REFERENCE), DUTY)
+    pictures = [(each.by, each.photo) for each in page(watch).log if each.kind == "photo"]
+    assert [by for by, _ in pictures] == ["Kari Eksempel", "Birgit Bakvakt"]
+    assert pictures[0][1] == IncidentPhoto(document_id="one", **first.taken.model_dump())
+    assert "photo" in [each["what"] for each in watch.emitted("incident_changed")]
+
+
+def test_a_photo_nobody_wants_is_removed_and_the_log_says_by_whom(watch: Desk) -> None:
+    watch.ask(report())
+    watch.ask(report(reference=OTHER, source="other"))
+    watch.hear(photo(REFERENCE, "one"))
+    watch.hear(photo(OTHER, "two"))
+    watch.ask(JoinIncidents(reference=OTHER, into=REFERENCE), DUTY)
+    unwanted = RemovePhoto(reference=REFERENCE, document_id="two")
+    assert watch.refused(unwanted, staff("caseworker")) == "RoleMissing"
+    elsewhere = staff("duty_officer", utility=OTHER_UTILITY)
+    assert watch.refused(unwanted, elsewhere) == "IncidentNotFound"
+    for _ in range(2):  # the second press finds nothing to remove
+        watch.ask(unwanted, DUTY)
+    log = page(watch).log
+    assert [each.photo.document_id for each in log if each.photo] == ["one"]
+    assert [each.by for each in log if each.kind == "remove_photo"] == ["Vera Vakt"]
+    [told] = watch.emitted("incident_photo_removed")
+    assert (told["reference"], told["document_id"]) == (OTHER, "two")
+
+
+def test_whoever_reported_hears_of_their_own_photos_that_could_not_be_used(watch: Desk) -> None:
+    watch.ask(report())
+    for document_id, by in (("one", ""), ("two", "Vera Vakt")):
+        refused = PhotoRefused(
+            reference=REFERENCE, document_id=document_id, by=by, reason="unreadable"
+        )
+        watch.hear(refused)
+    watch.hear(photo(REFERENCE, "three"))
+    watch.ask(report(reference=OTHER, source="other"))
+    watch.hear(PhotoRefused(reference=OTHER, document_id="four", by="", reason="unreadable"))
+    assert watch.ask(FollowReport(reference=REFERENCE)).photos_refused == 1
+    said = [(each.by, each.text) for each in page(watch).log if each.kind == "photo_refused"]
+    words = "Filen er skadet og kan ikke åpnes."
+    assert said == [("Kari Eksempel", words), ("Vera Vakt", words)]
+
+
+def test_another_utilitys_photo_stands_in_no_log(watch: Desk) -> None:
+    watch.ask(report())
+    watch.hear(photo(REFERENCE, "one"), utility=OTHER_UTILITY)
+    watch.hear(photo(OTHER, "two"))
+    assert [each.kind for each in page(watch).log] == ["report"]

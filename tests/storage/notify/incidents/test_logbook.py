@@ -1,0 +1,156 @@
+"""After an emergency: what a firm still owes, how fast it went, and the whole log."""
+
+from __future__ import annotations
+
+from datetime import date, timedelta
+
+import pytest
+
+from services.cases.contract.events.orders import UrgentOrderRegistered
+from services.cases.contract.events.urgent_work import ApplicationOwed, DocumentationOwed
+from services.cases.contract.types.parties import FirmRef
+from services.chassis import clock
+from services.notify.contract.operations.closing import ReopenIncident, ResolveIncident
+from services.notify.contract.operations.handling import DescribeIncident, RecordStep
+from services.notify.contract.operations.incidents import GetIncident
+from services.notify.contract.operations.joining import JoinIncidents
+from services.notify.contract.operations.logbook import CountIncidents, ReadLogbook
+from services.notify.contract.operations.taking import AcknowledgeIncident
+from tests.storage.notify.case_events import FIRM_EMAIL, approved, happened, local
+from tests.storage.notify.desk import OTHER_UTILITY, Desk, staff
+from tests.storage.notify.incidents.test_incidents import DUTY, REFERENCE, report, watch
+from tests.storage.notify.notifications.test_work_news import order
+
+__all__ = ["watch"]
+CLOSE = ResolveIncident(reference=REFERENCE, cause="service_pipe", note="Reparert av Muffe")
+
+
+def handled_by_muffe(desk: Desk) -> None:
+    """The firm does the work, and the incident is closed."""
+    desk.know_nora()
+    desk.hear(approved())
+    desk.ask(report())
+    desk.ask(DescribeIncident(reference=REFERENCE, severity=1, orgnr="311153056"), DUTY)
+    desk.ask(CLOSE, DUTY)
+
+
+def test_a_firm_that_did_the_work_is_asked_once_for_what_it_owes(watch: Desk) -> None:
+    handled_by_muffe(watch)
+    watch.ask(ReopenIncident(reference=REFERENCE), DUTY)
+    watch.ask(CLOSE, DUTY)
+    [told] = watch.emitted("firm_handled_incident")
+    assert (told["orgnr"], told["place"]) == ("311153056", "Storgata 1")
+    watch.deliver()
+    watch.post.mails.clear()
+    watch.hear(happened(ApplicationOwed, incident=REFERENCE, number=None, contact=None))
+    watch.deliver()
+    ((to, mail),) = watch.post.mails
+    assert to == FIRM_EMAIL
+    assert "graveløyve i ettertid" in mail.text
+    page = watch.ask(GetIncident(reference=REFERENCE), DUTY)
+    assert (page.log[-1].kind, page.log[-1].text) == ("application", "Muffe & Sønn AS")
+    elsewhere = happened(ApplicationOwed, incident=REFERENCE, number=None, contact=None)
+    watch.hear(elsewhere, utility=OTHER_UTILITY)
+    assert watch.ask(GetIncident(reference=REFERENCE), DUTY).log == page.log
+
+
+def test_a_firm_that_may_not_send_it_in_hears_what_to_keep_and_for_whom(watch: Desk) -> None:
+    handled_by_muffe(watch)
+    watch.deliver()
+    watch.post.mails.clear()
+    owed = DocumentationOwed(
+        incident=REFERENCE,
+        firm=FirmRef(firm_id="muffe", orgnr="311153056", name="Muffe & Sønn AS"),
+        place="Storgata 1",
+        type_title=in_all("Rørleggermelding"),
+        for_whom=in_all("Godkjente rørleggerforetak."),
+        manual="/hjelp/rorleggermelding",
+        parts=[in_all("Bilder fra åpen grøft"), in_all("Ledningsplan")],
+    )
+    watch.hear(owed)
+    watch.deliver()
+    ((to, mail),) = watch.post.mails
+    assert to == FIRM_EMAIL
+    assert "– Bilder fra åpen grøft\n– Ledningsplan" in mail.text
+    assert "/hjelp/rorleggermelding" in mail.text
+    page = watch.ask(GetIncident(reference=REFERENCE), DUTY)
+    assert (page.log[-1].kind, page.log[-1].text) == ("documentation", "Muffe & Sønn AS")
+    watch.hear(owed, utility=OTHER_UTILITY)
+    assert watch.ask(GetIncident(reference=REFERENCE), DUTY).log == page.log
+
+
+def in_all(words: str) -> dict[str, str]:
+    """The same in each language."""
+    return dict.fromkeys(("nb", "nn", "en"), words)
+
+
+def test_an_order_that_the_emergency_called_for_stands_on_its_page(watch: Desk) -> None:
+    watch.know_nora()
+    watch.hear(approved())
+    watch.ask(report())
+    registered = order(urgent=True, starts_at=None, ends_at=None, contact=None, status="accepted")
+    event = happened(UrgentOrderRegistered, order=registered, incident=REFERENCE, contact=None)
+    watch.hear(event)
+    watch.ask(CLOSE, DUTY)
+    page = watch.ask(GetIncident(reference=REFERENCE), DUTY)
+    assert (page.facts.order_id, page.facts.firm) == ("order-1", "Muffe & Sønn AS")
+    assert page.facts.case_number == event.number
+    assert [each.text for each in page.log if each.kind == "order"] == [
+        "Stenge vann, B-2026-000012"
+    ]
+    assert watch.emitted("firm_handled_incident") == [], "it has a draft to complete already"
+
+
+def test_how_fast_it_went_is_counted_by_month_and_severity(watch: Desk) -> None:
+    watch.ask(report())
+    watch.later(minutes=4)
+    watch.ask(AcknowledgeIncident(reference=REFERENCE), DUTY)
+    for minutes, step in ((26, "shut_off"), (60, "turn_on")):
+        watch.later(minutes=minutes)
+        watch.ask(RecordStep(reference=REFERENCE, step=step), DUTY)
+    watch.ask(report(reference="A-222222", severity=3, source="other"))
+    watch.ask(ResolveIncident(reference="A-222222", cause="false_report", note="Tull"), DUTY)
+    [counted] = watch.ask(CountIncidents(), DUTY).items
+    spent = (counted.minutes_to_taken, counted.minutes_to_water_off, counted.minutes_to_water_on)
+    assert (counted.severity, counted.count, spent) == (1, 1, (4, 30, 90))
+    assert counted.month.day == 1
+    neighbour = staff("duty_officer", utility=OTHER_UTILITY)
+    assert watch.ask(CountIncidents(), neighbour).items == []
+    assert watch.refused(CountIncidents(), staff("caseworker")) == "RoleMissing"
+
+
+def test_the_logbook_is_read_page_by_page(watch: Desk) -> None:
+    references = [f"A-{number:06}" for number in range(52)]
+    for reference in references:
+        watch.ask(report(reference=reference, source=reference, severity=4))
+    asked = ReadLogbook(since=clock.today(), until=clock.today())
+    first = watch.ask(asked, DUTY)
+    assert first.next is not None
+    rest = watch.ask(asked.model_copy(update={"cursor": first.next}), DUTY)
+    read = [*first.items, *rest.items]
+    assert ([each.reference for each in read], rest.next) == (references, None)
+    assert read[0].log[0].kind == "report"
+    assert watch.refused(asked, staff("caseworker")) == "RoleMissing"
+    assert watch.ask(asked, staff("duty_officer", utility=OTHER_UTILITY)).items == []
+
+
+def test_the_logbook_has_the_days_asked_for_and_what_was_joined_once(watch: Desk) -> None:
+    day = date(2026, 3, 10)
+    for reference, days in (("A-222222", -1), (REFERENCE, 0), ("A-333333", 0), ("A-444444", 1)):
+        at = local(2026, 3, 10 + days, 12)
+        watch.ask(report(reference=reference, source=reference, reported_at=at))
+    watch.ask(JoinIncidents(reference="A-333333", into=REFERENCE), DUTY)
+
+    read = watch.ask(ReadLogbook(since=day, until=day), DUTY).items
+
+    assert [each.reference for each in read] == [REFERENCE]
+
+
+@pytest.mark.parametrize(("within", "beyond"), [(0, -1), (3650, 3651)])
+def test_a_period_runs_forwards_and_for_ten_years_at_most(
+    desk: Desk, within: int, beyond: int
+) -> None:
+    since = date(2015, 1, 1)
+    assert desk.ask(CountIncidents(since=since, until=since + timedelta(within)), DUTY).items == []
+    wrong = CountIncidents(since=since, until=since + timedelta(beyond))
+    assert desk.refused(wrong, DUTY) == "InvalidRequest"

@@ -1,0 +1,99 @@
+"""Whoever reports an emergency is told that it is taken, and nobody else can be troubled by it."""
+
+from __future__ import annotations
+
+import pytest
+
+from services.notify.contract.operations.reporting import FollowReport
+from services.notify.contract.operations.taking import AcknowledgeIncident
+from tests.storage.notify.desk import OTHER_UTILITY, Desk
+from tests.storage.notify.incidents.test_incidents import DUTY, FIRST, REFERENCE, report, watch
+
+__all__ = ["watch"]
+LETTERS = "23456789ABCDEFGHJKMNPQRSTVWXYZ"
+
+
+def told(desk: Desk) -> list[tuple[str, str]]:
+    """Numbers and words of what the reporters were texted."""
+    desk.deliver()
+    return [(to, words) for to, words in desk.telephone.texts if "Svar 1" not in words]
+
+
+def take(desk: Desk, number: int, phone: str, *, source: str = "", count: int = 1) -> None:
+    """Somebody reports, with that number, and the duty officer takes it."""
+    reference = f"A-2222{LETTERS[number // 30]}{LETTERS[number % 30]}"
+    who = {"name": "Kari Forbi", "phone": phone}
+    desk.ask(report(reference=reference, reporter=who, source=source, source_count=count))
+    desk.ask(AcknowledgeIncident(reference=reference), DUTY)
+
+
+def test_the_reporter_is_texted_in_their_language_and_none_of_their_words(watch: Desk) -> None:
+    watch.know_nora()
+    watch.ask(report(language="nn"))
+    assert told(watch) == []
+    watch.ask(AcknowledgeIncident(reference=REFERENCE, phone=FIRST))
+    watch.ask(AcknowledgeIncident(reference=REFERENCE), DUTY)
+    words = (
+        f"Eksempel vann og avløp: Vakta har teke meldinga di, {REFERENCE}. "
+        "Ring 55 56 78 15 om det blir verre."
+    )
+    assert told(watch) == [("+4799900009", words)]
+
+
+def test_a_number_is_texted_once_an_hour(watch: Desk) -> None:
+    watch.know_nora()
+    take(watch, 0, "+4790000010")
+    take(watch, 1, "+4790000010")
+    assert len(told(watch)) == 1
+    watch.later(minutes=61)
+    take(watch, 2, "+4790000010")
+    assert len(told(watch)) == 2
+
+
+def test_no_source_has_many_strangers_texted(watch: Desk) -> None:
+    watch.know_nora()
+    for number in range(6):
+        take(watch, number, f"+479000001{number}", source="one", count=number % 3 + 1)
+    take(watch, 6, "+4790000020", source="other", count=4)
+    take(watch, 7, "+4790000021", source="other")
+    assert [to[-2:] for to, _ in told(watch)] == ["10", "11", "12", "21"]
+
+
+def test_all_sources_together_have_thirty_texted(watch: Desk) -> None:
+    watch.know_nora()
+    for number in range(32):
+        take(watch, number, f"+47900001{number:02}", source=f"source {number}")
+    assert len(told(watch)) == 30
+
+
+@pytest.mark.parametrize("phone", ["+4755567815", "+46701740605"])
+def test_only_norwegian_mobiles_are_texted(watch: Desk, phone: str) -> None:
+    watch.know_nora()
+    take(watch, 0, phone)
+    assert told(watch) == []
+
+
+def test_a_report_is_followed_without_learning_who_took_it(watch: Desk) -> None:
+    watch.ask(report())
+    assert watch.ask(FollowReport(reference=REFERENCE)).acknowledged_at is None
+    watch.ask(AcknowledgeIncident(reference=REFERENCE, phone=FIRST))
+    assert watch.ask(FollowReport(reference=REFERENCE)).acknowledged_at is not None
+    assert watch.refused(FollowReport(reference="A-999999")) == "IncidentNotFound"
+
+
+def test_a_text_from_the_neighbour_holds_none_of_ours_back(watch: Desk) -> None:
+    watch.know_nora()
+    watch.know_neighbour()
+    watch.ask(report(utility=OTHER_UTILITY))
+    watch.ask(AcknowledgeIncident(reference=REFERENCE, phone=FIRST))
+    take(watch, 0, "+4799900009")
+    assert [to for to, _ in told(watch)] == ["+4799900009"] * 2
+
+
+def test_only_the_reporter_of_what_is_taken_is_texted(watch: Desk) -> None:
+    watch.know_nora()
+    watch.ask(report(source="other"))
+
+    take(watch, 0, "+4790000010")
+
+    assert [to for to, _ in told(watch)] == ["+4790000010"]

@@ -1,0 +1,117 @@
+"""An incident nobody takes: what keeps it ringing, and what brings the next ring sooner."""
+
+from __future__ import annotations
+
+from services.notify.contract.operations.deliveries import RecordDeliveryStatus
+from services.notify.contract.operations.escalation import SetEscalationPlan
+from services.notify.contract.operations.handling import DescribeIncident
+from services.notify.contract.operations.incidents import ListIncidents
+from services.notify.contract.operations.on_call import SetOnCall
+from services.notify.contract.operations.taking import AcknowledgeIncident
+from services.notify.contract.types.escalation import EscalationStep
+from services.notify.contract.types.on_call import OnCall
+from services.notify.on_call.rules.escalation import MOST_HURRIED
+from tests.storage.notify.desk import OTHER_UTILITY, UTILITY, Desk, staff
+from tests.storage.notify.duty_roster import ADA, RESERVE, officer, roster
+from tests.storage.notify.incidents.test_incidents import (
+    DUTY,
+    FIRST,
+    REFERENCE,
+    SECOND,
+    SEED,
+    escalate,
+    report,
+    watch,
+)
+
+__all__ = ["roster", "watch"]
+
+
+def not_reached(desk: Desk) -> None:
+    """The provider says so of everything it was sent."""
+    for sent in desk.deliveries():
+        if sent.state == "sent":
+            desk.ask(RecordDeliveryStatus(provider_id=sent.provider_id or "", status="failed"))
+
+
+def test_who_is_named_after_the_report_is_rung(desk: Desk) -> None:
+    desk.ask(report())
+    assert escalate(desk) == 0
+    desk.ask(SetOnCall(utility=UTILITY, on_call=OnCall(phones=[FIRST])), SEED)
+    desk.later(minutes=1, seconds=1)
+    escalate(desk)
+    assert desk.telephone.rings == [(FIRST, REFERENCE)]
+
+
+def test_a_phone_on_call_at_two_utilities_hears_of_each_by_itself(watch: Desk) -> None:
+    theirs = SetOnCall(utility=OTHER_UTILITY, on_call=OnCall(phones=[FIRST, SECOND]))
+    watch.ask(theirs, SEED)
+    watch.ask(report())
+    watch.ask(report(reference="A-222222", utility=OTHER_UTILITY))
+    watch.later(minutes=6)
+    escalate(watch)
+    told = [reference for phone, reference in watch.telephone.rings if phone == SECOND]
+    assert told == [REFERENCE, "A-222222"]
+    watch.ask(AcknowledgeIncident(reference=REFERENCE, phone=SECOND))
+    neighbour = staff("duty_officer", utility=OTHER_UTILITY)
+    (row,) = watch.ask(ListIncidents(), neighbour).items
+    assert row.state == "reported"
+
+
+def test_busy_lines_do_not_use_up_the_rings_of_a_night(watch: Desk) -> None:
+    watch.ask(report())
+    watch.deliver()
+    for _ in range(30):
+        not_reached(watch)
+        watch.later(minutes=1)
+        escalate(watch)
+    assert MOST_HURRIED < len(watch.telephone.rings) < 20
+
+
+def test_a_text_that_does_not_arrive_brings_the_next_at_once(roster: Desk) -> None:
+    quiet = [EscalationStep(line="first", calls=False, minutes=30)]
+    roster.ask(SetEscalationPlan(severity=4, steps=quiet), officer("ada"))
+    roster.ask(report(severity=4))
+    roster.deliver()
+    assert escalate(roster) == 0
+    not_reached(roster)
+    escalate(roster)
+    assert [to for to, _ in roster.telephone.texts] == [ADA, RESERVE]
+    assert [to for to, _ in roster.telephone.rings] == [RESERVE]
+
+
+def test_a_text_that_fails_late_leaves_whoever_was_told_since_their_time(roster: Desk) -> None:
+    steps = [
+        EscalationStep(line="first", calls=False, minutes=10),
+        EscalationStep(line="second", calls=False, minutes=30),
+    ]
+    roster.ask(SetEscalationPlan(severity=4, steps=steps), officer("ada"))
+    roster.ask(report(severity=4))
+    roster.deliver()
+    roster.later(minutes=11)
+    assert escalate(roster) == 1
+    first, second = (sent for sent in roster.deliveries() if sent.message == "incident_page")
+    roster.ask(RecordDeliveryStatus(provider_id=first.provider_id or "", status="undelivered"))
+    assert escalate(roster) == 0
+    roster.later(seconds=1)
+    roster.ask(report(reference="A-222222", severity=4, source="other"))
+    roster.ask(RecordDeliveryStatus(provider_id=second.provider_id or "", status="undelivered"))
+    assert escalate(roster) == 1
+
+
+def test_a_text_beside_a_call_does_not(watch: Desk) -> None:
+    watch.ask(report())
+    watch.deliver()
+    (text,) = (sent for sent in watch.deliveries() if sent.channel == "sms")
+    watch.ask(RecordDeliveryStatus(provider_id=text.provider_id or "", status="undelivered"))
+    assert escalate(watch) == 0
+
+
+def test_what_turns_out_to_be_graver_rings_the_next_at_once(watch: Desk) -> None:
+    watch.ask(report(severity=4))
+    watch.deliver()
+    watch.ask(DescribeIncident(reference=REFERENCE, severity=4, streets="Storgata"), DUTY)
+    assert escalate(watch) == 0
+    watch.ask(DescribeIncident(reference=REFERENCE, severity=1, streets="Storgata"), DUTY)
+    escalate(watch)
+    assert [to for to, _ in watch.telephone.rings] == [FIRST, SECOND]

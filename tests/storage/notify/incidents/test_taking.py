@@ -1,0 +1,218 @@
+"""Taking an emergency by phone: a `1` to the text, and what happens when a call ends untaken."""
+
+from __future__ import annotations
+
+import pytest
+
+from services.chassis import clock
+from services.chassis.messages import Actor
+from services.notify.contract.operations.deliveries import RecordDeliveryStatus
+from services.notify.contract.operations.taking import (
+    AcknowledgeByText,
+    AcknowledgeIncident,
+    HearIncident,
+    PassOnIncident,
+)
+from services.notify.contract.types.emergencies import Place, Reporter
+from tests.storage.notify.desk import OTHER_UTILITY, UTILITY, Desk
+from tests.storage.notify.incidents.test_incidents import (
+    DUTY,
+    FIRST,
+    REFERENCE,
+    SECOND,
+    escalate,
+    report,
+    row,
+    watch,
+)
+
+__all__ = ["watch"]
+
+
+def texted(phone: str = FIRST) -> AcknowledgeByText:
+    """Somebody answers a text with 1."""
+    return AcknowledgeByText(phone=phone, at=clock.now())
+
+
+def hang_up(desk: Desk) -> None:
+    """What was sent has arrived; the call was answered and is over."""
+    for sent in desk.deliveries():
+        told = "completed" if sent.channel == "call" else "delivered"
+        desk.ask(RecordDeliveryStatus(provider_id=sent.provider_id or "", status=told))
+
+
+@pytest.mark.parametrize(("severity", "rung"), [(1, [FIRST, SECOND]), (2, [FIRST])])
+def test_a_critical_call_that_ends_untaken_rings_the_next_within_a_minute(
+    watch: Desk, severity: int, rung: list[str]
+) -> None:
+    watch.ask(report(severity=severity))
+    watch.deliver()
+    hang_up(watch)
+    watch.later(seconds=20)
+    assert escalate(watch) == 0
+    watch.later(seconds=40)
+    escalate(watch)
+    assert [to for to, _ in watch.telephone.rings] == rung
+
+
+def test_after_a_call_in_which_it_was_taken_nobody_is_rung(watch: Desk) -> None:
+    watch.ask(report())
+    watch.deliver()
+    watch.ask(AcknowledgeIncident(reference=REFERENCE, phone=FIRST))
+    hang_up(watch)
+    watch.later(hours=1)
+    assert escalate(watch) == 0
+
+
+def test_a_1_to_the_text_takes_what_it_told_of(watch: Desk) -> None:
+    watch.ask(report(source="one"))
+    watch.later(minutes=1)
+    watch.ask(report(reference="A-222222", source="other"))
+    watch.deliver()
+    told = watch.ask(texted())
+    assert told.outcome == "taken"
+    assert "Storgata 1. Ring den som meldte: 99 90 00 09." in told.said
+    (taken,) = watch.emitted("incident_acknowledged")
+    assert taken["reference"] == "A-222222"
+    assert watch.ask(texted()).outcome == "taken"
+    assert watch.ask(texted()).outcome == "nothing_open"
+
+
+def test_a_1_takes_the_worst_and_says_what_else_waits(watch: Desk) -> None:
+    watch.ask(report(source="one", hazards=["landslide"]))
+    watch.later(minutes=1)
+    low = {"severity": 4, "place": Place(address="Kaien 2"), "reporter": Reporter()}
+    watch.ask(report(reference="A-222222", source="other", **low))
+    watch.deliver()
+    assert watch.ask(texted()).said == (
+        "Takk. Du har tatt hendelsen: KRITISK. Fare: skred. Storgata 1. "
+        "Ring den som meldte: 99 90 00 09. Én til venter: LAV. Kaien 2. Svar 1 for å ta den."
+    )
+    assert [each["reference"] for each in watch.emitted("incident_acknowledged")] == [REFERENCE]
+    assert watch.ask(texted()).said == "Takk. Du har tatt hendelsen: LAV. Kaien 2."
+
+
+def test_another_answer_takes_nothing_and_says_so_while_something_waits(watch: Desk) -> None:
+    yes = texted().model_copy(update={"is_one": False})
+    watch.ask(report())
+    watch.deliver()
+    assert (
+        watch.ask(yes).said
+        == "Hendelsen er ikke tatt: KRITISK. Storgata 1. Svar bare 1 for å ta den."
+    )
+    assert row(watch).state == "reported"
+    watch.ask(texted())
+    assert watch.ask(yes).said == ""
+    watch.ask(yes.model_copy(update={"answer": True}))
+    assert "text_answer" not in [each.message for each in watch.deliveries()]
+
+
+def test_who_comes_too_late_hears_who_has_it(watch: Desk) -> None:
+    watch.know_nora(person_id="dagfinn", name="Dagfinn Vakt", mobile=FIRST, staff_of=[UTILITY])
+    watch.ask(report())
+    watch.deliver()
+    watch.later(minutes=6)
+    escalate(watch)
+    watch.ask(texted())
+    late = watch.ask(AcknowledgeIncident(reference=REFERENCE, phone=SECOND))
+    assert (late.acknowledged_by, late.acknowledged_phone) == ("Dagfinn Vakt", FIRST)
+    assert (late.place, late.reporter_phone) == ("", ""), "nothing of the report"
+    told = watch.ask(texted(SECOND))
+    assert told.outcome == "nothing_open"
+    assert told.said == "Dagfinn Vakt har allerede tatt hendelsen: Storgata 1."
+
+
+def test_a_call_tells_of_the_report_until_somebody_has_taken_it(watch: Desk) -> None:
+    watch.ask(report())
+    watch.deliver()
+    hear = HearIncident(reference=REFERENCE, phone=SECOND)
+    heard = watch.ask(hear)
+    assert (heard.report.place.address, heard.taken_by) == ("Storgata 1", "")
+    watch.ask(AcknowledgeIncident(reference=REFERENCE, phone=FIRST))
+    assert watch.ask(hear).taken_by == "En kollega"
+    unknown = HearIncident(reference="A-222222", phone=SECOND)
+    assert watch.refused(unknown) == "IncidentNotFound"
+
+
+def test_a_phone_passes_on_what_its_owner_cannot_take(watch: Desk) -> None:
+    watch.ask(report())
+    watch.deliver()
+    assert escalate(watch) == 0
+    watch.ask(PassOnIncident(reference=REFERENCE, phone=FIRST))
+    assert escalate(watch) == 1
+    assert [to for to, _ in watch.telephone.rings] == [FIRST, SECOND]
+    watch.ask(AcknowledgeIncident(reference=REFERENCE, phone=SECOND))
+    told = watch.ask(PassOnIncident(reference=REFERENCE, phone=FIRST))
+    assert (told.state, told.acknowledged_phone) == ("acknowledged", SECOND)
+    assert escalate(watch) == 0
+    unknown = PassOnIncident(reference="A-222222", phone=FIRST)
+    assert watch.refused(unknown) == "IncidentNotFound"
+
+
+def test_who_cannot_be_answered_at_once_is_texted_back(watch: Desk) -> None:
+    watch.ask(report())
+    watch.deliver()
+    told = watch.ask(texted().model_copy(update={"answer": True}))
+    watch.deliver()
+    assert watch.telephone.texts[-1] == (FIRST, told.said)
+    watch.ask(texted("+4799900077").model_copy(update={"answer": True}))
+    watch.deliver()
+    assert "+4799900077" not in {to for to, _ in watch.telephone.texts}
+
+
+def test_a_1_from_a_phone_that_was_told_of_nothing_learns_nothing(watch: Desk) -> None:
+    watch.ask(report())
+    watch.deliver()
+    told = watch.ask(texted("+4799900077"))
+    assert (told.outcome, told.said) == ("not_on_call", "")
+    assert row(watch).state == "reported"
+    watch.later(days=2)
+    assert watch.ask(texted()).outcome == "not_on_call", "the phone was told of it long ago"
+
+
+def test_the_duty_centre_sees_who_took_it_and_where_to_ring_them(watch: Desk) -> None:
+    watch.know_nora(person_id="vera", name="Vera Vakt", mobile=FIRST, staff_of=[UTILITY])
+    watch.know_nora(person_id="ada", name="Ada", mobile=SECOND, staff_of=[UTILITY])
+    watch.know_nora(mobile=FIRST)  # not of the staff
+    watch.ask(report())
+    watch.deliver()
+    watch.ask(texted())
+    taken = row(watch)
+    assert (taken.acknowledged_by, taken.acknowledged_phone) == ("Vera Vakt", FIRST)
+
+
+def test_a_phone_that_somebody_has_left_behind_has_no_name(watch: Desk) -> None:
+    watch.know_nora(
+        person_id="vera", name="Vera Vakt", mobile=FIRST, staff_of=[UTILITY], active=False
+    )
+    watch.ask(report())
+    watch.ask(AcknowledgeIncident(reference=REFERENCE, phone=FIRST))
+    assert row(watch).acknowledged_by == "*** ** 011"
+
+
+def test_an_officer_who_takes_it_in_the_portal_can_be_rung(watch: Desk) -> None:
+    watch.know_nora(person_id=DUTY.user_id, name=DUTY.name, mobile=SECOND, staff_of=[UTILITY])
+    watch.ask(report())
+    watch.ask(AcknowledgeIncident(reference=REFERENCE), DUTY)
+    assert row(watch).acknowledged_phone == SECOND
+
+
+def test_the_list_says_how_often_and_when_it_rang_last(watch: Desk) -> None:
+    watch.ask(report())
+    watch.deliver()
+    watch.later(minutes=6)
+    escalate(watch)
+    seen = row(watch)
+    assert seen.calls == 2
+    assert seen.paged_at is not None
+    assert seen.called_at is not None
+    assert (seen.called_at - seen.paged_at).total_seconds() > 300
+
+
+def test_a_key_press_takes_nothing_unknown_and_nothing_of_another_utility(watch: Desk) -> None:
+    watch.ask(report())
+    unknown = AcknowledgeIncident(reference="A-222222", phone=FIRST)
+    assert watch.refused(unknown) == "IncidentNotFound"
+    pressed = AcknowledgeIncident(reference=REFERENCE, phone=FIRST)
+    assert watch.refused(pressed, Actor(utility=OTHER_UTILITY)) == "IncidentNotFound"
+    assert row(watch).state == "reported"

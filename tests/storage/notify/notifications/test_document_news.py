@@ -1,0 +1,69 @@
+"""The firm is told of a document the utility put on its case, and of nothing it may not see."""
+
+from __future__ import annotations
+
+import pytest
+
+from services.cases.contract.events.life import CaseCreated
+from services.documents.contract.events import (
+    DocumentPublished,
+    DocumentRejected,
+    DocumentWithdrawn,
+)
+from services.notify.delivery.enqueue import NotHeardOfYet
+from tests.storage.notify.case_events import CASE, FIRM_EMAIL, NUMBER, happened
+from tests.storage.notify.desk import NORAS_EMAIL, Desk
+from tests.storage.notify.notifications.test_case_news import mailed
+
+FILE = {"case_id": CASE, "document_id": "d1", "filename": "kvikksølv.pdf", "kind": "ANNET"}
+
+
+def test_whoever_acts_for_the_firm_and_the_firm_are_told_once(known: Desk) -> None:
+    known.hear(happened(CaseCreated, number=NUMBER, revision=1))
+    known.hear(DocumentPublished(**FILE))
+    known.hear(DocumentPublished(**FILE))
+    told = mailed(known)
+    assert told.keys() == {NORAS_EMAIL, FIRM_EMAIL}
+    assert NUMBER in told[NORAS_EMAIL]
+    assert f"/saker/{CASE}" in told[NORAS_EMAIL]
+    assert len(known.post.mails) == len(told)
+
+
+def test_what_it_is_called_stands_in_no_message(known: Desk) -> None:
+    known.hear(happened(CaseCreated, number=NUMBER, revision=1))
+    known.hear(DocumentPublished(**FILE))
+    assert "kvikksølv" not in str(known.post.mails)
+
+
+def test_a_document_of_an_unknown_case_waits(known: Desk) -> None:
+    with pytest.raises(NotHeardOfYet):
+        known.hear(DocumentPublished(**FILE))
+
+
+def test_a_rejected_file_of_the_utilitys_is_told_to_nobody(known: Desk) -> None:
+    known.hear(happened(CaseCreated, number=NUMBER, revision=1))
+    known.hear(DocumentRejected(**FILE, reason="encrypted", direction="outgoing"))
+    assert known.post.mails == []
+
+
+def test_a_rejected_file_is_told_to_whoever_chose_it_and_not_to_the_contact(known: Desk) -> None:
+    known.hear(happened(CaseCreated, number=NUMBER, revision=1))
+    known.know_nora(person_id="per", name="Per Kum", email="per@muffe.example", mobile=None)
+    known.hear(DocumentRejected(**FILE, reason="encrypted", uploader_id="per"))
+    assert mailed(known).keys() == {"per@muffe.example"}
+
+
+@pytest.mark.parametrize(
+    ("sent_to_firm", "others"), [(False, set()), (True, {NORAS_EMAIL, FIRM_EMAIL})]
+)
+def test_a_virus_found_later_is_told_to_whoever_may_have_the_file(
+    known: Desk, sent_to_firm: bool, others: set[str]
+) -> None:
+    known.hear(happened(CaseCreated, number=NUMBER, revision=1))
+    known.know_nora(person_id="sara", name="Sara Sak", email="sara@vann.example", mobile=None)
+    withdrawn = {"case_id": CASE, "document_id": "d1", "finding": "Late.Finding"}
+    known.hear(DocumentWithdrawn(**withdrawn, sent_to_firm=sent_to_firm))
+    told = mailed(known)
+    assert told.keys() == {"sara@vann.example"} | others
+    assert all("virus" in text and NUMBER in text for text in told.values())
+    assert "operator." in told["sara@vann.example"]

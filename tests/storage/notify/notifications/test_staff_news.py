@@ -1,0 +1,130 @@
+"""What the utility's own people are told of each other's work on a case."""
+
+from __future__ import annotations
+
+import pytest
+
+from services.cases.contract.events.decisions import DecisionProposed, ProposalDeclined
+from services.cases.contract.events.handovers import CasesHandedOver
+from services.cases.contract.events.life import CaseAssigned
+from services.cases.contract.types.parties import PersonRef
+from services.identity.contract.events.people import PersonChanged
+from services.identity.contract.types.people import StaffPost
+from tests.storage.notify.case_events import CASE, NUMBER, happened
+from tests.storage.notify.desk import Desk
+from tests.storage.notify.notifications.test_case_news import mailed
+
+SARA, GEIR = "sara@vann.example", "geir@vann.example"
+BY_SARA = PersonRef(person_id="sara", name="Sara Sak")
+BY_GEIR = PersonRef(person_id="geir", name="Geir Godkjenner")
+RITA = PersonRef(person_id="rita", name="Rita Leder")
+
+
+def colleague(person_id: str, *roles: str, utility: str = "eksempel") -> PersonChanged:
+    """Identity tells of somebody at the utility."""
+    return PersonChanged(
+        person_id=person_id,
+        revision=2,
+        name=person_id.title(),
+        email=f"{person_id}@vann.example",
+        mobile="+4799900077",
+        language="nb",
+        firm_ids=[],
+        staff_of=[utility],
+        staff_roles=list(roles),
+        posts=[StaffPost(utility=utility, roles=list(roles))],
+    )
+
+
+@pytest.fixture
+def office(known: Desk) -> Desk:
+    """Sara proposes and approves, Geir approves, Rita only reads."""
+    known.hear(colleague("sara", "caseworker", "approver"))
+    known.hear(colleague("geir", "approver"))
+    known.hear(colleague("rita", "auditor"))
+    known.hear(colleague("olav", "approver", utility="vestvik"))
+    return known
+
+
+def test_every_approver_but_its_author_hears_of_a_proposal(office: Desk) -> None:
+    proposed = happened(
+        DecisionProposed, status="awaiting_approval", outcome="refused", proposed_by=BY_SARA
+    )
+    office.hear(proposed)
+    told = mailed(office)
+    assert set(told) == {GEIR}
+    for words in (f"Sak {NUMBER} venter på godkjenning", "Sara Sak", "avslått", f"/saker/{CASE}"):
+        assert words in told[GEIR]
+    assert "operator." in told[GEIR]
+
+
+def test_its_author_hears_why_a_proposal_came_back(office: Desk) -> None:
+    declined = happened(
+        ProposalDeclined,
+        proposed_by=BY_SARA,
+        declined_by=BY_GEIR,
+        reason="Mangler hjemmel.",
+        caseworker=None,
+    )
+    office.hear(declined)
+    told = mailed(office)
+    assert set(told) == {SARA}
+    assert "Geir Godkjenner har sendt tilbake" in told[SARA]
+    assert "Mangler hjemmel." in told[SARA]
+    assert "operator." in told[SARA]
+
+
+def test_a_colleague_hears_that_a_case_was_taken_over(office: Desk) -> None:
+    office.hear(happened(CaseAssigned, former=BY_SARA, caseworker=BY_GEIR, assigned_by=BY_GEIR))
+    told = mailed(office)
+    assert set(told) == {SARA}
+    assert "Geir Godkjenner har overtatt saken." in told[SARA]
+    assert NUMBER in told[SARA]
+
+
+def test_both_hear_of_a_case_that_a_third_moved(office: Desk) -> None:
+    office.hear(happened(CaseAssigned, former=BY_SARA, caseworker=BY_GEIR, assigned_by=RITA))
+    told = mailed(office)
+    assert set(told) == {SARA, GEIR}
+    assert "Rita Leder har gitt saken til Geir Godkjenner." in told[SARA]
+    assert f"Rita Leder har gitt deg sak {NUMBER}" in told[GEIR]
+
+
+def test_those_who_get_and_lose_many_cases_hear_of_them_once(office: Desk) -> None:
+    many = {"former": BY_SARA, "caseworker": BY_GEIR, "assigned_by": RITA, "with_others": True}
+    office.hear(happened(CaseAssigned, **many))
+    assert mailed(office) == {}
+    handed_over = CasesHandedOver(
+        handover_id="1", given_by=RITA, given_to=BY_GEIR, count=12, taken_from={"sara": 9}
+    )
+    office.hear(handed_over)
+    told = mailed(office)
+    assert set(told) == {SARA, GEIR}
+    assert "Rita Leder har gitt deg saker å behandle.\n\nAntall: 12" in told[GEIR]
+    assert "Rita Leder har gitt saker du hadde" in told[SARA]
+
+
+@pytest.mark.parametrize(
+    "who",
+    [
+        {"former": None, "caseworker": BY_GEIR, "assigned_by": BY_GEIR},
+        {"former": BY_SARA, "caseworker": None, "assigned_by": BY_SARA},
+        {"former": BY_SARA, "caseworker": None, "assigned_by": None},
+        {"former": BY_SARA, "caseworker": BY_SARA, "assigned_by": BY_SARA},
+    ],
+)
+def test_nobody_is_told_what_they_did_themselves(
+    office: Desk, who: dict[str, PersonRef | None]
+) -> None:
+    office.hear(happened(CaseAssigned, **who))
+    assert mailed(office) == {}
+
+
+def test_who_takes_many_cases_is_not_told_of_it(office: Desk) -> None:
+    office.hear(
+        CasesHandedOver(
+            handover_id="1", given_by=BY_GEIR, given_to=BY_GEIR, count=9, taken_from={"sara": 9}
+        )
+    )
+
+    assert set(mailed(office)) == {SARA}

@@ -1,0 +1,284 @@
+"""The roster decides whose phone rings, and colleagues stand in for each other."""
+
+from __future__ import annotations
+
+from datetime import date, time, timedelta
+
+import pytest
+
+from services.chassis import clock
+from services.chassis.clock import OSLO
+from services.chassis.db.transaction import begin
+from services.chassis.messages import Actor
+from services.notify.contract.events.on_call import OnCallChanged
+from services.notify.contract.operations.on_call import AskTestCall, GetOnCall, SetOnCall
+from services.notify.contract.operations.roster import (
+    ListOwnShifts,
+    ListRosters,
+    MakeOverride,
+    RemoveOverride,
+    RemoveRotation,
+    SetRotation,
+)
+from services.notify.contract.types.on_call import OnCall
+from services.notify.lifeline.on_call import OnCallList
+from services.notify.on_call.sweeps import tell_coming_shifts
+from tests.storage.notify.desk import OTHER_UTILITY, SYSTEM, UTILITY, Desk, staff
+from tests.storage.notify.duty_roster import (
+    ADA,
+    BIRK,
+    CATO,
+    DAY,
+    HOUR,
+    RESERVE,
+    first_shifts,
+    in_hours,
+    know,
+    officer,
+    ring_all_night,
+    roster,
+    rotate,
+    told,
+)
+from tests.storage.notify.incidents.test_incidents import REFERENCE, report
+
+__all__ = ["roster"]
+
+
+def test_who_is_on_call_is_rung_first_and_the_reserve_last(roster: Desk) -> None:
+    assert ring_all_night(roster) == [ADA, CATO, RESERVE, ADA, CATO]
+
+
+def test_after_the_hand_over_the_next_is_rung(roster: Desk) -> None:
+    roster.later(hours=1)
+    assert ring_all_night(roster)[:4] == [BIRK, CATO, RESERVE, ADA]
+
+
+def test_a_new_mobile_is_rung_and_one_who_left_is_not(roster: Desk) -> None:
+    know(roster, "ada", 2, mobile="+4799900031")
+    assert ring_all_night(roster)[0] == "+4799900031"
+    know(roster, "ada", 3, staff_roles=["caseworker"])
+    flaws = roster.ask(ListRosters(), officer("birk")).flaws
+    assert {(flaw.fault, flaw.person.name) for flaw in flaws if flaw.person} == {
+        ("unreachable", "Ada")
+    }
+    roster.ask(report(reference="A-222222"))
+    roster.deliver()
+    assert roster.telephone.rings[-1] == (CATO, "A-222222")
+
+
+def test_a_duty_officer_of_another_utility_is_not_on_call_here(roster: Desk) -> None:
+    posts = [
+        {"utility": UTILITY, "roles": ["caseworker"]},
+        {"utility": OTHER_UTILITY, "roles": ["duty_officer"]},
+    ]
+    know(roster, "ada", 2, staff_of=[UTILITY, OTHER_UTILITY], posts=posts)
+    people = [each.name for each in roster.ask(ListRosters(), officer("cato")).people]
+    assert people == ["Birk", "Cato"]
+    assert ring_all_night(roster)[0] == CATO
+
+
+def test_colleagues_see_who_is_on_call_until_when_and_who_is_next(roster: Desk) -> None:
+    seen = roster.ask(GetOnCall(), officer("birk"))
+    first, second = seen.now
+    assert first.person is not None
+    assert (first.line, first.person.name, first.person.phone) == ("first", "Ada", ADA)
+    assert first.ends_at is not None
+    assert timedelta(0) < first.ends_at - clock.now() <= HOUR
+    assert (second.line, second.ends_at) == ("second", None)
+    assert [(each.line, each.person and each.person.name) for each in seen.next] == [
+        ("first", "Birk")
+    ]
+    assert len(first_shifts(roster).items[0].shifts) == 8, "what is left of today's, and a week"
+
+
+def test_somebody_stands_in_for_a_while(roster: Desk) -> None:
+    late = MakeOverride(
+        line="first", starts_at=in_hours(-2), ends_at=in_hours(0.5), person_id="birk"
+    )
+    made = roster.ask(late, officer("cato"))
+    assert (made.person.name, made.made_by) == ("Birk", "Cato")
+    assert made.starts_at > in_hours(-1)
+    roster.ask(report())
+    roster.deliver()
+    assert roster.telephone.rings == [(BIRK, REFERENCE)]
+    again = RemoveOverride(override_id=made.override_id)
+    neighbour = officer("ada", OTHER_UTILITY)
+    assert roster.ask(GetOnCall(), neighbour).now == []
+    assert roster.refused(again, neighbour) == "RosterEntryNotFound"
+    for request in (late, again):
+        assert roster.refused(request, staff("caseworker")) == "RoleMissing"
+    roster.ask(again, officer("ada"))
+    assert roster.refused(again, officer("ada")) == "RosterEntryNotFound"
+    now = roster.ask(GetOnCall(), officer("ada")).now[0].person
+    assert now is not None
+    assert now.name == "Ada"
+    done = [(tag, facts["line"], facts["person_id"]) for tag, facts in roster.trail("override")]
+    assert done == [("override_made", "first", "birk"), ("override_removed", "first", "birk")]
+
+
+def test_a_substitute_and_whoever_is_replaced_are_told_also_when_it_is_undone(roster: Desk) -> None:
+    span = {"starts_at": in_hours(-2), "ends_at": in_hours(0.5)}
+    made = roster.ask(MakeOverride(line="first", person_id="birk", **span), officer("cato"))
+    roster.deliver()
+    given, taken = (dict(roster.telephone.texts)[phone] for phone in (BIRK, ADA))
+    assert given.startswith("Du har vakten fra")
+    assert "Cato har endret vaktplanen" in given
+    assert taken.startswith("Du har ikke lenger vakten fra")
+    assert "Birk har den" in taken
+    assert {to for to, _ in roster.post.mails} == {"ada@vann.example", "birk@vann.example"}
+    roster.ask(RemoveOverride(override_id=made.override_id), officer("ada"))
+    roster.deliver()
+    ((to, words),) = roster.telephone.texts[2:]
+    assert (to, "Ada har den" in words) == (BIRK, True), "whoever did it knows"
+
+
+def test_whoever_has_the_line_soon_is_told_when_others_take_turns(roster: Desk) -> None:
+    now = in_hours(0).astimezone(OSLO)
+    rotate(roster, "second", "birk", begins=now - HOUR, days=7)
+    texts = told(roster)
+    assert texts.keys() == {BIRK, CATO}
+    assert texts[BIRK].startswith("Du har bakvakten fra")
+    assert texts[CATO].startswith("Du har ikke lenger bakvakten fra")
+    rotate(roster, "second", "cato", begins=now + 9 * DAY)
+    assert told(roster) == {}, "what is planned further ahead is read in the roster"
+    roster.ask(RemoveRotation(line="second", begins_on=(now - HOUR).date()), officer("ada"))
+    assert told(roster)[CATO].startswith("Du har bakvakten fra")
+    *_, (_, planned), removed = roster.trail("rotation")
+    assert (planned["line"], planned["people"], planned["days"]) == ("second", ["cato"], 1)
+    assert planned["begins_on"] == f"{(now + 9 * DAY).date()}"
+    assert removed == (
+        "rotation_removed",
+        {"line": "second", "begins_on": f"{(now - HOUR).date()}"},
+    )
+
+
+def test_turns_a_colleague_planned_are_not_written_over_unseen(roster: Desk) -> None:
+    seen = first_shifts(roster).rotations_version
+    turns = SetRotation(
+        line="leader", begins_on=clock.today(), hand_over=time(8), days=7, people=["ada"], seen=seen
+    )
+    roster.ask(turns, officer("ada"))
+    late = turns.model_copy(update={"people": ["birk"]})
+    gone = RemoveRotation(line="leader", begins_on=clock.today(), seen=seen)
+    for request in (late, gone):
+        assert roster.refused(request, officer("birk")) == "Overtaken"
+    newest = {"seen": first_shifts(roster).rotations_version}
+    roster.ask(late.model_copy(update=newest), officer("birk"))
+
+
+def test_gaps_and_double_bookings_are_shown_weeks_ahead(roster: Desk) -> None:
+    rotate(roster, "second", begins=(in_hours(0) + 20 * DAY).astimezone(OSLO))
+    span = {"starts_at": in_hours(70), "ends_at": in_hours(71)}
+    roster.ask(MakeOverride(line="first", person_id="cato", **span), officer("ada"))
+    found = roster.ask(ListRosters(weeks=4), officer("ada")).flaws
+    assert [(flaw.fault, flaw.line) for flaw in found] == [
+        ("nobody", "leader"),
+        ("twice", "second"),
+        ("nobody", "second"),
+    ], "also a line that nobody has ever had"
+
+
+def test_colleagues_hear_once_that_whoever_has_a_shift_can_be_rung_no_more(roster: Desk) -> None:
+    for revision, name in ((2, "Ada"), (3, "Ada Nygift")):
+        know(roster, "ada", revision, name=name, staff_roles=["editor"])
+    roster.deliver()
+    told = [to for to, words in roster.telephone.texts if "Ada kan ikke ringes lenger" in words]
+    assert sorted(told) == [BIRK, CATO]
+    assert ring_all_night(roster)[0] == CATO
+
+
+@pytest.mark.parametrize("actor", [Actor(), staff("caseworker"), officer("ada", OTHER_UTILITY)])
+def test_nobody_else_sees_or_changes_the_roster(roster: Desk, actor: Actor) -> None:
+    gone = RemoveRotation(line="first", begins_on=(in_hours(1) - DAY).astimezone(OSLO).date())
+    assert roster.refused(gone, actor) in ("RoleMissing", "RosterEntryNotFound")
+    if actor.utility == OTHER_UTILITY:
+        assert roster.ask(GetOnCall(), actor).now == []
+    else:
+        turns = SetRotation(
+            line="first", begins_on=clock.today(), hand_over=time(8), days=7, people=["ada"]
+        )
+        for request in (ListRosters(), GetOnCall(), AskTestCall(), turns, gone):
+            assert roster.refused(request, actor) == "RoleMissing"
+    assert roster.ask(GetOnCall(), officer("ada")).now[0].line == "first"
+
+
+def test_only_duty_officers_and_times_to_come_are_taken(roster: Desk) -> None:
+    ada = officer("ada")
+    nobody = SetRotation(
+        line="first", begins_on=clock.today(), hand_over=time(8), days=7, people=["nora"]
+    )
+    assert roster.refused(nobody, ada) == "NotADutyOfficer"
+    long_ago = nobody.model_copy(update={"begins_on": date(1920, 1, 1), "people": ["ada"]})
+    assert roster.refused(long_ago, ada) == "InvalidRequest"
+    over = MakeOverride(
+        line="first", starts_at=in_hours(-2), ends_at=in_hours(-1), person_id="birk"
+    )
+    assert roster.refused(over, ada) == "BadInterval"
+
+
+def test_the_lifeline_knows_the_shifts_ahead(roster: Desk, tmp_path: object) -> None:
+    told = roster.emitted("on_call_changed")
+    assert [each["revision"] for each in told] == [*range(1, len(told) + 1)]
+    kept = OnCallList(tmp_path, ["+4799900099"])  # type: ignore[arg-type]  # a path
+    for each in reversed(told):
+        kept.update(OnCallChanged.model_validate(each))
+    assert kept.phones(UTILITY, in_hours(0)) == (ADA, CATO, RESERVE)
+    assert kept.phones(UTILITY, in_hours(2)) == (BIRK, CATO, RESERVE, ADA)
+    assert kept.phones(UTILITY, in_hours(26)) == (ADA, CATO, RESERVE)
+    assert kept.phones(UTILITY, in_hours(24 * 100)) == (RESERVE, ADA)
+
+
+def test_it_is_told_again_before_what_it_knows_runs_out(roster: Desk) -> None:
+    with begin(SYSTEM) as work:
+        assert tell_coming_shifts(work) == 0
+    roster.later(days=29)
+    with begin(SYSTEM) as work:
+        assert tell_coming_shifts(work) == 1
+        assert tell_coming_shifts(work) == 0
+
+
+def test_a_calendar_program_reads_ones_own_shifts_whole(roster: Desk) -> None:
+    asked = ListOwnShifts(after=in_hours(0), before=in_hours(60))
+    own = roster.ask(asked, officer("ada")).items
+    assert [each.line for each in own] == ["first", "first"]
+    assert own[0].starts_at < clock.now() - 20 * HOUR
+    assert roster.ask(asked, officer("nora")).items == []
+    after_hers = asked.model_copy(update={"after": in_hours(3)})
+    assert roster.ask(after_hers, officer("ada")).items == own[1:]
+
+
+def test_a_test_call_rings_whoever_asks_and_nobody_else(roster: Desk) -> None:
+    roster.ask(AskTestCall(), officer("cato"))
+    roster.deliver()
+    assert roster.telephone.rings == [(CATO, "test")]
+    ((to, words),) = roster.telephone.texts
+    assert to == CATO
+    assert "prøve" in words
+    know(roster, "cato", 2, mobile=None)
+    assert roster.refused(AskTestCall(), officer("cato")) == "NoMobileKnown"
+    assert roster.trail("test_call") == [("test_call", {"person": "cato"})]
+
+
+def test_a_reserve_a_colleague_has_named_is_not_written_over_unseen(roster: Desk) -> None:
+    first = SetOnCall(
+        utility=UTILITY, on_call=OnCall(phones=[CATO]), seen=first_shifts(roster).phones_version
+    )
+    roster.ask(first, officer("ada"))
+    late = first.model_copy(update={"on_call": OnCall(phones=[BIRK])})
+    assert roster.refused(late, officer("birk")) == "Overtaken"
+
+
+def test_a_substitute_is_on_the_roster_only_until_it_is_over(roster: Desk) -> None:
+    know(roster, "ada", person_id="dag", mobile="+4799900024")
+    span = {"starts_at": in_hours(0), "ends_at": in_hours(0.5)}
+    roster.ask(MakeOverride(line="first", person_id="dag", **span), officer("cato"))
+    before = len(roster.emitted("on_call_changed"))
+
+    roster.know_nora(revision=2, mobile="+4799900031")
+    assert len(first_shifts(roster).items[0].overrides) == 1
+    roster.later(hours=1)
+    know(roster, "ada", 2, person_id="dag", mobile="+4799900032")
+
+    assert first_shifts(roster).items[0].overrides == []
+    assert len(roster.emitted("on_call_changed")) == before, "nobody else is rung for it"

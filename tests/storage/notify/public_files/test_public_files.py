@@ -1,0 +1,100 @@
+"""Pictures and attachments of a post: described, shown when inspected, and public with it."""
+
+from __future__ import annotations
+
+from typing import Any
+
+import pytest
+from pydantic import ValidationError
+
+from services.chassis.messages import Actor
+from services.documents.contract.events import PublicFileInspected
+from services.notify.contract.operations.news import GetNews, PublishNews, WithdrawNews
+from services.notify.contract.operations.public_files import (
+    GetPublicFile,
+    PutAttachment,
+    PutPicture,
+    RemovePublicFile,
+)
+from tests.storage.notify.desk import OTHER_UTILITY, UTILITY, Desk, staff
+from tests.storage.notify.news.test_news import EDITOR, post
+
+SLUG = "uke-9-og-10"
+PAGE = f"news:{SLUG}"
+READ = GetNews(utility=UTILITY, slug=SLUG)
+PICTURE: dict[str, Any] = {
+    "shown_on": PAGE,
+    "document_id": "photo",
+    "alt": {"nb": "To rørleggere ved en grøft"},
+    "caption": {"nb": "Fagdagen samlet mange", "en": "Many came"},
+    "credit": "Ravn Redaktør",
+}
+
+
+def inspected(document_id: str, reason: str | None = None) -> PublicFileInspected:
+    """Documents tells whether readers may have it."""
+    facts = {"filename": f"{document_id}.jpg", "size": 1200, "reason": reason}
+    return PublicFileInspected(document_id=document_id, **facts)
+
+
+def shown(desk: Desk, actor: Actor | None = None) -> dict[str, str]:
+    """The post's files and how far they are, as somebody sees them."""
+    return {file.document_id: file.state for file in desk.ask(READ, actor).files}
+
+
+@pytest.mark.parametrize("left_out", ["alt", "caption", "credit"])
+def test_a_picture_has_alternative_text_caption_and_credit(left_out: str) -> None:
+    with pytest.raises(ValidationError):
+        PutPicture(**{**PICTURE, left_out: "" if left_out == "credit" else {"en": "Only English"}})
+
+
+def test_readers_see_what_was_inspected_and_documents_hears_since_when(desk: Desk) -> None:
+    desk.ask(post(), EDITOR)
+    desk.hear(inspected("programme"))  # it may be told before the editor has put it anywhere
+    desk.ask(PutPicture(**PICTURE), EDITOR)
+    attachment = PutAttachment(shown_on=PAGE, document_id="programme", caption={"nb": "Program"})
+    desk.ask(attachment, EDITOR)
+    published_at = desk.ask(PublishNews(slug=SLUG), EDITOR).published_at
+    assert shown(desk) == {"programme": "accepted"}
+    assert shown(desk, EDITOR) == {"photo": "waiting", "programme": "accepted"}
+    desk.hear(inspected("photo"))
+    assert shown(desk) == {"photo": "accepted", "programme": "accepted"}
+    desk.hear(inspected("photo", "infected"))
+    assert shown(desk, EDITOR)["photo"] == "rejected"
+    assert shown(desk) == {"programme": "accepted"}
+    desk.ask(RemovePublicFile(document_id="photo"), EDITOR)
+    desk.ask(WithdrawNews(slug=SLUG), EDITOR)
+    told = desk.emitted("public_files_changed")
+    assert [(each["document_ids"], each["removed"]) for each in told[1:]] == [
+        (["photo", "programme"], []),
+        (["photo", "programme"], []),
+        (["programme"], ["photo"]),
+        (["programme"], []),
+    ]
+    assert [bool(each["public_since"]) for each in told] == [False, False, True, True, False]
+    assert published_at is not None
+
+
+def test_its_words_are_changed_where_it_stands(desk: Desk) -> None:
+    for slug in (SLUG, "fagdag"):
+        desk.ask(post(slug), EDITOR)
+    desk.ask(PutPicture(**PICTURE), EDITOR)
+    other = PutPicture(**{**PICTURE, "credit": "Vera Vakt"})
+    assert desk.ask(other, EDITOR).credit == "Vera Vakt"
+    assert desk.ask(GetPublicFile(document_id="photo"), EDITOR).credit == "Vera Vakt"
+    elsewhere = PutPicture(**{**PICTURE, "shown_on": "news:fagdag"})
+    assert desk.refused(elsewhere, EDITOR) == "PublicFileNotFound"
+    assert desk.ask(GetNews(utility=UTILITY, slug="fagdag"), EDITOR).files == []
+
+
+def test_each_utilitys_editors_have_their_own(desk: Desk) -> None:
+    desk.ask(post(), EDITOR)
+    desk.ask(PutPicture(**PICTURE), EDITOR)
+    neighbour = staff("editor", utility=OTHER_UTILITY)
+    assert desk.refused(PutPicture(**PICTURE), neighbour) == "NewsNotFound"
+    for request in (GetPublicFile(document_id="photo"), RemovePublicFile(document_id="photo")):
+        assert desk.refused(request, neighbour) == "PublicFileNotFound"
+        assert desk.refused(request, staff("caseworker")) == "RoleMissing"
+    assert desk.refused(PutPicture(**PICTURE), staff("caseworker")) == "RoleMissing"
+    desk.ask(post(), neighbour)
+    assert desk.ask(GetNews(utility=OTHER_UTILITY, slug=SLUG), neighbour).files == []

@@ -1,0 +1,130 @@
+"""No report is one too many, and a flood from one source holds up no other's."""
+
+from __future__ import annotations
+
+from datetime import timedelta
+from pathlib import Path
+
+import pytest
+from httpx import AsyncClient
+
+from gateway.emergency import drain
+from gateway.emergency.lane import EmergencyLane
+from gateway.emergency.sources import MOST_COUNTED, Sources
+from gateway.emergency.spool import Spool
+from gateway.hooks.speech import alarm
+from gateway.platform.rpc import ServiceUnavailable
+from gateway.settings import GatewaySettings
+from services.chassis import clock
+from services.notify.contract.operations.reporting import ReportEmergency
+from services.notify.contract.operations.taking import AcknowledgeIncident
+from services.notify.contract.types.emergencies import EmergencyReport
+from services.notify.contract.types.incidents import IncidentRow
+from tests.unit.gateway.bus import Bus
+from tests.unit.gateway.emergency.test_emergencies import FACTS, REPORT, incident, lane_for
+
+pytestmark = pytest.mark.anyio
+ATTACKER, NEIGHBOUR = "192.0.2.66", "198.51.100.7"
+
+
+@pytest.fixture
+def lane(tmp_path: Path, bus: Bus) -> EmergencyLane:
+    return lane_for(Spool(tmp_path / "spool"), bus)
+
+
+async def test_the_hundredth_report_of_an_address_is_taken_in_like_the_first(
+    client: AsyncClient, settings: GatewaySettings
+) -> None:
+    answers = [await client.post("/api/v1/emergencies", json=REPORT) for _ in range(100)]
+    assert {answer.status_code for answer in answers} == {201}
+    references = {answer.json()["reference"] for answer in answers}
+    assert set(Spool(Path(settings.spool_dir)).references()) == references
+    assert len(references) == 100
+
+
+async def test_a_report_names_its_source_without_the_address(lane: EmergencyLane) -> None:
+    first = await lane.take_in(FACTS, "1", ATTACKER)
+    second = await lane.take_in(FACTS, "2", ATTACKER)
+    other = await lane.take_in(FACTS, "3", NEIGHBOUR)
+    assert first.source == second.source != other.source
+    assert [each.source_count for each in (first, second, other)] == [1, 2, 1]
+    assert ATTACKER not in first.model_dump_json()
+
+
+def test_what_was_sent_long_ago_does_not_count(monkeypatch: pytest.MonkeyPatch) -> None:
+    sources = Sources()
+    monkeypatch.setattr(clock, "monotonic", lambda: 1000.0)
+    assert [sources.count("a") for _ in range(12)] == [*range(1, 11), MOST_COUNTED, MOST_COUNTED]
+    monkeypatch.setattr(clock, "monotonic", lambda: 1601.0)
+    assert sources.count("a") == 1
+
+
+async def test_another_sources_report_overtakes_a_flood(lane: EmergencyLane, bus: Bus) -> None:
+    for number in range(30):
+        await lane.take_in(FACTS, f"false {number}", ATTACKER)
+    real = await lane.take_in(FACTS, "real", NEIGHBOUR)
+    handed: list[str] = []
+
+    def take(request: ReportEmergency) -> IncidentRow:
+        handed.append(request.report.reference)
+        return incident(request.report.reference)
+
+    bus.answer(ReportEmergency, take)
+    await lane.drain.round()
+    assert real.reference in handed[:2]
+    assert len(handed) == 31
+
+
+async def test_with_notify_away_a_few_are_tried_and_none_is_lost(
+    lane: EmergencyLane, bus: Bus, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    for number in range(40):
+        await lane.take_in(FACTS, str(number), ATTACKER)
+    bus.answer(ReportEmergency, ServiceUnavailable("notify"))
+    for _ in range(5):
+        before = len(bus.of(ReportEmergency))
+        await lane.drain.round()
+        assert len(bus.of(ReportEmergency)) - before < 2 * drain.AT_ONCE
+    bus.answer(ReportEmergency, lambda request: incident(request.report.reference))
+    now = clock.now()
+    monkeypatch.setattr(clock, "now", lambda: now + 2 * drain.LOOK_EVERY)
+    await lane.drain.round()
+    assert lane.spool.unsettled() == []
+
+
+async def test_a_key_press_counts_for_all_the_lifelines_call_told_of(
+    lane: EmergencyLane, bus: Bus
+) -> None:
+    told = [await lane.take_in(FACTS, str(number), ATTACKER) for number in range(3)]
+    other = await lane.take_in(FACTS, "other", NEIGHBOUR)
+    at = clock.now()
+    for each in told:
+        lane.spool.mark(each.reference, "rung", at=at.isoformat(), sid="CA1")
+    lane.spool.mark(other.reference, "rung", at=at.isoformat(), sid="CA2")
+    await lane.acknowledge(told[1].reference, "+4799900001", at + timedelta(seconds=9))
+    bus.answer(ReportEmergency, lambda request: incident(request.report.reference))
+    bus.answer(AcknowledgeIncident, lambda request: incident(request.reference))
+    await lane.drain.round()
+    taken = {call.request.reference for call in bus.of(AcknowledgeIncident)}
+    assert taken == {each.reference for each in told}
+
+
+@pytest.mark.parametrize(
+    ("more", "said"),
+    [
+        (0, "Vannet spruter opp av gaten. Trykk 1 for å ta hendelsen, 2 for å høre mer"),
+        (1, "Det er kommet én melding til. Se portalen. Trykk 1 for å ta begge,"),
+        (11, "Det er kommet elleve meldinger til. Se portalen. Trykk 1 for å ta alle,"),
+        (500, "Det er kommet mer enn tolv meldinger til."),
+    ],
+)
+def test_a_call_says_what_it_tells_of_and_what_a_1_takes(more: int, said: str) -> None:
+    report = EmergencyReport(reference="A-222222", reported_at=clock.now(), **FACTS)
+    assert said in alarm(report, more)
+
+
+def test_a_call_names_dangers_before_anything_else_that_happened() -> None:
+    facts = {**FACTS, "hazards": ["electricity", "ice"]}
+    report = EmergencyReport(reference="A-222222", reported_at=clock.now(), **facts)
+    words = alarm(report)
+    assert "Kritisk hendelse. Fare: strøm, is på veien. Eksempelveien 14." in words

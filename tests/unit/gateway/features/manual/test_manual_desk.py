@@ -1,0 +1,161 @@
+"""A utility's own words in the manual: read at once, compared with the portal's, and asked for."""
+
+from __future__ import annotations
+
+import base64
+import re
+from typing import Any
+
+import pytest
+from httpx import AsyncClient
+
+from gateway.platform.rpc import ServiceUnavailable
+from gateway.ui.manual.shipped import fingerprint
+from services.chassis import clock
+from services.chassis.messages import Nothing
+from services.documents.contract.manual import PrintedManual
+from services.documents.contract.operations import PrintManual
+from services.notify.contract.events.manual import ManualChanged
+from services.notify.contract.operations.manual import (
+    ListManualChapters,
+    ListManualQuestions,
+    ListManualVersions,
+    NoteManualQuestion,
+    SettleManualQuestion,
+    WriteManualChapter,
+)
+from services.notify.contract.types.manual import (
+    ManualChapter,
+    ManualChapters,
+    ManualQuestion,
+    ManualQuestions,
+    ManualVersions,
+)
+from tests.unit.gateway.bus import Bus
+from tests.unit.gateway.features.public_files.test_public_files import EDITOR
+from tests.unit.gateway.people import by_cookie
+
+pytestmark = pytest.mark.anyio
+RAVN = by_cookie("ravn")
+
+
+def own(slug: str, title: str, text: str, **more: Any) -> ManualChapter:
+    """Written by the editor."""
+    facts: dict[str, Any] = {
+        "version": 3,
+        "portal": "contractor",
+        "part": "follow",
+        "asked_as": {},
+        "shipped": fingerprint(slug),
+        "dropped": False,
+        "written_at": clock.now(),
+        "written_by": "Ravn",
+    }
+    return ManualChapter(slug=slug, title={"nb": title}, text={"nb": text}, **{**facts, **more})
+
+
+@pytest.fixture(autouse=True)
+def _known(bus: Bus) -> None:
+    bus.open_session("ravn", EDITOR, "operator")
+    bus.answer(ListManualChapters, ManualChapters(items=[]))
+    bus.answer(ListManualQuestions, ManualQuestions(items=[]))
+    bus.answer(ListManualVersions, ManualVersions(items=[]))
+
+
+async def test_what_an_editor_writes_is_read_and_found_at_once_and_stays(
+    client: AsyncClient, bus: Bus
+) -> None:
+    found = (await client.get("/hjelp?q=hva koster festeavgift")).text
+    assert "Vi fant ikke noe" in found
+    assert [each.request.words for each in bus.of(NoteManualQuestion)] == ["hva koster festeavgift"]
+    fees = own("gebyrer", "Gebyrer", "# For kaien\n\nDet koster.", asked_as={"nb": "festeavgift"})
+    starting = own("kom-i-gang", "Velkommen til oss", "Ring Kari.")
+    bus.answer(ListManualChapters, ManualChapters(items=[fees, starting]))
+    bus.tell(ManualChanged(slug="gebyrer", number=1, dropped=False))
+    found = (
+        await client.get("/hjelp?q=hva koster festeavgift", headers={"Accept-Language": "en"})
+    ).text
+    assert re.findall(r'class="cover" href="([^"]+)"', found)[0] == "/hjelp/gebyrer"
+    contents = (await client.get("/hjelp")).text
+    assert contents.index("Velkommen til oss") < contents.index("Gebyrer")
+    assert (contents.count("Velkommen til oss"), contents.count("Gebyrer")) == (1, 1)
+    await client.get("/hjelp?q=parkeringsbot&takk=1")
+    assert len(bus.of(NoteManualQuestion)) == 1, "what was noted is not asked once more"
+    bus.answer(ListManualChapters, ServiceUnavailable("notify"))
+    bus.tell(ManualChanged(slug="gebyrer", number=2, dropped=False))
+    assert "Oppdatert" in (await client.get("/hjelp/kom-i-gang")).text
+    assert (await client.get("/hjelp/sende-inn")).status_code == 200
+
+
+async def test_an_editor_sees_what_is_asked_and_what_has_changed(
+    staff_client: AsyncClient, bus: Bus
+) -> None:
+    asked = ManualQuestion(
+        portal="contractor", words="hva koster det", times=4, asked_at=clock.now()
+    )
+    bus.answer(ListManualQuestions, ManualQuestions(items=[asked]))
+    old = own("nedetid", "Nedetid hos oss", "Om natta.", shipped="an older text")
+    fresh = own("nyheter", "Nyhetene våre", "Les dem.")
+    bus.answer(ListManualChapters, ManualChapters(items=[old, fresh]))
+    bus.answer(ListManualVersions, ManualVersions(items=[]))
+    desk = (await staff_client.get("/hjelpesider", headers=RAVN)).text
+    assert "4 ganger" in desk
+    assert desk.count("Portalens tekst er endret") == 1
+    page = (await staff_client.get("/hjelpesider/nedetid", headers=RAVN)).text
+    assert "Portalens tekst er endret" in page
+    assert 'Under <a href="/nedetid">' in page, "the portal's own, to compare with"
+    shipped = (await staff_client.get("/hjelpesider/vakt", headers=RAVN)).text
+    current = (await staff_client.get("/hjelpesider/nyheter", headers=RAVN)).text
+    assert "Portalens tekst er endret" not in current
+    assert "# Når telefonen ringer" in shipped
+    assert 'value="akutt hendelse, alarm' in shipped
+
+
+async def test_an_answer_is_a_page_that_the_question_finds(
+    staff_client: AsyncClient, bus: Bus
+) -> None:
+    address = "/hjelpesider/ny?portal=contractor&sporsmal=hva koster det"
+    page = (await staff_client.get(address, headers=RAVN)).text
+    assert 'value="Hva koster det"' in page
+    bus.answer(WriteManualChapter, own("hva-koster-det", "Hva koster det", "Ingenting."))
+    bus.answer(SettleManualQuestion, Nothing())
+    said = {
+        "place": "contractor:apply",
+        "title.nb": "Hva koster det",
+        "text.nb": "Ingenting.",
+        "asked_as.nb": "hva koster det",
+        "asked": "hva koster det",
+        "asked_on": "contractor",
+        "seen": "nothing",
+    }
+    assert 'name="seen" value="nothing"' in page
+    sent = await staff_client.post("/hjelpesider/ny", data=said, headers=RAVN)
+    assert sent.headers["location"] == "/hjelpesider/hva-koster-det"
+    [written] = [each.request for each in bus.of(WriteManualChapter)]
+    assert (written.slug, written.part, written.seen) == ("hva-koster-det", "apply", "nothing")
+    assert [each.request.words for each in bus.of(SettleManualQuestion)] == ["hva koster det"]
+    seen = await staff_client.post("/hjelpesider/vakt/forhandsvis", data=said, headers=RAVN)
+    assert seen.text.count("<h1>Hva koster det</h1>") == 1
+    await staff_client.post("/hjelpesider/ny", data=said | {"title.nb": "Nedetid"}, headers=RAVN)
+    assert bus.of(WriteManualChapter)[-1].request.slug == "nedetid-2", "the portal's own stays"
+
+
+async def test_it_is_printed_once_for_each_text_with_what_concerns_the_reader(
+    client: AsyncClient, staff_client: AsyncClient, bus: Bus
+) -> None:
+    bus.answer(PrintManual, PrintedManual(pdf=base64.b64encode(b"%PDF").decode()))
+    for _ in range(2):
+        printed = await client.get("/api/v1/manual.pdf", headers={"Accept-Language": "nn"})
+    assert (printed.content, printed.headers["content-type"]) == (b"%PDF", "application/pdf")
+    [asked] = [each.request for each in bus.of(PrintManual)]
+    assert (asked.language, asked.home) == ("nn", "http://localhost:8000")
+    bus.answer(ListManualChapters, ManualChapters(items=[own("nyheter", "Våre", "{{freeze}}Les.")]))
+    bus.tell(ManualChanged(slug="nyheter", number=1, dropped=False))
+    await staff_client.get("/api/v1/manual.pdf", headers=RAVN)
+    written = {
+        each.title: each.text
+        for part in bus.of(PrintManual)[-1].request.parts
+        for each in part.chapters
+    }
+    assert written["Våre"] == "Les."
+    assert "Saksbehandling" not in written, "it is no editor's work"

@@ -1,0 +1,263 @@
+"""The telephone provider's webhooks: its signature is the key."""
+
+from __future__ import annotations
+
+from typing import Any
+from urllib.parse import urlencode
+
+import pytest
+from fastapi import FastAPI
+from httpx import AsyncClient, Response
+from twilio.request_validator import RequestValidator
+
+from gateway.emergency.lane import EmergencyLane
+from gateway.platform.state import Gateway
+from services.chassis import clock
+from services.chassis.messages import Nothing
+from services.notify.contract.operations.deliveries import RecordDeliveryStatus
+from services.notify.contract.operations.reporting import ReportEmergency
+from services.notify.contract.operations.taking import (
+    AcknowledgeByText,
+    AcknowledgeIncident,
+    HearIncident,
+    PassOnIncident,
+)
+from services.notify.contract.types.emergencies import EmergencyReport
+from services.notify.contract.types.incidents import Alarm, TextAnswer
+from tests.unit.gateway.bus import Bus
+from tests.unit.gateway.emergency.test_emergencies import FACTS, incident
+
+pytestmark = pytest.mark.anyio
+HOME = "http://localhost:8000"
+
+
+async def provider(
+    client: AsyncClient, path: str, parameters: dict[str, str], key: str = "twilio-token"
+) -> Response:
+    """A request as the provider signs it; it arrives under another host name, as behind a proxy."""
+    signature = RequestValidator(key).compute_signature(HOME + path, parameters)
+    return await client.post(
+        path,
+        content=urlencode(parameters),
+        headers={
+            "Content-Type": "application/x-www-form-urlencoded",
+            "X-Twilio-Signature": signature,
+            "Host": "10.0.0.7:8000",
+        },
+    )
+
+
+@pytest.fixture
+def gateway(app: FastAPI) -> Gateway:
+    gateway: Gateway = app.state.gateway
+    return gateway
+
+
+async def test_a_status_is_recorded(client: AsyncClient, bus: Bus) -> None:
+    bus.answer(RecordDeliveryStatus, Nothing())
+    told = {"MessageSid": "SM1", "MessageStatus": "undelivered", "ErrorCode": "30003"}
+    answer = await provider(client, "/hooks/twilio/status?delivery=d1", told)
+    assert answer.status_code == 204
+    (call,) = bus.of(RecordDeliveryStatus)
+    assert call.request == RecordDeliveryStatus(
+        provider_id="SM1", delivery_id="d1", status="undelivered", error="30003"
+    )
+    silent = await provider(client, "/hooks/twilio/status?delivery=d1", {"MessageSid": "SM1"})
+    assert (silent.status_code, len(bus.of(RecordDeliveryStatus))) == (204, 1)
+
+
+async def test_the_provider_tries_again_while_notify_is_away(client: AsyncClient) -> None:
+    told = {"MessageSid": "SM1", "MessageStatus": "delivered"}
+    answer = await provider(client, "/hooks/twilio/status", told)
+    assert answer.status_code == 503
+
+
+@pytest.mark.parametrize("path", ["status", "sms", "voice/announce?ref=A-222222", "voice/ack"])
+async def test_a_wrong_signature(client: AsyncClient, path: str, bus: Bus) -> None:
+    answer = await provider(client, f"/hooks/twilio/{path}", {"Digits": "1"}, key="another")
+    assert (answer.status_code, answer.json()["code"]) == (403, "SignatureInvalid")
+    assert bus.asked == []
+
+
+async def test_a_signature_covers_every_parameter(client: AsyncClient) -> None:
+    path, told = "/hooks/twilio/voice/ack?ref=A-222222", {"Digits": "2"}
+    signature = RequestValidator("twilio-token").compute_signature(HOME + path, told)
+    headers = {"X-Twilio-Signature": signature}
+    assert (await client.post(path, data=told, headers=headers)).status_code == 200
+    assert (await client.post(path, data={"Digits": "1"}, headers=headers)).status_code == 403
+    other = path.replace("222222", "333333")
+    assert (await client.post(other, data=told, headers=headers)).status_code == 403
+
+
+async def test_the_alarm_is_read_from_the_spool(client: AsyncClient, gateway: Gateway) -> None:
+    facts: dict[str, Any] = FACTS | {"description": "Vann & is i gaten <nå>!"}
+    kept = await gateway.part(EmergencyLane).take_in(facts, "key", "192.0.2.1")
+    address = f"/hooks/twilio/voice/announce?ref={kept.reference}"
+    answer = await provider(client, address, {"CallSid": "CA1"})
+    assert answer.headers["content-type"].startswith("text/xml")
+    said = "Kritisk hendelse. Eksempelveien 14. Vann &amp; is i gaten &lt;nå&gt;! Trykk 1"
+    assert said in answer.text
+    assert 'language="nb-NO"' in answer.text
+    assert f"{HOME}/hooks/twilio/voice/ack?ref={kept.reference}" in answer.text
+    assert 'numDigits="1"' in answer.text
+
+
+@pytest.mark.parametrize("reference", ["A-222222", "../../secret", ""])
+async def test_an_unknown_alarm_is_still_an_alarm(client: AsyncClient, reference: str) -> None:
+    query = urlencode({"ref": reference})
+    answer = await provider(client, f"/hooks/twilio/voice/announce?{query}", {"CallSid": "CA1"})
+    assert "Akutt hendelse" in answer.text
+
+
+async def test_a_1_acknowledges_with_notify_away(client: AsyncClient, gateway: Gateway) -> None:
+    kept = await gateway.part(EmergencyLane).take_in(FACTS, "key", "192.0.2.1")
+    address = f"/hooks/twilio/voice/ack?ref={kept.reference}"
+    answer = await provider(client, address, {"Digits": "1", "To": "+4799900001"})
+    assert "Du har tatt hendelsen" in answer.text
+    marked = gateway.part(EmergencyLane).spool.marked(kept.reference, "acked") or {}
+    assert marked["phone"] == "+4799900001"
+
+
+async def test_a_1_takes_what_only_notify_knows_of(client: AsyncClient, bus: Bus) -> None:
+    bus.answer(AcknowledgeIncident, incident("A-222222"))
+    address = "/hooks/twilio/voice/ack?ref=A-222222"
+    answer = await provider(client, address, {"Digits": "1", "To": "+4799900001"})
+    assert "Du har tatt hendelsen" in answer.text
+    (call,) = bus.of(AcknowledgeIncident)
+    assert (call.request.reference, call.request.phone) == ("A-222222", "+4799900001")
+
+
+async def test_a_1_that_cannot_be_recorded_is_asked_for_again(client: AsyncClient) -> None:
+    address = "/hooks/twilio/voice/ack?ref=A-222222"
+    answer = await provider(client, address, {"Digits": "1", "To": "+4799900001"})
+    assert answer.status_code == 200
+    assert "Vi fikk ikke registrert det. Akutt hendelse." in answer.text
+    assert "Du har tatt hendelsen" not in answer.text
+
+
+async def press(client: AsyncClient, reference: str, digit: str, to: str = "+4799900001") -> str:
+    """What whoever was called hears then."""
+    address = f"/hooks/twilio/voice/ack?ref={reference}"
+    return (await provider(client, address, {"Digits": digit, "To": to})).text
+
+
+async def test_who_comes_second_hears_who_has_it(
+    client: AsyncClient, gateway: Gateway, bus: Bus
+) -> None:
+    kept = await gateway.part(EmergencyLane).take_in(FACTS, "key", "192.0.2.1")
+    assert "Du har tatt hendelsen" in await press(client, kept.reference, "1")
+    second = "+4799900002"
+    assert "En kollega har allerede tatt" in await press(client, kept.reference, "1", second)
+    dagfinn = {"acknowledged_by": "Dagfinn Vakt", "acknowledged_phone": "+4799900001"}
+    bus.answer(ReportEmergency, incident(kept.reference))
+    bus.answer(AcknowledgeIncident, incident(kept.reference).model_copy(update=dagfinn))
+    await gateway.part(EmergencyLane).drain.round()
+    heard = await press(client, kept.reference, "1", second)
+    assert "Dagfinn Vakt har allerede tatt hendelsen." in heard
+    assert "<Gather" not in heard
+    assert "Du har tatt hendelsen" in await press(client, kept.reference, "1")
+
+
+async def test_a_text_that_was_first_is_known_to_whoever_presses_a_key(
+    client: AsyncClient, gateway: Gateway, bus: Bus
+) -> None:
+    kept = await gateway.part(EmergencyLane).take_in(FACTS, "key", "192.0.2.1")
+    bus.answer(ReportEmergency, incident(kept.reference))
+    await gateway.part(EmergencyLane).drain.round()
+    dagfinn = {"acknowledged_by": "Dagfinn Vakt", "acknowledged_phone": "+4799900002"}
+    bus.answer(AcknowledgeIncident, incident(kept.reference).model_copy(update=dagfinn))
+    assert "Dagfinn Vakt har allerede tatt" in await press(client, kept.reference, "1")
+
+
+async def test_keys_to_hear_more_and_to_pass_on(
+    client: AsyncClient, gateway: Gateway, bus: Bus
+) -> None:
+    kept = await gateway.part(EmergencyLane).take_in(FACTS, "key", "192.0.2.1")
+    more = await press(client, kept.reference, "2")
+    assert "Vannet spruter opp av gaten. Meldt av Kari Forbi, telefon 90 00 00 77. Trykk 1" in more
+    assert "Vi fikk ikke registrert det" in await press(client, kept.reference, "3")
+    bus.answer(PassOnIncident, incident(kept.reference))
+    assert "Vi ringer neste på vaktlisten." in await press(client, kept.reference, "3")
+    (*_, call) = bus.of(PassOnIncident)
+    assert (call.request.reference, call.request.phone) == (kept.reference, "+4799900001")
+    assert gateway.part(EmergencyLane).spool.marked(kept.reference, "acked") is None
+
+
+async def test_what_only_notify_has_is_read_out_with_danger_water_and_who_says_so(
+    client: AsyncClient, bus: Bus
+) -> None:
+    said = {
+        "reference": "A-222222",
+        "reported_at": clock.now(),
+        "hazards": ["electricity", "undermining"],
+        "water_off": "yes",
+        "reporter": {"name": "Nora Muffe", "phone": "+4799900009", "role": "rorlegger"},
+    }
+    report = EmergencyReport.model_validate(FACTS | said)
+    bus.answer(HearIncident, Alarm(report=report))
+    heard = await provider(client, "/hooks/twilio/voice/announce?ref=A-222222", {"CallSid": "CA1"})
+    assert (
+        "Kritisk hendelse. Fare: strøm, undergraving. Vannet er stengt. Eksempelveien 14. "
+        "Meldt av rørlegger. Vannet spruter opp av gaten. Trykk 1"
+    ) in heard.text
+    assert ">Kritisk hendelse." in heard.text, "nobody has asked for this call"
+    bus.answer(HearIncident, Alarm(report=report, taken_by="Dagfinn Vakt"))
+    late = await provider(client, "/hooks/twilio/voice/announce?ref=A-222222", {"CallSid": "CA1"})
+    assert "Dagfinn Vakt har allerede tatt hendelsen." in late.text
+    assert "<Gather" not in late.text, "the call ends"
+
+
+@pytest.mark.parametrize("digits", ["5", "", "11"])
+async def test_after_another_key_one_hears_it_again(
+    client: AsyncClient, gateway: Gateway, digits: str
+) -> None:
+    kept = await gateway.part(EmergencyLane).take_in(FACTS, "key", "192.0.2.1")
+    address = f"/hooks/twilio/voice/ack?ref={kept.reference}&more=2"
+    answer = await provider(client, address, {"Digits": digits})
+    assert "Den tasten virker ikke her. Kritisk hendelse. Eksempelveien 14." in answer.text
+    assert "Det er kommet to meldinger til." in answer.text
+    assert f"/hooks/twilio/voice/ack?ref={kept.reference}&amp;more=2" in answer.text
+    assert gateway.part(EmergencyLane).spool.marked(kept.reference, "acked") is None
+
+
+@pytest.mark.parametrize(
+    ("outcome", "said"),
+    [
+        ("taken", "Du har tatt hendelsen: Kaien 2."),
+        ("not_on_call", ""),
+    ],
+)
+async def test_a_1_to_a_text_is_answered(
+    client: AsyncClient, bus: Bus, outcome: Any, said: str
+) -> None:
+    bus.answer(AcknowledgeByText, TextAnswer(outcome=outcome, said=said))
+    told = {"MessageSid": "SM7", "From": "+4799900001", "Body": " 1.\r\n"}
+    answer = await provider(client, "/hooks/twilio/sms", told)
+    assert said in answer.text
+    assert ("<Message>" in answer.text) == bool(said)
+    assert [call.request.phone for call in bus.of(AcknowledgeByText)] == ["+4799900001"]
+
+
+async def test_a_1_that_cannot_be_recorded_says_so(client: AsyncClient) -> None:
+    told = {"MessageSid": "SM7", "From": "+4799900001", "Body": "1"}
+    answer = await provider(client, "/hooks/twilio/sms", told)
+    assert "Trykk 1 når vi ringer" in answer.text
+
+
+async def test_other_texts_are_answered_by_notify_alone(client: AsyncClient, bus: Bus) -> None:
+    told = {"MessageSid": "SM7", "From": "+4799900001", "Body": "Ja"}
+    assert "<Message>" not in (await provider(client, "/hooks/twilio/sms", told)).text
+    bus.answer(AcknowledgeByText, TextAnswer(outcome="not_understood", said="Svar bare 1."))
+    assert "Svar bare 1." in (await provider(client, "/hooks/twilio/sms", told)).text
+    assert {call.request.is_one for call in bus.of(AcknowledgeByText)} == {False}
+
+
+@pytest.mark.parametrize(
+    ("reference", "digit"),
+    [("notice", "1"), ("notice", "2"), ("notice", "3"), ("T-222222", "3")],
+)
+async def test_only_an_incident_is_taken_and_only_a_real_one_passed_on(
+    client: AsyncClient, bus: Bus, reference: str, digit: str
+) -> None:
+    assert "Den tasten virker ikke her." in await press(client, reference, digit)
+    assert bus.of(AcknowledgeIncident) == bus.of(PassOnIncident) == []

@@ -1,0 +1,177 @@
+"""Somebody rings the duty centre: put through with every service away, and an incident at last."""
+
+from __future__ import annotations
+
+import asyncio
+import json
+from datetime import timedelta
+from pathlib import Path
+from urllib.parse import urlencode
+
+import pytest
+from fastapi import FastAPI
+from httpx import AsyncClient
+
+from gateway.emergency.lane import EmergencyLane
+from gateway.platform.state import Gateway
+from gateway.settings import GatewaySettings
+from services.chassis import clock
+from services.chassis.messages import Nothing
+from services.notify.contract.operations.reporting import KeepRecording, ReportEmergency
+from services.notify.contract.references import reference_for
+from services.notify.contract.types.emergencies import EmergencyReport
+from tests.unit.gateway.bus import Bus
+from tests.unit.gateway.emergency.test_emergencies import incident
+from tests.unit.gateway.hooks.test_hooks import provider
+
+pytestmark = pytest.mark.anyio
+VOICE = "/hooks/twilio/voice/incoming"
+CALL, CALLER = "CA77", "+4790000077"
+ADA, BIRK, RESERVE = "+4799900021", "+4799900022", "+4799900029"
+TOLD = {"CallSid": CALL, "From": CALLER, "To": "+4712345678"}
+
+
+@pytest.fixture
+def settings(settings: GatewaySettings, tmp_path: Path) -> GatewaySettings:
+    """Ada is on call, and was relieved by nobody yet."""
+    now = clock.now()
+    shifts = [
+        {"starts_at": (now + timedelta(hours=away)).isoformat(), "phones": phones}
+        for away, phones in ((-9, [BIRK]), (-1, [ADA, BIRK]), (7, [BIRK]))
+    ]
+    kept = {"fjordby": {"revision": 3, "phones": [RESERVE], "shifts": shifts}}
+    (tmp_path / "on_call.json").write_text(json.dumps(kept))
+    return settings.model_copy(update={"lifeline_dir": str(tmp_path)})
+
+
+@pytest.fixture
+def gateway(app: FastAPI) -> Gateway:
+    gateway: Gateway = app.state.gateway
+    return gateway
+
+
+def kept(gateway: Gateway) -> EmergencyReport | None:
+    """The call's report, once there is one."""
+    return gateway.part(EmergencyLane).spool.report(reference_for(CALL))
+
+
+async def ring(client: AsyncClient, step: int = 0, **told: str) -> str:
+    """What the provider is to do."""
+    answer = await provider(client, f"{VOICE}?utility=fjordby&step={step}", {**TOLD, **told})
+    assert answer.status_code == 200, answer.text
+    return answer.text
+
+
+async def test_the_caller_is_put_through_step_by_step(client: AsyncClient) -> None:
+    dialled = [
+        [phone for phone in (ADA, BIRK, RESERVE) if phone in await ring(client, step)]
+        for step in range(3)
+    ]
+    assert dialled == [[ADA], [BIRK], [ADA, BIRK, RESERVE]]
+    assert "step=1" in await ring(client)
+    assert "<Hangup" in await ring(client, 1, DialBridged="true", DialCallStatus="completed")
+
+
+async def test_who_answers_has_the_incident_and_nobody_is_rung(
+    client: AsyncClient, gateway: Gateway, bus: Bus
+) -> None:
+    about = urlencode({"utility": "fjordby", "call": CALL})
+    leg = {"CallSid": "CA78", "From": CALLER, "To": ADA}
+    asked = await provider(client, f"{VOICE}/screen?{about}", leg)
+    assert "Trykk 1" in asked.text
+    voicemail = await provider(client, f"{VOICE}/answered?{about}", leg)
+    assert "<Hangup" in voicemail.text
+    assert kept(gateway) is None
+    await provider(client, f"{VOICE}/answered?{about}", {**leg, "Digits": "1"})
+    ended = await provider(client, f"{VOICE}/ended?utility=fjordby", TOLD)
+    assert ended.status_code == 204
+    report = kept(gateway)
+    assert report is not None
+    assert (report.reporter.phone, report.severity) == (CALLER, 3)
+    assert (gateway.part(EmergencyLane).spool.marked(report.reference, "acked") or {})[
+        "phone"
+    ] == ADA
+    assert len(list(gateway.part(EmergencyLane).spool.references())) == 1
+    await gateway.part(EmergencyLane).drain.round()
+    assert {asked.request.taken for asked in bus.of(ReportEmergency)} == {True}
+
+
+async def test_a_call_nobody_answers_is_critical_and_recorded(
+    client: AsyncClient, gateway: Gateway, bus: Bus
+) -> None:
+    said = await ring(client, 4)
+    report = kept(gateway)
+    assert report is not None
+    assert (report.severity, report.unwritten) == (1, True)
+    assert "<Record" in said
+    assert f"ref={report.reference}" in said
+    recording = {"RecordingSid": "RE1", "RecordingUrl": "https://opptak.example/RE1"}
+    address = f"{VOICE}/recorded?ref={report.reference}"
+    assert (await provider(client, address, {"RecordingSid": "RE1"})).status_code == 204
+    assert gateway.part(EmergencyLane).spool.recordings(report.reference) == {}
+    assert (await provider(client, address, recording)).status_code == 204
+    await gateway.part(EmergencyLane).drain.round()
+    assert bus.of(KeepRecording) == [], "notify is away, and is told when it is back"
+    bus.answer(ReportEmergency, incident(report.reference))
+    bus.answer(KeepRecording, Nothing())
+    for _ in range(2):
+        await gateway.part(EmergencyLane).drain.round()
+    (told,) = bus.of(KeepRecording)
+    assert told.request.recording == recording["RecordingUrl"]
+
+
+async def test_one_who_hangs_up_or_hides_their_number_is_not_forgotten(
+    client: AsyncClient, gateway: Gateway
+) -> None:
+    hidden = {**TOLD, "From": "anonymous", "To": "+4755567815"}
+    await provider(client, f"{VOICE}/ended?utility=fjordby", hidden)
+    report = kept(gateway)
+    assert report is not None
+    assert ("la på" in report.description, report.severity) == (True, 2)
+    assert (report.reporter.name, report.reporter.phone) == (
+        "Innringer med skjult nummer",
+        "+4755567815",
+    )
+
+
+async def test_a_call_is_not_lost_in_another_utilitys_report_of_the_same_name(
+    client: AsyncClient, gateway: Gateway
+) -> None:
+    for utility in ("vestvik", "fjordby"):
+        await provider(client, f"{VOICE}/ended?utility={utility}", TOLD)
+    spool = gateway.part(EmergencyLane).spool
+    reports = [spool.report(reference) for reference in spool.references()]
+    assert sorted(report.utility for report in reports if report) == ["fjordby", "vestvik"]
+
+
+@pytest.mark.parametrize("path", ["", "/screen", "/answered", "/ended", "/recorded", "/thanks"])
+async def test_only_the_provider_rings(client: AsyncClient, gateway: Gateway, path: str) -> None:
+    address = f"{VOICE}{path}?utility=fjordby&call={CALL}&ref=A-222222"
+    forged = await provider(client, address, {**TOLD, "Digits": "1"}, key="another")
+    assert (forged.status_code, forged.json()["code"]) == (403, "SignatureInvalid")
+    assert list(gateway.part(EmergencyLane).spool.references()) == []
+
+
+async def test_each_recording_of_a_call_reaches_notify_under_its_own_key(
+    client: AsyncClient, gateway: Gateway, bus: Bus, settings: GatewaySettings
+) -> None:
+    await provider(client, f"{VOICE}/ended?utility=fjordby", TOLD)
+    reference, urls = reference_for(CALL), [f"https://opptak.example/RE{n}" for n in range(3)]
+    of_an_earlier_release = Path(settings.spool_dir, f"{reference}.recorded")
+    of_an_earlier_release.write_text(json.dumps({"url": urls[0]}))
+    for url in urls[1:]:
+        await provider(client, f"{VOICE}/recorded?ref={reference}", {"RecordingUrl": url})
+    bus.answer(ReportEmergency, incident(reference))
+    bus.answer(KeepRecording, Nothing())
+    async with asyncio.timeout(10):
+        while gateway.part(EmergencyLane).spool.unsettled():
+            await gateway.part(EmergencyLane).drain.round()
+    sent = {each.key: each.request.recording for each in bus.of(KeepRecording)}
+    assert sorted(sent.values()) == urls
+
+
+async def test_the_reserves_are_rung_without_the_phones_that_may_go_to_voicemail(
+    client: AsyncClient,
+) -> None:
+    document = await ring(client, 3)
+    assert [phone for phone in (ADA, BIRK, RESERVE) if phone in document] == [RESERVE]

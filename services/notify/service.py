@@ -15,7 +15,7 @@ from services.notify.contract.operations.housekeeping import (
     ListTrail,
     ReplayParked,
 )
-from services.notify.delivery import account_alarms, lanes
+from services.notify.delivery import account_alarms, lanes, paging
 from services.notify.delivery import sweeps as delivery_sweeps
 from services.notify.delivery.inbound import mailbox
 from services.notify.delivery.messages.catalogue import messages
@@ -32,6 +32,7 @@ from services.notify.incidents.operations import (
     reporting,
     shift_notes,
 )
+from services.notify.incidents.paging import IncidentPaging
 from services.notify.manual import operations as manual
 from services.notify.news import sweeps as news_sweeps
 from services.notify.news.operations import articles, subscribers
@@ -56,6 +57,7 @@ from services.notify.seminars import sweeps as seminars_sweeps
 from services.notify.seminars.operations import invitations, remarks, seminars, sign_ups
 
 messages()  # a message that cannot be sent keeps the service from starting
+paging.register(IncidentPaging())
 
 
 class NotifyService:

@@ -13,10 +13,10 @@ from services.chassis.db.transaction import begin
 from services.chassis.logging import logger, traced
 from services.chassis.messages import Actor
 from services.chassis.seal import unseal
-from services.notify.delivery import links
+from services.notify.delivery import links, paging
 from services.notify.delivery.locked_delivery import LockedDelivery
 from services.notify.delivery.messages.catalogue import message
-from services.notify.delivery.messages.rendering import email_of, sms_of
+from services.notify.delivery.messages.rendering import call_opening, email_of, sms_of
 from services.notify.delivery.providers.smtp import PostOffice
 from services.notify.delivery.providers.telephone import Telephone, open_telephone
 from services.notify.delivery.reply_addresses import reply_address
@@ -31,7 +31,6 @@ from services.notify.delivery.rules.outcome import (
 from services.notify.delivery.store import callbacks, deliveries
 from services.notify.delivery.store.deliveries import Task
 from services.notify.domain.delivery import Urgency
-from services.notify.incidents.texts import first_words
 from services.notify.settings import mail_settings, seal_settings
 
 log = logger(__name__)
@@ -116,6 +115,7 @@ def _deliver_next(urgency: Urgency, *, at_once: int = 1) -> int:
 
 def claim(urgency: Urgency, at_once: int = 1) -> list[Task]:
     """The next tasks of a lane. What is worthless, unwanted or used up is ended on the way."""
+    paging.hooks()  # without the hooks, fail before anything is sent
     while found := deliveries.take_next(urgency, clock.now(), at_once):
         tasks = [task for each in found if (task := _decide(each))]
         if tasks:
@@ -196,7 +196,7 @@ def _send(task: Task, values: dict[str, str]) -> Outcome:
             task.recipient,
             reference,
             task.delivery_id,
-            words=first_words(values),
+            words=call_opening(values),
             more=more,
             attempt=task.attempt,
         )

@@ -9,6 +9,7 @@ from services.chassis.db.work import Work
 from services.chassis.messages import is_practice
 from services.chassis.wake import wake_later
 from services.notify.contract.events.contacts import AddressBounced
+from services.notify.delivery import paging
 from services.notify.delivery.enqueue import LANES
 from services.notify.delivery.messages.catalogue import messages
 from services.notify.delivery.model.deliveries import Delivery, RejectedAccount
@@ -45,9 +46,6 @@ from services.notify.domain.delivery import (
     next_step,
     pause_before_retry,
 )
-from services.notify.incidents.colleagues import call_ended
-from services.notify.incidents.pager import is_wanted, page_accepted, page_failed
-from services.notify.incidents.store import incidents
 from services.notify.settings import text_hours, text_pace
 
 
@@ -57,6 +55,7 @@ class LockedDelivery:
     def __init__(self, work: Work, row: Delivery) -> None:
         self.work = work
         self.row = row
+        self._paging = paging.hooks()
 
     @classmethod
     def load(cls, work: Work, delivery_id: str) -> LockedDelivery | None:
@@ -134,9 +133,7 @@ class LockedDelivery:
     def _keep_inside(self) -> None:
         """No provider hears of it; whoever practises reads it there."""
         row, now = self.row, self.work.now
-        if row.subject is not None:
-            by_call = row.channel == "call"
-            incidents.note_paged(self.work.session, row.subject, now, by_call=by_call)
+        self._paging.simulated(self.work, row)
         row.sent_at = now
         self._end("delivered", None)
 
@@ -151,7 +148,7 @@ class LockedDelivery:
     def _is_unwanted(self) -> bool:
         """Somebody took the incident, or the case a reminder is about has gone on."""
         row, session = self.row, self.work.session
-        if not is_wanted(self.work, row):
+        if not self._paging.is_wanted(self.work, row):
             return True
         case = contacts.case_party(session, row.while_case) if row.while_case else None
         return case is not None and case.status != row.while_status
@@ -274,7 +271,7 @@ class LockedDelivery:
             pause = check_after_acceptance(task.urgency, task.channel)
             if pause and task.step == "send":
                 self._look_again_after(pause)
-        page_accepted(work, row)
+        self._paging.accepted(work, row)
         if task.step == "look_up":
             self.advance(meaning(answer.status), "")
         early = callbacks.take_early(work.session, answer.provider_id)
@@ -347,7 +344,7 @@ class LockedDelivery:
         if state is None:
             return
         if row.state == "sent":
-            in_vain = row.channel == "call" and not is_wanted(self.work, row)
+            in_vain = row.channel == "call" and not self._paging.is_wanted(self.work, row)
             row.execute_after = self.work.now if in_vain else None
         reached = furthest(row.state, state)
         if reached == row.state:
@@ -360,8 +357,7 @@ class LockedDelivery:
 
     def _fail(self, problem: str) -> None:
         self._end("failed", problem)
-        page_failed(self.work, self.row)
-        call_ended(self.work, self.row)
+        self._paging.failed(self.work, self.row)
 
     def _end(self, state: State, problem: str | None) -> None:
         """Nothing more is done with it; a secret it still holds is erased."""

@@ -26,6 +26,7 @@ from services.notify.delivery.store import phone_use
 from services.notify.delivery.store.deliveries import NewDelivery
 from services.notify.incidents.model.incidents import Incident
 from services.notify.incidents.store import incidents
+from services.notify.incidents.store.calls import ringing_calls
 from services.notify.incidents.texts import gathered_values, page_values
 from services.notify.on_call.rules.escalation import (
     AFTER_A_CALL,
@@ -205,7 +206,7 @@ def call_ended(work: Work, row: Delivery) -> None:
 
 def note_answered(work: Work, reference: str, phone: str) -> None:
     """A key was pressed in the call about it, whether or not the provider has told us more yet."""
-    for call in phone_use.ringing(work.session, [reference]):
+    for call in ringing_calls(work.session, [reference]):
         if call.recipient == phone:
             call.state, call.execute_after = "delivered", None
 
@@ -215,7 +216,7 @@ def fall_silent(work: Work, references: Collection[str]) -> None:
 
     The lane that rang does it: the calls are due once more, and not wanted.
     """
-    ringing = phone_use.ringing(work.session, references)
+    ringing = ringing_calls(work.session, references)
     in_vain = [each for each in ringing if not is_wanted(work, each)]
     for call in in_vain:
         call.execute_after = work.now

@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
-
 from services.chassis.i18n import show_date, show_time
 from services.chassis.norway import show_phone
 from services.notify.contract.types.emergencies import EmergencyReport, Place
@@ -28,17 +26,6 @@ def headline(report: EmergencyReport, severity: int) -> str:
     """How grave it is by now, the dangers and where, in bokmål."""
     place = describe_place(report.place, "nb")
     return f"{word(f'severity.{severity}', 'nb')}. {_dangers(report)}{place}"
-
-
-def first_words(values: Mapping[str, str]) -> str:
-    """What an alarm call says by itself, of the values of `incident_page`: how grave it is, the
-    dangers and where. The gateway says the rest; should it be away, this has been heard. Empty for
-    a test.
-    """
-    if "severity" not in values:
-        return ""
-    asked = f"{word('page.asked', 'nb', by=values['by'])} " if "by" in values else ""
-    return f"{asked}{values['severity'].capitalize()}. {values['place']}."
 
 
 def gathered_values(report: EmergencyReport, count: int, link: str) -> dict[str, str]:

@@ -9,10 +9,10 @@ from services.chassis import clock, faults
 from services.chassis.logging import logger
 from services.notify.contract.types.emergencies import EmergencyReport
 from services.notify.delivery import links
-from services.notify.delivery.messages.rendering import sms_of
+from services.notify.delivery.messages.rendering import call_opening, sms_of
 from services.notify.delivery.providers.telephone import Telephone
 from services.notify.delivery.rules.outcome import Accepted, Unknown
-from services.notify.incidents.texts import first_words, gathered_values, page_values
+from services.notify.incidents.texts import gathered_values, page_values
 from services.notify.lifeline.numbers import RINGS, TEXTS
 from services.notify.lifeline.on_call import OnCallList
 from services.notify.lifeline.phone_use import PhoneUse
@@ -60,7 +60,7 @@ class Ringer:
         if not self.use.may_call(phone, first.source_count, at):
             return None
         faults.point("lifeline-between-decision-and-ring")
-        said = first_words(page_values(first, ""))
+        said = call_opening(page_values(first, ""))
         answer = self.telephone.ring(phone, first.reference, words=said, more=len(reports) - 1)
         RINGS.labels(type(answer).__name__.lower()).inc()
         if isinstance(answer, Accepted):

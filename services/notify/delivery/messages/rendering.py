@@ -92,3 +92,15 @@ def _templates() -> Environment:
     return Environment(
         loader=FileSystemLoader(TEMPLATES), autoescape=True, undefined=StrictUndefined
     )
+
+
+def call_opening(values: Mapping[str, str]) -> str:
+    """Return the first sentences of an alarm call: severity, hazards and location, in bokmål.
+
+    `values` are those of the `incident_page` message. The provider speaks this text itself, so it
+    is played even if the gateway, which supplies the rest, is down. Empty for a test call.
+    """
+    if "severity" not in values:
+        return ""
+    asked = f"{word('page.asked', 'nb', by=values['by'])} " if "by" in values else ""
+    return f"{asked}{values['severity'].capitalize()}. {values['place']}."

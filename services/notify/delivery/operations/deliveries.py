@@ -29,6 +29,7 @@ from services.notify.contract.types.deliveries import (
     MessageKeys,
     MessagePreview,
 )
+from services.notify.delivery import paging
 from services.notify.delivery.enqueue import send
 from services.notify.delivery.locked_delivery import LockedDelivery
 from services.notify.delivery.messages import previews
@@ -43,7 +44,6 @@ from services.notify.delivery.store.deliveries import NewDelivery
 from services.notify.directory import store as contacts
 from services.notify.domain.access import ensure_role
 from services.notify.domain.delivery import KEEP_TRYING
-from services.notify.incidents import colleagues, pager
 from services.notify.settings import text_price_ore
 
 log = logger(__name__)
@@ -74,8 +74,7 @@ def record_delivery_status(request: RecordDeliveryStatus, work: Work) -> Nothing
             return Nothing()
         delivery.advance(state, request.error)
         if request.status == CALL_ENDED:
-            pager.call_ended(work, delivery.row)
-            colleagues.call_ended(work, delivery.row)
+            paging.hooks().call_ended(work, delivery.row)
     else:
         callbacks.add_early(work.session, request.provider_id, state, request.error, work.now)
     return Nothing()

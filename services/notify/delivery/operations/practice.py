@@ -11,12 +11,11 @@ from services.notify.contract.operations.practice import ListPracticeMessages
 from services.notify.contract.types.practice import PracticeMessage, PracticeMessages
 from services.notify.delivery import links
 from services.notify.delivery.messages.catalogue import message
-from services.notify.delivery.messages.rendering import email_of, sms_of
+from services.notify.delivery.messages.rendering import call_opening, email_of, sms_of
 from services.notify.delivery.model.deliveries import Delivery
 from services.notify.delivery.store import deliveries
 from services.notify.directory import store as contacts
 from services.notify.directory.model import Contact, Utility
-from services.notify.incidents.texts import first_words
 
 HIDDEN = "••••••"
 """Stands for a code or a link, which nobody sees but in the message itself."""
@@ -42,7 +41,7 @@ def _shown(row: Delivery, sender: Utility, people: Mapping[str, Contact]) -> Pra
     elif row.channel == "sms":
         body = sms_of(row.message, row.language, values)
     else:
-        body = first_words(values)
+        body = call_opening(values)
     known = people.get(row.person_id or "")
     to = known.name if known else row.recipient
     return PracticeMessage(

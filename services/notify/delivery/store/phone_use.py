@@ -2,15 +2,13 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Sequence
+from collections.abc import Sequence
 from datetime import datetime, timedelta
 
-from sqlalchemy import ARRAY, Text, any_, func, literal, or_, select
+from sqlalchemy import func, or_, select
 from sqlalchemy.orm import Session
-from sqlalchemy.sql.elements import CollectionAggregate
 
 from services.notify.delivery.model.deliveries import Attempt, Delivery
-from services.notify.incidents.model.incidents import Incident
 
 _TRIED_FOR = timedelta(hours=1)
 """No delivery to a phone on call is tried for longer."""
@@ -62,24 +60,3 @@ def texts(session: Session, phone: str, since: datetime) -> int:
         Delivery.urgency == "emergency",
     )
     return session.scalar(written) or 0
-
-
-def ringing(session: Session, references: Collection[str]) -> Sequence[Delivery]:
-    """Calls that tell of these incidents and that nobody has answered, locked.
-
-    One that is being changed is left out: whoever changes it may wait for us.
-    """
-    told_with = select(Incident.called_with).where(Incident.reference == _any_of(references))
-    about = {*references, *(lead for lead in session.scalars(told_with) if lead)}
-    unanswered = (
-        select(Delivery)
-        .where(Delivery.subject == _any_of(about))
-        .where(Delivery.channel == "call", Delivery.state == "sent")
-        .with_for_update(skip_locked=True)
-    )
-    return session.scalars(unanswered).all()
-
-
-def _any_of(references: Collection[str]) -> CollectionAggregate[bool]:
-    """One parameter, however many there are."""
-    return any_(literal(list(references), ARRAY(Text)))

@@ -50,9 +50,8 @@ from services.notify.on_call.operations import escalation, phones, roster, swaps
 from services.notify.privacy.personal_data import RECORDS
 from services.notify.problem_reports import operations as problem_reports
 from services.notify.problem_reports import sweeps as problem_reports_sweeps
-from services.notify.public_files import operations as public_files
-from services.notify.public_notices import operations as public_notices
 from services.notify.public_notices import sweeps as public_notices_sweeps
+from services.notify.publishing.operations import public_files, public_notices
 from services.notify.seminars import sweeps as seminars_sweeps
 from services.notify.seminars.operations import invitations, remarks, seminars, sign_ups
 

@@ -9,8 +9,7 @@ from typing import get_args
 from deploy.local.demo.history.worker import Worker, serve
 from services.chassis import clock
 from services.chassis.wake import on_wake
-from services.notify.delivery import lanes, paging
-from services.notify.incidents.paging import IncidentPaging
+from services.notify.delivery import lanes
 from services.notify.delivery.enqueue import LANES
 from services.notify.delivery.rules.outcome import Accepted
 from services.notify.delivery.store import deliveries

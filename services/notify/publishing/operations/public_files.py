@@ -17,6 +17,7 @@ from services.notify.domain.access import ensure_role
 from services.notify.public_files import store
 from services.notify.public_files.model import InspectedFile, PublicFile
 from services.notify.public_files.pages import tell_documents, view
+from services.notify.publishing.pages import lock_page
 
 
 def get_public_file(request: GetPublicFile, work: Work) -> PublicFileView:
@@ -40,7 +41,7 @@ def put_attachment(request: PutAttachment, work: Work) -> PublicFileView:
 def remove_public_file(request: RemovePublicFile, work: Work) -> Nothing:
     """Off its page at once; documents erases it. Refuses RoleMissing, PublicFileNotFound."""
     file = _find(work, request.document_id)
-    since = store.lock_page(work.session, file.utility, file.shown_on)
+    since = lock_page(work.session, file.utility, file.shown_on)
     work.session.delete(file)
     work.session.flush()
     tell_documents(work, file.shown_on, since, removed=[file.document_id])
@@ -56,7 +57,7 @@ def _put(
 ) -> PublicFileView:
     ensure_role(work.actor, "editor")
     utility = work.actor.utility
-    since = store.lock_page(work.session, utility, request.shown_on)
+    since = lock_page(work.session, utility, request.shown_on)
     file = store.find(work.session, utility, request.document_id)
     if file is None:
         file = PublicFile(

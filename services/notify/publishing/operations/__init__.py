@@ -1,0 +1,1 @@
+"""Request handlers for public notices and for the files of published pages."""

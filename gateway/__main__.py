@@ -21,12 +21,14 @@ log = logger(__name__)
 
 
 class Server(uvicorn.Server):
-    """Ends the event streams as soon as it is asked to stop, so that nothing open holds it up."""
+    """A uvicorn server that closes event streams on shutdown, so that they do not delay the
+    exit.
+    """
 
     gateway: Gateway | None = None
 
     async def shutdown(self, sockets: list[socket.socket] | None = None) -> None:
-        """Take nothing new, finish what has begun."""
+        """Stop accepting requests and finish those in progress."""
         if self.gateway is not None:
             log.info("draining")
             self.gateway.draining.set()
@@ -35,7 +37,7 @@ class Server(uvicorn.Server):
 
 
 def server_for(settings: GatewaySettings, services: Services) -> Server:
-    """The gateway on its address; callers are known by what a trusted proxy states of them."""
+    """Build the HTTP server. Forwarded headers are accepted only from `trusted_proxies`."""
     server: Server
 
     def make() -> Gateway:
@@ -63,12 +65,12 @@ def server_for(settings: GatewaySettings, services: Services) -> Server:
 
 
 def main() -> None:
-    """Serve until SIGTERM; what has begun is finished within `drain_seconds`."""
+    """Serve until SIGTERM, then give running requests `drain_seconds` to finish."""
     set_up("gateway")
-    # FastAPI silences it where it builds a body's validator; ours are built at their first use.
+    # FastAPI suppresses this warning only while it builds body validators; ours are built lazily.
     warnings.filterwarnings("ignore", category=UnsupportedFieldAttributeWarning)
     settings = gateway_settings()
-    health.serve(settings.metrics_port, {})  # apart from the portals, whose address anybody may ask
+    health.serve(settings.metrics_port, {})  # own port, because the portals' port is public
     server = server_for(settings, Services(settings.amqp_uri))
     garbage.freeze_what_is_loaded()
     server.run()

@@ -51,7 +51,7 @@ FAILURES: tuple[type[Exception], ...] = (
 
 
 def build_gateway(settings: GatewaySettings, services: Services) -> Gateway:
-    """The parts, wired to the events they listen to."""
+    """Create the gateway's components and subscribe them to service events."""
     rates, portals = CallerRates(settings), PortalAddresses(settings)
     objects = store_from(settings.object_store)
     addresses = Kartverket(settings.addresses_url, settings.addresses_seconds)
@@ -83,7 +83,7 @@ def build_gateway(settings: GatewaySettings, services: Services) -> Gateway:
 
 
 def heartbeat_of(gateway: Gateway) -> Heartbeat:
-    """Tells the outside watcher that emergencies are in time."""
+    """Build the heartbeat that reports to the external monitor while no emergency is overdue."""
     settings = gateway.settings
     lifeline = Path(settings.lifeline_dir)
     drain = gateway.part(EmergencyLane).drain
@@ -91,7 +91,7 @@ def heartbeat_of(gateway: Gateway) -> Heartbeat:
 
 
 def build_app(settings: GatewaySettings, make: Callable[[], Gateway]) -> FastAPI:
-    """The application; `make` builds its parts once the event loop runs."""
+    """Build the ASGI application. `make` creates the gateway's state once the event loop runs."""
 
     @asynccontextmanager
     async def lifespan(app: FastAPI) -> AsyncIterator[None]:
@@ -122,7 +122,7 @@ def build_app(settings: GatewaySettings, make: Callable[[], Gateway]) -> FastAPI
     app.router.middleware_stack = RoutesByWord(app.router)
     for failure in FAILURES:
         app.add_exception_handler(failure, answer)
-    app.add_middleware(HeadOfGet)  # the last one added is the outermost
+    app.add_middleware(HeadOfGet)  # the middleware added last is the outermost
     app.add_middleware(BodyLimit)
     app.add_middleware(Hosts, settings=settings)
     app.add_middleware(LateRefusals)

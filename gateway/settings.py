@@ -17,14 +17,17 @@ _ROOT = Path(__file__).parent
 
 
 def _networks(proxies: str) -> str:
-    """Raises ValueError for what is no address or network: a `*` would let callers lie."""
+    """Validate a list of proxy addresses or networks.
+
+    Raises ValueError for anything else: `*` would let any client forge its address.
+    """
     for proxy in filter(None, proxies.split(",")):
         ip_network(proxy.strip())
     return proxies
 
 
 class TileService(BaseModel, frozen=True, extra="forbid"):
-    """The background of maps: 256 px pictures in Web Mercator, fetched by people's browsers."""
+    """The background map service: 256 px Web Mercator tiles, fetched by users' browsers."""
 
     url: str = Field(default="", pattern=r"^(https?://[^\s/;,'\"]+/[^\s;,'\"]+)?$")
     """Tile URL with `{z}`, `{x}` and `{y}`. If empty, maps show a plain grid."""
@@ -33,14 +36,14 @@ class TileService(BaseModel, frozen=True, extra="forbid"):
 
     @model_validator(mode="after")
     def names_a_tile(self) -> Self:
-        """Refuses an address that is the same for every tile."""
+        """Reject a tile URL that lacks `{z}`, `{x}` or `{y}`."""
         if self.url and not all(part in self.url for part in ("{z}", "{x}", "{y}")):
             raise ValueError("The url of MAP_TILES must have {z}, {x} and {y} in it")
         return self
 
     @property
     def origin(self) -> str:
-        """Scheme and host, which pages may load pictures from; empty without a service."""
+        """The tile service's scheme and host, for the Content Security Policy; empty if unset."""
         return "/".join(self.url.split("/")[:3])
 
 
@@ -52,13 +55,13 @@ class Watcher(BaseModel, frozen=True, extra="forbid"):
 
 
 class VonageSignature(BaseModel, frozen=True, extra="ignore"):
-    """What proves the second telephone provider's webhooks; the rest of `VONAGE` is notify's."""
+    """The secret that verifies Vonage's webhooks. Only notify reads the other keys of `VONAGE`."""
 
     signature_secret: str = ""
 
 
 class GatewaySettings(ProcessSettings):
-    """Where the gateway listens, how the world reaches it, and the keys it signs with."""
+    """The gateway's settings: listen address, public URLs, signing keys and rate limits."""
 
     port: int = 8000
     """HTTP port of both portals and the API."""
@@ -139,14 +142,14 @@ class GatewaySettings(ProcessSettings):
 
     @model_validator(mode="after")
     def knows_its_proxy(self) -> Self:
-        """Refuses to start in production without `trusted_proxies`."""
+        """Require `trusted_proxies` in production."""
         if self.environment == "production" and not self.trusted_proxies:
             raise ValueError("TRUSTED_PROXIES must name the TLS proxy in production")
         return self
 
     @property
     def build_id(self) -> str:
-        """The same in every process of a release, another in the next."""
+        """The release identifier: `build` if set, otherwise a hash of the gateway's files."""
         return self.build or _fingerprint()
 
 
@@ -162,5 +165,5 @@ def _fingerprint() -> str:
 
 @lru_cache(maxsize=1)
 def gateway_settings() -> GatewaySettings:
-    """The settings of this process, read once."""
+    """Return this process's settings, read from the environment once."""
     return GatewaySettings()

@@ -1,1 +1,1 @@
-"""Platform."""
+"""Infrastructure shared by all features: RPC, sessions, rate limits, errors and API helpers."""

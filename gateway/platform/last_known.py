@@ -1,4 +1,4 @@
-"""Answers that are the same for everybody: asked for now and then, not for every page."""
+"""A time-limited cache for service replies that are the same for every user."""
 
 from __future__ import annotations
 
@@ -10,12 +10,12 @@ from gateway.platform.rpc import or_none
 from services.chassis import clock
 
 LONGEST_WAIT = 1.0
-"""Seconds a page waits for what it can do without."""
+"""Maximum seconds that a page waits for optional data."""
 Answer = TypeVar("Answer")
 
 
 class LastKnown(Generic[Answer]):
-    """The last answer to a question, asked again when it has become old."""
+    """A cached reply that is fetched again after `seconds`, and retained if that fetch fails."""
 
     def __init__(
         self, ask: Callable[[], Awaitable[Answer]], seconds: float, initial: Answer
@@ -25,13 +25,14 @@ class LastKnown(Generic[Answer]):
         self._asked_at = float("-inf")
         self._asking = asyncio.Lock()
         self.last = initial
-        """The last one known, without asking."""
+        """The cached value; reading it never triggers a fetch."""
 
     async def get(self) -> Answer:
-        """The answer; the last one known when asking fails or takes too long.
+        """Return the value, refreshing it if stale. On failure or timeout, return the previous
+        value.
 
-        Whoever comes meanwhile waits for the same answer: pages that fetch what has changed all
-        come at once, and do not come again.
+        Concurrent callers wait for the same refresh: after a change all open pages reload at once,
+        and only once, so they must not get the old value.
         """
         async with self._asking:
             if clock.monotonic() - self._asked_at > self._seconds:
@@ -41,5 +42,5 @@ class LastKnown(Generic[Answer]):
         return self.last
 
     def expire(self) -> None:
-        """Something has changed: ask at the next page."""
+        """Mark the value as stale, so that the next `get` fetches it."""
         self._asked_at = float("-inf")

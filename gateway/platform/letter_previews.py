@@ -1,6 +1,7 @@
-"""A letter before it is sent: cases says what it would tell, and documents writes the letter.
+"""PDF previews of letters that have not been sent.
 
-Of what identity decides about a firm, the firm and the decision say all.
+For a case, the cases service returns the event that it would publish and documents renders the
+letter from it. A letter about a firm needs only the firm and the decision.
 """
 
 from __future__ import annotations
@@ -46,11 +47,14 @@ PREVIEWS: dict[type[Move], type[Query[Any]]] = {
     AnswerStatement: PreviewStatement,
     CloseUnanswered: PreviewClosing,
 }
-"""Moves a letter follows from."""
+"""The preview query for each case action that produces a letter."""
 
 
 async def preview_letter(caller: Caller, move: Move) -> Response:
-    """The PDF, to be looked at in the browser. Refuses as the move would."""
+    """Return an inline PDF of the letter that a case action would send.
+
+    Fails as the action would.
+    """
     told: Event = await caller.call(PREVIEWS[type(move)].model_validate({"move": move}))
     facts = told.model_dump(mode="json")
     asked = PreviewLetter(case_id=move.case_id, event=told.type_name(), facts=facts)
@@ -60,7 +64,7 @@ async def preview_letter(caller: Caller, move: Move) -> Response:
 async def preview_firm_letter(
     caller: Caller, firm_id: str, decision: FirmDecision, words: str
 ) -> Response:
-    """The same of a decision about a firm, with the reason or note that goes with it."""
+    """Return an inline PDF of the letter for a decision about a firm, with its reason or note."""
     firm = await caller.call(GetFirm(firm_id=firm_id))
     named = {"firm_id": firm_id, "name": firm.name, "orgnr": firm.orgnr}
     return _shown(await caller.call(PreviewFirmLetter(**named, decision=decision, words=words)))

@@ -1,4 +1,4 @@
-"""The numbers of the gateway."""
+"""The gateway's Prometheus metrics."""
 
 from prometheus_client import Counter, Gauge, Histogram
 

@@ -1,4 +1,4 @@
-"""A page of a document as a picture or as text: as it was drawn, else drawn now."""
+"""Image and text previews of document pages, rendered on first use."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ from services.documents.contract.pages import OpenedPage, PageSize
 
 
 async def open_page(caller: Caller, document_id: str, page: int, size: PageSize) -> OpenedPage:
-    """Its `key` is empty when that page cannot be shown."""
+    """Return a page's stored preview, rendering it if needed. `key` is empty if there is none."""
     opened = await caller.call(OpenPage(document_id=document_id, page=page, size=size))
     if not opened.is_new:
         return opened
@@ -21,7 +21,7 @@ async def open_page(caller: Caller, document_id: str, page: int, size: PageSize)
 
 
 async def read_words(request: Request, opened: OpenedPage) -> str:
-    """What a page that was opened as text says; empty for one that says nothing."""
+    """Return the extracted text of a page opened as text; empty if it has none."""
     if not opened.key:
         return ""
     objects = gateway_of(request).objects

@@ -1,5 +1,6 @@
-"""Where the portals of each utility are: known at the edge, so that a page with the emergency
-number comes up with identity away.
+"""The portal URLs of each utility.
+
+They are cached in the gateway, so that pages with the emergency number load while identity is down.
 """
 
 from __future__ import annotations
@@ -16,15 +17,19 @@ from services.identity.contract.types.utilities import Utilities
 
 log = logger(__name__)
 Addresses = dict[str, dict[str, str]]
-"""By utility and portal; empty for one at the installation's own. `training` marks that one."""
+"""URLs by utility and portal; empty means the default.
+
+A `training` key marks the training utility.
+"""
 _PORTALS: tuple[Portal, ...] = ("contractor", "operator")
 _FILE = TypeAdapter(Addresses)
 
 
 class PortalAddresses:
-    """The installation's own addresses are settings, those of its utilities are identity's to tell.
+    """The mapping between utilities and portal URLs.
 
-    What was told last is kept on disk for the next start.
+    The default URLs come from the settings, and each utility's own from identity. The latter are
+    cached on disk for the next start.
     """
 
     def __init__(self, settings: GatewaySettings) -> None:
@@ -33,7 +38,7 @@ class PortalAddresses:
         self._told = self._read()
 
     def learn(self, utilities: Utilities) -> None:
-        """What holds from now on; a new utility is reached without a restart."""
+        """Store the utilities' current URLs, so that a new utility is served without a restart."""
         told: Addresses = {
             view.utility: {
                 "contractor": view.contractor_url,
@@ -47,10 +52,10 @@ class PortalAddresses:
             self._write()
 
     def url_of(self, portal: Portal, utility: str = "") -> str:
-        """The address of a utility's portal, without a slash at the end.
+        """Return the URL of a utility's portal, without a trailing slash.
 
-        One that has no address of its own is served at the installation's; a practice is at the
-        portals of the utility for training.
+        A utility without its own URL uses the installation's. A practice utility uses the training
+        utility's.
         """
         settings, utility = self._settings, utility_shown(utility)
         ours = settings.public_url if portal == "contractor" else settings.operator_url
@@ -58,16 +63,16 @@ class PortalAddresses:
         return (self._told.get(utility, {}).get(portal) or configured or ours).rstrip("/")
 
     def is_for_training(self, utility: str) -> bool:
-        """Only who practises is at its portals; known with identity away."""
+        """Return whether this is the training utility. Works while identity is down."""
         return "training" in self._told.get(utility, {})
 
     def login_url(self, firm_id: str, utility: str) -> str:
-        """Where a firm's people log in at a utility, with the firm already chosen."""
+        """Return the login URL for a firm's users at a utility, with the firm preselected."""
         query = urlencode({"firm": firm_id, "utility": utility})
         return f"{self.url_of('contractor', utility)}/logg-inn?{query}"
 
     def place_of(self, host: str) -> tuple[Portal, str] | None:
-        """The portal and the utility a `Host` header names; None for a stranger."""
+        """Return the portal and utility for a `Host` header; None if the host is unknown."""
         own = self._settings.utility
         for utility in ("", *self._told, *self._settings.utility_hosts):
             for portal in _PORTALS:

@@ -1,6 +1,6 @@
-"""From a failure to a problem (RFC 9457) in the reader's language.
+"""Conversion of exceptions to problem details (RFC 9457) in the caller's language.
 
-A problem has a stable code, facts and fields with codes; it never repeats a rejected value.
+A problem has a stable code, facts and field errors. It never echoes a rejected value.
 """
 
 from __future__ import annotations
@@ -35,12 +35,12 @@ DEFAULT_RETRY_AFTER = {429: 30, 503: 2}
 MEDIA_TYPE = "application/problem+json"
 _TYPE = "/api/v1/problems/"
 MOST_ERRORS_TOLD = 50
-"""Nobody mends more at once, and each is looked up and translated."""
+"""Maximum field errors per response; each costs a translation lookup."""
 
 
 @dataclass(frozen=True)
 class FieldProblem:
-    """One field, what is wrong with it, and how to say so."""
+    """A validation error on one field, with its code and translated message."""
 
     field: str
     code: str
@@ -49,7 +49,7 @@ class FieldProblem:
 
 @dataclass(frozen=True)
 class Problem:
-    """What an error page shows and a problem document holds."""
+    """A translated error, rendered as an error page or as a problem document."""
 
     code: str
     status: int
@@ -63,20 +63,20 @@ class Problem:
 
     @property
     def headers(self) -> dict[str, str]:
-        """What HTTP wants beside the status."""
+        """The HTTP response headers that this problem requires."""
         headers: dict[str, str] = {"Content-Language": self.language}
         if self.retry_after is not None:
             headers["Retry-After"] = str(self.retry_after)
         if self.status == 401:
             headers["WWW-Authenticate"] = 'Bearer realm="portal"'
         if self.status in (408, 413):
-            headers["Connection"] = "close"  # what is still to come is not read
+            headers["Connection"] = "close"  # the rest of the body is not read
         if self.status == 416:
             headers["Content-Range"] = f"bytes */{self.facts['size']}"
         return headers
 
     def document(self) -> dict[str, Any]:
-        """The body of `application/problem+json`."""
+        """Return the `application/problem+json` body."""
         document: dict[str, Any] = {
             "type": f"{_TYPE}{self.code}",
             "title": self.title,
@@ -96,7 +96,7 @@ _EXACT_SECONDS = 120
 
 
 def problem_of(failure: Exception, language: Language, trace: str) -> Problem:
-    """What to answer to a failure of any sort; what is not known is a fault of ours."""
+    """Convert any exception to a problem. An unknown exception becomes InternalFault."""
     refusal = _as_refusal(failure)
     status = _status(refusal)
     return Problem(
@@ -113,7 +113,7 @@ def problem_of(failure: Exception, language: Language, trace: str) -> Problem:
 
 
 def _detail(refusal: Refusal | RemoteRefusal, language: Language) -> str:
-    """More to say: of why it was refused where a refusal has several reasons, else in general."""
+    """Return the detail text for the refusal's `why` fact if there is one, else its general one."""
     why = f"refusal_why.{refusal.code}.{refusal.facts.get('why', '')}"
     general = f"refusal_detail.{refusal.code}"
     facts = dict(refusal.facts)
@@ -123,7 +123,7 @@ def _detail(refusal: Refusal | RemoteRefusal, language: Language) -> str:
 
 
 def _wait(seconds: int, language: Language) -> str:
-    """As one says it: to the second below two minutes, to the minute above."""
+    """Format a waiting time: in seconds below two minutes, otherwise in minutes."""
     if seconds < _EXACT_SECONDS:
         return texts().text("wait.seconds", language, count=seconds)
     return texts().text("wait.minutes", language, count=-(-seconds // 60))
@@ -131,7 +131,7 @@ def _wait(seconds: int, language: Language) -> str:
 
 def _as_refusal(failure: Exception) -> Refusal | RemoteRefusal:
     if isinstance(failure, RemoteRefusal) and failure.code == "NoSuchOperation":
-        return refusals.OutOfService()  # an older service than this gateway
+        return refusals.OutOfService()  # the service is older than this gateway
     if isinstance(failure, Refusal | RemoteRefusal):
         return failure
     if isinstance(failure, RequestValidationError):
@@ -179,7 +179,7 @@ def _invalid(failure: RequestValidationError) -> Refusal:
 
 
 _TELLABLE = frozenset({"min_length", "max_length", "ge", "gt", "le", "lt", "expected"})
-"""What a validator may tell of its rule; the rejected value is not among it."""
+"""Validator context keys that are safe to return; the rejected value is not among them."""
 
 
 def _status(refusal: Refusal | RemoteRefusal) -> int:
@@ -196,7 +196,7 @@ def _title(refusal: Refusal | RemoteRefusal, language: Language) -> str:
 
 
 def field_message(error: FieldError, language: Language) -> str:
-    """What is wrong with a field, in words."""
+    """Return the translated message for a field error."""
     return _field(error, language).message
 
 
@@ -215,13 +215,13 @@ def _field(error: FieldError, language: Language) -> FieldProblem:
 
 
 def why_rejected(filename: str, reason: str | None, language: Language) -> str:
-    """Why inspection refused a file, in words; `reason` is its code."""
+    """Return the translated explanation of a file's rejection; `reason` is the inspection code."""
     ending = filename.rpartition(".")[2].upper()
     return texts().text(f"file.reason.{reason or 'other'}", language, ending=ending)
 
 
 def _words_for_the_field(error: FieldError, language: Language) -> str:
-    """What helps more than the general words where this very field is wrong in this way."""
+    """Return the message written for this specific field and error code, or an empty string."""
     names = [part for part in error.field.split(".") if not part.isdigit()]
     paths = (".".join(names[at:]) for at in range(len(names)))
     found = (_text_or_empty(f"field_of.{path}.{error.code}", language, {}) for path in paths)
@@ -229,13 +229,13 @@ def _words_for_the_field(error: FieldError, language: Language) -> str:
 
 
 def _words_of_case_type(error: FieldError, language: Language) -> str:
-    """What the case type itself says of a rule that was broken."""
+    """Return the case type's own message for a violated rule, or an empty string."""
     says = error.facts.get("says")
     return str(says.get(language) or says.get("nb", "")) if isinstance(says, dict) else ""
 
 
 def _text_or_empty(key: str, language: Language, facts: dict[str, Any]) -> str:
-    """The text, when there is one and the facts fill it; else nothing."""
+    """Return the translated text; empty if the key is missing or the facts lack a placeholder."""
     if not texts().has(key, language):
         return ""
     shown = {name: _shown(name, value, language) for name, value in facts.items()}

@@ -1,4 +1,4 @@
-"""How the gateway itself refuses, before any service is asked."""
+"""Errors raised by the gateway itself, as opposed to those returned by a service."""
 
 from __future__ import annotations
 
@@ -8,47 +8,50 @@ from services.chassis.messages import Refusal
 
 
 class GatewayRefusal(Refusal):
-    """An obstacle at the edge; `status` where HTTP has a finer word than the kind."""
+    """Base class of the gateway's own errors.
+
+    `status` overrides the HTTP status implied by `kind`.
+    """
 
     status: ClassVar[int | None] = None
 
 
 class PageNotFound(GatewayRefusal):
-    """Nothing is served at this address on this portal."""
+    """The path does not exist on this portal."""
 
     kind = "not_found"
 
 
 class MethodNotAllowed(GatewayRefusal):
-    """The address exists, but not for this method."""
+    """The path exists, but does not support this HTTP method."""
 
     kind = "invalid"
     status = 405
 
 
 class UnknownHost(GatewayRefusal):
-    """No portal answers to this host name."""
+    """The `Host` header matches no portal."""
 
     kind = "invalid"
     status = 421
 
 
 class BodyNotJson(GatewayRefusal):
-    """The body cannot be read as JSON."""
+    """The request body is not valid JSON."""
 
     kind = "invalid"
     status = 400
 
 
 class MalformedRequest(GatewayRefusal):
-    """The address or a header cannot be read."""
+    """The URL or a header is malformed."""
 
     kind = "invalid"
     status = 400
 
 
 class BodyTooLarge(GatewayRefusal):
-    """The body is larger than the address takes; facts: `limit` in bytes."""
+    """The request body exceeds the route's size limit; facts: `limit` in bytes."""
 
     kind = "too_large"
 
@@ -61,74 +64,76 @@ class BodyTooSlow(GatewayRefusal):
 
 
 class TooManyFields(GatewayRefusal):
-    """A JSON body names more fields than any form has; facts: `most`."""
+    """A JSON body has more fields than allowed; facts: `most`, the limit."""
 
     kind = "too_large"
 
 
 class SignInNeeded(GatewayRefusal):
-    """There is no living session for this portal."""
+    """The request has no valid session for this portal."""
 
     kind = "unauthenticated"
 
 
 class ScopeMissing(GatewayRefusal):
-    """The key may not do this; facts: `needs`, empty where the address is closed to keys."""
+    """The API key lacks the required scope; facts: `needs`, empty if the route accepts no keys."""
 
     kind = "forbidden"
 
 
 class CsrfFailed(GatewayRefusal):
-    """The request does not prove that it comes from the portal's own page."""
+    """The request failed the CSRF token or origin check."""
 
     kind = "forbidden"
 
 
 class SignatureInvalid(GatewayRefusal):
-    """The signature is missing, wrong or too old."""
+    """The request's signature is missing, invalid or expired."""
 
     kind = "forbidden"
 
 
 class PartIncomplete(GatewayRefusal):
-    """A part of a file had another size than announced; facts: `size` in bytes."""
+    """An uploaded file part did not have the declared size; facts: `size` in bytes."""
 
     kind = "invalid"
 
 
 class RangeNotSatisfiable(GatewayRefusal):
-    """The asked-for range lies outside the file."""
+    """The requested byte range is outside the file."""
 
     kind = "invalid"
     status = 416
 
 
 class TooManyRequests(GatewayRefusal):
-    """Wait; `retry_after` says how long."""
+    """A rate limit was exceeded; `retry_after` is the wait in seconds."""
 
     kind = "too_many"
 
 
 class OutOfService(GatewayRefusal):
-    """A part of the portal is away; nothing was changed."""
+    """A backend service is unavailable; nothing was changed."""
 
     kind = "unavailable"
 
 
 class AnswerLate(GatewayRefusal):
-    """It may have happened; repeating it with the same Idempotency-Key is safe."""
+    """The service call timed out and may have succeeded; a retry with the same Idempotency-Key is
+    safe.
+    """
 
     kind = "late"
 
 
 class InternalFault(GatewayRefusal):
-    """Something broke on our side; the log holds the request id."""
+    """An unexpected server error, logged under the request ID."""
 
     kind = "unavailable"
     status = 500
 
 
 class ReportNotKept(GatewayRefusal):
-    """An emergency report could not be written to disk: the duty centre must be rung."""
+    """An emergency report could not be written to disk; the user must call the duty centre."""
 
     kind = "unavailable"

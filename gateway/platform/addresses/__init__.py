@@ -1,1 +1,1 @@
-"""Addresses and cadastral numbers from Kartverket, asked for while somebody fills in a form."""
+"""Address and cadastral number search at Kartverket (the mapping authority), used by forms."""

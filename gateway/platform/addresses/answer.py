@@ -1,4 +1,4 @@
-"""What an address look-up is asked and answers, in the portal's own words."""
+"""Query and result models of the address search."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ Cadastral = Annotated[int, Field(ge=1, le=99_999)]
 
 
 class AddressQuery(Message):
-    """By words, by cadastral number, or by a point; one of them must be whole."""
+    """An address search by free text, by complete cadastral number, or by a point."""
 
     q: str = Field(default="", max_length=100, examples=["Eksempelveien 14"])
     kommunenr: Kommunenr | None = None
@@ -23,11 +23,11 @@ class AddressQuery(Message):
     lat: float | None = Field(default=None, ge=57, le=81.5)
     lon: float | None = Field(default=None, ge=-10, le=34)
     radius: int = Field(default=100, ge=1, le=1000)
-    """Metres around the point."""
+    """Search radius around the point, in metres."""
 
     @model_validator(mode="after")
     def whole(self) -> Self:
-        """Half a question has no answer."""
+        """Require search text, a complete cadastral number or both coordinates."""
         numbers = (self.kommunenr, self.gnr, self.bnr)
         if self.q.strip(" *,") or None not in numbers or None not in (self.lat, self.lon):
             return self
@@ -35,7 +35,7 @@ class AddressQuery(Message):
 
 
 class AddressHit(Message):
-    """An address and the property it stands on; the register knows no sections here."""
+    """An address and its cadastral property. The address register has no section numbers."""
 
     address: str
     postcode: str
@@ -45,16 +45,16 @@ class AddressHit(Message):
     lat: float | None = None
     lon: float | None = None
     metres: float | None = None
-    """From the point, when a point was asked for."""
+    """Distance from the search point in metres; set only in a search by point."""
 
 
 class AddressAnswer(Message):
-    """The hits; `unavailable` when Kartverket did not answer: the form is filled in by hand."""
+    """Address search results. If `source` is `unavailable`, the user must type the address."""
 
     source: Literal["kartverket", "unavailable"]
     items: list[AddressHit] = []
     total: int = 0
-    """How many there are; the first ten are given."""
+    """Total number of matches; `items` holds the first ten."""
 
 
 UNAVAILABLE = AddressAnswer(source="unavailable")

@@ -1,7 +1,7 @@
-"""The client of Kartverket's address API (api.kartverket.no/adresser/v1).
+"""Client for Kartverket's address API (api.kartverket.no/adresser/v1).
 
-Wire format: `sok` and `punktsok` answer `{"metadata": {...}, "adresser": [...]}`; see the stand-in
-in deploy/sandbox/addresses.py. Nothing personal is sent but the words somebody typed.
+`sok` and `punktsok` return `{"metadata": {...}, "adresser": [...]}`; see the fake in
+deploy/sandbox/addresses.py. No personal data is sent other than the search terms.
 """
 
 from __future__ import annotations
@@ -30,11 +30,11 @@ EVERY_SEARCH = {"treffPerSide": SHOWN, "utkoordsys": 4258}
 """EPSG 4258 is the system in which the portal stores points."""
 _BROKEN = (requests.RequestException, TimeoutError, ValueError, KeyError, TypeError, AttributeError)
 _OPERATORS = re.compile(r'[\\:!(){}\[\]^?+"~*&|]')
-"""The API removes these or reads them as query syntax, and answers 400 if nothing is left."""
+"""Characters that the API strips or reads as query syntax; it returns 400 if nothing is left."""
 
 
 class Kartverket:
-    """One per process. After an outage it sends no requests for ten seconds, or `Retry-After`."""
+    """Address API client, one per process. After a failure it pauses for 10 s or `Retry-After`."""
 
     def __init__(self, url: str, seconds: float) -> None:
         self._url = url.rstrip("/")
@@ -59,7 +59,9 @@ class Kartverket:
             return UNAVAILABLE
 
     async def seconds_off(self) -> float | None:
-        """How far this machine's clock is from the register's; None when it does not answer."""
+        """Return this machine's clock skew against Kartverket in seconds; None if it is
+        unreachable.
+        """
         try:
             async with asyncio.timeout(self._seconds):
                 return await to_thread.run_sync(self._compare_clocks, abandon_on_cancel=True)
@@ -89,7 +91,7 @@ class Kartverket:
 
 
 def _is_bad_request(problem: Exception) -> bool:
-    """A 400 concerns one search, and says nothing about the service."""
+    """Return whether the error is a 400, which means a bad search and not an outage."""
     response = problem.response if isinstance(problem, requests.HTTPError) else None
     return response is not None and response.status_code == requests.codes.bad_request
 
@@ -109,7 +111,7 @@ def _search(query: AddressQuery) -> tuple[str, dict[str, Any]] | None:
 
 
 def _answer(found: dict[str, Any]) -> AddressAnswer:
-    """Every field may be null in the API; an address without a whole property is left out."""
+    """Parse the API's response, skipping addresses with an incomplete cadastral number."""
     hits = []
     for address in found["adresser"]:
         with suppress(ValidationError, KeyError):

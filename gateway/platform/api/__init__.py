@@ -1,1 +1,1 @@
-"""Platform: API routes for firms."""
+"""Building blocks of the JSON API: routers, request bodies, downloads and the OpenAPI document."""

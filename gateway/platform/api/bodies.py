@@ -1,7 +1,7 @@
-"""A request to a service from what came over HTTP: body, path and caller.
+"""Build a service request from an HTTP request's body, path parameters and caller.
 
-The body's schema is the contract's request less the fields the gateway fills in itself, so the
-description of the API and its validation follow from the contract.
+The body's schema is the contract's request model minus the fields that the gateway fills in, so the
+OpenAPI description and the validation both follow from the contract.
 """
 
 from __future__ import annotations
@@ -25,9 +25,9 @@ PathId = Annotated[str, Path(max_length=100)]
 
 
 def _validate(asked: type[BaseModel], values: Mapping[str, Any]) -> BaseModel:
-    """The request; what stands in the address is checked here, by the contract as well.
+    """Validate the complete request, including path parameters, against the contract model.
 
-    Raises RequestValidationError, as FastAPI does of a body.
+    Raises RequestValidationError, as FastAPI does for an invalid body.
     """
     try:
         return asked.model_validate(values)
@@ -42,7 +42,7 @@ def _validate(asked: type[BaseModel], values: Mapping[str, Any]) -> BaseModel:
 
 @cache
 def body_model(asked: type[BaseModel], without: frozenset[str]) -> type[BaseModel]:
-    """The fields a client sends, with the contract's own checks."""
+    """Derive the model of an HTTP body from a contract request, omitting the `without` fields."""
     fields: dict[str, Any] = {
         name: (field.annotation, field)
         for name, field in asked.model_fields.items()
@@ -55,7 +55,7 @@ _TAKEN: dict[str, frozenset[str]] = {}
 
 
 def _name_of(asked: type[BaseModel], without: frozenset[str]) -> str:
-    """Client generators want one name for one schema; a request may be asked for in two ways."""
+    """Return a unique schema name, since one contract request can yield several body models."""
     name = f"{asked.__name__}Body"
     if _TAKEN.setdefault(name, without) == without:
         return name
@@ -64,15 +64,16 @@ def _name_of(asked: type[BaseModel], without: frozenset[str]) -> str:
 
 
 def from_body(asked: type[BaseModel], *path: str, fill: Filled | None = None) -> Any:
-    """A dependency giving the request: `path` names fields that stand in the address.
+    """Return a FastAPI dependency that builds a contract request from the HTTP request.
 
-    `fill` gives those the caller decides; a body may be left out when nothing in it is required.
+    `path` names the fields taken from the URL path, and `fill` maps fields to functions of the
+    caller. The body is optional if it has no required field.
     """
     filled = dict(fill or {})
     model = body_model(asked, frozenset((*path, *filled)))
     optional = not any(field.is_required() for field in model.model_fields.values())
 
-    async def build(http: Request, **given: Any) -> BaseModel:  # any other runs in a thread
+    async def build(http: Request, **given: Any) -> BaseModel:  # async, to avoid a worker thread
         body: BaseModel | None = given.pop("body", None)
         values = body.model_dump(exclude_unset=True) if body is not None else {}
         caller: Caller = http.scope["caller"][1]
@@ -93,5 +94,5 @@ def from_body(asked: type[BaseModel], *path: str, fill: Filled | None = None) ->
                 default=None if optional else inspect.Parameter.empty,
             )
         )
-    build.__signature__ = inspect.Signature(parameters)  # type: ignore[attr-defined]  # functions carry it
+    build.__signature__ = inspect.Signature(parameters)  # type: ignore[attr-defined] # FastAPI
     return Depends(build)

@@ -1,4 +1,4 @@
-"""The API's own description: OpenAPI 3.1, made from the routes and the contracts."""
+"""The OpenAPI 3.1 description, generated from the routes and the service contracts."""
 
 from __future__ import annotations
 
@@ -36,11 +36,11 @@ _KEY = {
     "schema": {"type": "string", "pattern": "^[!-~]{1,100}$"},
 }
 _NO_MODEL: dict[str, Any] = {"application/json": {"schema": {}}}
-"""How FastAPI describes an answer without a body, unless its status forbids one."""
+"""The placeholder content that FastAPI generates for a response without a body."""
 
 
 def describe(app: FastAPI) -> None:
-    """Serve the description; it is made at the first request and kept."""
+    """Add the route that serves the OpenAPI document, which is built on first use and cached."""
 
     async def description(_: Request) -> JSONResponse:
         return JSONResponse(openapi(app))
@@ -49,7 +49,7 @@ def describe(app: FastAPI) -> None:
 
 
 def openapi(app: FastAPI) -> dict[str, Any]:
-    """The document, with who may call each operation."""
+    """Return the OpenAPI document, with each operation's audience and security requirements."""
     if app.openapi_schema is None:
         document = get_openapi(
             title=app.title,

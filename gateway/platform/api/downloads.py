@@ -1,7 +1,7 @@
-"""The bytes of an accepted document: streamed from a thread, in ranges, as a sandboxed attachment;
-and its pages as pictures.
+"""Download responses for accepted documents, their page previews and audio recordings.
 
-RFC 9110 (14) for ranges, RFC 6266 and 8187 for the name.
+Documents are streamed as sandboxed attachments. Ranges follow RFC 9110 (14), and file names RFC
+6266 and 8187.
 """
 
 from __future__ import annotations
@@ -27,16 +27,16 @@ KEPT_SECONDS = 3600
 
 @dataclass(frozen=True)
 class Span:
-    """Bytes from `start`, so many."""
+    """A byte range: start offset and length."""
 
     start: int
     length: int
 
 
 def span_of(wanted: str | None, size: int) -> Span | None:
-    """The one range asked for; None for the whole file, also for what is not understood.
+    """Parse a single-range `Range` header. Return None (whole file) if it is absent or malformed.
 
-    Refuses RangeNotSatisfiable for a range outside the file.
+    Raises RangeNotSatisfiable for a range outside the file.
     """
     match = _RANGE.fullmatch((wanted or "").strip())
     if match is None or match.groups() == ("", ""):
@@ -56,7 +56,7 @@ def span_of(wanted: str | None, size: int) -> Span | None:
 
 
 def disposition(filename: str) -> str:
-    """`attachment` with a plain name for old clients and the real one, æøå included."""
+    """Return a `Content-Disposition` header with a UTF-8 file name and an ASCII fallback."""
     plain = _SAFE_NAME.sub("_", filename)
     return f"attachment; filename=\"{plain}\"; filename*=UTF-8''{quote(filename, safe='')}"
 
@@ -68,7 +68,7 @@ async def download(
     wanted: str | None = None,
     unchanged_since: str | None = None,
 ) -> Response:
-    """The answer to a read. A range is given only of the very bytes the client has begun with."""
+    """Stream a stored document. `Range` is ignored if `If-Range` does not match the ETag."""
     etag = f'"{opened.sha256}"'
     if unchanged_since is not None and unchanged_since != etag:
         wanted = None
@@ -94,7 +94,7 @@ async def download(
 
 
 def playable(sound: bytes, wanted: str | None) -> Response:
-    """A WAV, or the range asked for: Safari plays nothing from a server that has no ranges."""
+    """Return a WAV response with range support, which Safari requires to play audio."""
     headers = {"Accept-Ranges": "bytes", "Cache-Control": "private, no-store"}
     if span := span_of(wanted, len(sound)):
         end = span.start + span.length
@@ -104,9 +104,9 @@ def playable(sound: bytes, wanted: str | None) -> Response:
 
 
 async def seen_page(objects: ObjectStore, key: str, size: PageSize, *, is_kept: bool) -> Response:
-    """The picture of a page, or its text. Refuses PageNotFound when there is none.
+    """Return a document page as an image or as text. Raises PageNotFound if it is not stored.
 
-    The browser keeps only what stands in lists, where nothing can be read.
+    Browser caching is meant only for list thumbnails, which are too small to read.
     """
     if not key:
         raise PageNotFound

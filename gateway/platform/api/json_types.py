@@ -1,4 +1,4 @@
-"""A body's values have the types JSON gave them: `false` is no number and `0` no boolean."""
+"""Strict JSON typing of request bodies: `false` is not a number and `0` is not a boolean."""
 
 from __future__ import annotations
 
@@ -13,14 +13,16 @@ from pydantic_core import CoreSchema, core_schema
 
 @dataclass(frozen=True)
 class TypesOfJson:
-    """Put in the annotation of a body. Pydantic is strict about JSON only while it reads the text
-    itself, and FastAPI hands it values that are read already; dates would then be refused too.
+    """An annotation that makes pydantic validate a request body in strict JSON mode.
+
+    FastAPI passes values that are already parsed, and plain strict mode would then reject date
+    strings too.
     """
 
     def __get_pydantic_core_schema__(
         self, source: Any, handler: GetCoreSchemaHandler
     ) -> CoreSchema:
-        """The model's own schema, behind the strict reading."""
+        """Wrap the model's schema in the strict JSON validator."""
         return core_schema.no_info_before_validator_function(
             _Strictly(source).read, handler(source)
         )
@@ -35,9 +37,10 @@ class _Strictly:
         return TypeAdapter(self._asked)
 
     def read(self, value: Any) -> Any:
-        """The model; raises ValidationError, whose errors pydantic takes over with their places.
+        """Validate a parsed body strictly. Raises ValidationError, whose locations pydantic
+        retains.
 
-        A body that did not say it is JSON comes as bytes, and is left to the model to refuse.
+        A body without a JSON content type arrives as bytes and is left for the model to reject.
         """
         if isinstance(value, bytes):
             return value

@@ -1,4 +1,4 @@
-"""A case for API clients: its actions carry a label in the caller's language."""
+"""Case responses for API clients, with action labels in the caller's language."""
 
 from __future__ import annotations
 
@@ -9,22 +9,19 @@ from services.chassis.i18n import Language
 
 
 class LabelledAction(ActionView):
-    """A move, what its button says, and whether it is open now."""
+    """An action on a case, with its button label and whether it is currently available."""
 
     label: str
 
 
 class LabelledCase(CaseView):
-    """A case page."""
+    """A case, with a translated label on each action."""
 
-    actions: list[LabelledAction]  # type: ignore[assignment]  # a list is invariant; this narrows
+    actions: list[LabelledAction]  # type: ignore[assignment] # narrows an invariant list
 
 
 def with_labels(case: CaseView, language: Language) -> LabelledCase:
-    """The case with labels; the text of an action is `action.<name>`.
-
-    The service's answer was checked when it came, and is not checked again.
-    """
+    """Add translated action labels to a case, without validating the service's reply again."""
     actions = [
         LabelledAction.model_construct(**dict(action), label=action_label(action.name, language))
         for action in case.actions
@@ -33,6 +30,6 @@ def with_labels(case: CaseView, language: Language) -> LabelledCase:
 
 
 def action_label(name: str, language: Language) -> str:
-    """What the button of an action says; its name where no text exists yet."""
+    """Return an action's button label (`action.<name>`), or its name if there is no translation."""
     key = f"action.{name}"
     return texts().text(key, language) if texts().has(key, language) else name

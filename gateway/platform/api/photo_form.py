@@ -1,4 +1,4 @@
-"""How a client sends a photo of an incident: in one form, so that it needs the line only once."""
+"""OpenAPI schema of an incident photo upload: one request, to suit poor connections."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""What a problem's `type` leads to: its meaning, in the reader's language."""
+"""The endpoint behind a problem's `type` URL, which explains the code in the caller's language."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ router = resource("problems")
 
 
 class ProblemType(Message):
-    """A kind of problem."""
+    """A problem code and its translated title."""
 
     code: str
     title: str

@@ -1,4 +1,4 @@
-"""How every resource of the API is declared: caller first, problems documented."""
+"""Router factory for API resources, with access checks and documented error responses."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ PREFIX = "/api/v1"
 
 
 class ProblemField(BaseModel):
-    """One field that was refused; never what it held."""
+    """A validation error on one field. The rejected value is never included."""
 
     field: str = Field(examples=["admin.mobile"])
     code: str = Field(examples=["mobile_invalid"])
@@ -50,7 +50,7 @@ _MEANINGS = {
 
 
 def problems(*statuses: int) -> dict[int | str, dict[str, Any]]:
-    """The problems an operation can answer with, for its description."""
+    """Return the OpenAPI `responses` entries for the given error statuses."""
     return {
         status: {
             "description": _MEANINGS[status],
@@ -65,7 +65,7 @@ def _operation_id(route: APIRoute) -> str:
 
 
 def resource(tag: str, *statuses: int) -> APIRouter:
-    """A router for one resource; an operation's id is its function's name."""
+    """Create the router of one API resource. Each operation ID is the handler function's name."""
     return APIRouter(
         prefix=PREFIX,
         tags=[tag],
@@ -76,6 +76,6 @@ def resource(tag: str, *statuses: int) -> APIRouter:
 
 
 SESSION = (401, 403)
-"""Statuses of what needs a session."""
+"""Error statuses of operations that require a session."""
 WRITES = (401, 403, 409, 413)
-"""Statuses of what changes something in a session."""
+"""Error statuses of write operations that require a session."""

@@ -1,1 +1,1 @@
-"""Formats."""
+"""Writers of export formats: RSS, iCalendar and CSV."""

@@ -1,4 +1,4 @@
-"""A feed (RSS 2.0), for those who follow the utility in a program of their own."""
+"""RSS 2.0 feed responses."""
 
 from __future__ import annotations
 
@@ -16,12 +16,12 @@ from services.chassis.text import clean_text
 
 MEDIA_TYPE = "application/rss+xml"
 ANSWERS: dict[int | str, dict[str, Any]] = {200: {"content": {MEDIA_TYPE: {}}}}
-"""For the description of a feed's route."""
+"""The OpenAPI `responses` entry of a feed route."""
 
 
 @dataclass(frozen=True)
 class Entry:
-    """Something that was published; its address tells it apart for ever."""
+    """A feed item. Its URL (`address`) is also its permanent GUID."""
 
     title: str
     description: str
@@ -32,7 +32,10 @@ class Entry:
 def as_feed(
     title: str, description: str, address: str, language: str, entries: Iterable[Entry]
 ) -> Response:
-    """The entries in the order given; `address` is the page they stand on."""
+    """Render the entries, in order, as an RSS feed.
+
+    `address` is the URL of the page listing them.
+    """
     rss = Element("rss", version="2.0")
     channel = SubElement(rss, "channel")
     _add(channel, title=title, link=address, description=description, language=language)
@@ -52,11 +55,11 @@ def as_feed(
 
 
 def _as_html(text: str) -> str:
-    """Readers render an item's description as HTML, so plain text is escaped for that too."""
+    """Escape plain text as HTML, since feed readers render descriptions as HTML."""
     return escape(clean_text(text), quote=False).replace("\n", "<br>\n")
 
 
 def _add(parent: Element, **texts: str) -> None:
-    """Stored text can have control characters, which XML forbids even when escaped."""
+    """Add child elements, stripping the control characters that XML forbids even when escaped."""
     for tag, text in texts.items():
         SubElement(parent, tag).text = clean_text(text)

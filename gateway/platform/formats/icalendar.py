@@ -1,7 +1,7 @@
-"""Writes a calendar as programs read it (RFC 5545), in UTC.
+"""iCalendar (RFC 5545) writer. All times are in UTC.
 
-The zone's own definition stands there although no time needs it: a calendar must have a component,
-and one in which nothing is planned has no other.
+The time zone definition is included only because a calendar needs at least one component, even when
+it has no events.
 """
 
 from __future__ import annotations
@@ -15,7 +15,7 @@ from urllib.parse import urlsplit
 from services.chassis.text import clean_text
 
 OCTETS = 75
-"""The longest line."""
+"""Maximum length of an iCalendar line, in bytes."""
 OSLO = """\
 BEGIN:VTIMEZONE
 TZID:Europe/Oslo
@@ -38,7 +38,7 @@ END:VTIMEZONE""".splitlines()
 
 @dataclass(frozen=True)
 class CalendarEvent:
-    """Between two instants, or all of a day."""
+    """A calendar event: either a time span or a whole day."""
 
     uid: str
     summary: str
@@ -57,7 +57,7 @@ def global_uid(name: str, home: str) -> str:
 
 
 def write(name: str, events: Iterable[CalendarEvent]) -> bytes:
-    """The same events give the same bytes."""
+    """Serialise the events as an iCalendar file. The output is deterministic."""
     lines = [
         "BEGIN:VCALENDAR",
         "VERSION:2.0",
@@ -84,7 +84,7 @@ def _event(event: CalendarEvent) -> Iterator[str]:
     if isinstance(event.at, tuple):
         begins, ends = event.at
         yield f"DTSTART:{_instant(begins)}"
-        # DTEND must be later (3.8.2.2), which the hour that summer time skips can undo.
+        # DTEND must be after DTSTART (3.8.2.2), which can fail when summer time skips an hour.
         if ends.astimezone(UTC) > begins.astimezone(UTC):
             yield f"DTEND:{_instant(ends)}"
     else:
@@ -112,7 +112,7 @@ def _text(value: str) -> str:
 
 
 def _folded(line: str) -> bytes:
-    """In pieces of at most 75 octets, none of which ends inside a letter (3.1)."""
+    """Fold a line at 75 octets without splitting a UTF-8 character (RFC 5545, 3.1)."""
     pieces, piece = [], b""
     for letter in line:
         octets = letter.encode()

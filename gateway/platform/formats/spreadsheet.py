@@ -1,4 +1,4 @@
-"""Lines of a file that Norwegian Excel opens as it is: BOM, semicolons, CRLF."""
+"""CSV output that Norwegian Excel opens directly: BOM, semicolons and CRLF."""
 
 from __future__ import annotations
 
@@ -12,21 +12,23 @@ from services.chassis.clock import OSLO
 MEDIA_TYPE = "text/csv"
 BOM = "\ufeff"
 _RUN = ("=", "+", "-", "@", "\t", "\r", "\n", "＝", "＋", "－", "＠")
-"""Beginnings a spreadsheet takes for a formula, wide forms too (OWASP, CSV injection)."""
+"""Prefixes that spreadsheets treat as a formula, including full-width forms (OWASP CSV
+injection).
+"""
 
 
 def harmless(text: str) -> str:
-    """The text so that no spreadsheet runs it: an apostrophe before what looks like a formula."""
+    """Prevent CSV injection by prefixing an apostrophe to a cell that looks like a formula."""
     return f"'{text}" if text.lstrip(" ").startswith(_RUN) else text
 
 
 def local(instant: datetime | None) -> str:
-    """As a spreadsheet understands it, in Norwegian time."""
+    """Format a timestamp for a spreadsheet, in Norwegian time; empty for None."""
     return instant.astimezone(OSLO).strftime("%Y-%m-%d %H:%M") if instant else ""
 
 
 def lines(rows: Iterable[list[str]]) -> str:
-    """A line a row."""
+    """Render rows as CSV text, with formulas escaped."""
     content = io.StringIO()
     writer = csv.writer(content, delimiter=";", lineterminator="\r\n")
     writer.writerows([harmless(cell) for cell in row] for row in rows)

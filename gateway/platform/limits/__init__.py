@@ -1,1 +1,1 @@
-"""How much one caller may ask for: requests a minute, and bytes of a body."""
+"""Per-caller limits on request rate and request body size."""

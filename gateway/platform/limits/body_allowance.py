@@ -1,4 +1,4 @@
-"""How much of a request's body is taken, and until when."""
+"""Size and time limits on request bodies."""
 
 from __future__ import annotations
 
@@ -14,48 +14,50 @@ from services.documents.contract.parts import MOST_PHOTO_BYTES
 KIBIBYTE = 1024
 MEBIBYTE = 1024 * KIBIBYTE
 STRANGERS_LIMIT = 64 * KIBIBYTE
-"""Whoever has no session: a login, a registration, an emergency."""
+"""Body size limit for anonymous requests: login, registration and emergency reports."""
 JSON_LIMIT = 1 * MEBIBYTE
 PART_LIMIT = 8 * MEBIBYTE
 FORM_LIMIT = 64 * MEBIBYTE
-"""A page's multipart form, uploads without scripts included."""
+"""Body size limit for a page's multipart form, including uploads without JavaScript."""
 PIECE_SECONDS = 30.0
-"""The longest silence within a body: a phone loses its coverage for a while."""
+"""Longest pause between body chunks, in seconds; allows for brief loss of mobile coverage."""
 STRANGERS_SECONDS = 60.0
-"""In which all of a stranger's body has to arrive."""
+"""Seconds within which an anonymous request's whole body must arrive."""
 ALLOWED = "body_allowed"
 _FILES = {
     "/api/v1/survey-checks": PART_LIMIT + 4 * KIBIBYTE,
     "/api/v1/operator/imports/file": FORM_LIMIT,
 }
-"""API routes that take a whole file; a multipart form adds a few lines to it."""
+"""Body size limits of the API routes that accept a whole file, including multipart overhead."""
 PHOTO_LIMIT = MOST_PHOTO_BYTES + 4 * KIBIBYTE
-"""The same for a photo of an incident, from strangers too."""
+"""Body size limit for an incident photo; also applies to anonymous clients."""
 
 
 @dataclass
 class Allowed:
-    """What is still taken of a request's body."""
+    """The size limit and deadline of one request's body, and the bytes received so far."""
 
     most_bytes: int
     until: float = inf
-    """By the monotonic clock."""
+    """Deadline for the whole body, on the monotonic clock."""
     taken: int = 0
     complete: bool = False
 
     @property
     def seconds(self) -> float | None:
-        """How long the next piece may take; after the body one waits for the caller to leave."""
+        """Timeout for the next chunk; None once the body is complete and only a disconnect
+        remains.
+        """
         return None if self.complete else min(PIECE_SECONDS, self.until - clock.monotonic())
 
     def ensure_room(self) -> None:
-        """Refuses BodyTooLarge."""
+        """Raise BodyTooLarge if the bytes received exceed the limit."""
         if self.taken > self.most_bytes:
             raise BodyTooLarge(limit=self.most_bytes)
 
 
 def limit_of(scope: Scope) -> int:
-    """The most bytes a body at this address may have."""
+    """Return the maximum body size for the request's path, in bytes."""
     path = scope["path"]
     if _is_photo(scope):
         return PHOTO_LIMIT
@@ -67,12 +69,12 @@ def limit_of(scope: Scope) -> int:
 
 
 def _is_part(scope: Scope) -> bool:
-    """A part of a file, whose signed address is the permission."""
+    """Return whether the request uploads a file part, which its signed URL authorises."""
     return scope["method"] == "PUT" and "/parts/" in scope["path"]
 
 
 def _is_photo(scope: Scope) -> bool:
-    """A photo of an incident; it is read when it has been proven that the caller may send one."""
+    """Return whether the request uploads an incident photo, which is read only once authorised."""
     return scope["path"].endswith(("/photos", "/bilder")) and _is_multipart(scope)
 
 
@@ -82,9 +84,9 @@ def _is_multipart(scope: Scope) -> bool:
 
 
 def limit_stranger(scope: Scope) -> None:
-    """The caller turned out to have no session. Refuses BodyTooLarge when more is announced.
+    """Apply the anonymous size and time limits. Raises BodyTooLarge if `Content-Length` is over.
 
-    Parts of files and photos of incidents keep their own limit: neither asks for a session.
+    File parts and incident photos retain their own limits, since neither needs a session.
     """
     allowed: Allowed | None = scope.get(ALLOWED)
     if allowed is not None and not (_is_part(scope) or _is_photo(scope)):
@@ -94,7 +96,7 @@ def limit_stranger(scope: Scope) -> None:
 
 
 def ensure_stated(scope: Scope, limit: int) -> None:
-    """Refuses BodyTooLarge when the request announces more."""
+    """Raise BodyTooLarge if `Content-Length` exceeds the limit."""
     for name, value in scope["headers"]:
         if name == b"content-length" and value.isdigit() and int(value) > limit:
             raise BodyTooLarge(limit=limit)

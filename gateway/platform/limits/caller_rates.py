@@ -1,4 +1,4 @@
-"""Which limit on how often a request counts against, from the settings."""
+"""The gateway's rate limits, configured from the settings."""
 
 from __future__ import annotations
 
@@ -9,10 +9,10 @@ from services.chassis.messages import Actor
 
 
 class CallerRates:
-    """One caller costs one caller's share: strangers by address, people, firms, and keys.
+    """Rate limiters per anonymous address, user, firm and API key.
 
-    Codes and messages have limits of their own in identity, counted in its database; an emergency
-    report has none.
+    Identity limits one-time codes and messages separately, in its database. Emergency reports are
+    never limited.
     """
 
     def __init__(self, settings: GatewaySettings) -> None:
@@ -25,30 +25,33 @@ class CallerRates:
         self._people = _a_minute(settings.person_requests_a_minute)
         self._firms = _a_minute(settings.firm_requests_a_minute)
         self.searches = _a_minute(settings.firm_searches_a_minute)
-        """Searches for firms, by address: a plumber makes a few, a robot reads the register."""
+        """Limit on firm searches per address, which prevents scraping of the business register."""
         self.wrong_secrets = _a_minute(settings.wrong_secrets_a_minute)
-        """Sessions and keys that were none, by address."""
+        """Limit on invalid sessions and API keys, per address."""
         self.keys = Rate(at_once=settings.key_burst, a_minute=settings.key_requests_a_minute)
-        """Requests of a firm's own software, by key."""
+        """Limit on requests per API key."""
         self._refusals = Rate(
             at_once=settings.refusals_at_once, a_minute=settings.refusals_a_minute
         )
         self.late = LateAnswers(self._refusals)
-        """Refusals by address, and emergencies beyond the tenth: counted to answer them late."""
+        """Response delay for addresses with many refused requests or over ten emergency reports."""
 
     def count_stranger(self, address: str, *, writes: bool) -> None:
-        """A request without a session. Refuses TooManyRequests."""
+        """Count an anonymous request. Raises TooManyRequests."""
         (self._writes if writes else self._reads).count(address)
 
     def count_person(self, actor: Actor) -> None:
-        """A request in a session. Refuses TooManyRequests, for the person or for the firm."""
+        """Count a signed-in request against the user's and the firm's limits.
+
+        Raises TooManyRequests.
+        """
         self._people.count(actor.user_id)
         if actor.firm_id:
             self._firms.count(actor.firm_id)
 
     @property
     def by_name(self) -> dict[str, Rate]:
-        """All of them, as gateways name them to each other."""
+        """All limiters, keyed by the names that gateways use when they exchange counts."""
         return {
             "reads": self._reads,
             "writes": self._writes,
@@ -62,5 +65,5 @@ class CallerRates:
 
 
 def _a_minute(requests: int) -> Rate:
-    """A minute's worth may come at once."""
+    """Return a limiter whose burst equals its rate per minute."""
     return Rate(at_once=requests, a_minute=requests)

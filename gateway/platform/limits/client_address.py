@@ -1,4 +1,4 @@
-"""Where a request comes from, as limits count it."""
+"""The client address under which rate limits are counted."""
 
 from __future__ import annotations
 
@@ -7,19 +7,19 @@ from ipaddress import IPv6Address, IPv6Network, ip_address
 from starlette.requests import Request
 
 _IPV6_PREFIX = 64
-"""What a provider gives one customer at least (RFC 6177): its 2^64 addresses are one caller."""
+"""The smallest IPv6 prefix assigned to one customer (RFC 6177), counted as one client."""
 
 
 def client_network(request: Request) -> str:
-    """The caller's IPv4 address, or the /64 network of an IPv6 one.
+    """Return the client's IPv4 address, or the /64 network of its IPv6 address.
 
-    Behind a trusted proxy the server has already put the address the proxy states in its place.
+    Behind a trusted proxy, uvicorn has already substituted the forwarded address.
     """
     return network_of(request.client.host if request.client else "")
 
 
 def network_of(address: str) -> str:
-    """Empty for what is no address (a socket file, a test without a connection)."""
+    """Return an address's rate limit key; empty if it is not an IP address (Unix socket, tests)."""
     try:
         known = ip_address(address)
     except ValueError:

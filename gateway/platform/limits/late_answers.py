@@ -1,4 +1,4 @@
-"""Answers to those who are refused again and again come late: guessing and flooding is slow."""
+"""Delayed responses to repeatedly refused clients, to slow down guessing and flooding."""
 
 from __future__ import annotations
 
@@ -10,18 +10,20 @@ from gateway.platform.refusals import TooManyRequests
 
 LATE_SECONDS = 4.0
 MOST_WAITING = 20
-"""Of one address: each holds a connection. Further ones are answered at once."""
+"""Maximum delayed responses per address. Each holds a connection, so further ones are immediate."""
 
 
 class LateAnswers:
-    """Others behind the same address notice nothing: what succeeds is answered at once."""
+    """A tarpit for refused requests. Successful requests from the same address are not delayed."""
 
     def __init__(self, rate: Rate) -> None:
         self._rate = rate
         self._waiting: Counter[str] = Counter()
 
     async def delay(self, address: str) -> None:
-        """Count one more refusal, or needless report, and wait when the address has had many."""
+        """Count a refusal or excess emergency report, and sleep if the address is over its
+        limit.
+        """
         try:
             self._rate.count(address)
         except TooManyRequests:

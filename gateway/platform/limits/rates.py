@@ -1,7 +1,7 @@
-"""How often somebody may ask: a bucket for each caller, in memory, refilled by the clock.
+"""In-memory token bucket rate limiter, with one bucket per caller.
 
-When there are more callers than can be remembered, newcomers share one bucket. Several gateways
-tell each other what was spent (`shared_rates.py`), so that a caller gains little by using many.
+When the bucket table is full, new callers share one overflow bucket. Gateways exchange their counts
+(`shared_rates.py`), so spreading requests over several gains little.
 """
 
 from __future__ import annotations
@@ -16,7 +16,7 @@ from services.chassis import clock
 MOST_REMEMBERED = 20_000
 _EVERYBODY_ELSE = ""
 _SHARE_TOLD = 20
-"""A caller's requests are told to other gateways once they are a twentieth of the limit."""
+"""A caller's count is shared with other gateways once it reaches 1/20 of the burst size."""
 
 
 @dataclass(slots=True)
@@ -27,7 +27,7 @@ class _Bucket:
 
 
 class Rate:
-    """So many at once, and so many a minute after that."""
+    """A rate limit: a burst of `at_once` requests, then `a_minute` requests per minute."""
 
     def __init__(self, *, at_once: int, a_minute: float, most: int = MOST_REMEMBERED) -> None:
         self._at_once = at_once
@@ -37,7 +37,7 @@ class Rate:
         self._to_tell: set[str] = set()
 
     def count(self, who: str) -> None:
-        """One more. Refuses TooManyRequests, saying when to try again; then nothing is counted."""
+        """Count one request. Over the limit, raise TooManyRequests (with a retry time) instead."""
         name, bucket = self._refilled_bucket(who)
         self._ensure_room(bucket)
         bucket.spent += 1
@@ -47,11 +47,13 @@ class Rate:
         self._keep(name, bucket)
 
     def ensure_room(self, who: str) -> None:
-        """Refuses TooManyRequests when one more would be too many; counts nothing."""
+        """Raise TooManyRequests if one more request would exceed the limit, without counting it."""
         self._ensure_room(self._refilled_bucket(who)[1])
 
     def take_untold(self) -> dict[str, int]:
-        """What callers have spent here since it was last taken, of those who spend much."""
+        """Return and reset the counts not yet shared with other gateways, for heavy callers
+        only.
+        """
         untold = {}
         for name in self._to_tell:
             if bucket := self._buckets.get(name):
@@ -60,7 +62,7 @@ class Rate:
         return untold
 
     def add(self, spent: Mapping[str, int]) -> None:
-        """What callers have spent at another gateway; never more than empties the bucket."""
+        """Add counts reported by another gateway, capped at the burst size."""
         for who, times in spent.items():
             name, bucket = self._refilled_bucket(who)
             bucket.spent = min(bucket.spent + times, self._at_once)
@@ -72,7 +74,9 @@ class Rate:
             raise TooManyRequests(retry_after=int(over * self._refill_seconds) + 1)
 
     def _refilled_bucket(self, who: str) -> tuple[str, _Bucket]:
-        """The caller's own bucket, or everybody else's when no more can be remembered."""
+        """Return the caller's refilled bucket, or the shared overflow bucket if the table is
+        full.
+        """
         now = clock.monotonic()
         if who not in self._buckets and len(self._buckets) >= self._most:
             oldest, longest_silent = next(iter(self._buckets.items()))

@@ -1,4 +1,4 @@
-"""Several gateways count as one: each tells the others, twice a second, what callers have spent."""
+"""Rate limit synchronisation: twice a second, each gateway broadcasts its counts to the others."""
 
 from __future__ import annotations
 
@@ -14,22 +14,22 @@ from services.chassis.logging import logger
 log = logger(__name__)
 EVERY_SECONDS = 0.5
 Spent = dict[str, dict[str, int]]
-"""By the name of the limit, by caller."""
+"""Request counts by limit name, then by caller."""
 _SPENT = TypeAdapter(Spent)
 
 
 class Peers(Protocol):
-    """The other gateways of the installation."""
+    """A broadcast channel to the installation's other gateways."""
 
     def tell_peers(self, body: bytes) -> None:
-        """Reaches those that are there; nothing while the broker is away."""
+        """Send a message to the running gateways. It is dropped if the broker is down."""
 
     def peers(self, on_told: Callable[[bytes], None]) -> None:
-        """Hear what they tell."""
+        """Register a callback for messages from other gateways."""
 
 
 class SharedRates:
-    """Without the broker each gateway counts for itself."""
+    """The exchange of rate limit counts between gateways. Without the broker, each counts alone."""
 
     def __init__(self, rates: CallerRates, peers: Peers) -> None:
         self._rates = rates.by_name
@@ -37,19 +37,19 @@ class SharedRates:
         peers.peers(self.on_told)
 
     async def run(self) -> None:
-        """For as long as the gateway runs."""
+        """Broadcast the counts every half second until cancelled."""
         while True:
             await asyncio.sleep(EVERY_SECONDS)
             self.tell()
 
     def tell(self) -> None:
-        """Silent while nobody spends much."""
+        """Send the unshared counts to the other gateways, if there are any."""
         spent = {name: rate.take_untold() for name, rate in self._rates.items()}
         if any(spent.values()):
             self._peers.tell_peers(_SPENT.dump_json(spent))
 
     def on_told(self, body: bytes) -> None:
-        """Add what another gateway counted; limits this release does not know are left out."""
+        """Add another gateway's counts, ignoring limits that this release does not have."""
         try:
             spent = _SPENT.validate_json(body)
         except ValidationError:

@@ -1,1 +1,1 @@
-"""Live changes: what the services tell, thinned and pushed to those it concerns."""
+"""Live updates: service events, reduced to identifiers and pushed to the browsers they concern."""

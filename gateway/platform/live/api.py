@@ -1,4 +1,4 @@
-"""Live changes, server-sent."""
+"""The server-sent events endpoint for live updates."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""The text of an event stream (WHATWG server-sent events), and the life of one."""
+"""Wire format (WHATWG server-sent events) and main loop of an event stream."""
 
 from __future__ import annotations
 
@@ -21,12 +21,12 @@ RETRY_MILLISECONDS = 2000
 
 
 def as_text(note: Note) -> bytes:
-    """One event on the wire."""
+    """Encode a note as a server-sent event."""
     return f"event: {note.name}\ndata: {json.dumps(note.body)}\n\n".encode()
 
 
 async def feed(gateway: Gateway, stream: Stream) -> AsyncIterator[bytes]:
-    """Events until the browser goes, the session ends or the gateway drains."""
+    """Yield events until the browser disconnects, the session ends or the gateway shuts down."""
     try:
         yield f"retry: {RETRY_MILLISECONDS}\n\n".encode()
         yield as_text(Note("version", {"build": gateway.settings.build_id}, "version"))
@@ -50,10 +50,9 @@ async def feed(gateway: Gateway, stream: Stream) -> AsyncIterator[bytes]:
 
 
 async def _renew(gateway: Gateway, stream: Stream) -> None:
-    """Go on with a fresh proof of who it is; end when the session has, or acts for another.
+    """Recheck the stream's session, and end the stream if it has ended or changed firm or utility.
 
-    With identity away the stream ends too, as nobody can say that the session lives; the browser
-    comes back by itself.
+    The stream also ends if identity is unavailable; the browser reconnects automatically.
     """
     caller = stream.caller
     try:
@@ -73,9 +72,9 @@ async def _renew(gateway: Gateway, stream: Stream) -> None:
 
 
 async def _resolve(gateway: Gateway, stream: Stream) -> None:
-    """Ask, as the subscriber, about cases only documents has told of.
+    """Look up, as the subscriber, cases known only from document events, and push their updates.
 
-    A foreign one is dropped; one that cannot be asked about now is asked about in the next round.
+    Cases that the subscriber may not see are dropped. A failed lookup is retried next round.
     """
     while stream.unresolved:
         case_id, sequence = stream.unresolved.popitem(last=False)
@@ -87,7 +86,7 @@ async def _resolve(gateway: Gateway, stream: Stream) -> None:
             stream.unresolved.setdefault(case_id, sequence)
             return
         if case.standing == "former":
-            continue  # it shows who had the case once, not who has it
+            continue  # a former firm's view omits the current owner
         active = {party.firm.firm_id for party in case.parties if party.state == "active"}
         draft = case.status == "draft"
         concern = Concern(case.firm.firm_id, case.utility, draft, frozenset(active))

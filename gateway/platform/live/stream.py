@@ -1,4 +1,4 @@
-"""One browser's event stream: what waits to be pushed, and why it ends."""
+"""One browser's event stream and its queue of pending notes."""
 
 from __future__ import annotations
 
@@ -14,20 +14,20 @@ MOST_WAITING = 500
 
 @dataclass(eq=False)
 class Stream:
-    """Notes wait in order; a newer one about the same thing takes the older one's place.
+    """A queue of notes for one browser. A newer note replaces a pending one with the same key.
 
-    A browser that reads too slowly is told to fetch everything anew instead of being fed for ever.
+    If the browser reads too slowly, the queue is replaced by one `resync` note.
     """
 
     caller: Caller
     unresolved: OrderedDict[str, int] = field(default_factory=OrderedDict)
-    """Cases documents told of before we knew whose they are, with the sequence told."""
+    """Latest event sequence by case ID, for document events whose case owner is not yet known."""
     ended: str = ""
     _waiting: OrderedDict[str, Note] = field(default_factory=OrderedDict)
     _woken: asyncio.Event = field(default_factory=asyncio.Event)
 
     def push(self, note: Note) -> None:
-        """Send it as soon as the browser reads."""
+        """Queue a note for the browser."""
         self._waiting[note.key] = note
         self._waiting.move_to_end(note.key)
         if len(self._waiting) > MOST_WAITING:
@@ -36,26 +36,29 @@ class Stream:
         self._woken.set()
 
     def resolve_later(self, case_id: str, sequence: int) -> None:
-        """A document's event about a case nobody told us of yet."""
+        """Defer a document event until the owner of its case has been looked up."""
         self.unresolved[case_id] = sequence
         if len(self.unresolved) > MOST_WAITING:
             self.unresolved.popitem(last=False)
         self._woken.set()
 
     def end(self, why: str) -> None:
-        """Close: `signed_out`, `acting_changed`, `replaced`, `unavailable`, `draining`."""
+        """End the stream.
+
+        `why` is `signed_out`, `acting_changed`, `replaced`, `unavailable` or `draining`.
+        """
         self.ended = self.ended or why
         self._woken.set()
 
     def taken(self) -> list[Note]:
-        """All that waits; nothing waits any more."""
+        """Remove and return all pending notes."""
         self._woken.clear()
         notes = list(self._waiting.values())
         self._waiting.clear()
         return notes
 
     async def wait(self, seconds: float) -> None:
-        """Until something is pushed, or so long."""
+        """Wait until the stream has work or ends, for at most `seconds`."""
         try:
             async with asyncio.timeout(seconds):
                 await self._woken.wait()

@@ -14,18 +14,18 @@ from services.identity.contract.events.sessions import SessionEnded
 
 MOST_CASES = 50_000
 ENDINGS = frozenset({FirmChangedOnCase.type_name(), PartyEnded.type_name()})
-"""Who loses the case by these is told once more, so that an open page does not stay as it was."""
+"""Events that remove a firm from a case. That firm gets a last note, so its open pages refresh."""
 
 
 class Streams:
-    """One stream a session: a new one takes the place of the old, which is told so."""
+    """The registry of open event streams. A session's new stream ends and replaces its old one."""
 
     def __init__(self) -> None:
         self._open: dict[str, Stream] = {}
         self._concerns: OrderedDict[str, Concern] = OrderedDict()
 
     def open(self, caller: Caller) -> Stream:
-        """A stream for a signed-in caller."""
+        """Open a stream for a signed-in caller."""
         stream = Stream(caller)
         session_id = caller.actor.session_id
         older = self._open.get(session_id)
@@ -37,26 +37,26 @@ class Streams:
         return stream
 
     def close(self, stream: Stream) -> None:
-        """The browser has gone or the stream was ended."""
+        """Unregister a stream that has ended or whose browser has disconnected."""
         session_id = stream.caller.actor.session_id
         if self._open.get(session_id) is stream:
             del self._open[session_id]
             EVENT_STREAMS.labels(stream.caller.portal).dec()
 
     def end_all(self, why: str) -> None:
-        """The gateway stops; browsers come back to another."""
+        """End every stream at shutdown; browsers reconnect to another gateway."""
         for stream in list(self._open.values()):
             stream.end(why)
 
     def learn(self, case_id: str, concern: Concern) -> None:
-        """Whose case it is."""
+        """Cache who may see a case, evicting the oldest entry if the cache is full."""
         self._concerns[case_id] = concern
         self._concerns.move_to_end(case_id)
         if len(self._concerns) > MOST_CASES:
             self._concerns.popitem(last=False)
 
     def on_event(self, envelope: Envelope) -> None:
-        """Push what an event means to each open stream."""
+        """Push a service event to each open stream that it concerns."""
         if envelope.type == SessionEnded.type_name():
             ended = self._open.get(str(envelope.data.get("session_id", "")))
             if ended is not None:

@@ -1,4 +1,4 @@
-"""What an event means to a browser: a name and the least it must know, content fetched after."""
+"""Mapping of service events to browser notes. Notes carry IDs; the browser fetches the content."""
 
 from __future__ import annotations
 
@@ -81,16 +81,16 @@ _TOPICS: dict[str, tuple[str, Audience, str]] = {
 
 @dataclass(frozen=True)
 class Concern:
-    """Whose case it is; a draft is its firms' alone."""
+    """The firms and utility that may see a case. A draft is visible only to its firms."""
 
     firm_id: str
     utility: str
     draft: bool
     parties: frozenset[str] = frozenset()
-    """Other firms on it now."""
+    """IDs of the other firms currently on the case."""
 
     def is_of(self, actor: Actor) -> bool:
-        """True when the actor may see the case."""
+        """Return whether the actor may see the case."""
         if actor.audience == "contractor":
             on_it = actor.firm_id == self.firm_id or actor.firm_id in self.parties
             return on_it and actor.utility == self.utility
@@ -99,7 +99,7 @@ class Concern:
 
 @dataclass(frozen=True)
 class Note:
-    """What is pushed: an event name and a thin body."""
+    """A server-sent event for the browser: a name and a body of identifiers."""
 
     name: str
     body: dict[str, Any]
@@ -108,12 +108,12 @@ class Note:
 
 
 def case_note(case_id: str, sequence: int) -> Note:
-    """Something happened to a case."""
+    """Return the note announcing that a case has changed."""
     return Note("case", {"case_id": case_id, "sequence": sequence}, f"case:{case_id}")
 
 
 def topic_note(envelope: Envelope, actor: Actor) -> Note | None:
-    """What an event that is not about a case means to this actor; None: nothing."""
+    """Return the note for an event listed in `_TOPICS`; None if it does not concern the actor."""
     topic = _TOPICS.get(envelope.type)
     if topic is None or envelope.utility != actor.utility:
         return None
@@ -133,7 +133,7 @@ def topic_note(envelope: Envelope, actor: Actor) -> Note | None:
 
 
 def concern_of(envelope: Envelope) -> Concern | None:
-    """Whose case an event of cases is about; None for other events."""
+    """Return who may see the case in an event from the cases service; None for other events."""
     firm = envelope.data.get("firm")
     if envelope.source != "cases" or not isinstance(firm, dict):
         return None

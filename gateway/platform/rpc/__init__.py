@@ -1,4 +1,4 @@
-"""Calls to the services over RabbitMQ, and the events they tell."""
+"""The RabbitMQ client: RPC calls to the services, and a subscription to their events."""
 
 from gateway.platform.rpc.failures import (
     CallFailed,

@@ -1,7 +1,7 @@
-"""Heavy calls pass a few at a time; some wait, and the rest are told at once to come back.
+"""Concurrency limit on expensive service calls, with a short queue.
 
-A service has so many workers: two hundred logins at once would take them all, and everybody else
-would stand behind two hundred password hashes. What is turned away here was never sent.
+Without it, a burst of logins would occupy all of a service's workers with password hashing. A call
+rejected here has not been sent.
 """
 
 from __future__ import annotations
@@ -13,14 +13,14 @@ from contextlib import asynccontextmanager
 from gateway.platform.rpc.failures import ServiceUnavailable
 
 AT_ONCE = 4
-"""Of one service: enough to keep both of its hashing slots busy."""
+"""Concurrent expensive calls per service: enough to occupy both of its password hashing slots."""
 MOST_WAITING = 50
 LONGEST_WAIT_SECONDS = 4.0
 COME_BACK_SECONDS = 3
 
 
 class ConcurrencyLimiter:
-    """Limits the heavy calls to one service."""
+    """A limit on concurrent expensive (`heavy`) calls to one service."""
 
     def __init__(self, service: str) -> None:
         self._service = service
@@ -29,7 +29,7 @@ class ConcurrencyLimiter:
 
     @asynccontextmanager
     async def slot(self) -> AsyncIterator[None]:
-        """Room for one call. Raises ServiceUnavailable when too many wait, or for too long."""
+        """Hold a slot for one call. Raises ServiceUnavailable if the queue is full or too slow."""
         if self._slots.locked() and self._waiting >= MOST_WAITING:
             raise ServiceUnavailable(self._service, COME_BACK_SECONDS)
         self._waiting += 1

@@ -1,4 +1,4 @@
-"""One AMQP connection on the event loop, with what pika does by callback made awaitable."""
+"""Awaitable wrappers around pika's callback-based AMQP connection and channel."""
 
 from __future__ import annotations
 
@@ -32,7 +32,10 @@ def log_if_refused(problem: BaseException) -> bool:
 
 
 async def connect(uri: str, on_lost: Callable[[], None]) -> AsyncioConnection:
-    """An open connection; `on_lost` is called once when it goes away. Raises OSError, AMQPError."""
+    """Open a broker connection.
+
+    `on_lost` is called once when it closes. Raises OSError, AMQPError.
+    """
     loop = asyncio.get_running_loop()
     opened: asyncio.Future[AsyncioConnection] = loop.create_future()
     parameters = pika.URLParameters(uri)
@@ -63,7 +66,7 @@ async def connect(uri: str, on_lost: Callable[[], None]) -> AsyncioConnection:
 
 
 class AsyncChannel:
-    """A channel whose synchronous methods can be awaited; a refusal closes it and ends the wait."""
+    """An AMQP channel with awaitable methods. Pending calls fail if the broker closes it."""
 
     def __init__(self, channel: Channel) -> None:
         self.raw = channel
@@ -72,15 +75,18 @@ class AsyncChannel:
 
     @property
     def is_open(self) -> bool:
-        """Usable."""
+        """Whether the channel is open."""
         return bool(self.raw.is_open)
 
     def on_close(self, callback: Callable[[], None]) -> None:
-        """Be told when the channel goes away."""
+        """Register a callback for when the channel closes."""
         self.raw.add_on_close_callback(lambda *_: callback())
 
     async def call(self, method: str, *args: Any, **kwargs: Any) -> Any:
-        """Await one method's answer. Raises AMQPError when it closes the channel, TimeoutError."""
+        """Call a channel method and await the broker's reply.
+
+        Raises AMQPError if the channel closes, or TimeoutError.
+        """
         finished: asyncio.Future[Any] = asyncio.get_running_loop().create_future()
         self._pending.add(finished)
         try:
@@ -106,7 +112,7 @@ def _settle(future: asyncio.Future[Any], value: Any) -> None:
 
 
 async def open_channel(connection: AsyncioConnection) -> AsyncChannel:
-    """A channel. Raises TimeoutError, AMQPError."""
+    """Open a channel on the connection. Raises TimeoutError, AMQPError."""
     opened: asyncio.Future[Channel] = asyncio.get_running_loop().create_future()
     connection.channel(on_open_callback=lambda channel: _settle(opened, channel))
     async with asyncio.timeout(OPEN_SECONDS):

@@ -1,4 +1,4 @@
-"""How a call can end other than with its reply."""
+"""Exceptions raised by failed RPC calls."""
 
 from __future__ import annotations
 
@@ -12,11 +12,11 @@ Answer = TypeVar("Answer")
 
 
 class CallFailed(Exception):
-    """Every way a call can fail; the gateway answers each with a problem."""
+    """Base class of RPC failures; the gateway converts each to a problem response."""
 
 
 class RemoteRefusal(CallFailed):
-    """The service said no: a stable code, a kind, facts and fields."""
+    """A domain error returned by a service, with its code, kind, facts and field errors."""
 
     def __init__(
         self,
@@ -35,7 +35,7 @@ class RemoteRefusal(CallFailed):
 
 
 class ServiceUnavailable(CallFailed):
-    """Nothing was sent: nobody consumes, or the broker is away. Answered 503 with Retry-After."""
+    """The call was not sent because the service or broker is down. Becomes 503 with Retry-After."""
 
     def __init__(self, service: str, retry_after: int = 2) -> None:
         super().__init__(service)
@@ -44,7 +44,7 @@ class ServiceUnavailable(CallFailed):
 
 
 class CallTimedOut(CallFailed):
-    """Sent and not answered in time: it may have happened; the same key is safe to repeat."""
+    """The call was sent but timed out. It may have succeeded; a retry with the same key is safe."""
 
     def __init__(self, service: str) -> None:
         super().__init__(service)
@@ -52,10 +52,7 @@ class CallTimedOut(CallFailed):
 
 
 async def or_none(call: Awaitable[Answer], within: float | None = None) -> Answer | None:
-    """The answer, or None when the service is away or refuses: the rest of a page stands.
-
-    None, too, when it has not come `within` so many seconds.
-    """
+    """Await an optional service call; return None if it fails or takes over `within` seconds."""
     try:
         async with asyncio.timeout(within):
             return await call

@@ -1,4 +1,4 @@
-"""Refuse a call before it is sent if no instance of the service is running."""
+"""Service liveness checks, so that a call fails fast when no instance is running."""
 
 from __future__ import annotations
 
@@ -13,15 +13,15 @@ from gateway.platform.rpc.failures import ServiceUnavailable
 from services.chassis import clock
 
 PRESENT_SECONDS, ABSENT_SECONDS = 1.0, 0.2
-"""How long a result is cached. Absence expires sooner, so a restarted service is used at once."""
+"""Seconds to cache a liveness result. Absence expires sooner, to notice a restart quickly."""
 
 
 class Presence:
-    """Counts each service's consumers with a passive declare, and caches the result briefly.
+    """A liveness check that counts a service's consumers with a passive queue declare.
 
-    After a call times out, the service must answer a canary before the next call. The canary alone
-    decides if the broker refuses the declare: RabbitMQ 4.2.6 and 4.3.0 require `configure` for it,
-    which would let the gateway delete the queue.
+    Results are cached briefly. After a call times out, the service must answer a canary call before
+    the next one. Only the canary is used if the broker refuses the declare: RabbitMQ 4.2.6 and
+    4.3.0 require `configure` for it, which would let the gateway delete the queue.
     """
 
     def __init__(self, canary: Callable[[str], Awaitable[bool]]) -> None:
@@ -34,23 +34,25 @@ class Presence:
         self._asking: dict[str, asyncio.Task[bool]] = {}
 
     def use(self, channel: AsyncChannel, connection: Any) -> None:
-        """Use this channel of a new connection, whose permissions may have changed."""
+        """Switch to a new connection's channel and clear the cache, as permissions may have
+        changed.
+        """
         self._channel, self._connection = channel, connection
         self._declare_refused.clear()
         self._known.clear()
 
     def forget(self) -> None:
-        """The connection is gone."""
+        """Drop the channel and the cached results after the connection is lost."""
         self._channel = None
         self._known.clear()
 
     def suspect(self, service: str) -> None:
-        """It did not answer in time."""
+        """Mark a service as having timed out, so that it must pass a canary call first."""
         self._suspected.add(service)
         self._known.pop(service, None)
 
     async def ensure(self, service: str) -> None:
-        """Raises ServiceUnavailable when nobody consumes the service's calls."""
+        """Raise ServiceUnavailable if the service's RPC queue has no live consumer."""
         asked_at, present = self._known.get(service, (float("-inf"), False))
         if clock.monotonic() - asked_at > (PRESENT_SECONDS if present else ABSENT_SECONDS):
             asking = self._asking.get(service)
@@ -73,7 +75,7 @@ class Presence:
         return present
 
     async def _consumers(self, service: str) -> int | None:
-        """None if the broker does not allow the gateway to count them."""
+        """Return the service's consumer count; None if the broker does not permit the check."""
         channel = self._channel
         if channel is None:
             return 0

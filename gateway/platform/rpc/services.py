@@ -1,4 +1,4 @@
-"""`services.call(request)`: one connection, a future per call, a deadline on every wait."""
+"""The RPC client: one broker connection, one future per call, and a timeout on every call."""
 
 from __future__ import annotations
 
@@ -36,7 +36,7 @@ MOST_WAITING = 2000
 
 
 class Answer(BaseModel, Generic[Reply]):
-    """What a service sends back: its reply or its refusal."""
+    """The envelope of an RPC response: a result or an error."""
 
     model_config = ConfigDict(hide_input_in_errors=True, defer_build=True)
 
@@ -50,7 +50,7 @@ def _answer_type(reply_type: Any) -> type[Answer[Any]]:
 
 
 class Services:
-    """The gateway's side of the bus; the connection is kept up behind the calls."""
+    """The gateway's client for the backend services. It reconnects to the broker automatically."""
 
     def __init__(self, uri: str) -> None:
         self._uri = uri
@@ -67,14 +67,14 @@ class Services:
         self.presence = Presence(self._canary)
 
     async def start(self) -> None:
-        """Begin to connect; waits a moment so that the first call finds the broker."""
+        """Start connecting in the background, and wait up to 3 s for the first connection."""
         self._connecting = asyncio.create_task(self._keep_connected())
         with contextlib.suppress(TimeoutError):
             async with asyncio.timeout(3):
                 await self._ready.wait()
 
     async def stop(self) -> None:
-        """Close; what waits fails."""
+        """Close the connection; pending calls raise CallTimedOut."""
         if self._connecting:
             self._connecting.cancel()
             with contextlib.suppress(asyncio.CancelledError):
@@ -87,27 +87,33 @@ class Services:
             await asyncio.sleep(0)
 
     def events(self, on_event: Callable[[Envelope], None]) -> None:
-        """Hear every event of every service from now on; none is kept while the gateway is away."""
+        """Register a callback for all service events.
+
+        Events published while disconnected are lost.
+        """
         self._subscription.on_event.append(on_event)
 
     def peers(self, on_told: Callable[[bytes], None]) -> None:
-        """Hear what other gateways tell."""
+        """Register a callback for messages from other gateways."""
         self._subscription.on_peer.append(on_told)
 
     def tell_peers(self, body: bytes) -> None:
-        """To every other gateway; nothing while the broker is away."""
+        """Send a message to all other gateways. It is dropped if the broker is down."""
         if self._calls is not None and self._calls.is_open:
             self._subscription.tell_peers(self._calls, body)
 
     @property
     def connected(self) -> bool:
-        """The broker is there."""
+        """Whether the broker connection is open."""
         return self._calls is not None and self._calls.is_open
 
     async def call(
         self, request: Request[Reply], *, token: str = "", key: str = "", trace: str = ""
     ) -> Reply:
-        """The reply. Raises RemoteRefusal, ServiceUnavailable (nothing happened), CallTimedOut."""
+        """Send a request to its service and return the reply.
+
+        Raises RemoteRefusal, ServiceUnavailable (nothing was sent) or CallTimedOut.
+        """
         service = request.served_by()
         if request.heavy:
             limiter = self._heavy.setdefault(service, ConcurrencyLimiter(service))
@@ -161,7 +167,7 @@ class Services:
             self._waiting.pop(correlation_id, None)
 
     async def _canary(self, service: str) -> bool:
-        """The service answers within a second; proves consumption, not a connection."""
+        """Return whether the service answers a no-op call within a second."""
         try:
             await self._exchange(service, "canary", "{}", {}, 1.0)
         except (CallTimedOut, ServiceUnavailable):
@@ -216,7 +222,7 @@ class Services:
             self._connection.close()
 
     def _on_reply(self, _channel: Channel, _method: Any, properties: Any, body: bytes) -> None:
-        """A reply nobody waits for any more is dropped."""
+        """Resolve the pending call that a reply belongs to; drop replies that arrive too late."""
         _service, future = self._waiting.get(properties.correlation_id, ("", None))
         if future is not None and not future.done():
             future.set_result(body)

@@ -1,4 +1,4 @@
-"""What this gateway hears: events of every service, and what other gateways tell it."""
+"""The gateway's subscription to service events and to messages from other gateways."""
 
 from __future__ import annotations
 
@@ -22,7 +22,9 @@ MOST_HELD = 10_000
 
 
 class Subscription:
-    """An exclusive queue: nothing is kept for a gateway that is away."""
+    """An exclusive, auto-deleted queue: no messages are stored while the gateway is
+    disconnected.
+    """
 
     def __init__(self) -> None:
         self.on_event: list[Callable[[Envelope], None]] = []
@@ -30,7 +32,7 @@ class Subscription:
         self._name = ""
 
     async def open(self, connection: AsyncioConnection) -> AsyncChannel:
-        """Listen on a channel of its own. Raises AMQPError, TimeoutError."""
+        """Declare the queue and consume it on a new channel. Raises AMQPError, TimeoutError."""
         channel = await open_channel(connection)
         self._name = f"gateway.events.{uuid4().hex}"
         limit = {"x-max-length": MOST_HELD}
@@ -44,11 +46,11 @@ class Subscription:
         return channel
 
     def tell_peers(self, channel: AsyncChannel, body: bytes) -> None:
-        """To every other gateway there is."""
+        """Publish a message to all other gateways."""
         channel.raw.basic_publish(PEERS_EXCHANGE, self._name, body)
 
     def on_message(self, _channel: Channel, method: Any, _properties: Any, body: bytes) -> None:
-        """One listener's failure is not another's."""
+        """Dispatch a message to its listeners. A failing listener does not affect the others."""
         if method.exchange == PEERS_EXCHANGE:
             if method.routing_key != self._name:
                 self._pass_on(self.on_peer, body)

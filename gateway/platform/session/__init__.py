@@ -1,4 +1,4 @@
-"""Who is calling: cookies, CSRF, the cached session check, and the caller handlers work with."""
+"""Authentication and authorisation: cookies, CSRF, cached session checks and the `Caller`."""
 
 from gateway.platform.session.access import (
     Access,

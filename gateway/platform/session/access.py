@@ -1,8 +1,7 @@
-"""Who may use a route: `public()`, `signed_in()`, `contractor(*roles)`,
-`operator(*roles)`.
+"""Route access rules: `public()`, `signed_in()`, `contractor(*roles)`, `operator(*roles)`.
 
-Every route names exactly one; a test walks the routes and fails on one that does not. The check
-runs before the body is read, so a stranger's megabytes and malformed bodies are not looked at.
+Every route must declare exactly one, which a test enforces. The check runs before the body is read,
+so large or malformed bodies from unauthorised clients are never parsed.
 """
 
 from __future__ import annotations
@@ -28,30 +27,36 @@ from gateway.settings import Portal
 from services.chassis.messages import RoleMissing
 
 _FREE = ("/static/",)
-"""Files of ours that every page needs several of."""
+"""Path prefixes exempt from rate limits: static files, of which every page loads several."""
 _ESCAPED_NUL = re.compile(r"(?<!\\)(?:\\\\)*\\u0000")
 _FIELD = re.compile(r'"\s*:')
 MOST_FIELDS = 5000
-"""A form of 300 rows has fewer. Each unknown one costs the validation an error of its own."""
+"""Maximum fields in a JSON body; enough for a form of 300 rows.
+
+Each unknown field costs an error.
+"""
 STRANGERS_FIELDS = 200
 Audience = Literal["public", "signed_in", "contractor", "operator"]
 
 
 @dataclass(frozen=True)
 class Access:
-    """A requirement on the caller, usable as a dependency that gives the `Caller`."""
+    """A route's access rule, used as a FastAPI dependency that returns the `Caller`."""
 
     audience: Audience
     roles: frozenset[str] = frozenset()
     portal: Portal | None = None
-    """The only portal that has the route; on the other it does not exist."""
+    """The portal that serves the route, or None for both. The other portal returns 404."""
     look: bool = True
-    """False: no session is looked up, so the route works with identity away."""
+    """Whether to look up the session. If False, the route works while identity is down."""
     any_origin: bool = False
-    """True: open to other sites' pages too."""
+    """Whether cross-origin requests are accepted."""
 
     async def __call__(self, request: Request) -> Caller:
-        """The caller, or a refusal: PageNotFound, SignInNeeded, CsrfFailed, RoleMissing."""
+        """Return the authorised caller.
+
+        Raises PageNotFound, SignInNeeded, CsrfFailed, RoleMissing.
+        """
         known = cast("tuple[Access, Caller] | None", request.scope.get("caller"))
         if known is not None and known[0] == self:
             return known[1]
@@ -64,7 +69,7 @@ class Access:
         return caller
 
     async def _recognise(self, request: Request) -> Caller:
-        """Who calls, counted against the limit on how often such a caller may."""
+        """Authenticate the caller and count the request against the matching rate limit."""
         rates = gateway_of(request).rates
         caller = await recognise(
             request,
@@ -88,22 +93,22 @@ class Access:
 
 
 def public(*, portal: Portal | None = None) -> Any:
-    """Open to strangers; a session is seen when there is one."""
+    """Allow anonymous clients. A session is still used if there is one."""
     return Depends(Access("public", portal=portal))
 
 
 def signed_in() -> Any:
-    """Somebody with a session of this portal."""
+    """Require a session on the portal that was requested."""
     return Depends(Access("signed_in"))
 
 
 def contractor(*roles: str) -> Any:
-    """Somebody of a firm, on the contractor portal, with one of the roles when any is named."""
+    """Require a firm's user on the contractor portal, with one of the roles if any are given."""
     return Depends(Access("contractor", frozenset(roles), portal="contractor"))
 
 
 def operator(*roles: str) -> Any:
-    """Staff of the utility, on the operator portal, with one of the roles when any is named."""
+    """Require utility staff on the operator portal, with one of the roles if any are given."""
     return Depends(Access("operator", frozenset(roles), portal="operator"))
 
 
@@ -111,20 +116,20 @@ Public = Annotated[Caller, public()]
 SignedIn = Annotated[Caller, signed_in()]
 Contractor = Annotated[Caller, contractor()]
 AnyOrigin = Annotated[Caller, Depends(Access("public", look=False, any_origin=True))]
-"""A stranger who may come from anywhere, with every service away: an emergency."""
+"""An anonymous caller from any origin, accepted even if all services are down; for emergencies."""
 
 
 def access_of(dependant: Dependant) -> list[Access]:
-    """What a route demands, read off its dependencies."""
+    """Return the access rules among a route's dependencies."""
     found = [dependant.call] if isinstance(dependant.call, Access) else []
     return found + [access for inner in dependant.dependencies for access in access_of(inner)]
 
 
 async def ensure_plain_json(request: Request, most_fields: int) -> None:
-    """Refuse a JSON body that is not UTF-8, has too many fields, or a NUL, escaped or not.
+    """Reject a JSON body that is not UTF-8, has too many fields, or contains a raw or escaped NUL.
 
-    No database keeps a NUL. In UTF-16 every other byte is one, and what is read as JSON then is
-    not what stands here.
+    The database cannot store NUL. The check also rejects UTF-16, which the JSON parser would decode
+    differently from the text checked here.
     """
     if not _says_json(request.headers.get("content-type", "")):
         return
@@ -139,16 +144,16 @@ async def ensure_plain_json(request: Request, most_fields: int) -> None:
 
 
 def _says_json(content_type: str) -> bool:
-    """Everything that is read as JSON: in capitals, and `application/merge-patch+json` too."""
+    """Return whether FastAPI parses this content type as JSON (any case, `+json` included)."""
     kind, _, subtype = content_type.partition(";")[0].strip().lower().partition("/")
     return kind == "application" and (subtype == "json" or subtype.endswith("+json"))
 
 
 class AccessRoute(APIRoute):
-    """A route that knows its caller before it reads the body."""
+    """A route that checks access before it reads the request body."""
 
     def get_route_handler(self) -> Callable[[Request], Coroutine[Any, Any, Response]]:
-        """The usual handler behind the check."""
+        """Wrap FastAPI's handler in the access check and the JSON body check."""
         handle, demanded = super().get_route_handler(), access_of(self.dependant)
 
         async def checked(request: Request) -> Response:

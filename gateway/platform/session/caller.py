@@ -1,4 +1,4 @@
-"""The caller as a handler sees it: who, where, in which language, and how to ask the services."""
+"""The `Caller` passed to handlers: user, portal, language and access to the services."""
 
 from __future__ import annotations
 
@@ -24,7 +24,7 @@ _FIRST_PAUSE, _LONGEST_PAUSE = 0.05, 0.4
 
 @dataclass(frozen=True)
 class Caller:
-    """Made once for each request; `session` is None for a stranger."""
+    """The context of one request. `session` is None for an anonymous client."""
 
     services: Services = field(repr=False)
     portal: Portal
@@ -32,43 +32,43 @@ class Caller:
     language: Language
     trace: str
     key: str
-    """The Idempotency-Key, made here when the client sent none."""
+    """The request's Idempotency-Key, generated if the client sent none."""
     address: str
     device: str
     secret: str = field(default="", repr=False)
     known_as: str = field(default="", repr=False)
-    """The name this browser was given at an earlier login."""
+    """The device identifier that this browser received at an earlier login."""
     by_cookie: bool = False
     session: CheckedSession | None = field(default=None, repr=False)
 
     @property
     def actor(self) -> Actor:
-        """Who identity says it is; nobody without a session."""
+        """The authenticated user; an anonymous actor if there is no session."""
         return self.session.actor if self.session else Actor(language=self.language)
 
     @property
     def utility(self) -> str:
-        """The utility acted at: chosen in the session, else the portal's own."""
+        """The code of the current utility: the session's, otherwise the portal's default."""
         return self.actor.utility or self.default_utility
 
     @property
     def csrf(self) -> str:
-        """What a form of this session carries in its `csrf` field; empty without a session."""
+        """The CSRF token for this session's forms; empty without a session."""
         return csrf_token(self.secret) if self.session else ""
 
     @property
     def origin(self) -> Origin:
-        """Where the request comes from, for limits and the list of sessions."""
+        """The client's address and device, for rate limits and the list of sessions."""
         return Origin(address=self.address, device=self.device, known_as=self.known_as)
 
     def signed_out(self) -> Caller:
-        """The same, as somebody whose session is over."""
+        """Return a copy of the caller without a session."""
         return replace(self, secret="", by_cookie=False, session=None)
 
     async def call(self, request: Request[Reply], *, step: str = "") -> Reply:
-        """Ask a service as this caller; `step` tells two calls of one operation apart.
+        """Call a service as this caller. Raises RemoteRefusal, ServiceUnavailable, CallTimedOut.
 
-        Raises RemoteRefusal, ServiceUnavailable, CallTimedOut.
+        `step` is appended to the idempotency key, to distinguish two calls of one operation.
         """
         return await self.services.call(
             request,
@@ -78,9 +78,9 @@ class Caller:
         )
 
     async def call_with_retry(self, request: Request[Reply], *codes: str) -> Reply:
-        """The same; a refusal with one of the codes is tried again for up to two seconds.
+        """Call a service, retrying for up to two seconds while it refuses with one of `codes`.
 
-        For the moment in which one service has not yet heard what another has told. Such a refusal
+        This covers the delay before one service has consumed another's event. Such a refusal
         changes nothing and leaves the idempotency key unused.
         """
         until = clock.monotonic() + RETRY_SECONDS

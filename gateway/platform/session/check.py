@@ -1,4 +1,4 @@
-"""Is the session alive? Asked of identity at most every three seconds for each session."""
+"""Session validation against identity, cached for three seconds per session."""
 
 from __future__ import annotations
 
@@ -30,11 +30,11 @@ class _Known:
     checked: CheckedSession
     at: float
     used: bool
-    """The check that gave it counted as use."""
+    """Whether the check counted as activity, which resets the session's idle timeout."""
 
 
 class SessionCheck:
-    """Remembers answers briefly; an ended session is forgotten the moment it is told."""
+    """A short-lived cache of session checks, invalidated as soon as a session ends."""
 
     def __init__(self, services: Services) -> None:
         self._services = services
@@ -50,11 +50,11 @@ class SessionCheck:
         passive: bool = False,
         address: str = "",
     ) -> CheckedSession:
-        """The living session, known no longer than three seconds.
+        """Validate a session secret or API key, using a cached result up to three seconds old.
 
-        `passive` does not count as use: an open event stream keeps no idle session alive.
-        A key of a firm's software is a session of the contractor portal that is always open.
-        Raises RemoteRefusal (SessionEnded) when it is over, or as any call fails.
+        A `passive` check does not reset the idle timeout, so an event stream cannot prolong a
+        session. An API key acts as a permanent contractor session. Raises RemoteRefusal
+        (SessionEnded) if the session has ended, or another CallFailed.
         """
         name = _name(secret, portal)
         known = self._known.get(name)
@@ -75,16 +75,16 @@ class SessionCheck:
         return await asyncio.shield(asking)
 
     def knows(self, secret: str, portal: Portal) -> bool:
-        """It was found alive not long ago; says nothing of now."""
+        """Return whether the secret was valid at its last check; it may have expired since."""
         return _name(secret, portal) in self._known
 
     def forget(self, secret: str, portal: Portal) -> None:
-        """What the session carries has changed, or it was ended here."""
+        """Remove a session from the cache after it has changed or ended."""
         self._known.pop(_name(secret, portal), None)
 
     def on_event(self, envelope: Envelope) -> None:
-        """Drop an ended session at once, wherever it was ended, and those of a merged firm: its
-        cases are the other firm's now, and so are its people.
+        """Evict a session that has ended, and all sessions of a firm that was merged into
+        another.
         """
         if envelope.type == SessionEnded.type_name():
             self._drop(lambda checked: checked.session_id == envelope.data.get("session_id"))
@@ -110,5 +110,5 @@ class SessionCheck:
 
 
 def _name(secret: str, portal: Portal) -> str:
-    """Secrets are not kept in memory longer than the request."""
+    """Return the cache key of a secret: a hash, so that the secret does not outlive the request."""
     return hashlib.sha256(f"{portal}\0{secret}".encode()).hexdigest()

@@ -1,4 +1,4 @@
-"""The cookies of a portal. `__Host-` binds each to one host: Secure, Path=/ and no Domain."""
+"""The portals' cookies. The `__Host-` prefix binds one to its host: Secure, Path=/, no Domain."""
 
 from __future__ import annotations
 
@@ -18,23 +18,25 @@ DEVICE = "__Host-device"
 TAKEN = "__Host-taken"
 RELEASE = "release"
 _TAKEN_SECONDS = 14 * 24 * 3600
-"""As long as a browser keeps what somebody has typed."""
+"""Lifetime of the submitted-forms cookie; matches how long browsers store unsent input."""
 _MOST_TAKEN = 5
 _FORM_KEY = re.compile(r"[0-9A-Za-z-]{1,40}")
 _DEVICE_SECONDS = 400 * 24 * 3600
-"""As long as browsers keep a cookie."""
+"""The longest cookie lifetime that browsers allow."""
 _ATTEMPT_SECONDS = 15 * 60
 
 
 def open_session(response: Response, secret: str, csrf: str) -> None:
-    """The login is complete: the session replaces the attempt."""
+    """Set the session and CSRF cookies after login, and delete the login attempt cookie."""
     response.set_cookie(SESSION, secret, secure=True, httponly=True, samesite="lax", path="/")
     response.set_cookie(CSRF, csrf, secure=True, httponly=False, samesite="lax", path="/")
     _remove(response, ATTEMPT)
 
 
 def know_device(response: Response, known_as: str) -> None:
-    """The browser's own name, so that a login from another is noticed; it opens nothing."""
+    """Set the device cookie, which is used to detect logins from new browsers and grants no
+    access.
+    """
     if known_as:
         response.set_cookie(
             DEVICE,
@@ -48,7 +50,7 @@ def know_device(response: Response, known_as: str) -> None:
 
 
 def begin_attempt(response: Response, attempt: str) -> None:
-    """The password was right; the second factor is still to come."""
+    """Set the login attempt cookie, used between the password and the second factor."""
     response.set_cookie(
         ATTEMPT,
         attempt,
@@ -61,7 +63,7 @@ def begin_attempt(response: Response, attempt: str) -> None:
 
 
 def login_attempt(request: Request) -> str:
-    """The login the browser is in the middle of. Refuses SignInNeeded when there is none."""
+    """Return the login attempt from its cookie. Raises SignInNeeded if there is none."""
     attempt = request.cookies.get(ATTEMPT, "")
     if not 1 <= len(attempt) <= 200:
         raise SignInNeeded
@@ -69,9 +71,9 @@ def login_attempt(request: Request) -> str:
 
 
 def tell_taken(request: Request, response: Response, keys: Iterable[str]) -> None:
-    """The forms with these keys were taken in: our script forgets what it kept of them.
+    """Record submitted forms' keys in a cookie, so that the page script deletes their saved input.
 
-    In a cookie, so that it is known in the next page, whichever that is.
+    A cookie is used because any page may be the next one loaded.
     """
     known = request.cookies.get(TAKEN, "").split(".")
     new = [each for each in keys if _FORM_KEY.fullmatch(each) and each not in known]
@@ -90,14 +92,14 @@ def tell_taken(request: Request, response: Response, keys: Iterable[str]) -> Non
 
 
 def know_release(response: Response, version: str) -> None:
-    """The newest release somebody has read of in this browser."""
+    """Record in a cookie the latest release whose notes were read in this browser."""
     response.set_cookie(
         RELEASE, version, max_age=_DEVICE_SECONDS, httponly=True, samesite="lax", path="/"
     )
 
 
 def end_session(response: Response) -> None:
-    """Nothing of a session is left in the browser."""
+    """Delete the session, CSRF and login attempt cookies."""
     for name in (SESSION, CSRF, ATTEMPT):
         _remove(response, name)
 

@@ -1,8 +1,8 @@
-"""Proof that an unsafe request comes from the portal's own page.
+"""CSRF protection for unsafe requests.
 
-The token is derived from the session's secret, so one session's token is worth nothing in another;
-it stands in a cookie that only our own scripts and API clients can read, and comes back in a header
-or a form field. The origin a browser states is checked as well, which covers forms before login.
+The token is derived from the session secret, so it is valid in one session only. It is sent in a
+cookie that same-origin scripts and API clients can read, and returned in a header or form field.
+The `Origin` header is checked too, which protects forms before login.
 """
 
 from __future__ import annotations
@@ -21,12 +21,12 @@ _FORMS = ("application/x-www-form-urlencoded", "multipart/form-data")
 
 
 def csrf_token(session_secret: str) -> str:
-    """The token of a session: 256 bits that say nothing of the secret."""
+    """Derive a session's CSRF token: an HMAC-SHA256 that does not reveal the secret."""
     return hmac.new(session_secret.encode(), b"csrf", hashlib.sha256).hexdigest()
 
 
 def ensure_own_origin(request: Request, own: str) -> None:
-    """Refuse what a browser sends from another site. Other clients state no origin and pass."""
+    """Raise CsrfFailed for a cross-site browser request. Clients that send no origin pass."""
     origin = request.headers.get("origin")
     site = request.headers.get("sec-fetch-site")
     if (origin is not None and origin.lower() != own.lower()) or site == "cross-site":
@@ -34,7 +34,7 @@ def ensure_own_origin(request: Request, own: str) -> None:
 
 
 async def ensure_csrf(request: Request, session_secret: str) -> None:
-    """Refuse an unsafe request with a cookie session that lacks the session's token."""
+    """Raise CsrfFailed unless the header or form field holds the session's CSRF token."""
     given = request.headers.get(HEADER) or await _from_form(request)
     if not hmac.compare_digest(given.encode(), csrf_token(session_secret).encode()):
         raise CsrfFailed

@@ -1,4 +1,4 @@
-"""A browser by the name its owner knows it by."""
+"""Readable device names derived from the `User-Agent` header."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ BROWSERS = (
     ("Chrome/", "Chrome"),
     ("Safari/", "Safari"),
 )
-"""The first mark found tells: most browsers also claim to be others."""
+"""`User-Agent` markers and browser names. The first match wins, as most browsers claim several."""
 SYSTEMS = (
     ("iPhone", "iPhone"),
     ("iPad", "iPad"),
@@ -24,7 +24,9 @@ SYSTEMS = (
 
 
 def device_name(user_agent: str) -> str:
-    """`Chrome, Windows`; the first words of what is not known, empty for nothing."""
+    """Return a name such as `Chrome, Windows`, or the first 40 characters of an unknown user
+    agent.
+    """
     names = [
         next((name for mark, name in known if mark in user_agent), "")
         for known in (BROWSERS, SYSTEMS)

@@ -1,4 +1,4 @@
-"""The services' audit trails as one: all of it, or what somebody has done themselves."""
+"""Merges the audit logs of the four services, in full or limited to the caller's own actions."""
 
 from __future__ import annotations
 
@@ -35,19 +35,19 @@ _ACTIVITY: dict[TrailOf, type[ListActivityRequest]] = {
 
 
 class WholeEntry(TrailEntry):
-    """An entry, and whose trail it stands in."""
+    """An audit log entry and the service that recorded it."""
 
     service: TrailOf
 
 
 class WholeChain(Chain):
-    """A chain, and whose it is."""
+    """A hash chain of audit log entries and the service that stores it."""
 
     service: TrailOf
 
 
 class WholeTrail(Message):
-    """Newest first, whoever wrote it; `missing` are the services that did not answer."""
+    """A page of the merged audit log, newest first. `missing` lists unavailable services."""
 
     items: list[WholeEntry]
     chains: list[WholeChain]
@@ -56,7 +56,10 @@ class WholeTrail(Message):
 
 
 async def whole_trail(caller: Caller, request: ListTrail) -> WholeTrail:
-    """Identity first: it notes who looks for what, and without it nobody looks."""
+    """Return a page of the merged audit log of all services.
+
+    The identity service is called first and must succeed, because it records who searched for what.
+    """
     pages: dict[TrailOf, TrailPage | None] = {"identity": await caller.call(request)}
     filters = request.model_dump(exclude={"service"})
     others = [each for each in _TRAILS if request.service in (None, each)]
@@ -66,16 +69,19 @@ async def whole_trail(caller: Caller, request: ListTrail) -> WholeTrail:
 
 
 async def own_activity(caller: Caller, cursor: str, limit: int = 25) -> WholeTrail:
-    """What happened with the account itself is told by `ListSecurityEvents`."""
+    """Return a page of the caller's own actions.
+
+    Account events such as logins are not included; see `ListSecurityEvents`.
+    """
     requests = (request(cursor=cursor, limit=limit) for request in _ACTIVITY.values())
     answers = await asyncio.gather(*(_unless_away(caller, request) for request in requests))
     return merge(dict(zip(_ACTIVITY, answers, strict=True)), limit)
 
 
 def merge(pages: Mapping[TrailOf, TrailPage | None], limit: int) -> WholeTrail:
-    """One page of several; None stands for a service that is away.
+    """Merge the services' audit log pages into one. None marks an unavailable service.
 
-    The cursor is an instant and an id, so that it stands at the same place in every trail.
+    The cursor is a timestamp and an id, so it identifies the same position in every log.
     """
     answered = {service: page for service, page in pages.items() if page is not None}
     every = [
@@ -102,7 +108,10 @@ def merge(pages: Mapping[TrailOf, TrailPage | None], limit: int) -> WholeTrail:
 
 
 async def _unless_away(caller: Caller, request: Request[TrailPage]) -> TrailPage | None:
-    """None when the service is away. Raises RemoteRefusal for what it does not accept."""
+    """Return a service's audit log page, or None if the service is unavailable.
+
+    Raises RemoteRefusal if the service rejects the request.
+    """
     try:
         return await caller.call(request)
     except RemoteRefusal as refusal:

@@ -1,4 +1,4 @@
-"""Brukere: the people of one's firm, for its administrators."""
+"""Contractor portal pages where a firm's administrators manage its users ("Brukere")."""
 
 from __future__ import annotations
 
@@ -29,7 +29,7 @@ async def show_users(
     cursor: Annotated[str, Query(max_length=500)] = "",
     invitert: Annotated[str, Query(max_length=1)] = "",
 ) -> Response:
-    """Everybody by name, and who is invited."""
+    """List the firm's users by name, and its invitations."""
     found, invitations = await asyncio.gather(
         caller.call(ListUsers(q=q, cursor=cursor)), caller.call(ListInvitations())
     )
@@ -46,7 +46,7 @@ async def show_users(
 
 @router.get("/brukere/{person_id}")
 async def show_user(request: Request, caller: Administrator, person_id: str) -> Response:
-    """One person."""
+    """Show one user of the firm."""
     found = (await caller.call(ListUsers(person_id=person_id))).items
     return await member_page(request, caller, found, f"/brukere/{person_id}", get_args(FirmRole))
 
@@ -65,6 +65,6 @@ add_member_forms(
 
 @router.post("/min-side/forlat-foretak")
 async def leave(request: Request, caller: Contractor) -> Response:
-    """Out of the firm one acts for; one's sessions end."""
+    """Remove the caller from their active firm, which ends their sessions."""
     await submit(request, caller, LeaveFirm)
     return redirect("/logg-inn")

@@ -1,4 +1,4 @@
-"""People whom an administrator invites, locks out and helps: the users of a firm, or the staff."""
+"""Forms shared by firm user and staff administration: invite, lock, remove, reset a phone."""
 
 from collections.abc import Mapping, Sequence
 from typing import Annotated, Any
@@ -14,7 +14,7 @@ from services.identity.contract.operations import invitations, staff, users
 from services.identity.contract.types.users import StaffRow, UserRow
 
 Operations = Mapping[str, type[ServiceRequest[Any]]]
-"""The last part of a form's address -> what it asks for."""
+"""Maps the last segment of a form's URL to the service request that it sends."""
 INVITATIONS: Operations = {
     "send": invitations.ResendInvitation,
     "trekk": invitations.WithdrawInvitation,
@@ -46,15 +46,15 @@ def add_member_forms(
     show_one: Handler,
     after: Mapping[str, str],
 ) -> None:
-    """The forms of the list at an address, and those of each person's page below it.
+    """Register the form routes of the member list at URL `at` and of each member's page.
 
-    `after` says where a change leads when not back to the person's page.
+    `after` maps an action to its redirect target; the default is the member's page.
     """
 
     @router.post(f"{at}/inviter")
     @on_refusal(show_all)
     async def invite_member(request: Request, caller: Annotated[Caller, access]) -> Response:
-        """A link goes to the address; the page says the same whoever has it."""
+        """Email an invitation. The response does not reveal whether the account exists."""
         await _perform(request, caller, invite)
         return redirect(f"{at.format(**request.path_params)}?invitert=1#invitasjoner")
 
@@ -63,7 +63,7 @@ def add_member_forms(
     async def change_invitation(
         request: Request, caller: Annotated[Caller, access], what: str
     ) -> Response:
-        """Sent again, or taken back."""
+        """Resend or withdraw an invitation."""
         await _perform(request, caller, _find(INVITATIONS, what))
         return redirect(f"{at.format(**request.path_params)}#invitasjoner")
 
@@ -72,7 +72,7 @@ def add_member_forms(
     async def change_member(
         request: Request, caller: Annotated[Caller, access], person_id: str, what: str
     ) -> Response:
-        """Roles, lock, unlock, remove, lost phone."""
+        """Change a member's roles, lock, unlock or remove them, or release their lost phone."""
         await _perform(request, caller, _find(changes, what))
         page_of_person = f"{at.format(**request.path_params)}/{person_id}"
         return redirect(after.get(what, f"{page_of_person}?gjort=1"))
@@ -85,7 +85,7 @@ async def member_page(
     at: str,
     roles: Sequence[str],
 ) -> Response:
-    """One person: roles, state, and what can be done. Refuses PageNotFound."""
+    """Render a member's roles, status and available actions. Raises PageNotFound."""
     if not found:
         raise PageNotFound
     done = "gjort" in request.query_params
@@ -95,14 +95,14 @@ async def member_page(
 
 
 def _find(operations: Operations, what: str) -> type[ServiceRequest[Any]]:
-    """Refuses PageNotFound."""
+    """Return the request type for a URL segment. Raises PageNotFound if it is unknown."""
     if what not in operations:
         raise PageNotFound
     return operations[what]
 
 
 async def _perform(request: Request, caller: Caller, operation: type[ServiceRequest[Any]]) -> None:
-    """With those of its fields that stand in the form or the address."""
+    """Submit the operation, filling its fields from the form and the URL path."""
     form = await read_form(request)
     values = {
         "firm_id": caller.actor.firm_id,

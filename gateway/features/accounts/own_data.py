@@ -1,7 +1,7 @@
-"""What the portal keeps of one person, gathered from every service into one file.
+"""Exports a person's data from every service as one JSON file.
 
-Identity's part is one answer; the others come page by page and are passed on as they come, so that
-a long life in the portal takes no more memory than a short one.
+The identity service returns its data in one reply. The other services' data is streamed page by
+page, so memory use does not grow with the size of the export.
 """
 
 from __future__ import annotations
@@ -33,33 +33,33 @@ _ASKS: dict[Part, type[ExportMineRequest]] = {
     "notify": OfNotify,
 }
 MOST_PAGES = 500
-"""Of one part in one file; the file says from where the rest is asked for."""
+"""Page limit per service in one export file. The file gives a cursor for the remainder."""
 AGAIN = "/api/v1/me/export/{part}"
 
 
 class MissingPart(Message):
-    """A part that did not answer, or not to its end, and where it is asked for again."""
+    """A service whose data is absent or incomplete in the export, with the URL to retry."""
 
     part: Part
     why: str
     again: str
     cursor: str
-    """What came before it is in the file; empty when nothing is."""
+    """The position to resume from. Empty if the file has none of this service's data."""
 
 
 class WholeExport(PersonExport):
-    """What identity knows, what the other parts keep, and what could not be had now."""
+    """A personal data export: identity data, the other services' data, and missing parts."""
 
     utility: str
     portal: str
-    """The parts keep people's doings by utility and portal; these are the ones here."""
+    """The portal that the export covers; services store activity per utility and portal."""
     parts: dict[Part, list[OwnEntry]]
     missing: list[MissingPart]
 
 
 @dataclass
 class Gathering:
-    """Identity's answer and each part's first page, before a byte is sent."""
+    """An export in progress, holding the identity data and each service's first page."""
 
     caller: Caller
     known: PersonExport
@@ -67,7 +67,7 @@ class Gathering:
     missing: list[MissingPart] = field(default_factory=list)
 
     async def file(self) -> AsyncIterator[str]:
-        """The file, piece by piece: one JSON object of the shape of `WholeExport`."""
+        """Yield the export file in chunks that form one JSON object shaped like `WholeExport`."""
         said = self.known.model_dump(mode="json")
         said |= {"utility": self.caller.utility, "portal": self.caller.portal}
         yield json.dumps(said, ensure_ascii=False, indent=1)[:-2] + ',\n "parts": {'
@@ -103,7 +103,7 @@ class Gathering:
 
 
 async def gather(caller: Caller) -> Gathering:
-    """Ask everybody at once; a part that is away is missing, and the others are there."""
+    """Fetch every service's first page concurrently, marking unavailable services as missing."""
     known, answers = await asyncio.gather(
         caller.call(ExportMe()), asyncio.gather(*(_first(caller, part) for part in PARTS))
     )
@@ -117,7 +117,7 @@ async def gather(caller: Caller) -> Gathering:
 
 
 def as_file(gathering: Gathering) -> StreamingResponse:
-    """Sent as it is gathered; the name says when a part is known to be missing."""
+    """Stream the export as a download. The file name shows if it is known to be incomplete."""
     name = "mine-data-ufullstendig.json" if gathering.missing else "mine-data.json"
     headers = {
         "Content-Disposition": f'attachment; filename="{name}"',
@@ -127,7 +127,7 @@ def as_file(gathering: Gathering) -> StreamingResponse:
 
 
 async def page_of(caller: Caller, part: Part, cursor: str, limit: int) -> OwnEntries:
-    """One page of one part."""
+    """Return one page of the caller's personal data from one service."""
     return await caller.call(_ASKS[part](cursor=cursor, limit=limit))
 
 

@@ -1,4 +1,4 @@
-"""Addresses and the properties they stand on, for clients that fill in forms."""
+"""API route for looking up addresses and properties when filling in forms."""
 
 from __future__ import annotations
 
@@ -18,5 +18,5 @@ router = resource("addresses", *SESSION)
 async def find_addresses(
     request: Request, caller: SignedIn, query: Annotated[AddressQuery, Query()]
 ) -> AddressAnswer:
-    del caller  # its access is all that is asked of it
+    del caller  # only needed to require a login
     return await gateway_of(request).addresses.find(query)

@@ -1,4 +1,4 @@
-"""Looking an address up from a row of properties, and taking the hit one chose into the row."""
+"""Address lookup for a property row of a form, and copying the chosen match into the row."""
 
 from __future__ import annotations
 
@@ -19,26 +19,26 @@ Row = dict[str, str]
 
 @dataclass(frozen=True)
 class AddressLookup:
-    """What was found for one row; no answer when the row says too little to look for."""
+    """The lookup result for one property row. `answer` is None if the row had too little input."""
 
     name: str
     at: int
     answer: AddressAnswer | None
 
     def of(self, name: str, at: Any) -> bool:
-        """Whether it belongs to this row."""
+        """Return whether this result belongs to row `at` of the field `name`."""
         return self.name == name and self.at == at
 
 
 async def look_up_address(request: Request, name: str, at: int, row: Row) -> AddressLookup:
-    """By the address one has begun to write, else by the cadastral number, else by the point."""
+    """Look up a row by its partial address, else its cadastral number, else its coordinates."""
     query = _query(row)
     answer = await gateway_of(request).addresses.find(query) if query else None
     return AddressLookup(name, at, answer)
 
 
 def pick_value(name: str, at: int, hit: AddressHit) -> str:
-    """What the button of a hit sends; nothing one could not have typed."""
+    """Encode a match as a button value. It holds only data that the user could have typed."""
     place = hit.property
     point = f"{hit.lat}/{hit.lon}" if hit.lat and hit.lon else "/"
     numbers = f"{place.kommunenr}/{place.gnr}/{place.bnr}/{place.fnr}"
@@ -46,7 +46,7 @@ def pick_value(name: str, at: int, hit: AddressHit) -> str:
 
 
 def choose_address(which: str, rows: list[Row]) -> list[Row]:
-    """The rows with the chosen hit in its row; unchanged when the button said something else."""
+    """Return the rows with the chosen match filled in, or unchanged if the value is malformed."""
     at, _, chosen = which.partition(":")
     numbers, _, address = chosen.partition(":")
     parts = dict(zip((*NUMBERS, "fnr", "lat", "lon"), numbers.split("/"), strict=False))

@@ -1,4 +1,4 @@
-"""Which parts of the system answer, as they did a moment ago."""
+"""Cached health checks of the services, the broker, the object store and the spool."""
 
 from __future__ import annotations
 
@@ -16,12 +16,12 @@ from gateway.platform.state import Gateway
 from services.chassis import clock
 
 WHOLE_SECONDS, LACKING_SECONDS = 1.0, 0.2
-"""How long an answer is remembered: a part that has come is soon told of."""
+"""Cache lifetimes of a health result. Failures expire sooner, so recovery shows quickly."""
 TIMEOUT_SECONDS = 1.5
 
 
 class Health:
-    """Asks each part no more often for many than for one."""
+    """A cache of health check results, so that concurrent requests share one round of checks."""
 
     def __init__(self) -> None:
         self._parts: dict[str, str] = {}
@@ -30,14 +30,14 @@ class Health:
 
     @classmethod
     def of(cls, request: Request) -> Health:
-        """The one of this gateway."""
+        """Return the application's health cache, creating it on first use."""
         known = getattr(request.app.state, "health", None)
         if not isinstance(known, cls):
             known = request.app.state.health = cls()
         return known
 
     async def parts(self, gateway: Gateway) -> dict[str, str]:
-        """Name to `ok`, or to the kind of failure."""
+        """Return each component's state: `ok` or the name of the exception that it raised."""
         async with self._asking:
             remembered = WHOLE_SECONDS if is_whole(self._parts) else LACKING_SECONDS
             if clock.monotonic() - self._at > remembered:
@@ -47,7 +47,7 @@ class Health:
 
 
 def is_whole(parts: Mapping[str, str]) -> bool:
-    """Nothing is away."""
+    """Return whether every component is healthy."""
     return all(state == "ok" for state in parts.values())
 
 
@@ -76,6 +76,6 @@ async def _state(check: Awaitable[Any]) -> str:
             await check
     except (CallFailed, OSError, TimeoutError, LookupError) as problem:
         return type(problem).__name__
-    except Exception as problem:  # whatever a store's client raises, it is not ready
+    except Exception as problem:  # any error from a storage client means not ready
         return type(problem).__name__
     return "ok"

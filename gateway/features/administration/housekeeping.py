@@ -1,4 +1,4 @@
-"""Where each service has the operations all of them share: canary, parked events."""
+"""Maps each service to the contract module of its canary and parked-event requests."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""The utility one works at, for forms that change it."""
+"""Uncached lookup of the caller's utility, for forms that edit it."""
 
 from __future__ import annotations
 
@@ -8,6 +8,6 @@ from services.identity.contract.types.utilities import UtilityView
 
 
 async def own_utility(caller: Caller) -> UtilityView:
-    """As it stands this moment: what pages remember of it may be some seconds old."""
+    """Fetch the caller's utility, bypassing the page cache, which can be seconds out of date."""
     found = await caller.call(ListUtilities())
     return next(view for view in found.items if view.utility == caller.utility)

@@ -1,4 +1,4 @@
-"""What a utility still needs before firms can begin, asked of whoever knows."""
+"""The go-live checklist: checks what a utility must set up before firms can use the portal."""
 
 from __future__ import annotations
 
@@ -51,23 +51,23 @@ STAFFED: dict[PointName, tuple[StaffRole, int]] = {
     "approvers": ("approver", 1),
     "registrars": ("firm_registrar", 1),
 }
-"""How many of each a utility cannot do without: one administrator cannot help the other."""
+"""Minimum staff per role. Two administrators are needed so that each can help the other."""
 CONTACTS = {"emergency", "portal_help", "firm_registration"}
-"""What firms ask for first."""
+"""Contact points required before go-live, because firms look for them first."""
 CLOCK_SECONDS = 20.0
-"""Authenticator apps and signed addresses stand no more."""
+"""Maximum clock drift that authenticator apps and signed URLs tolerate."""
 BACKUP_AGE = timedelta(hours=36)
 
 
 class ReadinessPoint(Message):
-    """One thing a utility needs. `unknown`: whoever knows did not answer."""
+    """One item of the go-live checklist. `unknown` means that its check got no response."""
 
     name: PointName
     state: State
 
 
 class Readiness(Message):
-    """Every point, in the order one would see to them."""
+    """The go-live checklist, in the suggested order of work."""
 
     items: list[ReadinessPoint]
     diagnosis: Diagnosis | None = None
@@ -75,7 +75,7 @@ class Readiness(Message):
 
 
 async def readiness_of(gateway: Gateway, caller: Caller) -> Readiness:
-    """How far the caller's utility has come; waits for nobody longer than a page does."""
+    """Run the go-live checks for the caller's utility, within the usual page timeout."""
     asked: dict[PointName, Awaitable[bool | None]] = {
         "encryption": _is_encrypted(gateway, caller.utility),
         "clock": _is_clock_right(gateway),
@@ -97,7 +97,10 @@ async def readiness_of(gateway: Gateway, caller: Caller) -> Readiness:
 
 
 async def last_diagnosis(gateway: Gateway, utility: str) -> Diagnosis | None:
-    """Advice can name another utility's settings, so only the site's first utility gets it."""
+    """Return the last `doctor` result, or None if it cannot be read.
+
+    Only the site's first utility gets the advice, because it can name other utilities' settings.
+    """
     try:
         stored = await to_thread.run_sync(lambda: b"".join(gateway.objects.get(LAST_DIAGNOSIS)))
         diagnosis = Diagnosis.model_validate_json(stored)
@@ -116,7 +119,7 @@ def _state(answer: bool | None) -> State:
 
 
 async def _channels(caller: Caller) -> dict[PointName, bool]:
-    """Text messages and mail: one that got through, and none since that did not."""
+    """Return, for SMS and email, whether a message was delivered and none has failed since."""
     found = await or_none(caller.call(CheckChannels()))
     return (
         {each.channel: bool(each.arrived_at and not each.problem) for each in found.items}
@@ -141,13 +144,13 @@ async def _is_clock_right(gateway: Gateway) -> bool | None:
 async def _are_files_kept(objects: ObjectStore) -> bool:
     try:
         await to_thread.run_sync(objects.ensure_reachable)
-    except Exception:  # whatever a store's client raises, no file can be kept
+    except Exception:  # any error from the storage client means files cannot be stored
         return False
     return True
 
 
 async def _is_backed_up(objects: ObjectStore) -> bool | None:
-    """Whoever takes a backup says when, beside the files."""
+    """Return whether the backup marker in the object store is recent, or None if unreadable."""
 
     def read() -> datetime:
         return datetime.fromisoformat(json.loads(b"".join(objects.get(LAST_BACKUP)))["at"])
@@ -156,7 +159,7 @@ async def _is_backed_up(objects: ObjectStore) -> bool | None:
         return clock.now() - await to_thread.run_sync(read) < BACKUP_AGE
     except NoSuchObject:
         return False
-    except Exception:  # as above; and what is no instant says nothing
+    except Exception:  # a storage error or an invalid timestamp: the state is unknown
         return None
 
 

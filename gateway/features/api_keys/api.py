@@ -1,4 +1,4 @@
-"""Keys for the firm's own software."""
+"""API routes for managing a firm's API keys."""
 
 from __future__ import annotations
 
@@ -16,19 +16,21 @@ router = resource("api keys", *WRITES)
 FirmAdmin = Annotated[Caller, contractor("firm_admin")]
 
 
-@router.get("/firm/api-keys", summary="The firm's keys that can be used now")
+@router.get("/firm/api-keys", summary="List the firm's active API keys")
 async def list_api_keys(caller: FirmAdmin) -> ApiKeys:
     return await caller.call(ListApiKeys())
 
 
-@router.post("/firm/api-keys", status_code=201, summary="Make a key; its secret is told once")
+@router.post(
+    "/firm/api-keys", status_code=201, summary="Create an API key; its secret is returned only once"
+)
 async def create_api_key(
     caller: FirmAdmin, request: Annotated[CreateApiKey, from_body(CreateApiKey)]
 ) -> NewApiKey:
     return await caller.call(request)
 
 
-@router.delete("/firm/api-keys/{key_id}", status_code=204, summary="End a key at once")
+@router.delete("/firm/api-keys/{key_id}", status_code=204, summary="Revoke an API key immediately")
 async def revoke_api_key(caller: FirmAdmin, key_id: PathId) -> Response:
     await caller.call(RevokeApiKey(key_id=key_id))
     return Response(status_code=204)

@@ -1,4 +1,4 @@
-"""Keys for the firm's own software: make one, see it once, end it."""
+"""Contractor portal page for creating and revoking a firm's API keys."""
 
 from __future__ import annotations
 
@@ -21,14 +21,14 @@ DAYS = (30, 90, 180, 365)
 
 @router.get(PATH)
 async def show_api_keys(request: Request, caller: FirmAdmin) -> Response:
-    """Those that can be used now, and the form for a new one."""
+    """List the firm's active API keys and show the form for a new one."""
     return await _page(request, caller)
 
 
 @router.post(PATH)
 @on_refusal(show_api_keys)
 async def create_api_key(request: Request, caller: FirmAdmin) -> Response:
-    """The answer shows the secret, this once; nothing keeps it."""
+    """Create an API key and show its secret once. The secret is not stored."""
     form = await read_form(request)
     made = await submit(
         request,
@@ -43,7 +43,7 @@ async def create_api_key(request: Request, caller: FirmAdmin) -> Response:
 
 @router.post(PATH + "/{key_id}/fjern")
 async def revoke_api_key(request: Request, caller: FirmAdmin, key_id: str) -> Response:
-    """It is worth nothing from now on."""
+    """Revoke an API key immediately."""
     await submit(request, caller, RevokeApiKey, key_id=key_id)
     return redirect(f"{PATH}?fjernet=1")
 

@@ -1,4 +1,4 @@
-"""The firm's calendar, or the zone's, and the addresses at which calendar programs read it."""
+"""API routes for a firm's or zone's calendar and its iCalendar feed URLs."""
 
 from __future__ import annotations
 
@@ -23,12 +23,12 @@ router = resource("calendar", *WRITES)
 
 
 class OpenCalendarAddress(CalendarAddressView):
-    """One just made; `url` is told this once and never again."""
+    """A newly created calendar feed. Its secret `url` is returned only once."""
 
     url: str
 
 
-@router.get("/calendar", summary="Orders, planned starts and deadlines, by day")
+@router.get("/calendar", summary="List orders, planned starts and deadlines by day")
 async def get_calendar(caller: SignedIn, request: Annotated[GetCalendar, Query()]) -> Calendar:
     return await caller.call(request)
 
@@ -36,7 +36,7 @@ async def get_calendar(caller: SignedIn, request: Annotated[GetCalendar, Query()
 @router.get(
     "/calendar.ics",
     response_class=Response,
-    summary="The same for calendar programs (iCalendar, RFC 5545); the key is the proof",
+    summary="Get the calendar as an iCalendar feed (RFC 5545), authenticated by its key",
     responses={200: {"content": {"text/calendar": {}}}},
 )
 async def get_calendar_feed(
@@ -45,12 +45,16 @@ async def get_calendar_feed(
     return await read_feed(http, caller, key)
 
 
-@router.get("/calendar-addresses", summary="One's own addresses for calendar programs")
+@router.get("/calendar-addresses", summary="List your calendar feeds")
 async def list_calendar_addresses(caller: SignedIn) -> CalendarAddresses:
     return await caller.call(ListCalendarAddresses())
 
 
-@router.post("/calendar-addresses", status_code=201, summary="Make one; the former one ends")
+@router.post(
+    "/calendar-addresses",
+    status_code=201,
+    summary="Create a calendar feed URL, replacing the previous one",
+)
 async def make_calendar_address(
     http: Request,
     caller: SignedIn,
@@ -62,7 +66,11 @@ async def make_calendar_address(
     )
 
 
-@router.delete("/calendar-addresses/{address_id}", status_code=204, summary="End one at once")
+@router.delete(
+    "/calendar-addresses/{address_id}",
+    status_code=204,
+    summary="Revoke a calendar feed URL immediately",
+)
 async def drop_calendar_address(caller: SignedIn, address_id: PathId) -> Response:
     await caller.call(DropCalendarAddress(address_id=address_id))
     return Response(status_code=204)

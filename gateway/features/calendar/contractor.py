@@ -1,4 +1,4 @@
-"""The firm's week: who comes, what begins, and what must be answered, by day."""
+"""The firm's weekly calendar page: crew visits, planned starts and deadlines."""
 
 from __future__ import annotations
 
@@ -22,7 +22,7 @@ GONE = ("rejected", "cancelled")
 async def show_week(
     request: Request, caller: Contractor, uke: Annotated[Day | None, Query()] = None
 ) -> Response:
-    """Monday to Friday, and the weekend when something happens; `uke` is any day of it."""
+    """Show the week containing the date `uke`. Weekend days appear only if they have entries."""
     week = Week.of(uke)
     found = await caller.call(GetCalendar(from_=week.monday, to=week.sunday))
     entries = [entry for entry in found.items if entry.status not in GONE]

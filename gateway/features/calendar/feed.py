@@ -1,7 +1,7 @@
-"""The calendar of a firm or a zone for calendar programs: identity says whose, cases what.
+"""The iCalendar feed of a firm or zone.
 
-A duty officer's has their own shifts too, and a firm's the seminars it has seats at, which notify
-knows.
+The identity service resolves the feed's owner and the cases service supplies the entries. The
+notify service adds a duty officer's shifts and the seminars at which a firm has seats.
 """
 
 from __future__ import annotations
@@ -30,21 +30,21 @@ from services.notify.contract.types.on_call import Watch
 
 PATH = "/api/v1/calendar.ics"
 BEHIND, AHEAD = timedelta(days=14), timedelta(days=100)
-"""What a program is given; what it had before that is gone from it."""
+"""The date range of the feed. Calendar clients drop the events outside it."""
 CACHING = "private, max-age=900"
 GONE = ("rejected", "cancelled")
 
 
 def feed_url(request: Request, caller: Caller, made: NewCalendarAddress) -> str:
-    """What one pastes into a calendar program."""
+    """Return the feed URL to paste into a calendar client."""
     home = gateway_of(request).portals.url_of(caller.portal, caller.utility)
     return f"{home}{PATH}?key={made.secret}"
 
 
 async def read_feed(request: Request, caller: Caller, key: str) -> Response:
-    """The whole calendar, or that it is as it was. Refuses CalendarAddressNotFound.
+    """Return the feed, or 304 if it is unchanged. Raises CalendarAddressNotFound.
 
-    Wrong keys are counted as other wrong secrets are.
+    Invalid keys count towards the rate limit for wrong secrets.
     """
     wrong = gateway_of(request).rates.wrong_secrets
     wrong.ensure_room(caller.address)
@@ -84,7 +84,10 @@ def _answer(request: Request, body: bytes) -> Response:
 
 
 def _event(entry: CalendarEntry, home: str, language: Language) -> CalendarEvent:
-    """No names of people, and nobody's water: programs hand on what they read."""
+    """Convert a calendar entry to a feed event.
+
+    People's names and affected water customers are omitted, because calendar clients share data.
+    """
     say = texts().bound(language)
     title = entry.title.get(language) or entry.title["nb"]
     summary = title if entry.kind == "order" else f"{say(f'calendar.kind.{entry.kind}')}: {title}"
@@ -112,7 +115,7 @@ def _path_of(entry: CalendarEntry) -> str:
 
 
 def _shift(watch: Watch, home: str, language: Language) -> CalendarEvent:
-    """A shift has no revision, so one with other times is another event."""
+    """Convert a shift to a feed event. Shifts have no revision, so the UID includes the times."""
     starts, ends = watch.starts_at, watch.ends_at or watch.starts_at
     name = f"shift-{watch.line}-{starts.timestamp():.0f}-{ends.timestamp():.0f}"
     return CalendarEvent(

@@ -1,4 +1,4 @@
-"""Addresses at which one's own calendar program reads the portal's calendar."""
+"""Pages for managing the user's calendar feed URLs."""
 
 from __future__ import annotations
 
@@ -22,14 +22,14 @@ PATH = "/min-side/kalender"
 
 @router.get(PATH)
 async def show_calendar_addresses(request: Request, caller: SignedIn) -> Response:
-    """Those in use, and the way to a new one."""
+    """List the user's calendar feeds and show the form for a new one."""
     return await _page(request, caller)
 
 
 @router.post(PATH)
 @on_refusal(show_calendar_addresses)
 async def make_calendar_address(request: Request, caller: SignedIn) -> Response:
-    """The answer shows the address, this once; nothing keeps it."""
+    """Create a calendar feed and show its URL once. The URL is not stored."""
     zone = (await read_form(request)).text("zone")
     made = await submit(request, caller, MakeCalendarAddress, zone=zone)
     return await _page(request, caller, feed_url(request, caller, made))
@@ -37,7 +37,7 @@ async def make_calendar_address(request: Request, caller: SignedIn) -> Response:
 
 @router.post(PATH + "/{address_id}/avslutt")
 async def drop_calendar_address(request: Request, caller: SignedIn, address_id: str) -> Response:
-    """Whoever has it reads nothing more."""
+    """Revoke a calendar feed URL."""
     await submit(request, caller, DropCalendarAddress, address_id=address_id)
     return redirect(PATH)
 

@@ -17,33 +17,38 @@ from services.cases.contract.types.enums import CaseClass
 from services.chassis.messages import Message
 
 router = resource("catalogue")
-UtilityQuery = Annotated[str | None, Query(max_length=40, description="Default: the portal's own")]
+UtilityQuery = Annotated[
+    str | None,
+    Query(max_length=40, description="Utility code; defaults to the portal's own utility"),
+]
 
 
 class ListedType(CaseTypeSummary):
-    """A type in the list; its class goes by the name `class`."""
+    """A case type in the catalogue list, with `class_` serialised as `class`."""
 
     class_: CaseClass = Field(serialization_alias="class")
 
 
 class ShownType(CaseTypeView):
-    """A type with its form; its class goes by the name `class`."""
+    """A case type with its form, with `class_` serialised as `class`."""
 
     class_: CaseClass = Field(serialization_alias="class")
 
 
 class ListedTypes(Message):
-    """Types in the order of the catalogue, or the best match first."""
+    """Case types in catalogue order, or by relevance when searching."""
 
     items: list[ListedType]
     opens_at: datetime | None
 
 
-@router.get("/catalogue", summary="Every type of case one can send in, or those that fit a search")
+@router.get("/catalogue", summary="List or search the case types that can be submitted")
 async def list_case_types(
     caller: Public,
     utility: UtilityQuery = None,
-    q: Annotated[str, Query(max_length=100, description="Titles, old names, keywords")] = "",
+    q: Annotated[
+        str, Query(max_length=100, description="Text to find in titles, former names and keywords")
+    ] = "",
 ) -> ListedTypes:
     catalogue = await caller.call(ListCaseTypes(utility=utility or caller.utility, q=q))
     return ListedTypes(
@@ -52,12 +57,12 @@ async def list_case_types(
     )
 
 
-@router.get("/old-forms/{address}", summary="The type that took the place of an old form")
+@router.get("/old-forms/{address}", summary="Find the case type that replaced an old form")
 async def find_old_form(caller: Public, address: PathId, utility: UtilityQuery = None) -> OldForm:
     return await caller.call(FindOldForm(utility=utility or caller.utility, address=address))
 
 
-@router.get("/catalogue/{code}", summary="One type with its form and JSON Schema")
+@router.get("/catalogue/{code}", summary="Get a case type with its form and JSON Schema")
 async def get_case_type(
     caller: Public,
     code: PathId,

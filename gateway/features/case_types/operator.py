@@ -1,4 +1,4 @@
-"""The catalogue's desk: see what is published, write the next version, check it, publish it."""
+"""Operator portal pages for viewing, editing, validating and publishing case type versions."""
 
 from __future__ import annotations
 
@@ -29,7 +29,7 @@ Administrator = Annotated[Caller, operator("administrator")]
 
 @router.get("/katalog")
 async def show_versions(request: Request, caller: Administrator) -> Response:
-    """Every type with its versions."""
+    """List every case type with its versions."""
     found = await caller.call(ListTypeVersions())
     by_code: dict[str, list[TypeVersionRow]] = {}
     for row in found.items:
@@ -49,7 +49,7 @@ async def show_versions(request: Request, caller: Administrator) -> Response:
 @router.post("/katalog/utvalg")
 @on_refusal(show_versions)
 async def choose_types(request: Request, caller: Administrator) -> Response:
-    """Those that are ticked are offered to firms. Refuses InvalidRequest for none."""
+    """Save which case types are offered to firms. Raises InvalidRequest if none is selected."""
     offered = set((await read_form(request)).all("offered"))
     if not offered:
         raise InvalidRequest(errors=[FieldError(field="offered", code="missing")])
@@ -61,7 +61,7 @@ async def choose_types(request: Request, caller: Administrator) -> Response:
 @router.post("/katalog/gamle-skjema")
 @on_refusal(show_versions)
 async def set_old_forms(request: Request, caller: Administrator) -> Response:
-    """One old form a line: its address, then the type it leads to."""
+    """Save the old-form redirects. Each line holds a form's address and a case type code."""
     text = (await read_form(request)).text("old_forms")
     lines = [line.split() for line in text.splitlines() if line.strip()]
     forms = [{"address": " ".join(words[:-1]), "code": words[-1]} for words in lines]
@@ -71,14 +71,14 @@ async def set_old_forms(request: Request, caller: Administrator) -> Response:
 
 @router.get("/katalog/{code}/ny")
 async def write_next(request: Request, caller: Administrator, code: str) -> Response:
-    """The current version as text, with the next number."""
+    """Open the editor with the current version's YAML and the next version number."""
     source = await caller.call(GetTypeSource(code=code))
     return await _editor(request, caller, code, source.source)
 
 
 @router.post("/katalog/{code}/kontroller")
 async def check(request: Request, caller: Administrator, code: str) -> Response:
-    """What publishing it would mean; nothing is published."""
+    """Validate a case type version and show its effects without publishing it."""
     form = await read_form(request)
     text = await _text(form)
     try:
@@ -90,7 +90,7 @@ async def check(request: Request, caller: Administrator, code: str) -> Response:
 
 @router.post("/katalog/{code}/publiser")
 async def publish(request: Request, caller: Administrator, code: str) -> Response:
-    """Publish it, at once or from an instant; what is wrong is shown by its line."""
+    """Publish a case type version now or at a set time. Errors are shown with line numbers."""
     form = await read_form(request)
     text, valid_from = await _text(form), form.instant("valid_from")
     try:
@@ -106,7 +106,7 @@ async def publish(request: Request, caller: Administrator, code: str) -> Respons
 
 
 async def _text(form: PostedForm) -> str:
-    """The chosen file, else what stands in the field."""
+    """Return the YAML from the uploaded file, or else from the text field."""
     for file in form.files("file"):
         return (await file.read()).decode("utf-8", errors="replace")
     return form.text("source")
@@ -129,7 +129,7 @@ async def _editor(
         text=text,
         code=code,
         report=report,
-        case={"case_id": ""},  # the fields of the preview belong to none
+        case={"case_id": ""},  # the previewed fields belong to no case
         lookup=None,
         preview=_preview(report.preview) if report and report.preview else [],
         **refused,
@@ -137,5 +137,5 @@ async def _editor(
 
 
 def _preview(view: CaseTypeView) -> list[tuple[Any, list[ShownField]]]:
-    """Every step with all its fields, also those that depend on answers."""
+    """Return every step with all its fields, including conditional ones."""
     return [(step, shown_fields(step, {}, {}, None)) for step in view.steps]

@@ -1,4 +1,4 @@
-"""The catalogue's desk: versions of case types, checked and published without a deploy."""
+"""Staff API routes for validating and publishing case type versions without a deployment."""
 
 from __future__ import annotations
 
@@ -28,19 +28,21 @@ router = resource("operator: catalogue", *WRITES)
 Administrator = Annotated[Caller, operator("administrator")]
 
 
-@router.get("/operator/catalogue", summary="Every version of every case type")
+@router.get("/operator/catalogue", summary="List all versions of all case types")
 async def list_type_versions(caller: Administrator) -> TypeVersions:
     return await caller.call(ListTypeVersions())
 
 
-@router.get("/operator/catalogue/{code}", summary="A version as YAML, to write the next one from")
+@router.get("/operator/catalogue/{code}", summary="Get a case type version as YAML")
 async def get_type_source(
     caller: Administrator, code: PathId, version: Annotated[int | None, Query(ge=1)] = None
 ) -> TypeSource:
     return await caller.call(GetTypeSource(code=code, version=version))
 
 
-@router.post("/operator/catalogue/check", summary="What publishing a text would mean")
+@router.post(
+    "/operator/catalogue/check", summary="Validate a case type version without publishing it"
+)
 async def check_type_version(
     caller: Administrator, request: Annotated[CheckTypeVersion, from_body(CheckTypeVersion)]
 ) -> TypeReport:
@@ -54,7 +56,7 @@ async def publish_type_version(
     return await caller.call(request)
 
 
-@router.put("/operator/old-forms", summary="Say where the utility's old forms lead")
+@router.put("/operator/old-forms", summary="Map the utility's old forms to case types")
 async def configure_catalogue(
     caller: Administrator, request: Annotated[ConfigureCatalogue, from_body(ConfigureCatalogue)]
 ) -> Nothing:

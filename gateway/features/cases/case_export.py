@@ -1,4 +1,4 @@
-"""A list of cases as a file for a spreadsheet."""
+"""CSV export of a case list."""
 
 from __future__ import annotations
 
@@ -30,11 +30,11 @@ COLUMNS = (
     "changed",
 )
 FALLBACK = "fordeling"
-"""The zone of what no zone has; it has no name of its own."""
+"""The code of the queue for cases that match no zone. It has no zone name."""
 
 
 async def case_lines(caller: Caller, asked: ExportCases, page: CasePage) -> AsyncIterator[bytes]:
-    """The heading, then page after page; a page is fetched when the reader has taken the last."""
+    """Yield the CSV header and rows, fetching each page only when the client has read the last."""
     say = texts().bound(caller.language)
     yield (BOM + lines([[say(f"csv.{column}") for column in COLUMNS]])).encode()
     while True:
@@ -66,7 +66,7 @@ def _cells(row: CaseRow, caller: Caller) -> list[str]:
 
 
 def _deadline(instant: datetime | None) -> str:
-    """The last day, as every page says it: one that ends with a day ends at the midnight after."""
+    """Format a deadline as the pages do: a midnight deadline is shown as the preceding day."""
     if instant is None or instant.astimezone(OSLO).time() != time():
         return local(instant)
     return last_day(instant).isoformat()

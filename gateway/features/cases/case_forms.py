@@ -1,4 +1,4 @@
-"""What each form of a case page sends: the address of the form, the request, how to read it."""
+"""Maps each form on the staff case page to its URL segment, service request and parser."""
 
 from __future__ import annotations
 
@@ -31,11 +31,11 @@ UNTOUCHED = {
     "text": "",
     "mark": "",
 }
-"""An item of a deficiency letter as the page offers it."""
+"""The default values of a new item row in the deficiency letter form."""
 
 
 def missing_rows(form: PostedForm) -> list[dict[str, str]]:
-    """The items of a deficiency letter as they stand in the form, empty ones too."""
+    """Return the form's deficiency letter rows, including empty ones."""
     return [
         {
             "code": form.text(f"missing.{at}.code", "other"),
@@ -50,19 +50,19 @@ def missing_rows(form: PostedForm) -> list[dict[str, str]]:
 
 
 def begun_rows(form: PostedForm) -> list[dict[str, str]]:
-    """Those somebody has touched, which are asked for."""
+    """Return the deficiency letter rows that differ from the defaults."""
     return [row for row in missing_rows(form) if row != UNTOUCHED]
 
 
 def row_of(item: MissingItem) -> dict[str, str]:
-    """An item that was prepared, as it stands in the form."""
+    """Convert an item of a prepared deficiency letter to a form row."""
     mark = item.mark
     placed = f"{mark.document_id} {mark.page} {mark.x} {mark.y}" if mark else ""
     return {**item.model_dump(include={"code", "reason", "target", "text"}), "mark": placed}
 
 
 def _item(row: dict[str, str]) -> dict[str, Any]:
-    """A place is written as document, page and how far in it is from the left and from above."""
+    """Convert a form row to a letter item. `mark` is "document page x y", from the top left."""
     placed = dict(zip(("document_id", "page", "x", "y"), row["mark"].split(), strict=False))
     return {**row, "mark": placed or None}
 
@@ -72,7 +72,7 @@ def _nothing(_form: PostedForm) -> dict[str, Any]:
 
 
 def _taking(form: PostedForm) -> dict[str, Any]:
-    """From whom, as the page showed it."""
+    """Read the current assignee as the page showed it."""
     return form.texts("instead_of")
 
 
@@ -95,7 +95,7 @@ def _answer_date(form: PostedForm) -> dict[str, Any]:
 
 
 def _conditions(form: PostedForm, field: str = "conditions") -> list[str]:
-    """One condition a line, as a rule pasted from a list."""
+    """Read one condition per line, removing bullets left by pasting a list."""
     lines = (without_bullet(line) for line in form.text(field).splitlines())
     return [line for line in lines if line]
 
@@ -144,7 +144,7 @@ def _extension(form: PostedForm) -> dict[str, Any]:
 ALTERNATIVES: dict[tuple[str, str], type[Move]] = {
     ("mangelbrev", "prepare"): deficiencies.PrepareLetter,
 }
-"""What another button of the same form asks for."""
+"""Maps a form and a secondary button to the request that the button sends."""
 
 FORMS: dict[str, tuple[type[Move], Read]] = {
     "besvart": (dialogue.SettleQuestion, _nothing),
@@ -177,11 +177,11 @@ REASONED = {
     for move in declared_in("services.cases.contract.operations", StaffMove)
     if move not in _SHOWN and move.model_fields.keys() == {"case_id", "reason"}
 }
-"""Moves without a form of their own: the page asks why, at an address that is the move's name."""
+"""Actions that need only a reason. They share a generic form, posted to the action's name."""
 FORMS.update({action: (move, _reason) for action, move in REASONED.items()})
 
 
 def read_move(move: type[Move], read: Read, form: PostedForm) -> dict[str, Any]:
-    """What the form says; a judgement also of what it was made."""
+    """Read an action's fields from the form. A `Judgement` also gets the case version seen."""
     seen = {"seen": form.text("seen") or None} if issubclass(move, Judgement) else {}
     return {**read(form), **seen}

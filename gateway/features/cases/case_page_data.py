@@ -1,4 +1,4 @@
-"""A case with all that its page shows beside it, fetched in one round of calls."""
+"""Fetches a case and the related data for its page with concurrent calls."""
 
 from __future__ import annotations
 
@@ -25,12 +25,12 @@ from services.documents.contract.operations import ListDocuments
 from services.documents.contract.types import DocumentView
 
 DRAWN = frozenset({"line", "area"})
-"""Fields whose answers lie on the map."""
+"""Field types whose answers are drawn on the map."""
 
 
 @dataclass(frozen=True)
 class CasePageData:
-    """The case, its type, timeline, messages and documents; None for what cannot be had now."""
+    """A case with its type, timeline, messages and documents. Unavailable parts are None."""
 
     case: CaseView
     type: CaseTypeView
@@ -40,7 +40,7 @@ class CasePageData:
 
     @property
     def values(self) -> dict[str, Any]:
-        """What the templates of both portals need of it."""
+        """The template context shared by both portals' case pages."""
         by_id = {each.document_id: each for each in self.documents or []}
         sent = self._told_as_sent
         unsent = [name for name, each in by_id.items() if not each.sent_at and name not in sent]
@@ -69,7 +69,9 @@ class CasePageData:
 
     @property
     def _sent_later(self) -> list[TimelineEntry]:
-        """What the firm has sent unasked since: more to the case, and cases about it."""
+        """Timeline entries for unsolicited supplements and for later cases that refer to this
+        one.
+        """
         appeal_case = self.case.appeal.case_number if self.case.appeal else None
         return [
             entry
@@ -80,7 +82,7 @@ class CasePageData:
 
     @property
     def _asked_by(self) -> str:
-        """The side whose question was said last; empty when none waits for an answer."""
+        """The side that asked the latest unanswered question, or an empty string."""
         entries = self.dialogue.items if self.dialogue else []
         said = [each for each in entries if each.kind != "internal_note"]
         if not said or said[-1].kind != "question":
@@ -90,13 +92,13 @@ class CasePageData:
 
     @property
     def _closed_because(self) -> str:
-        """The utility's remark to the firm, when it closed the case by hand."""
+        """The reason given to the firm if staff closed the case manually."""
         closings = [entry for entry in self.timeline if entry.action == "close"]
         ended = self.case.status == "closed" and closings
         return str(closings[-1].facts.get("reason", "")) if ended else ""
 
     def count_manholes(self) -> int:
-        """How many the delivered surveys have; each of them has a card of its own."""
+        """Count the manholes in the delivered surveys. Each one has its own manhole card."""
         delivered = {name for item in self.case.checklist.items for name in item.document_ids}
         surveys = [
             document.survey
@@ -107,14 +109,14 @@ class CasePageData:
 
     @property
     def _is_on_map(self) -> bool:
-        """Somebody has placed a property of it, or drawn something."""
+        """Whether the case has a property with coordinates or a drawing."""
         drawn = [name for name, view in fields_of(self.type).items() if view.type in DRAWN]
         placed = any(each.lat is not None for each in self.case.properties)
         return placed or any(self.case.values.get(name) for name in drawn)
 
     @property
     def _told_as_sent(self) -> set[str]:
-        """Files that cases says were sent; documents may not have heard of it yet."""
+        """Ids of files that the cases service records as sent; the documents service may lag."""
         sent = [each.document_ids for each in self.dialogue.items] if self.dialogue else []
         sent += [entry.facts.get("document_ids", []) for entry in self.timeline]
         sent += [self.case.appeal.document_ids] if self.case.appeal else []
@@ -122,13 +124,13 @@ class CasePageData:
 
 
 def _by_purpose(unsent: Sequence[DocumentView]) -> dict[str, list[DocumentView]]:
-    """Files that wait to be sent, by the form of the page they were chosen in."""
+    """Group unsent files by the form in which they were uploaded."""
     purposes = {each.answers for each in unsent if each.answers}
     return {name: [each for each in unsent if each.answers == name] for name in purposes}
 
 
 async def case_page_data(caller: Caller, case_id: str) -> CasePageData:
-    """All of it. Refuses CaseNotFound."""
+    """Fetch the data for a case page. Raises CaseNotFound."""
     case, timeline, dialogue, documents = await asyncio.gather(
         caller.call(GetCase(case_id=case_id)),
         caller.call(GetTimeline(case_id=case_id)),
@@ -139,18 +141,18 @@ async def case_page_data(caller: Caller, case_id: str) -> CasePageData:
 
 
 async def list_documents(caller: Caller, case_id: str) -> list[DocumentView] | None:
-    """The case's documents; None while documents is away or has not heard of the case."""
+    """Return a case's documents, or None if the documents service is down or lacks the case."""
     found = await or_none(caller.call_with_retry(ListDocuments(case_id=case_id), "CaseUnknown"))
     return found.items if found else None
 
 
 async def documents_by_id(caller: Caller, case_id: str) -> dict[str, DocumentView]:
-    """The same, to find one by its id; empty while they cannot be had."""
+    """Return a case's documents by id, or an empty dict if they are unavailable."""
     return {each.document_id: each for each in await list_documents(caller, case_id) or []}
 
 
 def mark_case_seen(response: Response, caller: Caller, case_id: str) -> Response:
-    """The page of the case; once it is sent, the case is no longer unread to its reader."""
+    """Add a background task that marks the case as seen after the response is sent."""
 
     async def remember() -> None:
         await or_none(caller.call(MarkCaseSeen(case_id=case_id), step="seen"))

@@ -1,4 +1,4 @@
-"""The way of a case from start to end, as its page draws it."""
+"""The progress indicator on a case page."""
 
 from __future__ import annotations
 
@@ -20,7 +20,7 @@ _AT: dict[Status, int] = {
     "documentation_returned": 3,
     "closed": 5,
 }
-"""The step a case stands at; any other status is being handled."""
+"""The progress step of each status. Other statuses belong to the `handled` step."""
 _LEFT_THE_WAY: frozenset[Status] = frozenset(
     {"refused", "dismissed", "withdrawn", "lapsed", "closed_unanswered"}
 )
@@ -33,7 +33,7 @@ _BUILT: frozenset[Status] = frozenset(
 
 
 def way_of(case: CaseView, timeline: Sequence[TimelineEntry]) -> list[tuple[str, State]]:
-    """Each step and where the case stands; nothing for one without work, or that ended early."""
+    """Return each progress step and its state. Empty if the case has no work or ended early."""
     if not case.order_kinds or case.status in _LEFT_THE_WAY or not case.submitted_at:
         return []
     if case.status == "closed" and _BUILT.isdisjoint(_statuses(timeline)):
@@ -46,9 +46,9 @@ def way_of(case: CaseView, timeline: Sequence[TimelineEntry]) -> list[tuple[str,
 
 
 def is_closed_unapproved(case: CaseView, timeline: Sequence[TimelineEntry]) -> bool:
-    """The utility closed a notice of work that it never accepted: the work may not begin.
+    """Return whether a notice of work was closed without being accepted, so work may not start.
 
-    Of one that was closed in the system before this, nobody knows whether it had been accepted.
+    False for a case imported as closed, because its acceptance is unknown.
     """
     awaited = case.status == "closed" and case.case_class == "notice" and bool(case.order_kinds)
     closings = [entry.action for entry in _since_opened(timeline) if entry.status == "closed"]
@@ -61,6 +61,6 @@ def _statuses(timeline: Sequence[TimelineEntry]) -> set[Status]:
 
 
 def _since_opened(timeline: Sequence[TimelineEntry]) -> Sequence[TimelineEntry]:
-    """What has happened since the case was last opened again."""
+    """Return the timeline since the case was last reopened."""
     again = [at for at, entry in enumerate(timeline) if entry.action == "reopen"]
     return timeline[again[-1] if again else 0 :]

@@ -1,4 +1,4 @@
-"""Fields a deficiency letter asks to have put right: in its answer they are those of the form."""
+"""Form fields that a deficiency letter asks the firm to correct, rendered in the reply form."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ Values = dict[str, Any]
 
 
 def fields_to_correct(case: CaseView, case_type: CaseTypeView) -> dict[str, FieldView]:
-    """By item, under the name its answer has; files have a box of their own."""
+    """Return the fields to correct by item id, renamed for the reply form. Excludes files."""
     known = fields_of(case_type)
     return {
         item.item_id: known[item.target].model_copy(
@@ -35,12 +35,12 @@ def fields_to_correct(case: CaseView, case_type: CaseTypeView) -> dict[str, Fiel
 
 
 def read_corrections(form: PostedForm, fields: dict[str, FieldView]) -> Values:
-    """What was written in each, by its name in the form; None for one left empty."""
+    """Read the corrected values by field name. An empty field gives None."""
     return {view.name: read_field(form, view) or None for view in fields.values()}
 
 
 def show_corrections(
     fields: dict[str, FieldView], typed: Values | None = None, problem: Problem | None = None
 ) -> dict[str, ShownField]:
-    """By item; empty until somebody writes, so that what is not corrected stays as it is."""
+    """Prepare the correction fields by item id. They start empty, which means unchanged."""
     return {item_id: show_field(view, typed or {}, {}, problem) for item_id, view in fields.items()}

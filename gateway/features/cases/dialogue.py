@@ -1,4 +1,4 @@
-"""The dialogue on a case page: what to show, marking it read, and sending what was written."""
+"""Fetches, sends and marks as read the messages on a case page."""
 
 from __future__ import annotations
 
@@ -13,23 +13,23 @@ from services.cases.contract.types.dialogue import Dialogue
 
 MOST_SHOWN = 30
 FIELDS = {"text": "message_text", "kind": "message_kind"}
-"""What the form calls them: a case page has other forms with a text."""
+"""Maps request fields to form fields, which are prefixed as other forms also have `text`."""
 
 
 async def recent_messages(caller: Caller, case_id: str) -> Dialogue | None:
-    """The newest messages; None while they cannot be had."""
+    """Return the case's latest messages, or None if they are unavailable."""
     return await or_none(caller.call(ListMessages(case_id=case_id, limit=MOST_SHOWN)))
 
 
 async def mark_messages_read(caller: Caller, case_id: str, shown: Dialogue | None) -> None:
-    """A whole page has been opened: its messages count as read. The page stands without it."""
+    """Mark the displayed messages as read. A failure is ignored, so the page still renders."""
     unseen = [entry.number for entry in shown.items if not entry.seen] if shown else []
     if unseen:
         await or_none(caller.call(ReadMessages(case_id=case_id, up_to=max(unseen)), step="read"))
 
 
 async def send_message(request: Request, caller: Caller, case_id: str) -> None:
-    """The message in the posted form, its files first. Raises what the services refuse with."""
+    """Upload the form's files, then send its message. Service errors propagate."""
     form = await read_form(request)
     caller = with_idempotency_key(caller, form)
     message = validate(

@@ -1,4 +1,4 @@
-"""A list of cases as a page asks for it: a tab, filters beside it, and addresses that keep both."""
+"""Parses the tab and filters of a case list, and builds the URLs that preserve them."""
 
 from __future__ import annotations
 
@@ -21,19 +21,19 @@ from services.cases.contract.types.overview import CaseFilters
 
 FILTERS = ("status", "type", "waiting_on", "zone", "assignee", "due", "urgent", "sort")
 EVERY = "alle"
-"""The tab without filters of its own; both portals have it."""
+"""The slug of the unfiltered tab, which both portals have."""
 
 
 @dataclass(frozen=True)
 class View:
-    """A tab of a list, and what it asks for."""
+    """A tab of the case list and the filters that it applies."""
 
     slug: str
     asked: dict[str, Any]
 
 
 class ListingQuery(BaseModel):
-    """What stands in the address; an empty field of the form asks for nothing."""
+    """The query parameters of a case list. An empty value applies no filter."""
 
     model_config = ConfigDict(frozen=True, extra="ignore", str_strip_whitespace=True)
 
@@ -51,20 +51,20 @@ class ListingQuery(BaseModel):
 
     @property
     def chosen(self) -> dict[str, Any]:
-        """The filters somebody has chosen, less empty ones."""
+        """The non-empty filters chosen by the user."""
         given = self.model_dump(include={"q", *FILTERS})
         given["status"] = [each for each in self.status if each]
         return {name: value for name, value in given.items() if value}
 
     @property
     def address(self) -> str:
-        """The list without its page, for links."""
+        """The query string of the list without its cursor, for use in links."""
         return urlencode({"vis": self.vis, **self.chosen}, doseq=True)
 
 
 @dataclass(frozen=True)
 class Listing:
-    """The list one looks at."""
+    """A case list's query, selected tab and available tabs."""
 
     query: ListingQuery
     view: View
@@ -72,37 +72,37 @@ class Listing:
 
     @classmethod
     def of(cls, query: ListingQuery, views: Sequence[View]) -> Listing:
-        """The tab of the address, else the first; a whole case number is looked for everywhere."""
+        """Select the requested tab, or the first. A full case number searches all cases."""
         wanted = EVERY if is_case_number(query.q) else query.vis
         view = next((view for view in views if view.slug == wanted), views[0])
         return cls(query.model_copy(update={"vis": view.slug}), view, views)
 
     @property
     def filters(self) -> CaseFilters:
-        """The tab's and those chosen, which go first. Refuses InvalidRequest."""
+        """The tab's filters, overridden by the user's. Raises InvalidRequest."""
         return validate(CaseFilters, {**self.view.asked, **self.query.chosen})
 
     @property
     def saving(self) -> str:
-        """Everything the list is narrowed by, as a saved view keeps it."""
+        """The query string of all active filters, for creating a saved view."""
         return _address(self.filters)
 
     @property
     def file(self) -> str:
-        """Where the whole list is as a file."""
+        """The URL of the list's CSV export."""
         asked = self.filters.model_dump(
             mode="json", exclude={"ball"}, exclude_defaults=True, exclude_none=True
         )
         return f"/api/v1/cases.csv?{urlencode(asked, doseq=True)}"
 
     def request(self, limit: int) -> ListCases:
-        """The page asked for. Refuses InvalidRequest."""
+        """Build the request for the current page of cases. Raises InvalidRequest."""
         asked = self.filters.model_dump()
         return validate(ListCases, {**asked, "cursor": self.query.cursor, "limit": limit})
 
 
 async def list_context(caller: Caller, listing: Listing) -> dict[str, Any]:
-    """What a page shows beside a list: types to choose from and saved views."""
+    """Return the template context around a case list: tabs, case types and saved views."""
     types, saved = await asyncio.gather(
         or_none(caller.call(ListCaseTypes(utility=caller.utility))),
         or_none(caller.call(ListViews())),

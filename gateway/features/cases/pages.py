@@ -1,4 +1,4 @@
-"""Cases on both portals: messages, files, the map, and saved filters of the list."""
+"""Case pages shared by both portals: messages, files, the map and saved views."""
 
 from __future__ import annotations
 
@@ -33,7 +33,7 @@ async def show_messages(
     case_id: str,
     cursor: Annotated[str, Query(pattern=r"^[0-9]{0,9}$")] = "",
 ) -> Response:
-    """Those before the cursor; their files are named on the case page."""
+    """Show the messages before the cursor. Their files are named only on the case page."""
     case = await caller.call(GetCase(case_id=case_id))
     shown = await caller.call(ListMessages(case_id=case_id, cursor=cursor, limit=MOST_SHOWN))
     await mark_messages_read(caller, case_id, shown)
@@ -42,7 +42,7 @@ async def show_messages(
 
 @router.get("/saker/{case_id}/vist")
 async def show_document(request: Request, caller: SignedIn, case_id: str) -> Response:
-    """The document to be seen beside the open page of its case, which keeps what is typed there."""
+    """Render the document viewer as a fragment, so that the case page retains typed input."""
     case, seen = await asyncio.gather(
         caller.call(GetCase(case_id=case_id)), seen_document(request, caller, case_id)
     )
@@ -51,10 +51,7 @@ async def show_document(request: Request, caller: SignedIn, case_id: str) -> Res
 
 @router.get("/saker/{case_id}/filer/{name}")
 async def show_files(request: Request, caller: SignedIn, case_id: str, name: str) -> Response:
-    """The files of one field as they are now, for a page that was told that something changed.
-
-    One that was removed elsewhere leaves the page.
-    """
+    """Render one field's current files after a live update, dropping those removed elsewhere."""
     chosen = request.query_params.getlist(name)[:MOST_FILES]
     listed = await list_documents(caller, case_id)
     documents = {each.document_id: each for each in listed or []}
@@ -71,7 +68,7 @@ async def show_files(request: Request, caller: SignedIn, case_id: str, name: str
 
 @router.get("/saker/{case_id}/kart")
 async def show_case_map(request: Request, caller: SignedIn, case_id: str) -> Response:
-    """Where the case is, and what else goes on around it: on a map, and as a list."""
+    """Show the case's location and nearby cases, on a map and as a list."""
     case, places, listed = await asyncio.gather(
         caller.call(GetCase(case_id=case_id)),
         caller.call(GetCaseMap(case_id=case_id)),
@@ -90,7 +87,7 @@ async def show_case_map(request: Request, caller: SignedIn, case_id: str) -> Res
 
 @router.post("/visninger")
 async def save_view(request: Request, caller: SignedIn) -> Response:
-    """Keep what the list shows now under the name given."""
+    """Save the list's current filters as a named view."""
     form = await read_form(request)
     given = parse_qs(form.text("filters"))
     single = {name: given[name][0] for name in SINGLE_FILTERS if name in given}
@@ -102,6 +99,6 @@ async def save_view(request: Request, caller: SignedIn) -> Response:
 
 @router.post("/visninger/{view_id}/slett")
 async def drop_view(request: Request, caller: SignedIn, view_id: str) -> Response:
-    """Forget one."""
+    """Delete a saved view."""
     await submit(request, caller, DropView, view_id=view_id)
     return redirect(local_path((await read_form(request)).text("back")))

@@ -1,4 +1,4 @@
-"""The link of an invitation: what it offers, and the three ways to answer it."""
+"""API routes that show and accept an invitation."""
 
 from __future__ import annotations
 
@@ -26,8 +26,10 @@ Token = Annotated[str, Path(min_length=1, max_length=200)]
 
 
 class InvitationAnswer(Message):
-    """Empty to accept with the account one is logged in with; somebody new sends name, mobile and
-    password, and then the code.
+    """The reply to an invitation.
+
+    A logged-in user sends an empty body to accept. A new user first sends name, mobile and
+    password, then the SMS code.
     """
 
     name: Name | None = None
@@ -37,12 +39,12 @@ class InvitationAnswer(Message):
     code: SecretText | None = None
 
 
-@router.get("/invitations/{token}", summary="What an invitation offers")
+@router.get("/invitations/{token}", summary="Get an invitation by its token")
 async def open_invitation(caller: Public, token: Token) -> OpenInvitation:
     return await caller.call(OpenInvitationLink(token=token, caller=caller.origin))
 
 
-@router.post("/invitations/{token}", summary="Answer an invitation")
+@router.post("/invitations/{token}", summary="Accept an invitation")
 async def answer_invitation(
     caller: Public, token: Token, answer: Annotated[InvitationAnswer | None, TYPES_OF_JSON] = None
 ) -> Joined | JoiningStep:
@@ -54,14 +56,16 @@ async def answer_invitation(
     return await caller.call(_newcomer(caller, token, given))
 
 
-@router.post("/invitations/{token}/resend", status_code=202, summary="A new SMS code")
+@router.post(
+    "/invitations/{token}/resend", status_code=202, summary="Resend the SMS code for an invitation"
+)
 async def resend_joining_code(caller: Public, token: Token) -> Response:
     await caller.call(ResendJoiningCode(token=token, caller=caller.origin))
     return Response(status_code=202)
 
 
 def _newcomer(caller: Caller, token: str, given: InvitationAnswer) -> BeginJoining:
-    """Refuses InvalidRequest, naming what is missing."""
+    """Build the sign-up request of a new user. Raises InvalidRequest naming missing fields."""
     missing = [name for name in ("name", "mobile", "password") if getattr(given, name) is None]
     if given.name is None or given.mobile is None or given.password is None:
         raise InvalidRequest(errors=[FieldError(field=name, code="missing") for name in missing])

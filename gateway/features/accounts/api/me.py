@@ -1,4 +1,4 @@
-"""Oneself: profile, whom one acts for, what one has done, one's data taken out and erased."""
+"""API routes for the caller's own account: profile, active firm, activity, export, erasure."""
 
 from __future__ import annotations
 
@@ -30,12 +30,12 @@ from services.notify.contract.types.preferences import Preferences
 router = resource("me", *WRITES)
 
 
-@router.get("/me", summary="Oneself: firms, roles, language")
+@router.get("/me", summary="Get your profile, firms and roles")
 async def get_me(caller: SignedIn) -> PersonView:
     return await caller.call(GetMe())
 
 
-@router.patch("/me", summary="Change one's language or name")
+@router.patch("/me", summary="Change your language or name")
 async def update_me(
     http: Request, caller: SignedIn, request: Annotated[UpdateMe, from_body(UpdateMe)]
 ) -> PersonView:
@@ -44,7 +44,7 @@ async def update_me(
     return person
 
 
-@router.get("/me/security-events", summary="What has happened to one's account, newest first")
+@router.get("/me/security-events", summary="List your account's security events, newest first")
 async def list_security_events(
     caller: SignedIn,
     cursor: Annotated[str, Query(max_length=200)] = "",
@@ -53,7 +53,7 @@ async def list_security_events(
     return await caller.call(ListSecurityEvents(cursor=cursor, limit=limit))
 
 
-@router.put("/sessions/current/acting", summary="Choose firm and utility to act for")
+@router.put("/sessions/current/acting", summary="Select the firm and utility to act for")
 async def act_for(
     http: Request, caller: SignedIn, request: Annotated[ActFor, from_body(ActFor)]
 ) -> PersonView:
@@ -62,8 +62,13 @@ async def act_for(
     return person
 
 
-@router.get("/me/deeds", name="list_deeds", summary="Use `GET /me/activity`", deprecated=True)
-@router.get("/me/activity", summary="What oneself has done, newest first")
+@router.get(
+    "/me/deeds",
+    name="list_deeds",
+    summary="List your activity (use `GET /me/activity`)",
+    deprecated=True,
+)
+@router.get("/me/activity", summary="List your activity, newest first")
 async def list_activity(
     caller: SignedIn,
     cursor: Annotated[str, Query(max_length=100)] = "",
@@ -74,7 +79,7 @@ async def list_activity(
 
 @router.get(
     "/me/export",
-    summary="All that is kept of oneself, as a file",
+    summary="Export all your personal data as a file",
     response_class=StreamingResponse,
     responses={200: {"model": WholeExport}},
 )
@@ -82,7 +87,7 @@ async def export_me(caller: SignedIn) -> Response:
     return as_file(await gather(caller))
 
 
-@router.get("/me/export/{part}", summary="One part of it, page by page")
+@router.get("/me/export/{part}", summary="List one service's part of your personal data")
 async def export_part(
     caller: SignedIn,
     part: Part,
@@ -92,26 +97,26 @@ async def export_part(
     return await page_of(caller, part, cursor, limit)
 
 
-@router.get("/me/notifications", summary="How one hears of what happens")
+@router.get("/me/notifications", summary="Get your notification preferences")
 async def get_preferences(caller: SignedIn) -> Preferences:
     return await caller.call(GetPreferences())
 
 
-@router.put("/me/notifications", summary="Choose it")
+@router.put("/me/notifications", summary="Set your notification preferences")
 async def set_preferences(
     caller: SignedIn, request: Annotated[SetPreferences, from_body(SetPreferences)]
 ) -> Preferences:
     return await caller.call(request)
 
 
-@router.put("/me/notifications/{case_id}", summary="Hear of a case only what must be told, or all")
+@router.put("/me/notifications/{case_id}", summary="Mute or unmute a case's optional notifications")
 async def mute_case(
     caller: SignedIn, request: Annotated[MuteCase, from_body(MuteCase, "case_id")]
 ) -> Preferences:
     return await caller.call(request)
 
 
-@router.delete("/me", status_code=204, summary="Delete one's account for good")
+@router.delete("/me", status_code=204, summary="Delete your account permanently")
 async def erase_me(http: Request, caller: SignedIn) -> Response:
     await caller.call(EraseMe())
     gateway_of(http).part(SessionCheck).forget(caller.secret, caller.portal)

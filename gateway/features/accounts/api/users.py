@@ -1,4 +1,4 @@
-"""Brukeradministrasjonen of a firm: its people, and the invitations it sent."""
+"""API routes with which a firm's administrators manage its users and invitations."""
 
 from __future__ import annotations
 
@@ -32,12 +32,12 @@ Administrator = Annotated[Caller, contractor("firm_admin")]
 _OWN = {"firm_id": lambda c: c.actor.firm_id}
 
 
-@router.get("/firm/users", summary="People of the firm, by name")
+@router.get("/firm/users", summary="List the firm's users by name")
 async def list_users(caller: Administrator, request: Annotated[ListUsers, Query()]) -> UserPage:
     return await caller.call(request)
 
 
-@router.post("/firm/users/{person_id}/roles", summary="Other roles in the firm")
+@router.post("/firm/users/{person_id}/roles", summary="Change a user's roles in the firm")
 async def change_user_roles(
     caller: Administrator,
     request: Annotated[ChangeUserRoles, from_body(ChangeUserRoles, "person_id", fill=_OWN)],
@@ -45,23 +45,26 @@ async def change_user_roles(
     return await caller.call(request)
 
 
-@router.post("/firm/users/{person_id}/lock", summary="Lock somebody out, at once and everywhere")
+@router.post("/firm/users/{person_id}/lock", summary="Lock a user and end all their sessions")
 async def lock_user(caller: Administrator, person_id: PathId) -> UserRow:
     return await caller.call(LockUser(person_id=person_id))
 
 
-@router.post("/firm/users/{person_id}/unlock", summary="Let them in again")
+@router.post("/firm/users/{person_id}/unlock", summary="Unlock a user")
 async def unlock_user(caller: Administrator, person_id: PathId) -> UserRow:
     return await caller.call(UnlockUser(person_id=person_id))
 
 
-@router.delete("/firm/users/{person_id}", status_code=204, summary="Take somebody out of the firm")
+@router.delete("/firm/users/{person_id}", status_code=204, summary="Remove a user from the firm")
 async def remove_user(caller: Administrator, person_id: PathId) -> Response:
     await caller.call(RemoveUser(person_id=person_id))
     return Response(status_code=204)
 
 
-@router.post("/firm/users/{person_id}/lost-phone", summary="Help with a lost phone, after a check")
+@router.post(
+    "/firm/users/{person_id}/lost-phone",
+    summary="Release a user's lost phone after an identity check",
+)
 async def release_phone(
     caller: Administrator,
     request: Annotated[ReleasePhone, from_body(ReleasePhone, "person_id", fill=_OWN)],
@@ -69,31 +72,33 @@ async def release_phone(
     return await caller.call(request)
 
 
-@router.post("/firm/leave", status_code=204, summary="Leave the firm one acts for")
+@router.post("/firm/leave", status_code=204, summary="Leave your active firm")
 async def leave_firm(caller: Contractor) -> Response:
     await caller.call(LeaveFirm())
     return Response(status_code=204)
 
 
-@router.get("/firm/invitations", summary="Invitations the firm sent, newest first")
+@router.get("/firm/invitations", summary="List the firm's invitations, newest first")
 async def list_invitations(
     caller: Administrator, request: Annotated[ListInvitations, Query()]
 ) -> InvitationPage:
     return await caller.call(request)
 
 
-@router.post("/firm/invitations", status_code=201, summary="Invite somebody to the firm")
+@router.post("/firm/invitations", status_code=201, summary="Invite a user to the firm")
 async def invite_user(
     caller: Administrator, request: Annotated[InviteUser, from_body(InviteUser, fill=_OWN)]
 ) -> InvitationRow:
     return await caller.call(request)
 
 
-@router.post("/firm/invitations/{invitation_id}/withdraw", summary="Take an invitation back")
+@router.post("/firm/invitations/{invitation_id}/withdraw", summary="Withdraw an invitation")
 async def withdraw_invitation(caller: Administrator, invitation_id: PathId) -> InvitationRow:
     return await caller.call(WithdrawInvitation(invitation_id=invitation_id))
 
 
-@router.post("/firm/invitations/{invitation_id}/resend", summary="Send it again, with a new link")
+@router.post(
+    "/firm/invitations/{invitation_id}/resend", summary="Resend an invitation with a new link"
+)
 async def resend_invitation(caller: Administrator, invitation_id: PathId) -> InvitationRow:
     return await caller.call(ResendInvitation(invitation_id=invitation_id))

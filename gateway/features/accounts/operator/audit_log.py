@@ -1,4 +1,4 @@
-"""Sporing: who did what in the whole portal, for auditors and administrators."""
+"""The audit log page ("Sporing") for auditors and administrators."""
 
 from __future__ import annotations
 
@@ -33,11 +33,11 @@ MOST_MEANT = 10
 
 
 class TrailFilters(BaseModel):
-    """What the reader typed; every field narrows."""
+    """The audit log search form. All filters that are filled in must match."""
 
     person: str = Field(default="", max_length=100)
     case: str = Field(default="", max_length=30)
-    """Its number."""
+    """The case number."""
     what: str = Field(default="", max_length=100)
     service: str = Field(default="", max_length=10)
     chain: str = Field(default="", max_length=200)
@@ -51,7 +51,10 @@ class TrailFilters(BaseModel):
 async def show_trail(
     request: Request, caller: Reader, typed: Annotated[TrailFilters, Query()]
 ) -> Response:
-    """Newest first; looking is written down. A name is answered with whom it may mean."""
+    """Show the audit log, newest first. The search is itself audited.
+
+    If the person filter is a name, the page lists the matching people to choose from.
+    """
     problem, found = None, NOTHING
     meant = await _people_matching(caller, typed.person.strip())
     try:
@@ -94,7 +97,7 @@ def _trail_filters(typed: TrailFilters) -> dict[str, Any]:
 
 
 async def _chain_of_case(caller: Caller, number: str) -> str:
-    """Refuses InvalidRequest for what is not the number of a case here."""
+    """Return the key of a case's audit chain. Raises InvalidRequest for an unknown case number."""
     known = full_number(number)
     cases = (await caller.call(ListCases(q=known, limit=1))).items if known else []
     if not cases:
@@ -103,7 +106,7 @@ async def _chain_of_case(caller: Caller, number: str) -> str:
 
 
 async def _people_matching(caller: Caller, words: str) -> dict[str, str] | None:
-    """Id -> name of those the words may mean; None when they are an id, or nothing."""
+    """Return the names of matching people by id, or None if the query is empty or an id."""
     if not words or _ID.fullmatch(words):
         return None
     users, staff = await asyncio.gather(
@@ -115,18 +118,18 @@ async def _people_matching(caller: Caller, words: str) -> dict[str, str] | None:
 
 
 def _name_of(person_id: str, found: WholeTrail) -> str:
-    """As the person is called now, else as they were called when they acted; else the id's end."""
+    """Return a person's current name, else their logged name, else the end of their id."""
     now = {chain.chain: chain.name for chain in found.chains}.get(f"person:{person_id}", "")
     then = next((e.actor_name for e in found.items if e.actor_id == person_id), "")
     return now or then or person_id[-8:]
 
 
 def _day(join_point: str, *, after: int = 0) -> datetime | str | None:
-    """The beginning of the day, or of the one after; as written when it is no day."""
+    """Parse a date and return midnight `after` days later. Invalid text is returned unchanged."""
     if not join_point:
         return None
     try:
-        day = datetime.strptime(join_point, "%Y-%m-%d").date()  # noqa: DTZ007 - a day has no zone
+        day = datetime.strptime(join_point, "%Y-%m-%d").date()  # noqa: DTZ007 - date only
     except ValueError:
         return join_point
     return start_of_day(day + timedelta(days=after))

@@ -1,4 +1,4 @@
-"""Brukere and Ansatte: people of the utility's firms, and its own."""
+"""Operator portal pages for managing firms' users ("Brukere") and staff ("Ansatte")."""
 
 from __future__ import annotations
 
@@ -41,7 +41,7 @@ Invited = Annotated[str, Query(max_length=1)]
 async def show_users(
     request: Request, caller: Reader, q: Search = "", cursor: Cursor = ""
 ) -> Response:
-    """Everybody of every firm, by name."""
+    """List the users of all firms by name."""
     found = await caller.call(ListUsers(q=q, cursor=cursor))
     return await page(request, caller, "operator/users.html", q=q, found=found)
 
@@ -50,7 +50,7 @@ async def show_users(
 async def show_firm_users(
     request: Request, caller: Registrar, firm_id: str, invitert: Invited = ""
 ) -> Response:
-    """Those of one firm, and who is invited to it."""
+    """List one firm's users and invitations."""
     firm, found, invitations = await asyncio.gather(
         caller.call(GetFirm(firm_id=firm_id)),
         caller.call(ListUsers(firm_id=firm_id, limit=100)),
@@ -69,7 +69,7 @@ async def show_firm_users(
 
 @router.get("/brukere/{firm_id}/{person_id}")
 async def show_user(request: Request, caller: Reader, firm_id: str, person_id: str) -> Response:
-    """One person in one firm."""
+    """Show one user of a firm."""
     found = (await caller.call(ListUsers(firm_id=firm_id, person_id=person_id))).items
     at = f"/brukere/{firm_id}/{person_id}"
     return await member_page(request, caller, found, at, get_args(FirmRole))
@@ -95,7 +95,7 @@ async def show_staff(
     cursor: Cursor = "",
     invitert: Invited = "",
 ) -> Response:
-    """Everybody by name, lost phones that wait for a second person, and who is invited."""
+    """List staff, invitations, and lost-phone releases awaiting a second administrator."""
     found, invitations, releases = await asyncio.gather(
         caller.call(ListStaff(q=q, cursor=cursor)),
         caller.call(ListInvitations()),
@@ -119,14 +119,14 @@ async def show_staff(
 async def confirm_phone_release(
     request: Request, caller: Administrator, release_id: str
 ) -> Response:
-    """The second person of two."""
+    """Confirm a lost-phone release as the second administrator."""
     await submit(request, caller, ConfirmStaffPhoneRelease, release_id=release_id)
     return redirect("/ansatte#mobiler")
 
 
 @router.get("/ansatte/{person_id}")
 async def show_staff_member(request: Request, caller: Administrator, person_id: str) -> Response:
-    """One person."""
+    """Show one staff member."""
     found = (await caller.call(ListStaff(person_id=person_id))).items
     return await member_page(request, caller, found, f"/ansatte/{person_id}", get_args(StaffRole))
 

@@ -1,4 +1,4 @@
-"""The firm somebody came for: named on the login, or offered to one who is signed in already."""
+"""The firm preselected in a login link: shown at login, or offered to a signed-in user."""
 
 from __future__ import annotations
 
@@ -17,20 +17,20 @@ from services.identity.contract.operations.people import GetMe
 
 @dataclass(frozen=True)
 class CameFor:
-    """A firm and a utility as an address or a form names them; nothing is proven by it."""
+    """The unverified firm and utility named in a login URL or form."""
 
     firm: Annotated[str, Query(max_length=100)] = ""
     utility: Annotated[str, Query(max_length=40)] = ""
 
     @classmethod
     def of(cls, form: PostedForm) -> CameFor:
-        """What the login form carries on."""
+        """Read the preselected firm and utility from the login form."""
         return cls(firm=form.text("firm")[:100], utility=form.text("utility")[:40])
 
 
 @dataclass(frozen=True)
 class ChosenFirm:
-    """A firm at a utility, by the name the public knows."""
+    """A preselected firm at a utility, with its public name."""
 
     firm_id: str
     utility: str
@@ -38,7 +38,7 @@ class ChosenFirm:
 
 
 async def chosen_firm(caller: Caller, came_for: CameFor) -> ChosenFirm | None:
-    """None when nothing was chosen, or there is no such firm."""
+    """Look up the preselected firm. Return None if none was given or it does not exist."""
     if not came_for.firm or caller.portal != "contractor":
         return None
     at = came_for.utility or caller.default_utility
@@ -47,7 +47,7 @@ async def chosen_firm(caller: Caller, came_for: CameFor) -> ChosenFirm | None:
 
 
 async def offer_switch(request: Request, caller: Caller, chosen: ChosenFirm) -> Response:
-    """Straight on when one acts for it already; else a button, for one who may."""
+    """Offer to switch to the preselected firm, or redirect to its cases if already active."""
     if (caller.actor.firm_id, caller.actor.utility) == (chosen.firm_id, chosen.utility):
         return redirect("/saker")
     me = await caller.call(GetMe())

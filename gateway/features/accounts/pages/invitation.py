@@ -1,4 +1,4 @@
-"""The link of an invitation: accept logged in, or become somebody new."""
+"""Pages for accepting an invitation, with an existing account or by creating one."""
 
 from __future__ import annotations
 
@@ -25,7 +25,7 @@ router = shared_pages()
 
 @router.get("/invitasjon/{token}")
 async def show_invitation(request: Request, caller: Public, token: str) -> Response:
-    """What is offered, and how to take it."""
+    """Show the invitation and the ways to accept it."""
     offered = await caller.call(OpenInvitationLink(token=token, caller=caller.origin))
     return await page(request, caller, "shared/invitation.html", offered=offered, token=token)
 
@@ -33,7 +33,7 @@ async def show_invitation(request: Request, caller: Public, token: str) -> Respo
 @router.post("/invitasjon/{token}")
 @on_refusal(show_invitation)
 async def answer(request: Request, caller: Public, token: str) -> Response:
-    """With the account one is logged in with, or as somebody new."""
+    """Accept the invitation as the logged-in user, or start signing up a new user."""
     form = await read_form(request)
     if form.text("go") == "accept":
         joined = await submit(request, caller, AcceptInvitation, token=token)
@@ -54,7 +54,7 @@ async def answer(request: Request, caller: Public, token: str) -> Response:
 
 @router.get("/invitasjon/{token}/kode")
 async def show_code(request: Request, caller: Public, token: str) -> Response:
-    """Where the code goes, after a reload."""
+    """Show the SMS code form, for example after a page reload."""
     hint = (await caller.call(OpenInvitationLink(token=token, caller=caller.origin))).hint
     return await _code_page(request, caller, token, hint=hint)
 
@@ -68,7 +68,7 @@ async def _code_page(request: Request, caller: Caller, token: str, **values: Any
 @router.post("/invitasjon/{token}/kode")
 @on_refusal(_code_page)
 async def prove(request: Request, caller: Public, token: str) -> Response:
-    """The code from the SMS makes the account, or a new one is sent."""
+    """Verify the SMS code and create the account, or resend the code."""
     form = await read_form(request)
     if form.text("go") == "resend":
         await submit(request, caller, ResendJoiningCode, token=token, caller=caller.origin)

@@ -1,4 +1,4 @@
-"""Min side: who one is, what one has done, one's language, and one's own data."""
+"""The user's own pages ("Min side"): profile, activity, language and personal data."""
 
 from __future__ import annotations
 
@@ -27,13 +27,13 @@ A_YEAR = 365 * 24 * 3600
 
 @router.get("/min-side")
 async def show_me(request: Request, caller: SignedIn) -> Response:
-    """Profile, and ways on."""
+    """Show the user's profile and links to their settings."""
     return await page(request, caller, "shared/me.html", me=await caller.call(GetMe()))
 
 
 @router.post("/min-side/foretak")
 async def act_for(request: Request, caller: SignedIn) -> Response:
-    """Another firm, or another utility, from now on."""
+    """Switch the session's active firm or utility."""
     form = await read_form(request)
     firm_id, _, utility = form.text("acting").partition("@")
     await submit(request, caller, ActFor, firm_id=firm_id, utility=utility)
@@ -43,7 +43,7 @@ async def act_for(request: Request, caller: SignedIn) -> Response:
 
 @router.post("/sprak")
 async def choose_language(request: Request, caller: Public) -> Response:
-    """Back to the page one came from, in the language chosen; kept in the browser and profile."""
+    """Save the language in a cookie and the profile, then return to the previous page."""
     form = await read_form(request)
     language = as_language(form.text("language"), caller.language)
     if caller.session:
@@ -60,7 +60,7 @@ async def choose_language(request: Request, caller: Public) -> Response:
 async def show_activity(
     request: Request, caller: SignedIn, cursor: Annotated[str, Query(max_length=100)] = ""
 ) -> Response:
-    """What one has done in cases, documents and messages, newest first."""
+    """List the user's actions on cases, documents and messages, newest first."""
     found = await own_activity(caller, cursor)
     chains = {(chain.service, chain.chain): chain for chain in found.chains}
     return await page(request, caller, "shared/activity.html", found=found, chains=chains, did=did)
@@ -68,7 +68,7 @@ async def show_activity(
 
 @router.get("/min-side/personvern")
 async def show_privacy(request: Request, caller: SignedIn) -> Response:
-    """Take one's data out, or delete the account."""
+    """Show the options to export personal data or delete the account."""
     return await page(request, caller, "shared/privacy.html", unsure=False, missing=[])
 
 
@@ -76,7 +76,7 @@ async def show_privacy(request: Request, caller: SignedIn) -> Response:
 async def download_own_data(
     request: Request, caller: SignedIn, likevel: Annotated[str, Query(max_length=1)] = ""
 ) -> Response:
-    """Everything, as a file; with a part away, first the choice to wait or to do without it."""
+    """Download the personal data export. If a service is down, first ask whether to proceed."""
     gathering = await gather(caller)
     if gathering.missing and not likevel:
         missing = [each.part for each in gathering.missing]
@@ -89,7 +89,7 @@ async def download_own_data(
 @router.post("/min-side/slett-bruker")
 @on_refusal(show_privacy)
 async def erase_me(request: Request, caller: SignedIn) -> Response:
-    """Only with the box ticked; there is no way back."""
+    """Delete the user's account permanently. Requires the confirmation checkbox."""
     if (await read_form(request)).text("sure") != "yes":
         return await page(
             request, caller, "shared/privacy.html", status=422, unsure=True, missing=[]

@@ -1,4 +1,4 @@
-"""The audit trails of all services as one."""
+"""Staff API route for the merged audit log of all services."""
 
 from __future__ import annotations
 
@@ -15,6 +15,6 @@ router = resource("operator: audit", *SESSION)
 Reader = Annotated[Caller, operator("administrator", "auditor")]
 
 
-@router.get("/operator/audit", summary="The audit trails as one, newest first")
+@router.get("/operator/audit", summary="Search the audit log, newest first")
 async def list_trail(caller: Reader, request: Annotated[ListTrail, Query()]) -> WholeTrail:
     return await whole_trail(caller, request)

@@ -1,4 +1,4 @@
-"""When unused accounts of the utility rest and are erased."""
+"""Staff API routes for the periods after which unused accounts are deactivated and erased."""
 
 from __future__ import annotations
 
@@ -15,12 +15,16 @@ Staff = Annotated[Caller, operator()]
 Administrator = Annotated[Caller, operator("administrator")]
 
 
-@router.get("/operator/inactivity", summary="When unused accounts rest and are erased")
+@router.get(
+    "/operator/inactivity", summary="Get the deactivation and erasure periods for unused accounts"
+)
 async def get_inactivity_times(caller: Staff) -> InactivityView:
     return await caller.call(GetInactivityTimes())
 
 
-@router.put("/operator/inactivity", summary="Say when; never off")
+@router.put(
+    "/operator/inactivity", summary="Set the periods for unused accounts (cannot be disabled)"
+)
 async def set_inactivity_times(
     caller: Administrator, request: Annotated[SetInactivityTimes, from_body(SetInactivityTimes)]
 ) -> InactivityView:

@@ -1,4 +1,4 @@
-"""The utility's own people."""
+"""Staff API routes for managing the utility's staff."""
 
 from __future__ import annotations
 
@@ -33,12 +33,12 @@ Reader = Annotated[Caller, operator("administrator", "auditor")]
 Administrator = Annotated[Caller, operator("administrator")]
 
 
-@router.get("/operator/staff", summary="The staff, by name")
+@router.get("/operator/staff", summary="List staff by name")
 async def list_staff(caller: Reader, request: Annotated[ListStaff, Query()]) -> StaffPage:
     return await caller.call(request)
 
 
-@router.post("/operator/staff/{person_id}/roles", summary="Other roles at the utility")
+@router.post("/operator/staff/{person_id}/roles", summary="Change a staff member's roles")
 async def change_staff_roles(
     caller: Administrator,
     request: Annotated[ChangeStaffRoles, from_body(ChangeStaffRoles, "person_id")],
@@ -46,24 +46,26 @@ async def change_staff_roles(
     return await caller.call(request)
 
 
-@router.post("/operator/staff/{person_id}/lock", summary="Lock somebody out, at once")
+@router.post("/operator/staff/{person_id}/lock", summary="Lock a staff member immediately")
 async def lock_staff(caller: Administrator, person_id: PathId) -> StaffRow:
     return await caller.call(LockStaff(person_id=person_id))
 
 
-@router.post("/operator/staff/{person_id}/unlock", summary="Let them in again")
+@router.post("/operator/staff/{person_id}/unlock", summary="Unlock a staff member")
 async def unlock_staff(caller: Administrator, person_id: PathId) -> StaffRow:
     return await caller.call(UnlockStaff(person_id=person_id))
 
 
-@router.delete("/operator/staff/{person_id}", status_code=204, summary="End a post")
+@router.delete("/operator/staff/{person_id}", status_code=204, summary="Remove a staff member")
 async def remove_staff(caller: Administrator, person_id: PathId) -> Response:
     await caller.call(RemoveStaff(person_id=person_id))
     return Response(status_code=204)
 
 
 @router.post(
-    "/operator/staff/{person_id}/lost-phone", status_code=202, summary="Ask for a second person"
+    "/operator/staff/{person_id}/lost-phone",
+    status_code=202,
+    summary="Request the release of a staff member's lost phone",
 )
 async def ask_staff_phone_release(
     caller: Administrator,
@@ -72,27 +74,32 @@ async def ask_staff_phone_release(
     return await caller.call(request)
 
 
-@router.get("/operator/staff/lost-phones", summary="Lost phones that wait for a second person")
+@router.get(
+    "/operator/staff/lost-phones",
+    summary="List lost-phone releases awaiting a second administrator",
+)
 async def list_staff_phone_releases(caller: Administrator) -> PhoneReleases:
     return await caller.call(ListStaffPhoneReleases())
 
 
 @router.post(
-    "/operator/staff/lost-phones/{release_id}/confirm", status_code=204, summary="Be the second"
+    "/operator/staff/lost-phones/{release_id}/confirm",
+    status_code=204,
+    summary="Confirm a lost-phone release as the second administrator",
 )
 async def confirm_staff_phone_release(caller: Administrator, release_id: PathId) -> Response:
     await caller.call(ConfirmStaffPhoneRelease(release_id=release_id))
     return Response(status_code=204)
 
 
-@router.get("/operator/staff/invitations", summary="Invitations to the staff, newest first")
+@router.get("/operator/staff/invitations", summary="List staff invitations, newest first")
 async def list_staff_invitations(
     caller: Administrator, request: Annotated[ListInvitations, Query()]
 ) -> InvitationPage:
     return await caller.call(request.model_copy(update={"firm_id": ""}))
 
 
-@router.post("/operator/staff/invitations", status_code=201, summary="Invite somebody to the staff")
+@router.post("/operator/staff/invitations", status_code=201, summary="Invite a staff member")
 async def invite_staff(
     caller: Administrator, request: Annotated[InviteStaff, from_body(InviteStaff)]
 ) -> InvitationRow:

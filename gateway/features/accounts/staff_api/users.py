@@ -1,4 +1,4 @@
-"""The utility's view of people in its firms."""
+"""Staff API routes for managing firms' users."""
 
 from __future__ import annotations
 
@@ -31,12 +31,12 @@ Reader = Annotated[Caller, operator("administrator", "firm_registrar", "auditor"
 Administrator = Annotated[Caller, operator("administrator", "firm_registrar")]
 
 
-@router.get("/operator/users", summary="People of the utility's firms, by name")
+@router.get("/operator/users", summary="List the users of all firms by name")
 async def list_firms_users(caller: Reader, request: Annotated[ListUsers, Query()]) -> UserPage:
     return await caller.call(request)
 
 
-@router.post("/operator/users/{person_id}/roles", summary="Other roles in a firm")
+@router.post("/operator/users/{person_id}/roles", summary="Change a user's roles in a firm")
 async def change_roles_in_firm(
     caller: Administrator,
     request: Annotated[ChangeUserRoles, from_body(ChangeUserRoles, "person_id")],
@@ -44,14 +44,14 @@ async def change_roles_in_firm(
     return await caller.call(request)
 
 
-@router.post("/operator/users/{person_id}/lock", summary="Keep somebody from acting for a firm")
+@router.post("/operator/users/{person_id}/lock", summary="Lock a user out of a firm")
 async def lock_in_firm(
     caller: Administrator, request: Annotated[LockUser, from_body(LockUser, "person_id")]
 ) -> UserRow:
     return await caller.call(request)
 
 
-@router.post("/operator/users/{person_id}/unlock", summary="Let them act for the firm again")
+@router.post("/operator/users/{person_id}/unlock", summary="Unlock a user in a firm")
 async def unlock_in_firm(
     caller: Administrator, request: Annotated[UnlockUser, from_body(UnlockUser, "person_id")]
 ) -> UserRow:
@@ -59,7 +59,7 @@ async def unlock_in_firm(
 
 
 @router.post(
-    "/operator/users/{person_id}/remove", status_code=204, summary="Take somebody out of a firm"
+    "/operator/users/{person_id}/remove", status_code=204, summary="Remove a user from a firm"
 )
 async def remove_from_firm(
     caller: Administrator, request: Annotated[RemoveUser, from_body(RemoveUser, "person_id")]
@@ -68,32 +68,32 @@ async def remove_from_firm(
     return Response(status_code=204)
 
 
-@router.post("/operator/users/{person_id}/lost-phone", summary="Help with a lost phone")
+@router.post("/operator/users/{person_id}/lost-phone", summary="Release a user's lost phone")
 async def release_users_phone(
     caller: Administrator, request: Annotated[ReleasePhone, from_body(ReleasePhone, "person_id")]
 ) -> UserRow:
     return await caller.call(request)
 
 
-@router.get("/operator/users/invitations", summary="Invitations to a firm, or to the staff")
+@router.get("/operator/users/invitations", summary="List a firm's or the staff's invitations")
 async def list_all_invitations(
     caller: Administrator, request: Annotated[ListInvitations, Query()]
 ) -> InvitationPage:
     return await caller.call(request)
 
 
-@router.post("/operator/users/invitations", status_code=201, summary="Invite somebody to a firm")
+@router.post("/operator/users/invitations", status_code=201, summary="Invite a user to a firm")
 async def invite_to_firm(
     caller: Administrator, request: Annotated[InviteUser, from_body(InviteUser)]
 ) -> InvitationRow:
     return await caller.call(request)
 
 
-@router.post("/operator/invitations/{invitation_id}/withdraw", summary="Take an invitation back")
+@router.post("/operator/invitations/{invitation_id}/withdraw", summary="Withdraw an invitation")
 async def withdraw_any_invitation(caller: Administrator, invitation_id: PathId) -> InvitationRow:
     return await caller.call(WithdrawInvitation(invitation_id=invitation_id))
 
 
-@router.post("/operator/invitations/{invitation_id}/resend", summary="Send it again")
+@router.post("/operator/invitations/{invitation_id}/resend", summary="Resend an invitation")
 async def resend_any_invitation(caller: Administrator, invitation_id: PathId) -> InvitationRow:
     return await caller.call(ResendInvitation(invitation_id=invitation_id))

@@ -1,4 +1,4 @@
-"""Whom one turns to: the contact points by purpose, and how each zone is reached."""
+"""Operator portal pages for editing the utility's contact points and zone contact details."""
 
 from __future__ import annotations
 
@@ -25,7 +25,7 @@ EditorOrZone = Annotated[Caller, operator("editor", "administrator", "zone_opera
 
 @router.get("/kontaktpunkter")
 async def show_contacts(request: Request, caller: Staff) -> Response:
-    """Every purpose, set or not, and every zone."""
+    """List the contact points for every purpose, including unset ones, and every zone."""
     found = await caller.call(ListContacts(utility=caller.utility))
     zones = await caller.call(ListZones())
     points = {point.purpose: point for point in found.items}
@@ -34,7 +34,7 @@ async def show_contacts(request: Request, caller: Staff) -> Response:
 
 @router.get("/kontaktpunkter/soner/{code}")
 async def show_zone(request: Request, caller: EditorOrZone, code: str) -> Response:
-    """How a zone is reached."""
+    """Show the form for a zone's contact details."""
     zones = {zone.code: zone for zone in (await caller.call(ListZones())).items}
     if code not in zones:
         raise PageNotFound
@@ -44,7 +44,7 @@ async def show_zone(request: Request, caller: EditorOrZone, code: str) -> Respon
 @router.post("/kontaktpunkter/soner/{code}")
 @on_refusal(show_zone)
 async def set_zone(request: Request, caller: EditorOrZone, code: str) -> Response:
-    """As written."""
+    """Save a zone's phone number and email address."""
     texts = (await read_form(request)).texts("phone", "email")
     await submit(request, caller, SetZoneContact, code=code, **texts)
     return redirect("/kontaktpunkter")
@@ -52,7 +52,7 @@ async def set_zone(request: Request, caller: EditorOrZone, code: str) -> Respons
 
 @router.get("/kontaktpunkter/{purpose}")
 async def show_contact(request: Request, caller: EditorOrDuty, purpose: ContactPurpose) -> Response:
-    """One contact point, to be set: the duty centre's by others than the rest."""
+    """Show a contact point's form. Duty officers edit the emergency one, editors the rest."""
     editor = "duty_officer" if purpose == "emergency" else "editor"
     if not caller.actor.has("administrator", editor):
         raise RoleMissing(needs=["administrator", editor])
@@ -64,7 +64,7 @@ async def show_contact(request: Request, caller: EditorOrDuty, purpose: ContactP
 @router.post("/kontaktpunkter/{purpose}")
 @on_refusal(show_contact)
 async def set_contact(request: Request, caller: EditorOrDuty, purpose: ContactPurpose) -> Response:
-    """As written."""
+    """Save a contact point."""
     texts = (await read_form(request)).texts("name", "phone", "email", "hours")
     await submit(request, caller, SetContact, purpose=purpose, **texts)
     return redirect("/kontaktpunkter")
@@ -73,6 +73,6 @@ async def set_contact(request: Request, caller: EditorOrDuty, purpose: ContactPu
 @router.post("/kontaktpunkter/{purpose}/fjern")
 @on_refusal(show_contacts)
 async def remove_contact(request: Request, caller: Editor, purpose: ContactPurpose) -> Response:
-    """It is shown nowhere any more."""
+    """Remove a contact point."""
     await submit(request, caller, RemoveContact, purpose=purpose)
     return redirect("/kontaktpunkter")

@@ -1,4 +1,4 @@
-"""What is missing before the portal opens, and what the utility is called and looks like."""
+"""Operator portal pages for the go-live checklist and the utility's name and branding."""
 
 from __future__ import annotations
 
@@ -36,12 +36,12 @@ WHERE = {
     "on_call": "/vaktplan",
     "opening": "/oppsett",
 }
-"""Where a point is seen to; the others are for whoever runs the machine."""
+"""The page that fixes each checklist item. Items not listed are for the server administrator."""
 
 
 @router.get("/oppsett/klart")
 async def show_readiness(request: Request, caller: Administrator) -> Response:
-    """Each point, with the way to the page where it is seen to."""
+    """Show the go-live checklist, with a link to the page that fixes each item."""
     found = await readiness_of(gateway_of(request), caller)
     return await page(
         request,
@@ -55,7 +55,7 @@ async def show_readiness(request: Request, caller: Administrator) -> Response:
 
 @router.get("/oppsett/vannverket")
 async def show_utility(request: Request, caller: Administrator) -> Response:
-    """Name, colours, language, and what surveys are delivered in."""
+    """Show the form for the utility's name, theme, language and survey coordinate system."""
     return await page(
         request,
         caller,
@@ -71,7 +71,7 @@ async def show_utility(request: Request, caller: Administrator) -> Response:
 @router.post("/oppsett/vannverket")
 @on_refusal(show_utility, centre="position")
 async def describe_utility(request: Request, caller: Administrator) -> Response:
-    """The other languages are offered after the utility's own."""
+    """Save the utility's profile, with its own language first in the list of languages."""
     form = await read_form(request)
     own, system = form.text("language"), form.text("coordinate_system")
     values: dict[str, Any] = {
@@ -88,7 +88,7 @@ async def describe_utility(request: Request, caller: Administrator) -> Response:
 @router.post("/oppsett/fagomrader")
 @on_refusal(show_utility)
 async def choose_professions(request: Request, caller: Administrator) -> Response:
-    """What firms may call themselves from now on. Refuses InvalidRequest for none."""
+    """Save the professions that firms can choose from. Raises InvalidRequest if empty."""
     chosen = (await read_form(request)).all("professions")
     if not chosen:
         raise InvalidRequest(errors=[FieldError(field="professions", code="missing")])
@@ -99,7 +99,7 @@ async def choose_professions(request: Request, caller: Administrator) -> Respons
 @router.post("/oppsett/logo")
 @on_refusal(show_utility, picture="logo")
 async def set_logo(request: Request, caller: Administrator) -> Response:
-    """Without a file the portal's own is shown again."""
+    """Upload the utility's logo. Submitting no file restores the default logo."""
     content = await (await read_form(request)).content("logo")
     await submit(request, caller, SetLogo, picture=base64.b64encode(content).decode())
     return redirect("/oppsett/vannverket")

@@ -1,4 +1,4 @@
-"""Drift: messages sent and waiting, events that could not be handled, and how stored files do."""
+"""The operations page ("Drift"): message deliveries, parked events and stored file health."""
 
 from __future__ import annotations
 
@@ -32,8 +32,9 @@ async def show_running(
     cursor: Annotated[str, Query(max_length=300)] = "",
     vis: Literal["alle", "feilet"] = "alle",
 ) -> Response:
-    """A service that is away is named, and the rest shown. `vis`: every message, or those that
-    did not arrive.
+    """Show the operations page, naming any unavailable service and showing the rest.
+
+    `vis` selects all messages or only failed ones.
     """
     deliveries, files, *answers = await asyncio.gather(
         or_none(caller.call(ListDeliveries(cursor=cursor, failed=vis == "feilet"))),
@@ -67,14 +68,14 @@ async def show_running(
 @router.post("/drift/meldinger/{delivery_id}/pa-nytt")
 @on_refusal(show_running)
 async def resend(request: Request, caller: Administrator, delivery_id: str) -> Response:
-    """A message that did not arrive, to the address of today."""
+    """Resend a failed message to the recipient's current address."""
     await submit(request, caller, ResendDelivery, delivery_id=delivery_id)
     return redirect("/drift?vis=feilet#meldinger")
 
 
 @router.post("/drift/{service}/{event_id}/pa-nytt")
 async def replay(request: Request, caller: Administrator, service: str, event_id: str) -> Response:
-    """One more round of attempts."""
+    """Replay a parked event with a new round of attempts."""
     if service not in HOUSEKEEPING:
         raise PageNotFound
     await submit(request, caller, HOUSEKEEPING[service].ReplayParked, event_id=event_id)

@@ -1,4 +1,4 @@
-"""Administration: what is set up once and seldom changed, and the way to each such page."""
+"""The administration menu and the pages for the utility's rarely changed settings."""
 
 from __future__ import annotations
 
@@ -31,7 +31,7 @@ Administrator = Annotated[Caller, operator("administrator")]
 
 @dataclass(frozen=True)
 class Place:
-    """A page, the words that name and explain it, and the roles that find it; none: all staff."""
+    """An administration menu entry: URL, text keys, and required roles (empty for all staff)."""
 
     href: str
     title: str
@@ -64,20 +64,20 @@ PLACES = (
 
 
 def places_for(actor: Actor) -> list[Place]:
-    """Those that this member of staff may open."""
+    """Return the administration menu entries that the actor may open."""
     return [place for place in PLACES if not place.roles or actor.has(*place.roles)]
 
 
 @router.get("/administrasjon")
 async def show_places(request: Request, caller: Staff) -> Response:
-    """What this member of staff may open."""
+    """Show the administration menu."""
     places = places_for(caller.actor)
     return await page(request, caller, "operator/administration.html", open_to=places)
 
 
 @router.get("/oppsett")
 async def show_rules(request: Request, caller: Staff) -> Response:
-    """When the portal opens, how a case changes firm, and where one applies to dig."""
+    """Show the settings for the go-live time, case transfers and the digging permit URL."""
     rules = await caller.call(GetRules(utility=caller.utility))
     return await page(request, caller, "operator/setup.html", rules=rules, oslo=OSLO)
 
@@ -85,7 +85,7 @@ async def show_rules(request: Request, caller: Staff) -> Response:
 @router.post("/oppsett")
 @on_refusal(show_rules, **{"duty_forms.digging_permit": "digging_permit"})
 async def set_rules(request: Request, caller: Administrator) -> Response:
-    """An opening that is left empty stays."""
+    """Save the utility's rules. An empty go-live time leaves the current one unchanged."""
     form = await read_form(request)
     address = form.text("digging_permit")
     values: dict[str, Any] = {
@@ -100,7 +100,7 @@ async def set_rules(request: Request, caller: Administrator) -> Response:
 
 @router.get("/oppsett/to-trinn")
 async def show_two_factor_policy(request: Request, caller: Administrator) -> Response:
-    """From when and why everybody logs in with two factors: what people are told."""
+    """Show the form for the announced start date of, and reason for, two-factor login."""
     return await page(
         request,
         caller,
@@ -114,7 +114,7 @@ async def show_two_factor_policy(request: Request, caller: Administrator) -> Res
 @router.post("/oppsett/to-trinn")
 @on_refusal(show_two_factor_policy)
 async def set_two_factor_policy(request: Request, caller: Administrator) -> Response:
-    """Empty words are the portal's own."""
+    """Save the two-factor announcement. An empty reason selects the default text."""
     form = await read_form(request)
     since, why = _midnight(form.text("since")), form.translations("why")
     await submit(request, caller, SetTwoFactorPolicy, since=since, why=why)
@@ -122,7 +122,7 @@ async def set_two_factor_policy(request: Request, caller: Administrator) -> Resp
 
 
 def _midnight(day: str) -> datetime | str | None:
-    """A day begins at midnight in Oslo; what is none is refused by the contract."""
+    """Parse a date as midnight in Oslo. Invalid text is passed on for the contract to reject."""
     try:
         return start_of_day(date.fromisoformat(day)) if day else None
     except ValueError:
@@ -131,7 +131,7 @@ def _midnight(day: str) -> datetime | str | None:
 
 @router.get("/oppsett/ubrukte-kontoer")
 async def show_inactivity_times(request: Request, caller: Administrator) -> Response:
-    """When unused accounts of the utility are deactivated and erased."""
+    """Show the periods after which unused accounts are deactivated and erased."""
     times = await caller.call(GetInactivityTimes())
     return await page(request, caller, "operator/inactivity.html", times=times)
 
@@ -139,7 +139,7 @@ async def show_inactivity_times(request: Request, caller: Administrator) -> Resp
 @router.post("/oppsett/ubrukte-kontoer")
 @on_refusal(show_inactivity_times)
 async def set_inactivity_times(request: Request, caller: Administrator) -> Response:
-    """Within bounds."""
+    """Save the deactivation and erasure periods, which must be within fixed limits."""
     times = (await read_form(request)).texts(*InactivityTimes.model_fields)
     await submit(request, caller, SetInactivityTimes, **times)
     return redirect("/oppsett")

@@ -1,4 +1,4 @@
-"""Whom one turns to, as the editor sets it."""
+"""Staff API routes for editing contact points and zone contact details."""
 
 from __future__ import annotations
 
@@ -21,7 +21,7 @@ EditorOrDuty = Annotated[Caller, operator("editor", "administrator", "duty_offic
 EditorOrZone = Annotated[Caller, operator("editor", "administrator", "zone_operator")]
 
 
-@router.get("/operator/contacts", summary="Contact points, with when they were set")
+@router.get("/operator/contacts", summary="List contact points with their update times")
 async def list_own_contacts(caller: Staff) -> ContactPoints:
     return await caller.call(ListContacts(utility=caller.utility))
 
@@ -33,13 +33,13 @@ async def set_contact(
     return await caller.call(request)
 
 
-@router.delete("/operator/contacts/{purpose}", status_code=204, summary="Take a contact point away")
+@router.delete("/operator/contacts/{purpose}", status_code=204, summary="Remove a contact point")
 async def remove_contact(caller: Editor, purpose: ContactPurpose) -> Response:
     await caller.call(RemoveContact(purpose=purpose))
     return Response(status_code=204)
 
 
-@router.put("/operator/zones/{code}/contact", summary="Say how a zone is reached")
+@router.put("/operator/zones/{code}/contact", summary="Set a zone's contact details")
 async def set_zone_contact(
     caller: EditorOrZone, request: Annotated[SetZoneContact, from_body(SetZoneContact, "code")]
 ) -> ZoneSetup:

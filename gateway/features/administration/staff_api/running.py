@@ -1,4 +1,4 @@
-"""Running the portal: messages sent, events no attempt could handle, and how stored files do."""
+"""Staff API routes for operations: message deliveries, parked events and stored file health."""
 
 from __future__ import annotations
 
@@ -32,32 +32,34 @@ Staff = Annotated[Caller, operator()]
 
 
 class Parked(ParkedEvent):
-    """A parked event; `id` names it together with the service that parked it."""
+    """An event whose handling failed on every attempt. `id` combines the service and event id."""
 
     id: str
     service: str
 
 
 class AllParked(Message):
-    """What is parked in each service; `silent` are those that did not answer."""
+    """The parked events of all services. `silent` lists the services that did not respond."""
 
     items: list[Parked]
     silent: list[str]
 
 
-@router.get("/operator/deliveries", summary="Messages sent and waiting, newest first")
+@router.get("/operator/deliveries", summary="List sent and pending messages, newest first")
 async def list_deliveries(
     caller: Administrator, request: Annotated[ListDeliveries, Query()]
 ) -> Deliveries:
     return await caller.call(request)
 
 
-@router.get("/cases/{case_id}/failed-deliveries", summary="What was told of it and did not arrive")
+@router.get("/cases/{case_id}/failed-deliveries", summary="List a case's failed message deliveries")
 async def list_failed_deliveries(caller: Staff, case_id: PathId) -> Deliveries:
     return await caller.call(ListFailedDeliveries(case_id=case_id))
 
 
-@router.post("/operator/deliveries/{delivery_id}/resend", status_code=204, summary="Send it again")
+@router.post(
+    "/operator/deliveries/{delivery_id}/resend", status_code=204, summary="Resend a failed message"
+)
 async def resend_delivery(
     caller: Staff, request: Annotated[ResendDelivery, from_body(ResendDelivery, "delivery_id")]
 ) -> Response:
@@ -65,22 +67,25 @@ async def resend_delivery(
     return Response(status_code=204)
 
 
-@router.get("/operator/messages", summary="Every message the portal sends")
+@router.get("/operator/messages", summary="List the message templates")
 async def list_message_keys(caller: Staff) -> MessageKeys:
     return await caller.call(ListMessages())
 
 
-@router.get("/operator/messages/{key}", summary="A message as people get it, with made-up facts")
+@router.get("/operator/messages/{key}", summary="Preview a message template with sample data")
 async def preview_message(caller: Staff, key: PathId) -> MessagePreview:
     return await caller.call(PreviewMessage(key=key))
 
 
-@router.get("/operator/stored-files", summary="Files missing, damaged, or yet to be moved")
+@router.get(
+    "/operator/stored-files",
+    summary="Report stored files that are missing, damaged or not yet moved",
+)
 async def get_stored_files(caller: Administrator) -> StoredFiles:
     return await caller.call(GetStoredFiles())
 
 
-@router.get("/operator/parked", summary="Events that wait for an operator")
+@router.get("/operator/parked", summary="List parked events")
 async def list_parked(caller: Administrator) -> AllParked:
     answers = await asyncio.gather(
         *(caller.call(module.ListParked()) for module in HOUSEKEEPING.values()),
@@ -101,7 +106,7 @@ async def list_parked(caller: Administrator) -> AllParked:
     return AllParked(items=items, silent=silent)
 
 
-@router.post("/operator/parked/{id}/replay", status_code=202, summary="One more round of attempts")
+@router.post("/operator/parked/{id}/replay", status_code=202, summary="Replay a parked event")
 async def replay_parked(caller: Administrator, id: PathId) -> Response:
     service, _, event_id = id.partition(".")
     module = HOUSEKEEPING.get(service)

@@ -1,4 +1,4 @@
-"""The utility itself: what it is called and uses, and what it still needs before it opens."""
+"""Staff API routes for the utility's profile, logo and go-live checklist."""
 
 from __future__ import annotations
 
@@ -18,19 +18,23 @@ router = resource("operator: utility", *WRITES)
 Administrator = Annotated[Caller, operator("administrator")]
 
 
-@router.get("/operator/readiness", summary="What is missing before firms can begin")
+@router.get("/operator/readiness", summary="Get the go-live checklist")
 async def get_readiness(request: Request, caller: Administrator) -> Readiness:
     return await readiness_of(gateway_of(request), caller)
 
 
-@router.patch("/operator/utility", summary="Name, colours, languages; what is not named stays")
+@router.patch(
+    "/operator/utility", summary="Update the utility's profile; omitted fields are unchanged"
+)
 async def describe_utility(
     caller: Administrator, request: Annotated[DescribeUtility, from_body(DescribeUtility)]
 ) -> UtilityView:
     return await caller.call(request)
 
 
-@router.put("/operator/utility/logo", summary="A picture for every page; empty takes it away")
+@router.put(
+    "/operator/utility/logo", summary="Set the utility's logo, or remove it with an empty picture"
+)
 async def set_logo(
     caller: Administrator, request: Annotated[SetLogo, from_body(SetLogo)]
 ) -> UtilityView:

@@ -1,7 +1,7 @@
-"""Every move of a case has an address, and every letter that follows from one, to be read before.
+"""Generates an API route for each case action, and a preview route for each action's letter.
 
-The contract says which moves there are: `SubmitCase`, whose action is `submit`, is
-`POST /cases/{case_id}/actions/submit`.
+The actions are the contract's `Move` requests. For example, `SubmitCase`, whose action is `submit`,
+becomes `POST /cases/{case_id}/actions/submit`.
 """
 
 from typing import Annotated, Any
@@ -20,7 +20,7 @@ from services.chassis.messages.contracts import declared_in
 
 OPERATIONS = "services.cases.contract.operations"
 LAGGING = ("DocumentNotReady",)
-"""A file completed a moment ago may not have been told to cases yet."""
+"""Errors to retry: the cases service may not yet know of a file that was just uploaded."""
 
 router = resource("actions", *WRITES)
 
@@ -52,9 +52,14 @@ def _add_preview(move: type[Move]) -> None:
         perform,
         methods=["POST"],
         name=f"preview_{move.operation()}",
-        summary="The letter of this move as a PDF, before anything is sent",
+        summary="Preview this action's letter as a PDF without sending it",
         response_class=Response,
-        responses={200: {"content": {"application/pdf": {}}, "description": "As the firm gets it"}},
+        responses={
+            200: {
+                "content": {"application/pdf": {}},
+                "description": "The letter as the firm would receive it",
+            }
+        },
     )
 
 

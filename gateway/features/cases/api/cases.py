@@ -1,4 +1,4 @@
-"""Cases: drafts, overview, one case, its progress. What can be done to one is in `actions`."""
+"""API routes for creating, listing and reading cases. State changes are in `actions`."""
 
 from __future__ import annotations
 
@@ -23,50 +23,50 @@ from services.cases.contract.types.map import CaseMap
 router = resource("cases", *WRITES)
 
 
-@router.post("/cases", status_code=201, summary="Begin a draft")
+@router.post("/cases", status_code=201, summary="Create a draft case")
 async def create_case(
     caller: Contractor, request: Annotated[CreateCase, from_body(CreateCase)]
 ) -> LabelledCase:
     return with_labels(await caller.call(request), caller.language)
 
 
-@router.get("/cases", summary="The firm's overview, or the utility's queue")
+@router.get("/cases", summary="List the firm's cases or the utility's queue")
 async def list_cases(caller: SignedIn, request: Annotated[ListCases, Query()]) -> CasePage:
     return await caller.call(request)
 
 
-@router.get("/cases/{case_id}", summary="One case with what can be done now")
+@router.get("/cases/{case_id}", summary="Get a case and its available actions")
 async def get_case(caller: SignedIn, case_id: PathId) -> LabelledCase:
     return with_labels(await caller.call(GetCase(case_id=case_id)), caller.language)
 
 
-@router.patch("/cases/{case_id}/form", summary="Autosave of a draft")
+@router.patch("/cases/{case_id}/form", summary="Save a draft's answers")
 async def save_form(
     caller: Contractor, request: Annotated[SaveForm, from_body(SaveForm, "case_id")]
 ) -> LabelledCase:
     return with_labels(await caller.call(request), caller.language)
 
 
-@router.post("/cases/{case_id}/form/renew", summary="Take a draft over to the newest version")
+@router.post("/cases/{case_id}/form/renew", summary="Upgrade a draft to the newest form version")
 async def renew_draft(
     caller: Contractor, request: Annotated[RenewDraft, from_body(RenewDraft, "case_id")]
 ) -> LabelledCase:
     return with_labels(await caller.call(request), caller.language)
 
 
-@router.get("/cases/{case_id}/check", summary="What is missing before it can be submitted")
+@router.get("/cases/{case_id}/check", summary="Check what a draft needs before submission")
 async def check_case(caller: Contractor, case_id: PathId) -> CheckView:
     return await caller.call(CheckCase(case_id=case_id))
 
 
-@router.get("/cases/{case_id}/timeline", summary="The progress of the case")
+@router.get("/cases/{case_id}/timeline", summary="Get a case's timeline")
 async def get_timeline(caller: SignedIn, case_id: PathId) -> Timeline:
     return await caller.call(GetTimeline(case_id=case_id))
 
 
 @router.get(
     "/cases/{case_id}/map",
-    summary="GeoJSON: the case's properties and drawings, and other open cases close by",
+    summary="Get a case's properties, drawings and nearby open cases as GeoJSON",
 )
 async def get_case_map(caller: SignedIn, case_id: PathId) -> CaseMap:
     return await caller.call(GetCaseMap(case_id=case_id))
@@ -74,7 +74,7 @@ async def get_case_map(caller: SignedIn, case_id: PathId) -> CaseMap:
 
 @router.get(
     "/cases/{case_id}/submissions",
-    summary="Versions of what was sent in, with what changed field by field and file by file",
+    summary="List a case's submissions with their field and file changes",
 )
 async def get_submissions(caller: SignedIn, case_id: PathId) -> Submissions:
     return await caller.call(GetSubmissions(case_id=case_id))

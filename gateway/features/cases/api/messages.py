@@ -1,4 +1,4 @@
-"""The dialogue of a case, between firm and utility."""
+"""API routes for the messages between firm and utility on a case."""
 
 from __future__ import annotations
 
@@ -15,7 +15,9 @@ from services.cases.contract.types.dialogue import Dialogue, DialogueEntry
 router = resource("messages", *WRITES)
 
 
-@router.get("/cases/{case_id}/messages", summary="The newest messages, oldest of them first")
+@router.get(
+    "/cases/{case_id}/messages", summary="List a case's latest messages in chronological order"
+)
 async def list_messages(
     caller: SignedIn,
     case_id: PathId,
@@ -25,14 +27,16 @@ async def list_messages(
     return await caller.call(ListMessages(case_id=case_id, cursor=cursor, limit=limit))
 
 
-@router.post("/cases/{case_id}/messages", status_code=201, summary="Write to the other side")
+@router.post("/cases/{case_id}/messages", status_code=201, summary="Send a message on a case")
 async def send_message(
     caller: SignedIn, request: Annotated[SendMessage, from_body(SendMessage, "case_id")]
 ) -> DialogueEntry:
     return await caller.call_with_retry(request, "DocumentNotReady")
 
 
-@router.post("/cases/{case_id}/messages/read", status_code=204, summary="One has read them")
+@router.post(
+    "/cases/{case_id}/messages/read", status_code=204, summary="Mark a case's messages as read"
+)
 async def read_messages(
     caller: SignedIn, request: Annotated[ReadMessages, from_body(ReadMessages, "case_id")]
 ) -> Response:

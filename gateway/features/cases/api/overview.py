@@ -1,4 +1,4 @@
-"""The overview: what waits, what has been looked at, saved filters, and the list as a file."""
+"""API routes for the case overview, read markers, saved views and CSV export."""
 
 from __future__ import annotations
 
@@ -30,14 +30,14 @@ from services.cases.contract.types.overview import (
 router = resource("overview", *SESSION)
 
 
-@router.get("/overview", summary="What waits for the firm, and what is new")
+@router.get("/overview", summary="Get the firm's pending tasks and unread changes")
 async def get_overview(caller: Contractor) -> Overview:
     return await caller.call(GetOverview())
 
 
 @router.get(
     "/cases.csv",
-    summary="The list as a file for a spreadsheet",
+    summary="Export the case list as CSV",
     response_class=StreamingResponse,
     responses={200: {"content": {MEDIA_TYPE: {}}}},
 )
@@ -45,7 +45,7 @@ async def export_cases(
     caller: SignedIn, filters: Annotated[CaseFilters, Query()]
 ) -> StreamingResponse:
     asked = ExportCases.model_validate(filters.model_dump())
-    first = await caller.call(asked)  # a refusal is an answer; later ones break the download off
+    first = await caller.call(asked)  # fail before streaming; later errors abort the download
     return StreamingResponse(
         case_lines(caller, asked, first),
         media_type=MEDIA_TYPE,
@@ -56,19 +56,21 @@ async def export_cases(
 @router.post(
     "/cases/{case_id}/seen",
     status_code=204,
-    summary="One has looked at the case",
+    summary="Mark a case as seen",
     responses=problems(*WRITES),
 )
 async def mark_case_seen(caller: SignedIn, case_id: PathId) -> None:
     await caller.call(MarkCaseSeen(case_id=case_id))
 
 
-@router.get("/saved-views", summary="One's own saved views")
+@router.get("/saved-views", summary="List your saved views")
 async def list_views(caller: SignedIn) -> SavedViews:
     return await caller.call(ListViews())
 
 
-@router.post("/saved-views", status_code=201, summary="Save filters", responses=problems(*WRITES))
+@router.post(
+    "/saved-views", status_code=201, summary="Save filters as a view", responses=problems(*WRITES)
+)
 async def save_view(
     caller: SignedIn, request: Annotated[SaveView, from_body(SaveView)]
 ) -> SavedViewView:
@@ -76,7 +78,10 @@ async def save_view(
 
 
 @router.delete(
-    "/saved-views/{view_id}", status_code=204, summary="Forget one", responses=problems(*WRITES)
+    "/saved-views/{view_id}",
+    status_code=204,
+    summary="Delete a saved view",
+    responses=problems(*WRITES),
 )
 async def drop_view(caller: SignedIn, view_id: PathId) -> None:
     await caller.call(DropView(view_id=view_id))

@@ -1,4 +1,4 @@
-"""Several firms on one case, and cases that change firm."""
+"""API routes for the firms that are parties to a case, its contact person, and transfers."""
 
 from __future__ import annotations
 
@@ -30,25 +30,31 @@ router = resource("parties", *WRITES)
 Staff = Annotated[Caller, operator("caseworker", "approver")]
 
 
-@router.post("/cases/{case_id}/parties", status_code=201, summary="Ask another firm onto the case")
+@router.post("/cases/{case_id}/parties", status_code=201, summary="Invite another firm to a case")
 async def invite_party(
     caller: Contractor, request: Annotated[InviteParty, from_body(InviteParty, "case_id")]
 ) -> LabelledCase:
     return with_labels(await caller.call(request), caller.language)
 
 
-@router.post("/parties/{party_id}/end", status_code=204, summary="Leave a case, or be taken off it")
+@router.post(
+    "/parties/{party_id}/end", status_code=204, summary="Leave a case or remove a firm from it"
+)
 async def end_party(caller: Contractor, party_id: PathId) -> Response:
     await caller.call(EndParty(party_id=party_id))
     return Response(status_code=204)
 
 
-@router.get("/case-invitations", summary="Cases the firm is asked onto")
+@router.get("/case-invitations", summary="List the firm's case invitations")
 async def list_case_invitations(caller: Contractor) -> Invitations:
     return await caller.call(ListInvitations())
 
 
-@router.post("/case-invitations/{party_id}/{answer}", status_code=204, summary="Accept, or decline")
+@router.post(
+    "/case-invitations/{party_id}/{answer}",
+    status_code=204,
+    summary="Accept or decline a case invitation",
+)
 async def answer_case_invitation(
     caller: Contractor, party_id: PathId, answer: Literal["accept", "decline"]
 ) -> Response:
@@ -56,37 +62,37 @@ async def answer_case_invitation(
     return Response(status_code=204)
 
 
-@router.post("/cases/{case_id}/contact", summary="Become the firm's contact on the case")
+@router.post("/cases/{case_id}/contact", summary="Become the firm's contact on a case")
 async def take_contact(caller: Contractor, case_id: PathId) -> LabelledCase:
     return with_labels(await caller.call(TakeContact(case_id=case_id)), caller.language)
 
 
-@router.post("/cases/{case_id}/transfer", summary="Give the case to another firm")
+@router.post("/cases/{case_id}/transfer", summary="Transfer a case to another firm")
 async def transfer_case(
     caller: Staff, request: Annotated[TransferCase, from_body(TransferCase, "case_id")]
 ) -> LabelledCase:
     return with_labels(await caller.call(request), caller.language)
 
 
-@router.get("/cases/{case_id}/firm-people", summary="Who may be the contact of the case")
+@router.get("/cases/{case_id}/firm-people", summary="List the users who can be a case's contact")
 async def list_firm_people(caller: Staff, case_id: PathId) -> FirmPeople:
     return await caller.call(ListFirmPeople(case_id=case_id))
 
 
-@router.put("/cases/{case_id}/contact", summary="Say who acts for the firm on the case")
+@router.put("/cases/{case_id}/contact", summary="Replace the firm's contact on a case")
 async def replace_contact(
     caller: Staff, request: Annotated[ReplaceContact, from_body(ReplaceContact, "case_id")]
 ) -> LabelledCase:
     return with_labels(await caller.call(request), caller.language)
 
 
-@router.patch("/parties/{party_id}", summary="Correct what a firm is on a case")
+@router.patch("/parties/{party_id}", summary="Correct a firm's role and rights on a case")
 async def correct_party(
     caller: Staff, request: Annotated[CorrectParty, from_body(CorrectParty, "party_id")]
 ) -> LabelledCase:
     return with_labels(await caller.call(request), caller.language)
 
 
-@router.get("/former-cases", summary="Cases that were given to another firm")
+@router.get("/former-cases", summary="List cases transferred to another firm")
 async def list_former_cases(caller: Contractor) -> FormerCases:
     return await caller.call(ListFormerCases())

@@ -1,4 +1,4 @@
-"""A case as its firm sees it: whom it waits for, what to do next, what has happened."""
+"""The contractor portal's case page: status, next steps and history."""
 
 from __future__ import annotations
 
@@ -25,7 +25,7 @@ router = contractor_pages()
 
 @router.get("/saker/{case_id}")
 async def show_case(request: Request, caller: Contractor, case_id: str) -> Response:
-    """A draft goes on where it was left; a case that was sent in has this page."""
+    """Show a submitted case, or resume a draft where it was left."""
     data = await case_page_data(caller, case_id)
     if data.case.status == "draft":
         return await _resume(caller, data)
@@ -39,7 +39,7 @@ async def show_parts(
     case_id: str,
     items: Annotated[str, Query(max_length=2000)] = "",
 ) -> Response:
-    """What has changed, put in place in the open page; an answer being written is left alone."""
+    """Render the page's live-updated parts, without replacing an answer being typed."""
     values = _values(caller, await case_page_data(caller, case_id))
     changed = values["signature"] != items
     template = "contractor/parts/case_changed.html"
@@ -48,12 +48,12 @@ async def show_parts(
 
 @router.get("/saker/{case_id}/versjoner")
 async def show_versions(request: Request, caller: Contractor, case_id: str) -> Response:
-    """What was sent in over time, and what changed, field by field and file by file."""
+    """Show the case's submissions with their field and file changes."""
     return await versions_page(request, caller, case_id)
 
 
 async def case_page(request: Request, caller: Caller, case_id: str, **more: Any) -> Response:
-    """The whole page as it is by now, after one of its forms was refused."""
+    """Render the case page with current data, for example after a form was rejected."""
     return await _page(request, caller, await case_page_data(caller, case_id), **more)
 
 
@@ -68,7 +68,7 @@ async def _page(request: Request, caller: Caller, data: CasePageData, **more: An
 
 
 def signature_of(case: CaseView) -> str:
-    """Changes when what the firm is asked for changes, and only then."""
+    """Return a string that changes exactly when the case's deficiency items change."""
     return "-".join(
         f"{letter.number}{item.number}{item.state}"
         for letter in case.deficiencies
@@ -89,7 +89,7 @@ def _values(caller: Caller, data: CasePageData) -> dict[str, Any]:
 
 
 async def _resume(caller: Caller, data: CasePageData) -> Response:
-    """The first step that is not complete, else the summary."""
+    """Redirect to the draft's first incomplete step, or to the summary."""
     case_id = data.case.case_id
     check = await or_none(caller.call(CheckCase(case_id=case_id)))
     complete = check.steps_complete if check else []

@@ -1,4 +1,4 @@
-"""The forms of a case's page; a refusal shows the page again with what was written."""
+"""Form handlers of the firm's case page. On error, the page is shown with the input intact."""
 
 from __future__ import annotations
 
@@ -23,7 +23,7 @@ router = contractor_pages()
 @router.post("/saker/{case_id}/melding")
 @on_refusal(case_page, **dialogue.FIELDS)
 async def write_message(request: Request, caller: Contractor, case_id: str) -> Response:
-    """To the utility."""
+    """Send a message to the utility."""
     await dialogue.send_message(request, caller, case_id)
     return redirect(f"/saker/{case_id}#meldinger-tittel")
 
@@ -32,7 +32,7 @@ async def write_message(request: Request, caller: Contractor, case_id: str) -> R
 async def remove_file(
     request: Request, caller: Contractor, case_id: str, document_id: str
 ) -> Response:
-    """Take a file out of a form that is not sent; what is written in it stands."""
+    """Remove a file from an unsent form, preserving the typed text."""
     typed = await remove_unsent(request, caller, case_id, document_id)
     return await case_page(request, caller, case_id, typed=typed)
 
@@ -40,7 +40,7 @@ async def remove_file(
 @router.post("/saker/{case_id}/trekk")
 @on_refusal(case_page)
 async def withdraw(request: Request, caller: Contractor, case_id: str) -> Response:
-    """The firm takes the case back."""
+    """Withdraw the case."""
     reason = (await read_form(request)).text("reason")
     await submit(request, caller, WithdrawCase, case_id=case_id, reason=reason)
     return redirect(f"/saker/{case_id}")
@@ -49,7 +49,7 @@ async def withdraw(request: Request, caller: Contractor, case_id: str) -> Respon
 @router.post("/saker/{case_id}/ettersend")
 @on_refusal(case_page)
 async def send_more(request: Request, caller: Contractor, case_id: str) -> Response:
-    """Something of the firm's own accord: words, files or both."""
+    """Send an unsolicited supplement with text, files or both."""
     form = await read_form(request)
     caller = with_idempotency_key(caller, form)
     documents = form.all("more_documents") + await upload_files(
@@ -68,7 +68,7 @@ async def send_more(request: Request, caller: Contractor, case_id: str) -> Respo
 @router.post("/saker/{case_id}/klage")
 @on_refusal(case_page)
 async def appeal(request: Request, caller: Contractor, case_id: str) -> Response:
-    """The appeal with its files, which are taken in when the text is in order."""
+    """Appeal the decision. Files are uploaded only after the text has been validated."""
     form = await read_form(request)
     caller = with_idempotency_key(caller, form)
     values = {"case_id": case_id, "text": form.text("text")}
@@ -89,7 +89,7 @@ async def appeal(request: Request, caller: Contractor, case_id: str) -> Response
 @router.post("/saker/{case_id}/trekk-klage")
 @on_refusal(case_page)
 async def withdraw_appeal(request: Request, caller: Contractor, case_id: str) -> Response:
-    """The decision stands."""
+    """Withdraw the appeal."""
     await submit(request, caller, WithdrawAppeal, case_id=case_id)
     return redirect(f"/saker/{case_id}#status")
 
@@ -97,7 +97,7 @@ async def withdraw_appeal(request: Request, caller: Contractor, case_id: str) ->
 @router.post("/saker/{case_id}/oppstart")
 @on_refusal(case_page)
 async def report_start(request: Request, caller: Contractor, case_id: str) -> Response:
-    """The approved work has begun, so the approval does not lapse any more."""
+    """Report that the approved work has started, which prevents the approval from lapsing."""
     started_on = (await read_form(request)).text("started_on") or None
     await submit(request, caller, ReportStart, case_id=case_id, started_on=started_on)
     return redirect(f"/saker/{case_id}#status")
@@ -106,7 +106,7 @@ async def report_start(request: Request, caller: Contractor, case_id: str) -> Re
 @router.post("/saker/{case_id}/foretak")
 @on_refusal(case_page)
 async def invite_firm(request: Request, caller: Contractor, case_id: str) -> Response:
-    """Ask another firm onto the case."""
+    """Invite another firm to the case."""
     form = await read_form(request)
     values = {**form.texts("orgnr", "role"), "right": form.text("right", "read")}
     await submit(request, caller, InviteParty, case_id=case_id, **values)
@@ -116,7 +116,7 @@ async def invite_firm(request: Request, caller: Contractor, case_id: str) -> Res
 @router.post("/saker/{case_id}/foretak/{party_id}/avslutt")
 @on_refusal(case_page)
 async def end_party(request: Request, caller: Contractor, case_id: str, party_id: str) -> Response:
-    """Take a firm off the case, or leave it."""
+    """Remove a firm from the case, or leave the case."""
     await submit(request, caller, EndParty, party_id=party_id)
     if (await read_form(request)).text("go") == "leave":
         return redirect("/saker?vis=medvirker")
@@ -126,6 +126,6 @@ async def end_party(request: Request, caller: Contractor, case_id: str, party_id
 @router.post("/saker/{case_id}/kontakt")
 @on_refusal(case_page)
 async def take_contact(request: Request, caller: Contractor, case_id: str) -> Response:
-    """Be the one the utility writes to."""
+    """Make the caller the firm's contact person on the case."""
     await submit(request, caller, TakeContact, case_id=case_id)
     return redirect(f"/saker/{case_id}#foretak-tittel")

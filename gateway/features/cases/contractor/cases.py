@@ -1,4 +1,4 @@
-"""The firm's overview of its cases, those it is asked onto, and those it once had."""
+"""Contractor portal lists of the firm's cases, case invitations and transferred cases."""
 
 from __future__ import annotations
 
@@ -42,7 +42,7 @@ VIEWS = (
 async def show_cases(
     request: Request, caller: Contractor, query: Annotated[ListingQuery, Query()]
 ) -> Response:
-    """One tab, perhaps narrowed; the first page also says what waits."""
+    """Show a filtered tab of the case list. The default first page also lists pending tasks."""
     listing = Listing.of(query, VIEWS)
     if request.headers.get("hx-request"):
         found, others = await _find(caller, listing)
@@ -67,7 +67,7 @@ async def show_cases(
 
 
 async def _find(caller: Caller, listing: Listing) -> tuple[CasePage, list[CaseRow]]:
-    """The page; before the first one, the newest of the same in other firms' cases one is on."""
+    """Return a page of cases and, on the first page, a few matches shared by other firms."""
     asked = listing.request(PAGE)
     if asked.shared or asked.cursor or asked.status == ["draft"]:
         return await caller.call(asked), []
@@ -82,7 +82,7 @@ async def _nothing() -> Any:
 
 @router.get("/saker/invitasjoner")
 async def show_invitations(request: Request, caller: Contractor) -> Response:
-    """Those to answer first, then cases that were given to another firm."""
+    """List pending case invitations, then the cases transferred to another firm."""
     invitations, former = await asyncio.gather(
         caller.call(ListInvitations()), caller.call(ListFormerCases())
     )
@@ -98,7 +98,7 @@ async def show_invitations(request: Request, caller: Contractor) -> Response:
 @router.post("/saker/invitasjoner/{party_id}")
 @on_refusal(show_invitations)
 async def answer_invitation(request: Request, caller: Contractor, party_id: str) -> Response:
-    """Yes leads to the case, no to the list."""
+    """Accept or decline a case invitation."""
     accept = (await read_form(request)).text("go") == "accept"
     await submit(request, caller, AnswerInvitation, party_id=party_id, accept=accept)
     return redirect("/saker?vis=medvirker" if accept else "/saker/invitasjoner")

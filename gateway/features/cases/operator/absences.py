@@ -1,4 +1,4 @@
-"""Approvers who are away, and who stands in."""
+"""Operator portal page for approvers' absences and substitutes."""
 
 from __future__ import annotations
 
@@ -19,7 +19,7 @@ Approver = Annotated[Caller, operator("approver", "administrator")]
 
 @router.get("/fravar")
 async def show_absences(request: Request, caller: Approver) -> Response:
-    """Who is away, and the form for more."""
+    """List absences and show the form for a new one."""
     found = await caller.call(ListAbsences())
     today = clock.today().isoformat()
     return await page(request, caller, "operator/absences.html", found=found, today=today)
@@ -28,7 +28,7 @@ async def show_absences(request: Request, caller: Approver) -> Response:
 @router.post("/fravar")
 @on_refusal(show_absences)
 async def add_absence(request: Request, caller: Approver) -> Response:
-    """Somebody goes away."""
+    """Register an approver's absence and substitute."""
     form = await read_form(request)
     days = {name: form.text(name) or None for name in ("starts_on", "ends_on")}
     await submit(request, caller, AddAbsence, **form.texts("person_id", "stand_in_id"), **days)
@@ -38,6 +38,6 @@ async def add_absence(request: Request, caller: Approver) -> Response:
 @router.post("/fravar/{person_id}/avslutt")
 @on_refusal(show_absences)
 async def end_absence(request: Request, caller: Approver, person_id: str) -> Response:
-    """They are back, or do not go."""
+    """End or cancel an approver's absence."""
     await submit(request, caller, EndAbsence, person_id=person_id)
     return redirect("/fravar")

@@ -1,4 +1,4 @@
-"""A case as the utility's people see it: what was sent in, and every move open to them."""
+"""The operator portal's case page: the submission and the actions available to staff."""
 
 from __future__ import annotations
 
@@ -40,7 +40,7 @@ Staff = Annotated[Caller, operator()]
 
 @router.get("/saker/{case_id}")
 async def show_case(request: Request, caller: Staff, case_id: str) -> Response:
-    """The whole case."""
+    """Show a case and mark it as seen."""
     return mark_case_seen(await case_page(request, caller, case_id), caller, case_id)
 
 
@@ -51,7 +51,7 @@ async def show_parts(
     case_id: str,
     items: Annotated[str, Query(max_length=2000)] = "",
 ) -> Response:
-    """What has changed; forms being written are left alone while the status is the same."""
+    """Render the page's live-updated parts. Action forms are replaced only if status changed."""
     values = _values(caller, await case_page_data(caller, case_id))
     changed = values["signature"] != items
     template = "operator/parts/case_changed.html"
@@ -60,13 +60,13 @@ async def show_parts(
 
 @router.get("/saker/{case_id}/versjoner")
 async def show_versions(request: Request, caller: Staff, case_id: str) -> Response:
-    """What the firm has sent in over time, and what changed."""
+    """Show the case's submissions and the changes between them."""
     return await versions_page(request, caller, case_id)
 
 
 @router.post("/saker/{case_id}/meldinger/{delivery_id}/pa-nytt")
 async def resend(request: Request, caller: Staff, case_id: str, delivery_id: str) -> Response:
-    """A message that did not arrive, to the address of today."""
+    """Resend a failed message to the recipient's current address."""
     try:
         await submit(request, caller, ResendDelivery, delivery_id=delivery_id)
     except FAILURES as failure:
@@ -75,7 +75,7 @@ async def resend(request: Request, caller: Staff, case_id: str, delivery_id: str
 
 
 async def case_page(request: Request, caller: Caller, case_id: str, **more: Any) -> Response:
-    """The whole page, with the rows of a letter that was refused as they were written."""
+    """Render the case page, preserving the deficiency letter rows of a rejected form."""
     data, seen, zones, people = await asyncio.gather(
         case_page_data(caller, case_id),
         seen_document(request, caller, case_id),
@@ -91,7 +91,7 @@ async def case_page(request: Request, caller: Caller, case_id: str, **more: Any)
     values["rows"] = begun_rows(await read_form(request)) or values["rows"]
     refused = refused_form(request)
     if refused and refused.problem.code == "CaseChanged":
-        refused.typed["outcome"] = ""  # it was chosen for something else
+        refused.typed["outcome"] = ""  # chosen before the case changed
     return await page(
         request,
         caller,
@@ -127,14 +127,14 @@ def _values(caller: Caller, data: CasePageData) -> dict[str, Any]:
 
 
 def _due_on(data: CasePageData) -> date:
-    """The last day to answer a letter: as it was prepared, else what the case type gives."""
+    """Return the default reply deadline: the prepared letter's, else the case type's."""
     if data.case.prepared and data.case.prepared.due_on:
         return data.case.prepared.due_on
     return push_to_working_day(add_weeks(clock.today(), data.type.answer_weeks))
 
 
 TO_BE_BUILT = ("approved", "approved_with_conditions", "under_construction")
-"""Here a case waits for its firm when something must be mended, and then for us to look at it."""
+"""Statuses in which a case waits for the firm to fix a defect, then for a reinspection."""
 FIRST_MOVES = {
     "received": ("assign",),
     "in_progress": ("accept_notice", "propose_decision", "answer_statement"),
@@ -145,7 +145,7 @@ FIRST_MOVES = {
 
 
 def next_step(case: CaseView, actor: Actor) -> str:
-    """The text that says what to do now; to who may not do it, how the case stands."""
+    """Return the text key of the actor's next step, or of the status if they cannot act."""
     appeal = case.appeal
     if case.status == "appealed" and appeal and appeal.state == "sent_on":
         return "appeals.awaited"
@@ -157,17 +157,17 @@ def next_step(case: CaseView, actor: Actor) -> str:
         return "work.look_again_staff"
     enabled = {action.name for action in case.actions if action.enabled}
     if case.caseworker and case.caseworker.person_id != actor.user_id:
-        enabled.discard("assign")  # a colleague's is taken over, not taken
+        enabled.discard("assign")  # a colleague's case is not suggested as the next step
     yours = [move for move in FIRST_MOVES.get(case.status, ()) if move in enabled]
     return f"next.yours.{yours[0]}" if yours else f"next.operator.{case.status}"
 
 
 @dataclass(frozen=True)
 class Targets:
-    """What an item of a deficiency letter may be aimed at.
+    """The fields and files to which a deficiency letter item can refer.
 
-    `fields` by step, each a name and a label; `files` are id, file name and number in the case: two
-    may be called the same.
+    `fields` holds (name, label) pairs per step. `files` holds (id, file name, journal number),
+    because file names need not be unique.
     """
 
     fields: list[tuple[Texts, list[tuple[str, Texts]]]]

@@ -1,4 +1,4 @@
-"""The forms of a case's page; a refusal shows the page again with what was written."""
+"""Form handlers of the staff case page. On error, the page is shown with the input intact."""
 
 from __future__ import annotations
 
@@ -30,14 +30,14 @@ Caseworker = Annotated[Caller, operator("caseworker", "approver")]
 @router.post("/saker/{case_id}/melding")
 @on_refusal(case_page, **dialogue.FIELDS)
 async def write_message(request: Request, caller: Staff, case_id: str) -> Response:
-    """To the firm."""
+    """Send a message to the firm."""
     await dialogue.send_message(request, caller, case_id)
     return redirect(f"/saker/{case_id}#meldinger-tittel")
 
 
 @router.post("/saker/{case_id}/fjern-fil/{document_id}")
 async def remove_file(request: Request, caller: Staff, case_id: str, document_id: str) -> Response:
-    """Take a file out of a message that is not sent; what is written in it stands."""
+    """Remove a file from an unsent message, preserving the typed text."""
     typed = await remove_unsent(request, caller, case_id, document_id)
     return await case_page(request, caller, case_id, typed=typed)
 
@@ -45,7 +45,7 @@ async def remove_file(request: Request, caller: Staff, case_id: str, document_id
 @router.post("/saker/{case_id}/notat")
 @on_refusal(case_page, text="note_text")
 async def write_note(request: Request, caller: Staff, case_id: str) -> Response:
-    """For colleagues alone: a form of its own, so that no remark goes to the firm by mistake."""
+    """Add an internal note. It has its own form so that it cannot reach the firm by mistake."""
     text = (await read_form(request)).text("note_text")
     await submit(request, caller, SendMessage, case_id=case_id, kind="internal_note", text=text)
     return redirect(f"/saker/{case_id}#meldinger-tittel")
@@ -54,7 +54,7 @@ async def write_note(request: Request, caller: Staff, case_id: str) -> Response:
 @router.post("/saker/{case_id}/fordel")
 @on_refusal(case_page)
 async def assign(request: Request, caller: Handler, case_id: str) -> Response:
-    """To a colleague, or to nobody."""
+    """Assign the case to a colleague, or unassign it."""
     named = (await read_form(request)).texts("person_id", "instead_of")
     await submit(request, caller, AssignCase, case_id=case_id, **named)
     return redirect(f"/saker/{case_id}")
@@ -63,7 +63,7 @@ async def assign(request: Request, caller: Handler, case_id: str) -> Response:
 @router.post("/saker/{case_id}/sone")
 @on_refusal(case_page, reason="route_reason")
 async def route(request: Request, caller: Handler, case_id: str) -> Response:
-    """To another zone."""
+    """Move the case to another zone."""
     form = await read_form(request)
     zone, reason = form.text("zone"), form.text("route_reason")
     await submit(request, caller, RouteCase, case_id=case_id, zone=zone, reason=reason)
@@ -73,7 +73,7 @@ async def route(request: Request, caller: Handler, case_id: str) -> Response:
 @router.post("/saker/{case_id}/bytt-foretak")
 @on_refusal(case_page, reason="transfer_reason")
 async def transfer(request: Request, caller: Caseworker, case_id: str) -> Response:
-    """To another firm: what the firms have said, and why."""
+    """Transfer the case to another firm, recording the reason and the firms' confirmations."""
     form = await read_form(request)
     await submit(
         request,
@@ -88,7 +88,7 @@ async def transfer(request: Request, caller: Caseworker, case_id: str) -> Respon
 
 
 def _confirmations(form: PostedForm) -> list[dict[str, Any]]:
-    """Those where somebody is named."""
+    """Read the transfer confirmations that name a person."""
     return [
         {"side": side, "by": by, "how": form.text(f"{side}_how", "email")}
         for side in ("former", "new")
@@ -99,7 +99,7 @@ def _confirmations(form: PostedForm) -> list[dict[str, Any]]:
 @router.post("/saker/{case_id}/forhandsvis/{move}")
 @on_refusal(case_page)
 async def preview(request: Request, caller: Staff, case_id: str, move: str) -> Response:
-    """The letter of a move as its firm would get it, in a window of its own."""
+    """Return a PDF preview of the letter that an action would send to the firm."""
     if move not in FORMS or FORMS[move][0] not in PREVIEWS:
         raise PageNotFound
     operation, read = FORMS[move]
@@ -110,7 +110,7 @@ async def preview(request: Request, caller: Staff, case_id: str, move: str) -> R
 @router.post("/saker/{case_id}/{move}")
 @on_refusal(case_page)
 async def make_move(request: Request, caller: Staff, case_id: str, move: str) -> Response:
-    """One move of the lifecycle."""
+    """Perform a lifecycle action on the case, or add a row to the deficiency letter form."""
     if move not in FORMS:
         raise PageNotFound
     form = await read_form(request)

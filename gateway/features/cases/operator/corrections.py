@@ -1,4 +1,4 @@
-"""What staff put right about the firms of a case: its contact, and what the others are."""
+"""Operator portal page for correcting a case's contact person and its parties' roles."""
 
 from __future__ import annotations
 
@@ -23,7 +23,7 @@ Caseworker = Annotated[Caller, operator("caseworker", "approver")]
 
 @router.get("/saker/{case_id}/rett-foretak")
 async def show_corrections(request: Request, caller: Caseworker, case_id: str) -> Response:
-    """The firm's people to choose from, and the other firms."""
+    """Show the possible contact persons and the other firms on the case."""
     case = await caller.call(GetCase(case_id=case_id))
     people = await caller.call(ListFirmPeople(case_id=case_id))
     return await page(request, caller, "operator/case_parties.html", case=case, people=people.items)
@@ -32,7 +32,7 @@ async def show_corrections(request: Request, caller: Caseworker, case_id: str) -
 @router.post("/saker/{case_id}/rett-foretak")
 @on_refusal(show_corrections)
 async def correct(request: Request, caller: Caseworker, case_id: str) -> Response:
-    """One at a time: the contact, or the firm that is named."""
+    """Correct one party's role and rights, or replace the contact person."""
     form = await read_form(request)
     if party_id := form.text("party_id"):
         said = form.texts("role", "right")

@@ -1,4 +1,4 @@
-"""Many cases to one colleague: when somebody is ill, leaves, or has too much to do."""
+"""Bulk reassignment of cases to one colleague, for example during sick leave."""
 
 from __future__ import annotations
 
@@ -24,7 +24,7 @@ PAGE = 100
 
 @router.get("/fordel")
 async def show_handover(request: Request, caller: Caseworker, query: Asked) -> Response:
-    """The cases of a list one has narrowed, to be ticked."""
+    """Show the filtered cases with checkboxes for reassignment."""
     return await _handover_page(request, caller, query)
 
 
@@ -50,7 +50,7 @@ async def _handover_page(
 @router.post("/fordel")
 @on_refusal(show_handover)
 async def hand_over(request: Request, caller: Caseworker, query: Asked) -> Response:
-    """What has become of each stands above those that are left."""
+    """Reassign the selected cases and show each result above the remaining cases."""
     form = await read_form(request)
     case_ids, person_id = form.all("case_ids"), form.text("person_id")
     holders = {each: had for each in case_ids if (had := form.text(f"had.{each}"))}

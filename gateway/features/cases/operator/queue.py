@@ -1,4 +1,4 @@
-"""The utility's queue, deficiency letters nobody answered, and what is asked for and why."""
+"""Operator portal pages for the case queue, unanswered deficiency letters and statistics."""
 
 from __future__ import annotations
 
@@ -48,7 +48,7 @@ VIEWS = (
 
 @router.get("/start")
 async def show_start(caller: Staff) -> Response:
-    """Where one comes after the login."""
+    """Redirect to the start page for the user's roles after login."""
     return redirect(start_page(caller.actor))
 
 
@@ -56,7 +56,7 @@ async def show_start(caller: Staff) -> Response:
 async def show_queue(
     request: Request, caller: Staff, query: Annotated[ListingQuery, Query()]
 ) -> Response:
-    """One tab, perhaps narrowed; soonest due first. Who sees no case has another start."""
+    """Show a filtered tab of the queue. Staff without case access go to their start page."""
     if not caller.actor.has(*STAFF_READERS):
         return redirect(start_page(caller.actor))
     listing = Listing.of(query, VIEWS)
@@ -84,7 +84,7 @@ async def show_queue(
 
 
 class NextQuery(ListingQuery):
-    """The list a case was opened from, and which cases followed it there."""
+    """The query of the list from which a case was opened, and the ids of the following cases."""
 
     sak: str = Field(default="", max_length=100)
     etter: list[str] = Field(default=[], max_length=PAGE)
@@ -92,9 +92,9 @@ class NextQuery(ListingQuery):
 
 @router.get("/neste")
 async def open_next(caller: Staff, query: Annotated[NextQuery, Query()]) -> Response:
-    """The first of those that followed and are still in the list, else the first of the list.
+    """Redirect to the next case that is still in the list, or else to the list's first case.
 
-    The list itself when it holds no other case.
+    Redirects to the list itself if it has no other case.
     """
     if not caller.actor.has(*STAFF_READERS):
         return redirect(start_page(caller.actor))
@@ -106,7 +106,7 @@ async def open_next(caller: Staff, query: Annotated[NextQuery, Query()]) -> Resp
 
 
 async def _count_to_approve(caller: Caller) -> int:
-    """For the number on the tab, which only an approver needs."""
+    """Count the cases awaiting approval for the tab's badge. Zero for non-approvers."""
     if not caller.actor.has("approver"):
         return 0
     found = await or_none(caller.call(CountCases(status=["awaiting_approval"])))
@@ -114,7 +114,7 @@ async def _count_to_approve(caller: Caller) -> int:
 
 
 def _zone_choices(caller: Caller, zones: Zones | None) -> list[tuple[str, str]]:
-    """Zones by name, and the one that distributes by hand, which has none of its own."""
+    """Return the zone options sorted by name, followed by the manual routing queue."""
     named = [(zone.code, zone.name) for zone in zones.items] if zones else []
     by_hand = texts().text("zones.by_hand", caller.language)
     return [*sorted(named, key=lambda zone: zone[1]), (FALLBACK, by_hand)]
@@ -122,7 +122,7 @@ def _zone_choices(caller: Caller, zones: Zones | None) -> list[tuple[str, str]]:
 
 @router.get("/ubesvarte")
 async def show_unanswered(request: Request, caller: Staff) -> Response:
-    """Deficiency letters nobody answered in time, longest overdue first."""
+    """List unanswered deficiency letters, longest overdue first."""
     return await _unanswered_page(request, caller)
 
 
@@ -144,7 +144,7 @@ async def _unanswered_page(request: Request, caller: Caller, **more: Any) -> Res
 @router.post("/ubesvarte")
 @on_refusal(show_unanswered)
 async def close_unanswered(request: Request, caller: Staff) -> Response:
-    """First what would happen, then the closing of the same list."""
+    """Preview the closing of the selected unanswered cases, or close them once confirmed."""
     form = await read_form(request)
     report = await submit(
         request,
@@ -162,7 +162,7 @@ async def close_unanswered(request: Request, caller: Staff) -> Response:
 async def show_statistics(
     request: Request, caller: Staff, period: Annotated[Period, Query()]
 ) -> Response:
-    """What firms were asked for, and why."""
+    """Show statistics on the items and reasons in deficiency letters."""
     counted, problem = await period.count(caller, GetDeficiencyStatistics)
     steps = await _step_titles(caller, {row.type for row in counted.items})
     template = "operator/statistics.html"
@@ -170,7 +170,7 @@ async def show_statistics(
 
 
 async def _step_titles(caller: Caller, codes: Collection[str]) -> dict[tuple[str, str], Texts]:
-    """Type and step -> title in the newest version; a type that is away is left out."""
+    """Return the latest step titles by case type and step key, omitting unavailable types."""
     found = await asyncio.gather(
         *(or_none(caller.call(GetCaseType(utility=caller.utility, code=code))) for code in codes)
     )

@@ -1,4 +1,4 @@
-"""Approvers who are away, and who stands in."""
+"""Staff API routes for approvers' absences and substitutes."""
 
 from __future__ import annotations
 
@@ -14,18 +14,18 @@ router = resource("operator: absences", *WRITES)
 Approver = Annotated[Caller, operator("approver", "administrator")]
 
 
-@router.get("/operator/absences", summary="Approvers who are away, and their stand-ins")
+@router.get("/operator/absences", summary="List absent approvers and their substitutes")
 async def list_absences(caller: Approver) -> Absences:
     return await caller.call(ListAbsences())
 
 
-@router.post("/operator/absences", summary="An approver is away, and another stands in")
+@router.post("/operator/absences", summary="Register an approver's absence and substitute")
 async def add_absence(
     caller: Approver, request: Annotated[AddAbsence, from_body(AddAbsence)]
 ) -> Absences:
     return await caller.call(request)
 
 
-@router.delete("/operator/absences/{person_id}", summary="They are back")
+@router.delete("/operator/absences/{person_id}", summary="End an approver's absence")
 async def end_absence(caller: Approver, person_id: PathId) -> Absences:
     return await caller.call(EndAbsence(person_id=person_id))

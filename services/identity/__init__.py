@@ -1,1 +1,1 @@
-"""The identity service: who somebody is: utilities, firms, people, factors, sessions."""
+"""The identity service: utilities, firms, user accounts, login factors and sessions."""

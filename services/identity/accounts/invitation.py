@@ -1,4 +1,4 @@
-"""The place an invitation leads to: offered by mail, shown by its name, and taken once."""
+"""Send, display and accept invitations to a firm or to a utility's staff."""
 
 from __future__ import annotations
 
@@ -36,10 +36,10 @@ OPEN_TO_PEOPLE = ("waiting", "approved")
 def offer_place(
     work: Work, email: str, roles: Sequence[str], language: Language, firm: FirmAtUtility | None
 ) -> tuple[Invitation, str]:
-    """Send a link to a place in the firm, or to a post at the caller's utility; with its token.
+    """Email an invitation to `firm`, or to the utility's staff if None; return it with its token.
 
-    An open invitation to the same address and place is replaced. The work is the same whether or
-    not the address has an account. Raises TooManySends.
+    Replaces an open invitation for the same address and firm. Does the same work whether or not the
+    address has an account. Raises TooManySends.
     """
     utility, firm_id = work.actor.utility, firm.firm_id if firm else None
     for replaced in invitations.withdraw_to(work.session, email, firm_id, utility, work.now):
@@ -65,7 +65,10 @@ def offer_place(
 
 
 def send_link(work: Work, invitation: Invitation, firm: FirmAtUtility | None) -> str:
-    """Mail a new link, and return its token; an earlier one is void. Raises TooManySends."""
+    """Email a new invitation link and return its token, invalidating the previous link.
+
+    Raises TooManySends.
+    """
     sends.claim_invitation(work, f"{invitation.firm_id or 'staff'}@{invitation.utility}")
     sends.claim_mail(work, invitation.email, "named")
     token = ids.secret()
@@ -91,7 +94,10 @@ def send_link(work: Work, invitation: Invitation, firm: FirmAtUtility | None) ->
 
 
 def join(work: Work, invitation: Invitation, person: Person) -> Joined:
-    """Take the place, once; one that is there already stays as it is. Raises FirmNotOpen."""
+    """Accept the invitation and create the membership, unless it already exists.
+
+    Raises FirmNotOpen.
+    """
     firm_id, utility, session = invitation.firm_id, invitation.utility, work.session
     invitation.accepted_at, invitation.person_id = work.now, person.person_id
     invitation.name = invitation.mobile = invitation.password = None
@@ -119,7 +125,9 @@ def join(work: Work, invitation: Invitation, person: Person) -> Joined:
 
 
 def invitation_row(work: Work, invitation: Invitation) -> InvitationRow:
-    """As its sender sees it: the same whether or not the address has an account."""
+    """Build the inviter's view of an invitation, which does not reveal whether the address has an
+    account.
+    """
     return InvitationRow(
         invitation_id=invitation.invitation_id,
         email=invitation.email,
@@ -141,7 +149,7 @@ def invitation_row(work: Work, invitation: Invitation) -> InvitationRow:
 
 
 def place_name(work: Work, invitation: Invitation) -> str:
-    """The firm's name, or the utility's."""
+    """Return the name of the firm or utility that the invitation is for."""
     if invitation.firm_id is None:
         return utilities.get(work.session, invitation.utility).name
     return firms.get(work.session, invitation.firm_id, invitation.utility)[1].name

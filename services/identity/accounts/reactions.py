@@ -1,4 +1,4 @@
-"""What identity does when notify tells something."""
+"""Handlers for events published by the notify service."""
 
 from __future__ import annotations
 
@@ -10,16 +10,19 @@ from services.notify.contract.events.contacts import AddressBounced, ContactPoin
 
 
 def on_address_bounced(event: AddressBounced, work: Work) -> None:
-    """The utility's firms that use the address see that nothing arrives, until they change it;
-    whoever invited somebody there sees it too, until a new link is sent.
+    """Flag the firm addresses and invitations that use a bounced email address.
+
+    A flag is cleared when the firm changes the address or the invitation is resent.
     """
     addresses.mark_bounced(work.session, event.email, work.actor.utility, event.at)
     invitations.mark_undelivered(work.session, event.email, work.actor.utility, event.at)
 
 
 def on_contact_point_changed(event: ContactPointChanged, work: Work) -> None:
-    """The duty centre's number is the utility's own: it stands on every page and in every message,
-    whatever a file says.
+    """Store the emergency contact number as the utility's duty phone, overriding the configured
+    one.
+
+    The number appears on every page and in every message.
     """
     if event.purpose != "emergency" or event.removed:
         return

@@ -1,4 +1,4 @@
-"""Periodic tasks of accounts."""
+"""Periodic tasks for inactive accounts and expired records."""
 
 from __future__ import annotations
 
@@ -26,9 +26,9 @@ from services.identity.store import guards, invitations, registrations, sends, s
 
 
 def deactivate_inactive(work: Work) -> int:
-    """Warn, deactivate and erase accounts nobody uses; how many were touched.
+    """Warn, deactivate and erase inactive accounts; return the number affected.
 
-    Each after the time of the person's utilities.
+    The periods are those of each person's utilities.
     """
     personal_data.forget_told_late(work.session, work.now)
     usual = usual_inactivity()
@@ -51,7 +51,9 @@ def deactivate_inactive(work: Work) -> int:
 
 
 def erase_due(work: Work) -> int:
-    """Erase what has served its purpose: codes, attempts, old counts, answers, sessions."""
+    """Delete expired codes, login attempts, counters, cached lookups and sessions; return the
+    count.
+    """
     forgetting = (
         addresses.forget_over,
         codes.forget_expired,

@@ -1,4 +1,4 @@
-"""Keys of a firm's own software, for the firm's administrators."""
+"""RPC operations for creating, listing, revoking and checking API keys."""
 
 from __future__ import annotations
 
@@ -34,7 +34,7 @@ from services.identity.store import firms
 
 
 def create_api_key(request: CreateApiKey, work: Work) -> NewApiKey:
-    """The secret is answered once; a hash is kept, and the firm is told of its new key.
+    """Create an API key and notify the firm. The secret is returned once; only its hash is stored.
 
     Raises RoleMissing, StepUpNeeded, FirmNotFound, FirmNotOpen (not approved), TooManyApiKeys.
     """
@@ -73,16 +73,16 @@ def create_api_key(request: CreateApiKey, work: Work) -> NewApiKey:
 
 
 def list_api_keys(_request: ListApiKeys, work: Work) -> ApiKeys:
-    """Those that can be used now, at the utility acted at. Raises RoleMissing."""
+    """List the firm's active API keys at the current utility. Raises RoleMissing."""
     ensure_may_keep_keys(work.actor)
     found = store.for_firm(work.session, work.actor.firm_id, work.actor.utility, work.now)
     return ApiKeys(items=[_view(key, work.now) for key in found])
 
 
 def revoke_api_key(request: RevokeApiKey, work: Work) -> Nothing:
-    """From now on nobody gets in with it; open streams and tokens end as those of a session do.
+    """Revoke an API key, ending its open event streams and service tokens as a logout does.
 
-    Raises RoleMissing, ApiKeyNotFound (also for another firm's).
+    Raises RoleMissing, ApiKeyNotFound (also for another firm's key).
     """
     ensure_may_keep_keys(work.actor)
     actor = work.actor
@@ -99,10 +99,9 @@ def revoke_api_key(request: RevokeApiKey, work: Work) -> Nothing:
 
 
 def check_api_key(request: CheckApiKey, work: Work) -> CheckedSession:
-    """Whose key it is, with the firm's standing as it is now; notes when and whence it called.
+    """Authenticate an API key and record the time and IP address of its use.
 
-    Raises SessionEnded for a key that is unknown, ended or run out, and while its firm is not
-    approved.
+    Raises SessionEnded if the key is unknown, revoked or expired, or its firm is not approved.
     """
     key, firm, known = store.get_by_secret(work.session, request.secret, work.now)
     if request.caller.address:
@@ -120,7 +119,9 @@ def check_api_key(request: CheckApiKey, work: Work) -> CheckedSession:
 
 
 def _record_use(work: Work, key: ApiKey, address: str) -> None:
-    """To the minute in the table; a new address, or the first use of a day, in the trail."""
+    """Update `last_used_at` at most once a minute; audit a new IP address or the day's first
+    use.
+    """
     if key.last_used_at is None or work.now - key.last_used_at >= SEEN_EVERY:
         key.last_used_at = work.now
     told_lately = key.told_at is not None and work.now - key.told_at < TOLD_EVERY
@@ -132,7 +133,7 @@ def _record_use(work: Work, key: ApiKey, address: str) -> None:
 
 
 def _view(key: ApiKey, at: datetime) -> ApiKeyView:
-    """Without its secret, which nobody here knows."""
+    """Build the view of an API key, which omits the secret."""
     return ApiKeyView(
         key_id=key.key_id,
         name=key.name,

@@ -1,4 +1,4 @@
-"""Keys of a firm's own software."""
+"""Secrets and queries for API keys."""
 
 from __future__ import annotations
 
@@ -20,27 +20,27 @@ MOST_AT_ONCE = 200
 
 
 def new_secret() -> str:
-    """256 bits behind a beginning people recognise."""
+    """Generate a 256-bit API key with a recognisable prefix."""
     return API_KEY_BEGINS + ids.secret()
 
 
 def secret_hash(secret: str) -> str:
-    """What is kept of a key."""
+    """Return the hash under which an API key is stored."""
     return keyed_hash("api-key", secret)
 
 
 def prefix_of(secret: str) -> str:
-    """Enough of it to tell one from another; 208 bits stay unsaid."""
+    """Return the start of a key, displayed to identify it. 208 bits remain secret."""
     return secret[: len(API_KEY_BEGINS) + SHOWN_CHARACTERS]
 
 
 def living(at: datetime) -> ColumnElement[bool]:
-    """Not ended, not run out."""
+    """Build the SQL condition that a key is neither revoked nor expired."""
     return ApiKey.ended_at.is_(None) & (ApiKey.expires_at > at)
 
 
 def for_firm(session: Session, firm_id: str, utility: str, at: datetime) -> Sequence[ApiKey]:
-    """The firm's living keys at the utility, newest first."""
+    """Return the firm's active keys at the utility, newest first."""
     return session.scalars(
         select(ApiKey)
         .where(ApiKey.firm_id == firm_id, ApiKey.utility == utility, living(at))
@@ -49,7 +49,7 @@ def for_firm(session: Session, firm_id: str, utility: str, at: datetime) -> Sequ
 
 
 def lock(session: Session, key_id: str, firm_id: str, utility: str, at: datetime) -> ApiKey:
-    """One of them, locked. Raises ApiKeyNotFound."""
+    """Lock and return one of the firm's active keys. Raises ApiKeyNotFound."""
     found = session.scalars(
         select(ApiKey)
         .where(
@@ -69,7 +69,10 @@ def lock(session: Session, key_id: str, firm_id: str, utility: str, at: datetime
 def get_by_secret(
     session: Session, secret: str, at: datetime
 ) -> tuple[ApiKey, Firm, FirmAtUtility]:
-    """The living key of an approved firm. Raises SessionEnded: a suspended firm's keys are shut."""
+    """Return the active key with this secret, and its firm.
+
+    Raises SessionEnded if there is no such key or the firm is not approved, for example suspended.
+    """
     row = session.execute(
         select(ApiKey, Firm, FirmAtUtility)
         .join(Firm, Firm.firm_id == ApiKey.firm_id)
@@ -89,7 +92,7 @@ def get_by_secret(
 
 
 def lock_expiring(session: Session, at: datetime, within: timedelta) -> Sequence[ApiKey]:
-    """Living keys that run out soon and whose firm has not been told."""
+    """Lock and return active keys that expire soon and have had no expiry warning."""
     return session.scalars(
         select(ApiKey)
         .where(living(at), ApiKey.expires_at <= at + within, ApiKey.warned_at.is_(None))
@@ -100,6 +103,6 @@ def lock_expiring(session: Session, at: datetime, within: timedelta) -> Sequence
 
 
 def forget_old(session: Session, at: datetime) -> int:
-    """Erase keys a year after they could last be used; the trail keeps what they did."""
+    """Delete keys that expired over a year ago. Their audit log entries remain."""
     gone = delete(ApiKey).where(ApiKey.expires_at < at - REMEMBERED)
     return len(session.execute(gone.returning(ApiKey.key_id)).all())

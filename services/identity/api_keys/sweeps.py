@@ -1,4 +1,4 @@
-"""Periodic tasks of API keys."""
+"""Periodic tasks for API keys."""
 
 from __future__ import annotations
 
@@ -9,7 +9,7 @@ from services.identity.domain.api_keys import WARNED_BEFORE
 
 
 def warn_of_expiring_keys(work: Work) -> int:
-    """Tell a firm two weeks before a key of its software runs out; each key once. How many."""
+    """Warn the firm once, two weeks before an API key expires; return the number of warnings."""
     expiring = store.lock_expiring(work.session, work.now, WARNED_BEFORE)
     for key in expiring:
         key.warned_at = work.now

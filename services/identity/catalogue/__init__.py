@@ -1,1 +1,3 @@
-"""Data identity ships with."""
+"""Bundled reference data: professions, qualifications, common passwords and shared mailbox
+names.
+"""

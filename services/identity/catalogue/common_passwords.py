@@ -1,4 +1,4 @@
-"""The passwords everybody thinks of: a list of words, and how people dress them up."""
+"""Detection of common passwords and their usual variations."""
 
 from __future__ import annotations
 
@@ -25,16 +25,17 @@ _SHORTEST_RUN = 4
 
 @lru_cache(maxsize=1)
 def words() -> frozenset[str]:
-    """The list, lower case; lines starting with # explain it."""
+    """Return the lower-case list of common passwords, skipping comment lines."""
     lines = _FILE.read_text(encoding="utf-8").split("\n")
     return frozenset(line.strip() for line in lines if line and not line.startswith("#"))
 
 
 def is_common(password: str) -> bool:
-    """True for a listed word, two of them, one repeated, or a walk on the keyboard.
+    """Return whether a password is a listed word, two listed words, a repeated word or a keyboard
+    walk.
 
-    Digits and signs around it, and digits or signs instead of letters, do not make it rarer:
-    that covers some millions of the variants people choose.
+    Leading and trailing digits or symbols, and substitutions such as `0` for `o`, are ignored. This
+    covers millions of common variants.
     """
     spoken = password.casefold()
     if _is_walk(spoken):
@@ -44,7 +45,7 @@ def is_common(password: str) -> bool:
 
 
 def _is_made_of_words(letters: str) -> bool:
-    """One listed word, any number of times, or two different ones."""
+    """Return whether `letters` is one listed word, possibly repeated, or two listed words."""
     if not letters:
         return False
     known = words()
@@ -60,12 +61,12 @@ def _is_made_of_words(letters: str) -> bool:
 
 @lru_cache(maxsize=1)
 def _runs() -> tuple[str, ...]:
-    """Every row both ways and going round."""
+    """Return each keyboard row forwards and backwards, repeated so that a run can wrap around."""
     return tuple(run for row in _ROWS for run in (row * 3, row[::-1] * 3))
 
 
 def _is_walk(spoken: str) -> bool:
-    """The whole text is made of pieces of at least four neighbours on a row."""
+    """Return whether the password consists of runs of at least four adjacent keys."""
     rest = spoken
     while len(rest) >= _SHORTEST_RUN:
         step = max(

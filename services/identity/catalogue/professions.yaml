@@ -1,4 +1,4 @@
-# What a firm may call itself: a line a profession. Case types say which of them may apply.
+# Professions that a firm can select, one per line. Each case type lists the professions that may apply.
 rorlegger: {nb: Rørlegger, nn: Røyrleggjar, en: Plumber}
 entreprenor: {nb: Entreprenør, nn: Entreprenør, en: Contractor}
 konsulent: {nb: Konsulent, nn: Konsulent, en: Consultant}

@@ -1,5 +1,5 @@
-# What a firm may prove: a line a type. `personal`: it is issued to a person, who is named.
-# Case types may demand some of them; a utility's registrar verifies each.
+# Qualification types, one per line. `personal` means that it is issued to a named person.
+# Case types may require qualifications, which the utility's registrar verifies.
 adk1: {personal: true, title: {nb: ADK1-sertifikat, nn: ADK1-sertifikat, en: ADK1 certificate}}
 svennebrev_rorlegger: {personal: true, title: {nb: Svennebrev som rørlegger, nn: Sveinebrev som røyrleggjar, en: Plumber's trade certificate}}
 mesterbrev_rorlegger: {personal: true, title: {nb: Mesterbrev som rørlegger, nn: Meisterbrev som røyrleggjar, en: Master plumber's certificate}}

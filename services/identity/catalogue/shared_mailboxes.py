@@ -1,4 +1,4 @@
-"""Addresses several people tend to read, as data."""
+"""Detection of shared mailboxes such as `post@` and `info@`."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ _SPLIT = re.compile(r"[.\-_+\d]")
 
 @lru_cache(maxsize=1)
 def words() -> frozenset[str]:
-    """What stands before the @ of such addresses."""
+    """Return the local parts (before the @) that indicate a shared mailbox."""
     return frozenset(yaml.safe_load(_FILE.read_text("utf-8")))
 
 

@@ -1,5 +1,5 @@
-# Addresses a whole office tends to read: what stands before the @, or begins it before a dot,
-# hyphen, underscore or digit. An account behind one is hardly one person's.
+# Local parts of shared mailboxes. An entry matches the whole local part, or its start before a dot, hyphen, underscore
+# or digit. An account with such an address is probably not personal.
 - administrasjon
 - bestilling
 - booking

@@ -1,4 +1,4 @@
-"""Professions and qualifications: words of two files, so that adding one needs no code."""
+"""Professions and qualification types, loaded from YAML so that adding one needs no code."""
 
 from __future__ import annotations
 
@@ -23,7 +23,7 @@ HERE = Path(__file__).parent
 
 @lru_cache(maxsize=1)
 def trades() -> Trades:
-    """Both lists in the order they are written; a file that is wrong stops the start."""
+    """Load professions and qualification types in file order. An invalid file prevents startup."""
     return Trades(
         professions=[
             ListedProfession(code=code, title=title) for code, title in _read("professions").items()
@@ -35,17 +35,19 @@ def trades() -> Trades:
 
 
 def offered(chosen: Collection[str], held: Iterable[str] = ()) -> set[str]:
-    """What a firm may state at a utility that has chosen these: all, where none are chosen.
+    """Return the profession codes that a firm may select at a utility.
 
-    What the firm `held` before the choice it keeps.
+    `chosen` is the utility's selection, where empty means all. Professions in `held`, which the
+    firm already has, remain available.
     """
     every = {profession.code for profession in trades().professions}
     return every & {*chosen, *held} if chosen else every
 
 
 def ensure_professions(codes: Iterable[str], among: Collection[str] | None = None) -> list[str]:
-    """Each once, in order of the code. Raises InvalidRequest for one that is not `among` those
-    offered, or not in the file.
+    """Validate profession codes and return them sorted, without duplicates.
+
+    Raises InvalidRequest for a code not in `among`, which defaults to the whole catalogue.
     """
     if set(codes) - set(offered([]) if among is None else among):
         raise InvalidRequest(errors=[FieldError(field="professions", code="literal_error")])
@@ -53,19 +55,19 @@ def ensure_professions(codes: Iterable[str], among: Collection[str] | None = Non
 
 
 def with_titles(codes: Iterable[str]) -> list[Profession]:
-    """Codes with their titles; one that has left the file keeps its code for a title."""
+    """Return the professions for these codes. An unknown code is used as its own title."""
     known = {profession.code: profession for profession in trades().professions}
     return [known.get(code, Profession(code=code, title=_untitled(code))) for code in codes]
 
 
 def qualification_type(code: str) -> QualificationType | None:
-    """The type of that code."""
+    """Return the qualification type with this code, or None."""
     found = (kind for kind in trades().qualifications if kind.code == code)
     return next(found, None)
 
 
 def title_of(code: str) -> Titles:
-    """A qualification's title; one that has left the file keeps its code for one."""
+    """Return a qualification type's titles. An unknown code is used as its own title."""
     kind = qualification_type(code)
     return kind.title if kind else _untitled(code)
 

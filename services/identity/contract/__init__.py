@@ -1,1 +1,1 @@
-"""PUBLIC: what identity can be asked, what it tells, and how it refuses."""
+"""PUBLIC: the identity service's requests, events, response types and errors."""

@@ -1,4 +1,4 @@
-"""How identity refuses."""
+"""Domain errors raised by the identity service."""
 
 from __future__ import annotations
 
@@ -6,21 +6,24 @@ from services.chassis.messages import Refusal
 
 
 class WrongLogin(Refusal):
-    """The address or the password is wrong, or the account is locked; which is not told."""
+    """The email address or password is wrong, or the account is locked.
+
+    The cause is not revealed.
+    """
 
     kind = "unauthenticated"
     keeps = True
 
 
 class BlockedByFirm(Refusal):
-    """The password is right, and the person's firm has blocked them. Nobody without it is told."""
+    """The user's firm has locked them out. Raised only after a correct password."""
 
     kind = "forbidden"
     keeps = True
 
 
 class LoginExpired(Refusal):
-    """The login attempt is over; begin again."""
+    """The login attempt has expired or ended and must be restarted."""
 
     kind = "unauthenticated"
 
@@ -32,121 +35,129 @@ class SessionEnded(Refusal):
 
 
 class WrongCode(Refusal):
-    """The code is wrong; facts: `tries_left`."""
+    """The one-time code is wrong. Facts: `tries_left`."""
 
     kind = "invalid"
     keeps = True
 
 
 class CodeExpired(Refusal):
-    """The code was used, is too old, or was guessed at too often; ask for a new one."""
+    """The one-time code is used, expired or has had too many attempts; a new one is needed."""
 
     kind = "invalid"
     keeps = True
 
 
 class LinkExpired(Refusal):
-    """The link was used or is too old."""
+    """The emailed link has been used or has expired."""
 
     kind = "invalid"
 
 
 class TooManyTries(Refusal):
-    """Wait; `retry_after` says how long."""
+    """Too many failed attempts. `retry_after` gives the time to wait."""
 
     kind = "too_many"
     keeps = True
 
 
 class TooManySends(Refusal):
-    """No more messages to this number or from this place for now."""
+    """The rate limit on messages to this recipient, or from this sender, has been reached."""
 
     kind = "too_many"
 
 
 class PrivatePerson(Refusal):
-    """The portal is for firms; the portal shows where private forms are."""
+    """A private individual tried to register.
+
+    The portal is for firms and links to forms for individuals.
+    """
 
     kind = "invalid"
 
 
 class FirmKnown(Refusal):
-    """The firm is registered at this utility already; who its people are is not told."""
+    """The firm is already registered at this utility. Its users are not revealed."""
 
 
 class WeakPassword(Refusal):
-    """Too short, too common, or containing the name or address; facts: `why`."""
+    """The password is too short, too common, or contains the user's name or address.
+
+    Facts: `why`.
+    """
 
     kind = "invalid"
 
 
 class RegistrationNotFound(Refusal):
-    """No such registration is open."""
+    """No pending firm registration has this id."""
 
     kind = "not_found"
 
 
 class SessionNotFound(Refusal):
-    """No such living session of one's own."""
+    """The caller has no active session with this id."""
 
     kind = "not_found"
 
 
 class ApiKeyNotFound(Refusal):
-    """No such living key of the firm."""
+    """The firm has no active API key with this id."""
 
     kind = "not_found"
 
 
 class CalendarAddressNotFound(Refusal):
-    """No such address, or it was ended, or its owner has no place there any more."""
+    """The calendar feed URL is unknown or revoked, or its owner no longer has access."""
 
     kind = "not_found"
 
 
 class ScreenNotFound(Refusal):
-    """No such screen of the utility's, or it was ended."""
+    """The wall display is unknown at this utility or has been revoked."""
 
     kind = "not_found"
 
 
 class TooManyApiKeys(Refusal):
-    """The firm has as many keys as it may; facts: `most`."""
+    """The firm has reached the maximum number of API keys. Facts: `most`."""
 
 
 class NoLoginProvider(Refusal):
-    """The utility has no login of its own."""
+    """The utility has no SSO provider configured."""
 
     kind = "not_found"
 
 
 class ProviderDenied(Refusal):
-    """The utility's own login did not let the person in here; which reason is not told."""
+    """The SSO login was rejected. The reason is not revealed."""
 
     kind = "forbidden"
     keeps = True
 
 
 class ProviderUnavailable(Refusal):
-    """The utility's own login does not answer; nothing was changed."""
+    """The utility's SSO provider is unavailable. Nothing was changed."""
 
     kind = "unavailable"
 
 
 class FirmNotFound(Refusal):
-    """No such firm at this utility, or not one's own."""
+    """The firm does not exist at this utility, or the caller may not access it."""
 
     kind = "not_found"
 
 
 class UnknownUtility(Refusal):
-    """No utility of that name here."""
+    """No utility has this id."""
 
     kind = "not_found"
 
 
 class FirmElsewhere(Refusal):
-    """Other utilities know the firm by its number, which is not one utility's to change."""
+    """The organisation number cannot be changed, because the firm is also registered at other
+    utilities.
+    """
 
 
 class SameFirm(Refusal):
@@ -156,158 +167,169 @@ class SameFirm(Refusal):
 
 
 class QualificationNotFound(Refusal):
-    """No such qualification of this firm, or at this utility."""
+    """The qualification does not exist for this firm or at this utility."""
 
     kind = "not_found"
 
 
 class QualificationNotOpen(Refusal):
-    """Somebody has looked at it already; facts: `state`."""
+    """The qualification has already been verified or refused. Facts: `state`."""
 
 
 class FirmNotOpen(Refusal):
-    """What was asked does not fit the firm's status; facts: `status`."""
+    """The firm's status does not allow this operation. Facts: `status`."""
 
 
 class FirmProfileChanged(Refusal):
-    """The firm or the register says something else than when the registrar read it."""
+    """The firm's profile or Enhetsregisteret data changed after the registrar loaded it."""
 
 
 class NameNotWaiting(Refusal):
-    """The firm does not want that name any more, or somebody has decided on it."""
+    """The requested firm name is no longer pending: it was withdrawn, replaced or already
+    decided.
+    """
 
 
 class ProfessionsNotWaiting(Refusal):
-    """The firm does not want those professions any more, or somebody has decided on them."""
+    """The requested professions are no longer pending: they were withdrawn, replaced or already
+    decided.
+    """
 
 
 class NotApprovedYet(Refusal):
-    """Only a firm the utility has approved sends invitations in its name."""
+    """The firm cannot send invitations until the utility has approved it."""
 
 
 class StepUpNeeded(Refusal):
-    """A second factor must be given again before this; the last one is too long ago."""
+    """The operation requires step-up authentication: the last second-factor check is too old."""
 
 
 class OnHold(Refusal):
-    """The mobile is new; sensitive actions wait a day. Facts: `until`."""
+    """Sensitive operations are blocked for 24 hours after a mobile number change.
+
+    Facts: `until`.
+    """
 
 
 class UserNotFound(Refusal):
-    """Nobody of that id is in the firm, or among the staff."""
+    """The person is not a member of the firm or of the utility's staff."""
 
     kind = "not_found"
 
 
 class LastAdministrator(Refusal):
-    """A firm, and a utility, keeps at least one administrator who can log in."""
+    """The change would leave a firm or utility without an administrator who can log in."""
 
 
 class OwnAccount(Refusal):
-    """One does not do this to oneself; another administrator does."""
+    """Administrators cannot apply this operation to their own account."""
 
 
 class TwoPersonsNeeded(Refusal):
-    """They are staff as well: two administrators of the utility release their phone."""
+    """The user is also utility staff, so removing their lost phone needs two utility
+    administrators.
+    """
 
 
 class InOtherFirms(Refusal):
-    """They have a place in another firm too: the utility releases their phone, no firm alone."""
+    """The user also belongs to another firm, so only the utility can remove their lost phone."""
 
 
 class ReleaseNotFound(Refusal):
-    """No such lost phone waits at this utility."""
+    """No pending lost-phone request has this id at this utility."""
 
     kind = "not_found"
 
 
 class AlreadyMember(Refusal):
-    """The address has its place there already."""
+    """The invited address already belongs to a member of the firm or staff."""
 
 
 class InvitationNotFound(Refusal):
-    """No such invitation of one's own firm or utility."""
+    """The invitation does not exist in the caller's firm or utility."""
 
     kind = "not_found"
 
 
 class InvitationNotOpen(Refusal):
-    """The invitation was accepted, or withdrawn; facts: `state`."""
+    """The invitation has already been accepted or withdrawn. Facts: `state`."""
 
 
 class InvitationForAnother(Refusal):
-    """The invitation is for another address than that of the account."""
+    """The invitation was sent to an address other than the logged-in account's."""
 
     kind = "forbidden"
 
 
 class AccountExists(Refusal):
-    """The address has an account; its owner logs in to accept."""
+    """The invited address already has an account, whose owner must log in to accept."""
 
 
 class FactorNotFound(Refusal):
-    """No such factor is set up, or it is somebody else's."""
+    """The caller has no such second factor."""
 
     kind = "not_found"
 
 
 class FactorExists(Refusal):
-    """It is set up already; remove it first."""
+    """The second factor is already set up and must be removed first."""
 
 
 class LastFactor(Refusal):
-    """It is the only second factor left; set up another first."""
+    """The account's only second factor cannot be removed."""
 
 
 class PasskeyRefused(Refusal):
-    """The passkey, its answer or the challenge does not fit; try again."""
+    """The passkey response failed verification, or its challenge is invalid. The user may retry."""
 
     kind = "invalid"
     keeps = True
 
 
 class TooManyPasskeys(Refusal):
-    """Facts: `most`; remove one first."""
+    """The account has reached the maximum number of passkeys. Facts: `most`."""
 
 
 class WrongPassword(Refusal):
-    """The present password is wrong."""
+    """The current password is wrong."""
 
     kind = "invalid"
     keeps = True
 
 
 class UnreadableFile(Refusal):
-    """The file is no table that can be brought in; facts: `why`, and `missing` columns."""
+    """The import file cannot be read as a table. Facts: `why`, and `missing` columns."""
 
     kind = "invalid"
 
 
 class NotAPicture(Refusal):
-    """Neither PNG, JPEG nor WebP."""
+    """The uploaded logo is not a PNG, JPEG or WebP image."""
 
     kind = "invalid"
 
 
 class NoSuchLogo(Refusal):
-    """The utility has another, or none."""
+    """The utility has no logo with this name."""
 
     kind = "not_found"
 
 
 class ExplanationMissing(Refusal):
-    """What is explained in one language is explained in bokmål."""
+    """The two-factor explanation lacks a bokmål version, which is required if any language is
+    given.
+    """
 
     kind = "invalid"
 
 
 class NoTraining(Refusal):
-    """The installation has no utility for training."""
+    """The installation has no training utility."""
 
     kind = "not_found"
 
 
 class TooManyPractices(Refusal):
-    """The person has begun many lately; `retry_after` says how long to wait."""
+    """The user has started too many practice sandboxes. `retry_after` gives the time to wait."""
 
     kind = "too_many"

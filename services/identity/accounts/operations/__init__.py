@@ -1,1 +1,1 @@
-"""Accounts: RPC operations."""
+"""RPC operations for account administration."""

@@ -1,4 +1,4 @@
-"""The audit trail."""
+"""RPC operation for reading the audit log."""
 
 from __future__ import annotations
 
@@ -11,7 +11,7 @@ from services.identity.people.store.audit_log import chain_names
 
 
 def list_trail(request: ListTrail, work: Work) -> TrailPage:
-    """The utility's own, newest first; that somebody looked, and for what, is an entry too.
+    """List the utility's audit log, newest first, and record the search itself in the log.
 
     Raises RoleMissing.
     """

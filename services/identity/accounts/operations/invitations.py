@@ -1,4 +1,4 @@
-"""Invitations to a firm or to the staff: sent within limits, and good for one place, once."""
+"""RPC operations for rate-limited, single-use invitations to a firm or to a utility's staff."""
 
 from __future__ import annotations
 
@@ -62,7 +62,7 @@ from services.identity.store import firms, hashing, invitations, people, sends, 
 
 
 def invite_user(request: InviteUser, work: Work) -> InvitationRow:
-    """Send a link to the address, for 48 hours; whether it has an account is not told.
+    """Email a 48-hour invitation to a firm, without revealing whether the address has an account.
 
     Raises RoleMissing, StepUpNeeded, OnHold, FirmNotFound, NotApprovedYet, FirmNotOpen,
     AlreadyMember, TooManySends.
@@ -76,7 +76,7 @@ def invite_user(request: InviteUser, work: Work) -> InvitationRow:
 
 
 def invite_staff(request: InviteStaff, work: Work) -> InvitationRow:
-    """The same to a post at the utility.
+    """Email a 48-hour invitation to join the utility's staff.
 
     Raises RoleMissing, StepUpNeeded, OnHold, AlreadyMember, TooManySends.
     """
@@ -89,7 +89,10 @@ def invite_staff(request: InviteStaff, work: Work) -> InvitationRow:
 
 
 def list_invitations(request: ListInvitations, work: Work) -> InvitationPage:
-    """Newest first; those to posts at the utility for its administrators. Raises RoleMissing."""
+    """List invitations, newest first.
+
+    Staff invitations require a utility administrator. Raises RoleMissing.
+    """
     actor = work.actor
     ensure_may_administer_users(actor)
     firm_id = actor.firm_id if actor.audience == "contractor" else request.firm_id
@@ -106,7 +109,7 @@ def list_invitations(request: ListInvitations, work: Work) -> InvitationPage:
 
 
 def withdraw_invitation(request: WithdrawInvitation, work: Work) -> InvitationRow:
-    """Its link opens nothing any more.
+    """Withdraw an invitation, invalidating its link.
 
     Raises RoleMissing, InvitationNotFound, InvitationNotOpen.
     """
@@ -117,7 +120,7 @@ def withdraw_invitation(request: WithdrawInvitation, work: Work) -> InvitationRo
 
 
 def resend_invitation(request: ResendInvitation, work: Work) -> InvitationRow:
-    """A new link for 48 hours, one that had run out too; the old one is worth nothing.
+    """Send a new 48-hour link for an open or expired invitation, invalidating the old link.
 
     Raises RoleMissing, InvitationNotFound, InvitationNotOpen, FirmNotOpen, TooManySends.
     """
@@ -130,9 +133,10 @@ def resend_invitation(request: ResendInvitation, work: Work) -> InvitationRow:
 
 
 def open_invitation_link(request: OpenInvitationLink, work: Work) -> OpenInvitation:
-    """Whoever holds the link reads that address's mail, so they may know of their own account.
+    """Return the invitation for a link token. Raises LinkExpired.
 
-    Raises LinkExpired.
+    The link proves access to the mailbox, so the response may reveal whether the address has an
+    account.
     """
     invitation = invitations.get_open(work.session, request.token, work.now, lock=False)
     return OpenInvitation(
@@ -149,10 +153,10 @@ def open_invitation_link(request: OpenInvitationLink, work: Work) -> OpenInvitat
 
 
 def accept_invitation(request: AcceptInvitation, work: Work) -> Joined:
-    """Somebody with an account of that address, logged in with both factors, takes the place.
+    """Accept an invitation as the logged-in owner of the invited address.
 
-    A utility's own login is enough for a post at that utility only. Raises StepUpNeeded,
-    LinkExpired, InvitationForAnother, FirmNotOpen.
+    Requires a two-factor login; an SSO login suffices only for a staff invitation from the same
+    utility. Raises StepUpNeeded, LinkExpired, InvitationForAnother, FirmNotOpen.
     """
     invitation = invitations.get_open(work.session, request.token, work.now)
     person = people.get(work.session, work.actor.user_id)
@@ -164,10 +168,10 @@ def accept_invitation(request: AcceptInvitation, work: Work) -> Joined:
 
 
 def begin_joining(request: BeginJoining, work: Work) -> JoiningStep:
-    """Somebody new names themselves; nothing is enrolled until the code has come back.
+    """Store a new invitee's name, password and mobile number, and send an SMS code.
 
-    An address that has an account keeps its password and mobile: AccountExists. Raises
-    LinkExpired, WeakPassword, TooManySends.
+    No account is created until the code is confirmed. Raises AccountExists, so that an existing
+    account's credentials are never replaced, and LinkExpired, WeakPassword, TooManySends.
     """
     invitation = invitations.get_open(work.session, request.token, work.now)
     if people.find_by_email(work.session, invitation.email) is not None:
@@ -187,9 +191,9 @@ def begin_joining(request: BeginJoining, work: Work) -> JoiningStep:
 
 
 def resend_joining_code(request: ResendJoiningCode, work: Work) -> Nothing:
-    """Void the old code and send a new one; what was counted stays counted.
+    """Replace the invitee's SMS code with a new one. Failed attempts are not reset.
 
-    Raises LinkExpired, also before a mobile was named, and TooManySends.
+    Raises LinkExpired, also if no mobile number has been given yet, and TooManySends.
     """
     invitation = invitations.get_open(work.session, request.token, work.now)
     if invitation.mobile is None:
@@ -202,9 +206,9 @@ def resend_joining_code(request: ResendJoiningCode, work: Work) -> Nothing:
 
 
 def confirm_joining(request: ConfirmJoining, work: Work) -> Joined:
-    """Address and mobile are proven: the account is made and the place taken.
+    """Verify the SMS code, create the account and accept the invitation.
 
-    Raises LinkExpired, AccountExists when one was made meanwhile, WrongCode, CodeExpired,
+    Raises LinkExpired, AccountExists if an account was created meanwhile, WrongCode, CodeExpired,
     TooManyTries.
     """
     invitation = invitations.get_open(work.session, request.token, work.now)
@@ -227,10 +231,10 @@ def confirm_joining(request: ConfirmJoining, work: Work) -> Joined:
 
 
 def _inviting_firm(work: Work, firm_id: str) -> FirmAtUtility:
-    """One's own firm, or the one named at the utility, if it may take in people.
+    """Return the firm to invite to: the caller's own, or `firm_id` for staff.
 
-    The invitation goes out as the utility's mail: a firm it has not approved sends none, while
-    its own staff may invite to one that waits.
+    Invitations are sent in the utility's name, so an unapproved firm cannot send any. Staff may
+    invite users to a firm that is awaiting approval.
     """
     ensure_may_administer_users(work.actor)
     by_firm = work.actor.audience == "contractor"
@@ -251,7 +255,7 @@ def _invite(
 
 
 def _lock_own(work: Work, invitation_id: str) -> Invitation:
-    """One of those the caller administers, not accepted and not withdrawn."""
+    """Lock an invitation that the caller administers and that is neither accepted nor withdrawn."""
     actor = work.actor
     ensure_may_administer_users(actor)
     own_firm = actor.firm_id if actor.audience == "contractor" else None
@@ -265,7 +269,7 @@ def _lock_own(work: Work, invitation_id: str) -> Invitation:
 
 
 def _code(work: Work, invitation: Invitation, mobile: str) -> PhoneCode:
-    """To the mobile that somebody new has named."""
+    """Return the SMS challenge for a new invitee's mobile number."""
     return PhoneCode(
         work=work,
         purpose="invitation",

@@ -1,4 +1,4 @@
-"""People: oneself, and those known from before."""
+"""RPC operations for the caller's own profile and for importing a person."""
 
 from __future__ import annotations
 
@@ -25,15 +25,15 @@ from services.identity.store import firms, hashing, people, utilities
 
 
 def get_me(request: GetMe, work: Work) -> PersonView:
-    """Name, address, masked mobile, firms and roles."""
+    """Return the caller's name, email address, masked mobile number, firms and roles."""
     del request
     return _me(work)
 
 
 def update_me(request: UpdateMe, work: Work) -> PersonView:
-    """Change language or name. What is not named stays; nothing is published when nothing changed.
+    """Change the caller's language or name; publish an event only if a value changed.
 
-    A name is the person's at every utility: raises StepUpNeeded as `export_me` does.
+    The name is shared by all utilities, so changing it from an SSO session raises StepUpNeeded.
     """
     if request.name:
         ensure_owner(work)
@@ -48,7 +48,7 @@ def update_me(request: UpdateMe, work: Work) -> PersonView:
 
 
 def end_introduction(request: EndIntroduction, work: Work) -> Nothing:
-    """It is not shown again by itself; twice is the same as once."""
+    """Mark the portal's introductory tour as seen by the caller. Idempotent."""
     del request
     person = Account.lock(work, work.actor.user_id).person
     portal: Portal = "operator" if work.actor.audience == "operator" else "contractor"
@@ -57,10 +57,11 @@ def end_introduction(request: EndIntroduction, work: Work) -> Nothing:
 
 
 def import_person(request: ImportPerson, work: Work) -> PersonView:
-    """Bring in a person known from before, or set the places of one who is here by the address.
+    """Create a person from a previous system, or update the memberships of the account with that
+    address.
 
-    What the person has set themselves (name, language, mobile, password) is never overwritten.
-    Repeating it changes and tells nothing. Raises UnknownUtility, FirmNotFound, WeakPassword.
+    Never overwrites name, language, mobile number or password. Idempotent. Raises UnknownUtility,
+    FirmNotFound, WeakPassword.
     """
     session, utility = work.session, request.utility
     utilities.get(session, utility)
@@ -87,7 +88,7 @@ def import_person(request: ImportPerson, work: Work) -> PersonView:
 
 
 def _me(work: Work) -> PersonView:
-    """The proven caller with what they act for."""
+    """Return the caller's profile and the memberships available to the session."""
     actor = work.actor
     session = sessions.find(work.session, actor.user_id, actor.session_id, work.now)
     places = open_places(work, actor.user_id, session.vouched_by if session else "")
@@ -111,7 +112,7 @@ def _create(request: ImportPerson, work: Work) -> Person:
 
 
 def _places(work: Work, person: Person) -> list[tuple[str, ...]]:
-    """To see whether they changed."""
+    """Return a comparable snapshot of the person's memberships and roles."""
     places = people.firms_of(work.session, person.person_id)
     posts = people.posts_of(work.session, person.person_id)
     return [

@@ -1,4 +1,4 @@
-"""One's own data: taken out, and erased."""
+"""RPC operations for exporting and erasing the caller's personal data."""
 
 from __future__ import annotations
 
@@ -22,10 +22,10 @@ from services.identity.store import people
 
 
 def export_me(request: ExportMe, work: Work) -> PersonExport:
-    """All that identity knows of somebody but hashes and keys. That it was taken out goes into the
-    trail.
+    """Export the caller's personal data, except hashes and keys, and record the export in the audit
+    log.
 
-    Raises StepUpNeeded for one whom only a utility's own login has vouched for.
+    Raises StepUpNeeded in an SSO session.
     """
     del request
     ensure_owner(work)
@@ -89,10 +89,10 @@ def export_me(request: ExportMe, work: Work) -> PersonExport:
 
 
 def erase_me(request: EraseMe, work: Work) -> Nothing:
-    """Delete one's account for good. Every place is left first, so that no firm and no utility
-    loses its last administrator.
+    """Permanently erase the caller's account.
 
-    Raises StepUpNeeded, OnHold, LastAdministrator.
+    Memberships are ended first, so that no firm or utility loses its last administrator. Raises
+    StepUpNeeded, OnHold, LastAdministrator.
     """
     del request
     ensure_owner(work)

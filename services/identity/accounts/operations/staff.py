@@ -1,4 +1,4 @@
-"""The utility's own people, for its administrators."""
+"""RPC operations for administering a utility's staff."""
 
 from __future__ import annotations
 
@@ -38,7 +38,7 @@ from services.identity.store import staff
 
 
 def list_staff(request: ListStaff, work: Work) -> StaffPage:
-    """By name, for administrators and auditors. Raises RoleMissing."""
+    """List staff by name, for administrators and auditors. Raises RoleMissing."""
     ensure_may_read_staff(work.actor)
     wanted = staff.Wanted(
         q=request.q, person_id=request.person_id, role=request.role, state=request.state
@@ -55,7 +55,7 @@ def list_staff(request: ListStaff, work: Work) -> StaffPage:
 
 
 def change_staff_roles(request: ChangeStaffRoles, work: Work) -> StaffRow:
-    """Give somebody other roles at the utility, from the next check of their sessions on.
+    """Replace a staff member's roles, effective from their next session check.
 
     Raises RoleMissing, StepUpNeeded, OnHold, UserNotFound, LastAdministrator, Overtaken.
     """
@@ -68,7 +68,7 @@ def change_staff_roles(request: ChangeStaffRoles, work: Work) -> StaffRow:
 
 
 def lock_staff(request: LockStaff, work: Work) -> StaffRow:
-    """Keep somebody from working at the utility; all their sessions end.
+    """Lock a staff member out of the utility and end all their sessions.
 
     Raises RoleMissing, UserNotFound, OwnAccount, LastAdministrator.
     """
@@ -79,14 +79,14 @@ def lock_staff(request: LockStaff, work: Work) -> StaffRow:
 
 
 def unlock_staff(request: UnlockStaff, work: Work) -> StaffRow:
-    """Let somebody work at the utility again. Raises RoleMissing, UserNotFound."""
+    """Restore a locked staff member's access. Raises RoleMissing, UserNotFound."""
     standing = post_to_change(work, request.person_id)
     standing.unlock()
     return staff_row(standing.place)
 
 
 def remove_staff(request: RemoveStaff, work: Work) -> Nothing:
-    """End somebody's post; the account stays.
+    """Remove a person from the staff without deleting the account.
 
     Raises RoleMissing, UserNotFound, OwnAccount, LastAdministrator.
     """
@@ -97,11 +97,10 @@ def remove_staff(request: RemoveStaff, work: Work) -> Nothing:
 
 
 def ask_staff_phone_release(request: AskStaffPhoneRelease, work: Work) -> PhoneReleaseRow:
-    """Ask another administrator to release a lost phone; how the person was recognised is written
-    down. They are notified at once, by mail and phone.
+    """Request removal of a staff member's lost phone, recording how their identity was verified.
 
-    Nothing changes until somebody confirms. Raises RoleMissing, StepUpNeeded, OnHold, UserNotFound,
-    OwnAccount.
+    The staff member is notified at once by email and phone. Nothing changes until a second
+    administrator confirms. Raises RoleMissing, StepUpNeeded, OnHold, UserNotFound, OwnAccount.
     """
     person = post_to_change(work, request.person_id).person
     ensure_stepped_up(work)
@@ -128,7 +127,10 @@ def ask_staff_phone_release(request: AskStaffPhoneRelease, work: Work) -> PhoneR
 
 
 def list_staff_phone_releases(request: ListStaffPhoneReleases, work: Work) -> PhoneReleases:
-    """Lost phones that wait for a second person, oldest first. Raises RoleMissing."""
+    """List lost-phone requests awaiting a second administrator, oldest first.
+
+    Raises RoleMissing.
+    """
     del request
     ensure_administrator(work.actor)
     waiting = staff.waiting_phone_releases(work.session, work.actor.utility, work.now)
@@ -138,10 +140,10 @@ def list_staff_phone_releases(request: ListStaffPhoneReleases, work: Work) -> Ph
 
 
 def confirm_staff_phone_release(request: ConfirmStaffPhoneRelease, work: Work) -> Nothing:
-    """The second administrator releases a lost phone: the old mobile counts no longer.
+    """Confirm a lost-phone request as the second administrator, removing the old mobile number.
 
-    Raises RoleMissing, StepUpNeeded, OnHold, ReleaseNotFound, OwnAccount for the one who asked and
-    the one it is about, and UserNotFound when the post has ended meanwhile.
+    Raises RoleMissing, StepUpNeeded, OnHold, ReleaseNotFound, OwnAccount if the caller is the
+    requester or the phone's owner, and UserNotFound if the owner has left the staff.
     """
     ensure_administrator(work.actor)
     ensure_stepped_up(work)

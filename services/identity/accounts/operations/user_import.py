@@ -1,4 +1,4 @@
-"""Existing users."""
+"""RPC operation for importing a utility's existing users from a file."""
 
 from __future__ import annotations
 
@@ -25,16 +25,16 @@ from services.identity.store import firms, people, users
 
 
 def import_users(request: ImportUsers, work: Work) -> ImportReport:
-    """Line by line; a line that cannot be used is refused and the others are carried out.
+    """Import users row by row; invalid rows are reported and the rest are applied.
 
-    What people have set themselves is never overwritten. Raises RoleMissing, StepUpNeeded, OnHold,
+    Never overwrites values that users set themselves. Raises RoleMissing, StepUpNeeded, OnHold,
     UnreadableFile.
     """
     ensure_administrator(work.actor)
     ensure_stepped_up(work)
     ensure_not_on_hold(work)
     lines = user_file.read(request.content, request.options)
-    with work.savepoint(undo=request.dry_run):  # a dry run does everything, and undoes it
+    with work.savepoint(undo=request.dry_run):  # a dry run is rolled back
         done = list(_each(work, lines))
         counts: dict[ImportOutcome, int] = dict(Counter(line.outcome for line in done))
         work.record(

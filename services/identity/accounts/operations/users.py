@@ -1,4 +1,4 @@
-"""People of firms, for the firm's administrators and the utility's."""
+"""RPC operations on a firm's users, for firm and utility administrators."""
 
 from __future__ import annotations
 
@@ -25,7 +25,7 @@ from services.identity.store import staff, users
 
 
 def list_users(request: ListUsers, work: Work) -> UserPage:
-    """By name. A firm's administrator sees the own firm alone. Raises RoleMissing."""
+    """List users by name. A firm administrator sees only their own firm. Raises RoleMissing."""
     actor = work.actor
     ensure_may_read_users(actor)
     wanted = users.Wanted(
@@ -47,7 +47,7 @@ def list_users(request: ListUsers, work: Work) -> UserPage:
 
 
 def change_user_roles(request: ChangeUserRoles, work: Work) -> UserRow:
-    """Give somebody other roles in the firm, from the next check of their sessions on.
+    """Replace a user's roles in the firm, effective from their next session check.
 
     Raises RoleMissing, StepUpNeeded, OnHold, UserNotFound, LastAdministrator, Overtaken.
     """
@@ -60,10 +60,10 @@ def change_user_roles(request: ChangeUserRoles, work: Work) -> UserRow:
 
 
 def lock_user(request: LockUser, work: Work) -> UserRow:
-    """Keep somebody from acting for the firm; all their sessions end.
+    """Lock a user out of the firm and end all their sessions.
 
-    The utility may lock a firm's last administrator, the firm may not. Raises RoleMissing,
-    UserNotFound, OwnAccount, LastAdministrator.
+    Only the utility may lock a firm's last administrator. Raises RoleMissing, UserNotFound,
+    OwnAccount, LastAdministrator.
     """
     standing = place_to_change(work, request.person_id, request.firm_id)
     ensure_somebody_else(work.actor, request.person_id)
@@ -72,16 +72,16 @@ def lock_user(request: LockUser, work: Work) -> UserRow:
 
 
 def unlock_user(request: UnlockUser, work: Work) -> UserRow:
-    """Let somebody act for the firm again. Raises RoleMissing, UserNotFound."""
+    """Restore a locked user's access to the firm. Raises RoleMissing, UserNotFound."""
     standing = place_to_change(work, request.person_id, request.firm_id)
     standing.unlock()
     return user_row(standing.place)
 
 
 def remove_user(request: RemoveUser, work: Work) -> Nothing:
-    """Take somebody out of the firm; the account stays, for other firms and for what it has signed.
+    """Remove a user from the firm. The account remains, for other firms and for what it has signed.
 
-    Raises RoleMissing, UserNotFound, OwnAccount (one leaves oneself), LastAdministrator.
+    Raises RoleMissing, UserNotFound, OwnAccount (use `leave_firm` instead), LastAdministrator.
     """
     standing = place_to_change(work, request.person_id, request.firm_id)
     ensure_somebody_else(work.actor, request.person_id)
@@ -90,7 +90,7 @@ def remove_user(request: RemoveUser, work: Work) -> Nothing:
 
 
 def leave_firm(request: LeaveFirm, work: Work) -> Nothing:
-    """One's sessions end, and one logs in again for another firm. Raises LastAdministrator."""
+    """Remove the caller from the current firm and end their sessions. Raises LastAdministrator."""
     del request
     actor = work.actor
     users.take_turn(work.session, f"{actor.firm_id}@{actor.utility}")
@@ -100,11 +100,11 @@ def leave_firm(request: LeaveFirm, work: Work) -> Nothing:
 
 
 def release_phone(request: ReleasePhone, work: Work) -> UserRow:
-    """Release the lost phone of somebody in the firm, after a check that is written down.
+    """Remove a firm user's lost phone as a login factor, recording how their identity was verified.
 
-    Somebody who is staff as well is not helped on one person's word, or a firm could open the way
-    to the operator portal; nor somebody of other firms by one of them, or whoever has invited a
-    person could take the second factor of all their firms away. Raises RoleMissing, StepUpNeeded,
+    Refused if the user is also utility staff, since a firm could otherwise gain access to the
+    operator portal. A firm cannot do it for a user of several firms, since any inviter could
+    otherwise remove the factor that protects the other firms. Raises RoleMissing, StepUpNeeded,
     OnHold, UserNotFound, OwnAccount, TwoPersonsNeeded, InOtherFirms.
     """
     standing = place_to_change(work, request.person_id, request.firm_id)

@@ -1,1 +1,1 @@
-"""What identity tells."""
+"""Events published by the identity service."""

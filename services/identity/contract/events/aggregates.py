@@ -1,4 +1,4 @@
-"""What happens to a person or a firm."""
+"""Base classes for person and firm events."""
 
 from __future__ import annotations
 
@@ -20,4 +20,7 @@ class FirmEvent(Event):
     orgnr: str
     name: str
     revision: int
-    """Grows with each change; an older revision never overwrites a newer."""
+    """Incremented on each change.
+
+    Consumers must not overwrite a newer revision with an older one.
+    """

@@ -1,4 +1,4 @@
-"""Of keys of a firm's own software."""
+"""API key events."""
 
 from __future__ import annotations
 
@@ -15,11 +15,11 @@ class ApiKeyEvent(Event):
     key_id: str
     firm_id: str
     name: str
-    """What the firm calls it."""
+    """The name that the firm gave the key."""
 
 
 class ApiKeyCreated(ApiKeyEvent):
-    """A firm administrator made a key; the firm is told, in case it was somebody else."""
+    """An API key was created. The firm is notified so that it can detect misuse."""
 
     created_by: str
     scopes: list[str]
@@ -27,19 +27,25 @@ class ApiKeyCreated(ApiKeyEvent):
 
 
 class ApiKeyExpiring(ApiKeyEvent):
-    """A key runs out within two weeks."""
+    """An API key expires within two weeks."""
 
     expires_at: datetime
 
 
 class ApiKeyRevoked(ApiKeyEvent):
-    """A firm administrator ended it; `session_ended.v1` carries the effect."""
+    """A firm administrator revoked an API key.
+
+    Services act on the accompanying `session_ended.v1`.
+    """
 
     audit_only: ClassVar[bool] = True
 
 
 class ApiKeyUsed(ApiKeyEvent):
-    """The first use of a day, or from a new address; what it changes is in the trail by itself."""
+    """An API key was used for the first time that day, or from a new IP address.
+
+    Changes made with the key are audited separately.
+    """
 
     audit_only: ClassVar[bool] = True
     address: str

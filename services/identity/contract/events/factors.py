@@ -1,4 +1,4 @@
-"""Changes of how somebody gets in; the owner is told of each."""
+"""Events about changed credentials, each of which notifies the account owner."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ FactorChange = Literal[
 
 
 class OwnerEvent(PersonEvent):
-    """Something the owner of the account must hear of at once, by e-mail."""
+    """Base class for security events that are emailed to the account owner immediately."""
 
     unaudited: ClassVar[frozenset[str]] = frozenset({"email", "mobile"})
     person_id: str
@@ -23,30 +23,30 @@ class OwnerEvent(PersonEvent):
 
 
 class FactorChanged(OwnerEvent):
-    """A way in was added, removed or renewed; every other session has ended."""
+    """A second factor was added, removed or regenerated, and all other sessions were ended."""
 
     change: FactorChange
     name: str = ""
-    """Of the passkey."""
+    """The passkey's name, if the change concerns a passkey."""
 
 
 class RecoveryCodeUsed(OwnerEvent):
-    """A code from paper stood in for the second factor."""
+    """A recovery code was used as the second factor."""
 
     left: int
     portal: Portal
 
 
 class PasswordChanged(OwnerEvent):
-    """By its owner, or through a link in a mail."""
+    """A password was changed by its owner or reset through an emailed link."""
 
     how: Literal["changed", "reset"]
     mobile: str | None = None
-    """Told as well: the mailbox may be in the wrong hands."""
+    """Mobile number to notify as well, in case the mailbox is compromised."""
 
 
 class DeviceSeen(OwnerEvent):
-    """A login with a browser this person has not used before."""
+    """A user logged in from a browser they had not used before."""
 
     device: str
     portal: Portal

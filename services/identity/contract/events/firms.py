@@ -1,4 +1,4 @@
-"""Of firms."""
+"""Firm events."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ FirmLinkPurpose = Literal["address", "confirmation"]
 
 
 class FirmRegistered(FirmEvent):
-    """A firm has proven its administrator's phone and e-mail and waits for approval."""
+    """A firm verified its administrator's mobile number and email address, and awaits approval."""
 
     municipality: str
     professions: list[str]
@@ -24,7 +24,7 @@ class FirmRegistered(FirmEvent):
 
 
 class FirmApproved(FirmEvent):
-    """The utility let the firm in."""
+    """The utility approved a firm."""
 
     unaudited: ClassVar[frozenset[str]] = frozenset({"note"})
     professions: list[str]
@@ -32,21 +32,21 @@ class FirmApproved(FirmEvent):
     language: Language
     note: str = ""
     administrators: list[str] = []
-    """The firm's people who hear of it too: those who registered it."""
+    """The administrators who registered the firm, who are also notified."""
 
 
 class FirmRejected(FirmEvent):
-    """The utility said no."""
+    """The utility rejected a firm's registration."""
 
     emails: FirmEmails
     language: Language
     reason: str
     administrators: list[str] = []
-    """As for FirmApproved."""
+    """The administrators who registered the firm, who are also notified."""
 
 
 class FirmChanged(FirmEvent):
-    """Name, contacts, professions or status changed."""
+    """A firm's name, contact details, professions or status changed."""
 
     status: FirmStatus
     professions: list[str]
@@ -55,7 +55,7 @@ class FirmChanged(FirmEvent):
 
 
 class FirmSuspended(FirmEvent):
-    """The utility stopped the firm: it reads, and sends nothing in."""
+    """The utility suspended a firm, which can still read but cannot submit."""
 
     emails: FirmEmails
     language: Language
@@ -63,21 +63,21 @@ class FirmSuspended(FirmEvent):
 
 
 class SuspensionLifted(FirmEvent):
-    """The firm may send in again."""
+    """A firm's suspension was lifted, so it can submit again."""
 
     emails: FirmEmails
     language: Language
 
 
 class FirmNameAsked(FirmEvent):
-    """A firm that is in wants to be called otherwise; its registrar finds it in the queue."""
+    """An approved firm requested a new name, which is queued for the registrar."""
 
     audit_only: ClassVar[bool] = True
     wanted: str
 
 
 class FirmNameDecided(FirmEvent):
-    """The registrar looked at it; `name` is what the firm is called now."""
+    """The registrar approved or refused a name change. `name` is the firm's resulting name."""
 
     wanted: str
     state: Literal["approved", "refused"]
@@ -87,14 +87,17 @@ class FirmNameDecided(FirmEvent):
 
 
 class FirmProfessionsAsked(FirmEvent):
-    """A firm that is in wants a new profession; its registrar finds it in the queue."""
+    """An approved firm requested a new profession, which is queued for the registrar."""
 
     audit_only: ClassVar[bool] = True
     wanted: list[Profession]
 
 
 class FirmProfessionsDecided(FirmEvent):
-    """The registrar looked at them; `wanted` are all the firm asked to have."""
+    """The registrar approved or refused a change of professions.
+
+    `wanted` is the full requested list.
+    """
 
     wanted: list[Profession]
     state: Literal["approved", "refused"]
@@ -104,7 +107,7 @@ class FirmProfessionsDecided(FirmEvent):
 
 
 class FirmLinkIssued(Event):
-    """A link to send to an address of a firm; the token in it is sealed to notify."""
+    """A link must be emailed to a firm's address. Its token is encrypted for the notify service."""
 
     aggregate_kind: ClassVar[str] = "firm"
     aggregate_field: ClassVar[str] = "firm_id"
@@ -114,7 +117,7 @@ class FirmLinkIssued(Event):
     purpose: FirmLinkPurpose
     email: str
     path: str
-    """The contractor portal's page, with `{token}` where the token goes."""
+    """Path in the contractor portal, with a `{token}` placeholder."""
     sealed_token: str
     expires_at: datetime
     language: Language
@@ -122,9 +125,9 @@ class FirmLinkIssued(Event):
 
 
 class FirmMerged(FirmEvent):
-    """The firm is one with another at this utility; `emails` are those of the other.
+    """A firm was merged into the firm `into` at this utility.
 
-    Its people, rights and running cases are the other's from now on.
+    Its users, rights and open cases move to that firm. `emails` are the surviving firm's addresses.
     """
 
     into: str

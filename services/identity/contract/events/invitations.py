@@ -1,4 +1,4 @@
-"""Of invitations."""
+"""Invitation events."""
 
 from __future__ import annotations
 
@@ -17,15 +17,16 @@ class InvitationEvent(Event):
 
 
 class InvitationSent(InvitationEvent):
-    """A place is offered to an address; the token of the link is sealed to notify.
+    """An invitation must be emailed. Its token is encrypted for the notify service.
 
-    `path` is the portal page, with `{token}` where the token goes.
+    `path` is the portal path, with a `{token}` placeholder. `place` is the name of the firm or
+    utility.
     """
 
     unaudited: ClassVar[frozenset[str]] = frozenset({"sealed_token", "email"})
     person_id: str
     firm_id: str
-    """Empty for a post at the utility."""
+    """Empty for an invitation to the utility's staff."""
     place: str
     roles: list[str]
     inviter: str
@@ -38,13 +39,13 @@ class InvitationSent(InvitationEvent):
 
 
 class InvitationWithdrawn(InvitationEvent):
-    """Its link is worth nothing any more."""
+    """An invitation was withdrawn, which invalidates its link."""
 
     audit_only: ClassVar[bool] = True
 
 
 class InvitationAccepted(InvitationEvent):
-    """Its place was taken."""
+    """An invitation was accepted."""
 
     audit_only: ClassVar[bool] = True
     person_id: str

@@ -1,4 +1,4 @@
-"""Of people."""
+"""Person events."""
 
 from __future__ import annotations
 
@@ -10,9 +10,10 @@ from services.identity.contract.types.people import FirmPlace, StaffPost
 
 
 class PersonChanged(PersonEvent):
-    """Who somebody is and how to reach them, as of this revision.
+    """Snapshot of a person's name, contact details and memberships at this revision.
 
-    The trail keeps that it changed and the ids, so that an erased person is not found there.
+    Name and contact details are left out of the audit log, so that an erased person cannot be
+    identified from it.
     """
 
     unaudited: ClassVar[frozenset[str]] = frozenset({"name", "email", "mobile"})
@@ -28,6 +29,6 @@ class PersonChanged(PersonEvent):
     staff_roles: list[str]
     active: bool = True
     firms: list[FirmPlace] = []
-    """The same firms with utility and roles: a firm has its own people at each utility."""
+    """The firms in `firm_ids` with utility and roles. Firm membership is per utility."""
     posts: list[StaffPost] = []
-    """The same posts by utility."""
+    """The person's staff roles at each utility."""

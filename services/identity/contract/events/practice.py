@@ -1,4 +1,4 @@
-"""Of practices."""
+"""Practice sandbox events."""
 
 from __future__ import annotations
 
@@ -8,7 +8,7 @@ from services.chassis.messages import Event
 
 
 class PracticeErased(Event):
-    """A practice ended a while ago: nothing of its utility is to be kept."""
+    """A practice sandbox has expired; consumers must delete all data of its utility."""
 
     aggregate_kind: ClassVar[str] = "utility"
     aggregate_field: ClassVar[str] = "utility_id"

@@ -1,4 +1,4 @@
-"""Unused accounts are deactivated, and later erased."""
+"""Events for account deactivation and erasure."""
 
 from __future__ import annotations
 
@@ -10,7 +10,7 @@ from services.identity.contract.types.enums import Language
 
 
 class InactivityWarned(PersonEvent):
-    """An account has not been used for long; without a login it is deactivated at `rests_at`."""
+    """An inactive account will be deactivated at `rests_at` unless its owner logs in."""
 
     unaudited: ClassVar[frozenset[str]] = frozenset({"email"})
     person_id: str
@@ -20,9 +20,10 @@ class InactivityWarned(PersonEvent):
 
 
 class PersonErased(PersonEvent):
-    """Forget who this was; ids and names in archived documents stay.
+    """A person was erased; consumers must delete their personal data.
 
-    `revision` is newer than any PersonChanged.
+    Ids, and names in archived documents, are retained. `revision` is newer than that of any
+    PersonChanged.
     """
 
     person_id: str

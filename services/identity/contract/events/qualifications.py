@@ -1,4 +1,4 @@
-"""Of what firms have proven."""
+"""Qualification events."""
 
 from __future__ import annotations
 
@@ -11,7 +11,7 @@ from services.identity.contract.types.trades import Titles
 
 
 class QualificationEvent(Event):
-    """Common to them; `email` is the firm's post address."""
+    """Base class for qualification events. `email` is the firm's correspondence address."""
 
     aggregate_kind: ClassVar[str] = "firm"
     aggregate_field: ClassVar[str] = "firm_id"
@@ -26,20 +26,20 @@ class QualificationEvent(Event):
 
 
 class QualificationStated(QualificationEvent):
-    """A firm states one; its registrar finds it in the queue."""
+    """A firm submitted a qualification, which is queued for the registrar."""
 
     audit_only: ClassVar[bool] = True
 
 
 class QualificationDecided(QualificationEvent):
-    """The registrar verified or refused it."""
+    """The registrar verified or refused a qualification."""
 
     state: Literal["verified", "refused"]
     reason: str
 
 
 class QualificationEnding(QualificationEvent):
-    """It runs out soon; `days` are those left."""
+    """A qualification expires in `days` days."""
 
     days: int
     expires_on: date

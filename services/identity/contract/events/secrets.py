@@ -1,4 +1,4 @@
-"""Codes and links to send, and whom to tell of a new number."""
+"""Events for one-time codes, emailed links and mobile number changes."""
 
 from __future__ import annotations
 
@@ -15,7 +15,10 @@ LinkPurpose = Literal["registration", "enrolment", "password_reset"]
 
 
 class CodeIssued(PersonEvent):
-    """A one-time code to send by SMS; sealed to notify, worthless after `expires_at`."""
+    """A one-time code must be sent by SMS.
+
+    It is encrypted for notify and valid until `expires_at`.
+    """
 
     unaudited: ClassVar[frozenset[str]] = frozenset({"sealed_code", "mobile"})
     person_id: str
@@ -27,9 +30,9 @@ class CodeIssued(PersonEvent):
 
 
 class LinkIssued(PersonEvent):
-    """A link to send by e-mail; the token in it is sealed to notify.
+    """A link must be emailed to a person. Its token is encrypted for the notify service.
 
-    `path` is the portal page, with `{token}` where the token goes.
+    `path` is the portal path, with a `{token}` placeholder.
     """
 
     unaudited: ClassVar[frozenset[str]] = frozenset({"sealed_token", "email"})
@@ -42,11 +45,14 @@ class LinkIssued(PersonEvent):
     expires_at: datetime
     language: Language
     firm_name: str = ""
-    """The firm to be registered, when the link is for that."""
+    """Name of the firm being registered; set only for registration links."""
 
 
 class MobileEnrolled(PersonEvent):
-    """A person's mobile was registered or changed; the old contact is told."""
+    """A person's mobile number was registered or changed.
+
+    The previous contact details are notified.
+    """
 
     unaudited: ClassVar[frozenset[str]] = frozenset({"email", "old_mobile"})
     person_id: str

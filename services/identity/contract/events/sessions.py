@@ -1,4 +1,4 @@
-"""Of logins and sessions."""
+"""Login and session events."""
 
 from __future__ import annotations
 
@@ -9,7 +9,7 @@ from services.identity.contract.types.enums import Portal
 
 
 class SessionOpened(PersonEvent):
-    """Somebody logged in with both factors."""
+    """A user completed a two-factor login."""
 
     audit_only: ClassVar[bool] = True
     person_id: str
@@ -20,7 +20,7 @@ class SessionOpened(PersonEvent):
 
 
 class SteppedUp(PersonEvent):
-    """Somebody gave a factor again inside a session."""
+    """A user completed step-up authentication within a session."""
 
     audit_only: ClassVar[bool] = True
     person_id: str
@@ -30,7 +30,7 @@ class SteppedUp(PersonEvent):
 
 
 class SessionEnded(PersonEvent):
-    """A session is over; its tokens are refused from now on."""
+    """A session ended; its service tokens must be rejected from now on."""
 
     person_id: str
     session_id: str
@@ -43,11 +43,11 @@ class SessionEnded(PersonEvent):
         "locked",
         "key_revoked",
     ]
-    """A machine's key is a session that is always open; its end is told as one."""
+    """Why the session ended. An API key counts as a session, which ends with `key_revoked`."""
 
 
 class LoginRefused(PersonEvent):
-    """A known person's login failed."""
+    """A login to an existing account failed."""
 
     audit_only: ClassVar[bool] = True
     person_id: str
@@ -56,7 +56,7 @@ class LoginRefused(PersonEvent):
 
 
 class ProviderVouched(PersonEvent):
-    """The provider said who it is; roles follow from what it said."""
+    """An SSO provider authenticated a staff member. `roles` are derived from its claims."""
 
     audit_only: ClassVar[bool] = True
     person_id: str
@@ -66,7 +66,7 @@ class ProviderVouched(PersonEvent):
 
 
 class ProviderAccessEnded(PersonEvent):
-    """The person is gone at the provider, or has no role there any more."""
+    """A staff member was removed at the SSO provider or no longer has a role there."""
 
     audit_only: ClassVar[bool] = True
     person_id: str

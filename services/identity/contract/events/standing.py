@@ -1,4 +1,4 @@
-"""What administrators do with people's places, and what is told of lost phones."""
+"""Events for membership changes and lost phones."""
 
 from __future__ import annotations
 
@@ -11,22 +11,25 @@ StandingChange = Literal["joined", "roles", "locked", "unlocked", "removed", "le
 
 
 class StandingChanged(PersonEvent):
-    """A person's place in a firm, or post at a utility, is another; they are told."""
+    """A person's firm membership or staff position changed. The person is notified."""
 
     unaudited: ClassVar[frozenset[str]] = frozenset({"email"})
     person_id: str
     what: StandingChange
     firm_id: str
-    """Empty for a post at the utility."""
+    """Empty for a staff position at the utility."""
     place: str
-    """The firm's name, or the utility's."""
+    """Name of the firm or utility."""
     roles: list[str]
     email: str
     language: Language
 
 
 class PhoneReleaseAsked(PersonEvent):
-    """An administrator wants a lost phone of staff released; the person is told at once."""
+    """An administrator requested removal of a staff member's lost phone.
+
+    The owner is notified at once.
+    """
 
     unaudited: ClassVar[frozenset[str]] = frozenset({"email", "mobile"})
     person_id: str
@@ -38,7 +41,7 @@ class PhoneReleaseAsked(PersonEvent):
 
 
 class PhoneReleased(PersonEvent):
-    """A lost phone counts no longer; a new one is registered at the next login."""
+    """A lost phone was removed from an account. The owner enrols a new one at the next login."""
 
     unaudited: ClassVar[frozenset[str]] = frozenset({"email", "old_mobile"})
     person_id: str

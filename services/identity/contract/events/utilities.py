@@ -1,4 +1,4 @@
-"""Of utilities."""
+"""Utility events."""
 
 from __future__ import annotations
 
@@ -20,8 +20,11 @@ class UtilityConfigured(Event):
     training: bool
     contractor_url: str = ""
     operator_url: str = ""
-    """Of its portals; empty for the installation's own."""
+    """Base URL of the utility's operator portal.
+
+    Either portal URL is empty for the installation default.
+    """
     coordinate_system: int = 25832
-    """What surveys are delivered in, as an EPSG code."""
+    """EPSG code of the coordinate system in which surveys must be delivered."""
     professions: list[str] = []
-    """What firms may call themselves there; empty: every profession."""
+    """Professions that firms may select at this utility; empty means all."""

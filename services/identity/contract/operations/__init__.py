@@ -1,1 +1,1 @@
-"""What identity can be asked."""
+"""RPC requests accepted by the identity service."""

@@ -1,4 +1,4 @@
-"""Keys of a firm's own software."""
+"""Requests for managing and checking API keys."""
 
 from __future__ import annotations
 
@@ -14,9 +14,9 @@ from services.identity.contract.types.login import CheckedSession
 
 
 class CreateApiKey(Command[NewApiKey]):
-    """Make a key for the firm at the utility one acts at (firm administrator, stepped up).
+    """Create an API key for the current firm and utility (firm administrator, with step-up).
 
-    Refuses StepUpNeeded, FirmNotOpen, TooManyApiKeys.
+    Raises StepUpNeeded, FirmNotOpen, TooManyApiKeys.
     """
 
     secret_reply: ClassVar[bool] = True
@@ -26,17 +26,17 @@ class CreateApiKey(Command[NewApiKey]):
 
 
 class ListApiKeys(Query[ApiKeys]):
-    """The firm's keys that can be used now (firm administrator)."""
+    """List the firm's active API keys (firm administrator)."""
 
 
 class RevokeApiKey(Command[Nothing]):
-    """End a key at once (firm administrator). Refuses ApiKeyNotFound."""
+    """Revoke an API key immediately (firm administrator). Raises ApiKeyNotFound."""
 
     key_id: str
 
 
 class CheckApiKey(Query[CheckedSession]):
-    """Whose key is it? (public; the secret is the proof). Refuses SessionEnded."""
+    """Authenticate an API key by its secret (public). Raises SessionEnded."""
 
     secret: SecretText
     caller: Caller = Caller()

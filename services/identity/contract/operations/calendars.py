@@ -1,4 +1,4 @@
-"""Addresses at which calendar programs read what waits, without a login."""
+"""Requests for calendar feed URLs, which calendar apps fetch without logging in."""
 
 from __future__ import annotations
 
@@ -16,28 +16,28 @@ from services.identity.contract.types.enums import Portal, SecretText
 
 
 class MakeCalendarAddress(Command[NewCalendarAddress]):
-    """An address for the calendar of the firm one acts for, or of a zone (stepped up).
+    """Create a secret calendar feed URL for the caller's firm or for a zone.
 
-    The one made before for the same calendar is worth nothing from now on. Refuses StepUpNeeded.
+    Revokes the caller's previous URL for the same calendar. Raises StepUpNeeded.
     """
 
     secret_reply: ClassVar[bool] = True
     zone: Annotated[str, Field(max_length=40, pattern=r"^[a-z0-9-]*$")] = ""
-    """For the utility's people; empty: all zones."""
+    """Zone to show, for staff; empty means all zones."""
 
 
 class ListCalendarAddresses(Query[CalendarAddresses]):
-    """One's own addresses where one acts."""
+    """List the caller's calendar feed URLs for the current firm or utility."""
 
 
 class DropCalendarAddress(Command[Nothing]):
-    """End one of them at once. Refuses CalendarAddressNotFound."""
+    """Revoke a calendar feed URL immediately. Raises CalendarAddressNotFound."""
 
     address_id: str
 
 
 class CheckCalendarAddress(Query[CalendarReader]):
-    """Whose calendar is it? (public; the secret is the proof). Refuses CalendarAddressNotFound."""
+    """Authenticate a calendar feed URL by its secret (public). Raises CalendarAddressNotFound."""
 
     secret: SecretText
     portal: Portal

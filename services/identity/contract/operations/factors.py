@@ -1,4 +1,4 @@
-"""The factors one has: added, removed, counted. All but looking asks for a fresh step-up."""
+"""Requests for managing the caller's second factors. Adding or removing one requires step-up."""
 
 from __future__ import annotations
 
@@ -19,57 +19,63 @@ from services.identity.contract.types.factors import (
 
 
 class GetFactors(Query[FactorsView]):
-    """How one gets in."""
+    """Return a summary of the caller's login factors."""
 
 
 class BeginTotp(Command[NewTotp]):
-    """A key for an app; it counts from its first code on.
+    """Generate a TOTP key for an authenticator app. The key is inactive until `ConfirmTotp`.
 
-    Refuses StepUpNeeded, OnHold, FactorExists.
+    Raises StepUpNeeded, OnHold, FactorExists.
     """
 
     secret_reply: ClassVar[bool] = True
 
 
 class ConfirmTotp(Command[Nothing]):
-    """The app's first code makes it a factor. Refuses WrongCode, TooManyTries, FactorNotFound."""
+    """Activate the authenticator app with its first code.
+
+    Raises WrongCode, TooManyTries, FactorNotFound.
+    """
 
     code: SecretText
 
 
 class RemoveTotp(Command[Nothing]):
-    """The app is a factor no more. Refuses StepUpNeeded, OnHold, FactorNotFound, LastFactor."""
+    """Remove the authenticator app. Raises StepUpNeeded, OnHold, FactorNotFound, LastFactor."""
 
 
 class ListPasskeys(Query[PasskeyRows]):
-    """One's passkeys at both portals."""
+    """List the caller's passkeys for both portals."""
 
 
 class BeginPasskey(Command[PasskeyOptions]):
-    """A challenge for a new passkey at this portal. Refuses StepUpNeeded, OnHold."""
+    """Create a challenge for registering a passkey at this portal. Raises StepUpNeeded, OnHold."""
 
 
 class AddPasskey(Command[PasskeyRow]):
-    """The authenticator's answer to the challenge. Refuses PasskeyRefused, TooManyPasskeys."""
+    """Register a passkey from the authenticator's response.
+
+    Raises PasskeyRefused, TooManyPasskeys.
+    """
 
     name: FactorName
     credential: FactorAnswer
 
 
 class RenamePasskey(Command[PasskeyRow]):
-    """Call it something else. Refuses FactorNotFound."""
+    """Rename a passkey. Raises FactorNotFound."""
 
     passkey_id: str
     name: FactorName
 
 
 class RemovePasskey(Command[Nothing]):
-    """It opens nothing any more. Refuses StepUpNeeded, OnHold, FactorNotFound, LastFactor."""
+    """Remove a passkey. Raises StepUpNeeded, OnHold, FactorNotFound, LastFactor."""
 
     passkey_id: str
 
 
 class MakeRecoveryCodes(Command[NewRecoveryCodes]):
-    """Ten new codes; the earlier are void. Refuses StepUpNeeded, OnHold."""
+    """Generate ten recovery codes, replacing any earlier ones. Raises StepUpNeeded, OnHold."""
 
     secret_reply: ClassVar[bool] = True

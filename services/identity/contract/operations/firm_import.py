@@ -1,4 +1,4 @@
-"""Firms a utility knows from before."""
+"""Request for importing a utility's existing firms from a file."""
 
 from __future__ import annotations
 
@@ -13,9 +13,9 @@ from services.identity.contract.types.user_import import FileContent
 class ImportFirms(Command[FirmImportReport]):
     """Import firms from a CSV file or a workbook (registrar).
 
-    Columns by name, in any order: organisation number, name, municipality, phone, e-mail and
-    professions. A dry run does and undoes it all. Each new one is told that it is in. Repeating it
-    changes nothing. Refuses UnreadableFile.
+    Columns are matched by name, in any order: organisation number, name, municipality, phone, email
+    and professions. A dry run is rolled back. Each new firm is notified of its approval.
+    Idempotent. Raises UnreadableFile.
     """
 
     seconds: ClassVar[float] = 30.0

@@ -1,4 +1,4 @@
-"""A firm looks after its own profile."""
+"""Requests with which a firm maintains its own profile."""
 
 from __future__ import annotations
 
@@ -22,14 +22,14 @@ FirmId = Annotated[str, Field(max_length=100)]
 
 
 class GetFirmProfile(Query[FirmProfile]):
-    """The firm one acts for."""
+    """Return the profile of the caller's firm."""
 
 
 class UpdateFirm(Command[FirmProfile]):
-    """Its administrator changes it, or by changing nothing confirms it. Refuses TooManySends.
+    """Update the firm's profile, or confirm it by changing nothing (firm administrator).
 
-    A new name that is not the register's waits for the registrar when the firm is in. A new address
-    is used once somebody has opened the link sent to it.
+    An approved firm's new name needs the registrar's approval unless it matches Enhetsregisteret. A
+    new email address takes effect once its verification link is opened. Raises TooManySends.
     """
 
     name: FirmName | None = None
@@ -43,7 +43,7 @@ class UpdateFirm(Command[FirmProfile]):
 
 
 class ProveAddress(Command[ProvenAddress]):
-    """The link sent to a new address (public; the token is the proof). Refuses LinkExpired."""
+    """Verify a firm's new email address with the emailed token (public). Raises LinkExpired."""
 
     firm_id: FirmId
     utility: str
@@ -52,7 +52,10 @@ class ProveAddress(Command[ProvenAddress]):
 
 
 class ConfirmFirm(Command[ProvenAddress]):
-    """The link of the yearly reminder: all is right (public). Refuses LinkExpired."""
+    """Confirm the firm's details with the token from the yearly reminder (public).
+
+    Raises LinkExpired.
+    """
 
     firm_id: FirmId
     utility: str
@@ -60,13 +63,14 @@ class ConfirmFirm(Command[ProvenAddress]):
 
 
 class ListFirmStandings(Query[FirmStandings]):
-    """Where the firm one acts for stands with each utility."""
+    """List the approval status of the caller's firm at each utility."""
 
 
 class AskUtility(Command[FirmStandings]):
-    """Its administrator asks one more utility to let the firm in.
+    """Apply for the firm's approval at another utility, or reapply after a rejection (firm
+    administrator).
 
-    Also asks again where it was turned down. Refuses UnknownUtility, FirmKnown.
+    Raises UnknownUtility, FirmKnown.
     """
 
     utility: str

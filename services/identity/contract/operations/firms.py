@@ -1,4 +1,4 @@
-"""Firms: found, looked up, approved."""
+"""Requests for searching, approving and administering firms."""
 
 from __future__ import annotations
 
@@ -24,7 +24,7 @@ from services.identity.contract.types.trades import TradeCode
 
 
 class FindFirms(Query[FirmHits]):
-    """ "Finn mitt firma": by name, tolerant of spelling, or by organisation number (public)."""
+    """Search firms by fuzzy name or organisation number, for "Finn mitt firma" (public)."""
 
     q: Annotated[str, Field(min_length=2, max_length=100), OneLine]
     utility: str
@@ -32,29 +32,32 @@ class FindFirms(Query[FirmHits]):
 
 
 class NameFirm(Query[FirmHit]):
-    """What the public may know of one firm (public). Refuses FirmNotFound."""
+    """Return a firm's public details (public). Raises FirmNotFound."""
 
     firm_id: str = Field(max_length=100)
     utility: str
 
 
 class LookUpFirm(Query[RegistryAnswer]):
-    """Ask Enhetsregisteret; answers `unavailable` rather than failing (public)."""
+    """Look up a firm in Enhetsregisteret (public).
+
+    An outage returns `unavailable` instead of an error.
+    """
 
     orgnr: Orgnr
     caller: Caller = Caller()
 
 
 class GetFirm(Query[FirmView]):
-    """A firm: one's own, or any at the utility for a registrar."""
+    """Return the caller's own firm or, for a registrar, any firm at the utility."""
 
     firm_id: str
 
 
 class GetContact(Query[FirmContact]):
-    """How to reach whoever acts for a firm on a case, for those who handle cases.
+    """Return contact details of a firm and its contact person on a case, for caseworkers.
 
-    Refuses FirmNotFound.
+    Raises FirmNotFound.
     """
 
     firm_id: str = Field(max_length=100)
@@ -62,29 +65,29 @@ class GetContact(Query[FirmContact]):
 
 
 class ListFirms(Query[FirmPage]):
-    """The registrar's queue."""
+    """List the utility's firms for the registrar."""
 
     status: FirmStatus | None = None
-    """Among those that wait are firms whose new name or profession does."""
+    """Status filter. `waiting` includes firms with a pending change of name or professions."""
     q: Annotated[str, Field(max_length=100), OneLine] = ""
-    """A part of the name, or the beginning of the number."""
+    """Part of the firm's name, or the start of its organisation number."""
     warned: bool = False
-    """Only those the register has a warning about."""
+    """List only firms with a warning from Enhetsregisteret."""
     cursor: str = ""
     limit: int = Field(default=25, ge=1, le=100)
 
 
 class ApproveFirm(Command[FirmView]):
-    """The registrar lets the firm in at this utility. Refuses FirmNotOpen, FirmProfileChanged."""
+    """Approve a firm at this utility (registrar). Raises FirmNotOpen, FirmProfileChanged."""
 
     firm_id: str
     edition: str = Field(default="", max_length=40)
-    """`FirmView.edition` as it was read: the firm may be called something else by now."""
+    """The `FirmView.edition` that the registrar saw, used to detect later changes."""
     note: FreeText = ""
 
 
 class RejectFirm(Command[FirmView]):
-    """The registrar says no, with a reason the firm is told. Refuses as `ApproveFirm` does."""
+    """Reject a firm and send it the reason (registrar). Raises FirmNotOpen, FirmProfileChanged."""
 
     firm_id: str
     edition: str = Field(default="", max_length=40)
@@ -92,22 +95,22 @@ class RejectFirm(Command[FirmView]):
 
 
 class SuspendFirm(Command[FirmView]):
-    """The registrar stops an approved firm, with a reason it is told. Refuses StepUpNeeded."""
+    """Suspend an approved firm and send it the reason (registrar). Raises StepUpNeeded."""
 
     firm_id: str
     reason: Reason
 
 
 class LiftSuspension(Command[FirmView]):
-    """The registrar lets a suspended firm send in again."""
+    """Lift a firm's suspension so that it can submit again (registrar)."""
 
     firm_id: str
 
 
 class MergeFirm(Command[FirmView]):
-    """The registrar makes one firm of two at this utility. Refuses StepUpNeeded, SameFirm.
+    """Merge one firm into another at this utility (registrar).
 
-    People, rights and running cases move to `into`; the answer is that firm.
+    Users, rights and open cases move to `into`, which is returned. Raises StepUpNeeded, SameFirm.
     """
 
     firm_id: str
@@ -115,10 +118,10 @@ class MergeFirm(Command[FirmView]):
 
 
 class CorrectFirm(Edit[FirmView]):
-    """The registrar corrects what a firm is called, or a number that was mistyped.
+    """Correct a firm's name or mistyped organisation number (registrar).
 
-    `seen` is its `edition`. Refuses StepUpNeeded, FirmElsewhere, Overtaken, and InvalidRequest for
-    a number another firm has (merge them instead).
+    `seen` is the firm's `edition`. Raises StepUpNeeded, FirmElsewhere, Overtaken, and
+    InvalidRequest if another firm has the number (merge them instead).
     """
 
     firm_id: str
@@ -127,15 +130,15 @@ class CorrectFirm(Edit[FirmView]):
 
 
 class ApproveFirmName(Command[FirmView]):
-    """The registrar lets the firm be called so. Refuses NameNotWaiting."""
+    """Approve a firm's pending name change (registrar). Raises NameNotWaiting."""
 
     firm_id: str
     name: FirmName
-    """The one that was looked at: the firm may want another by now."""
+    """The name that the registrar reviewed, which must still be the pending name."""
 
 
 class RefuseFirmName(Command[FirmView]):
-    """The firm keeps its old name, and is told why. Refuses NameNotWaiting."""
+    """Refuse a firm's pending name change and send it the reason. Raises NameNotWaiting."""
 
     firm_id: str
     name: FirmName
@@ -143,15 +146,15 @@ class RefuseFirmName(Command[FirmView]):
 
 
 class ApproveFirmProfessions(Command[FirmView]):
-    """The registrar lets the firm have them. Refuses ProfessionsNotWaiting."""
+    """Approve a firm's pending change of professions (registrar). Raises ProfessionsNotWaiting."""
 
     firm_id: str
     professions: list[TradeCode] = Field(min_length=1, max_length=20)
-    """Those that were looked at: the firm may want others by now."""
+    """The professions that the registrar reviewed, which must still be the pending ones."""
 
 
 class RefuseFirmProfessions(Command[FirmView]):
-    """The firm keeps those it has, and is told why. Refuses ProfessionsNotWaiting."""
+    """Refuse a firm's pending professions and send it the reason. Raises ProfessionsNotWaiting."""
 
     firm_id: str
     professions: list[TradeCode] = Field(min_length=1, max_length=20)
@@ -159,7 +162,7 @@ class RefuseFirmProfessions(Command[FirmView]):
 
 
 class ImportFirm(Command[FirmView]):
-    """A firm known from before, approved at once if so said (system)."""
+    """Import one firm from a previous system, approved by default (system)."""
 
     utility: str
     orgnr: Orgnr

@@ -1,4 +1,4 @@
-"""Is it alive, and what was parked."""
+"""Requests for the health check and for parked (failed) events."""
 
 from __future__ import annotations
 
@@ -10,12 +10,12 @@ from services.chassis.messages.housekeeping import (
 
 
 class Canary(CanaryRequest):
-    """Prove that identity consumes and works."""
+    """Check that the identity service is consuming and processing requests."""
 
 
 class ListParked(ListParkedRequest):
-    """Parked events of identity."""
+    """List the events that the identity service parked after failing to handle them."""
 
 
 class ReplayParked(ReplayParkedRequest):
-    """Replay one of them."""
+    """Retry a parked event."""

@@ -1,4 +1,4 @@
-"""Invitations: sent, withdrawn, and accepted."""
+"""Requests for sending, withdrawing and accepting invitations."""
 
 from __future__ import annotations
 
@@ -21,21 +21,24 @@ from services.identity.contract.types.users import FirmRoles, StaffRoles
 
 
 class InviteUser(Command[InvitationRow]):
-    """Offer a place in a firm for 48 hours; the answer is the same for known and new addresses.
+    """Send a 48-hour invitation to a firm, replacing any open invitation to the same address.
 
-    Refuses AlreadyMember, NotApprovedYet, FirmNotOpen, TooManySends. An open invitation to the same
-    address is replaced.
+    The response does not reveal whether the address has an account. Raises AlreadyMember,
+    NotApprovedYet, FirmNotOpen, TooManySends.
     """
 
     email: Email
     roles: FirmRoles
     language: Language = "nb"
     firm_id: str = ""
-    """For staff: which firm."""
+    """The firm to invite to, when the caller is staff."""
 
 
 class InviteStaff(Command[InvitationRow]):
-    """Offer a post at the utility for 48 hours, as an administrator. Otherwise as InviteUser."""
+    """Send a 48-hour invitation to the utility's staff (administrator).
+
+    Otherwise as `InviteUser`.
+    """
 
     email: Email
     roles: StaffRoles
@@ -43,7 +46,10 @@ class InviteStaff(Command[InvitationRow]):
 
 
 class ListInvitations(Query[InvitationPage]):
-    """Those of one's own firm; for staff those to a firm, or to posts when none is named."""
+    """List the invitations of the caller's firm.
+
+    Staff get those of `firm_id`, or staff invitations if it is empty.
+    """
 
     firm_id: str = ""
     cursor: str = ""
@@ -51,40 +57,43 @@ class ListInvitations(Query[InvitationPage]):
 
 
 class WithdrawInvitation(Command[InvitationRow]):
-    """Its link is worth nothing from now on. Refuses InvitationNotFound, InvitationNotOpen."""
+    """Withdraw an invitation, invalidating its link.
+
+    Raises InvitationNotFound, InvitationNotOpen.
+    """
 
     invitation_id: str
 
 
 class ResendInvitation(Command[InvitationRow]):
-    """A new link for another 48 hours; the earlier one is worth nothing.
+    """Send a new 48-hour invitation link, invalidating the previous one.
 
-    Refuses InvitationNotFound, InvitationNotOpen, TooManySends.
+    Raises InvitationNotFound, InvitationNotOpen, TooManySends.
     """
 
     invitation_id: str
 
 
 class OpenInvitationLink(Query[OpenInvitation]):
-    """What the link offers (public; the token is the proof of the address). Refuses LinkExpired."""
+    """Return the invitation for an emailed token (public). Raises LinkExpired."""
 
     token: SecretText
     caller: Caller = Caller()
 
 
 class AcceptInvitation(Command[Joined]):
-    """Take the place with the account of that address, logged in with both factors.
+    """Accept an invitation as the owner of the invited address, after a two-factor login.
 
-    Refuses LinkExpired, InvitationForAnother.
+    Raises LinkExpired, InvitationForAnother.
     """
 
     token: SecretText
 
 
 class BeginJoining(Command[JoiningStep]):
-    """Somebody new names themselves; a code goes to the mobile, and nothing is made yet (public).
+    """Submit a new invitee's details and send an SMS code; no account is created yet (public).
 
-    Refuses LinkExpired, AccountExists, WeakPassword, TooManySends.
+    Raises LinkExpired, AccountExists, WeakPassword, TooManySends.
     """
 
     heavy: ClassVar[bool] = True
@@ -97,16 +106,16 @@ class BeginJoining(Command[JoiningStep]):
 
 
 class ResendJoiningCode(Command[Nothing]):
-    """A new code to the mobile that was named (public). Refuses LinkExpired, TooManySends."""
+    """Send a new SMS code to the invitee's mobile (public). Raises LinkExpired, TooManySends."""
 
     token: SecretText
     caller: Caller = Caller()
 
 
 class ConfirmJoining(Command[Joined]):
-    """The code proves the mobile; the account is made and the place taken (public).
+    """Verify the SMS code, create the account and accept the invitation (public).
 
-    Refuses LinkExpired, AccountExists, WrongCode, CodeExpired, TooManyTries.
+    Raises LinkExpired, AccountExists, WrongCode, CodeExpired, TooManyTries.
     """
 
     token: SecretText

@@ -1,4 +1,4 @@
-"""Two factors."""
+"""Requests for two-factor login."""
 
 from __future__ import annotations
 
@@ -15,10 +15,10 @@ from services.identity.contract.types.login import LoginStep, OpenedSession
 
 
 class BeginLogin(Command[LoginStep]):
-    """E-mail and password (public). Answers alike in time and form whether or not they are known.
+    """Start a login with email address and password (public).
 
-    An unknown address or a wrong password is refused as WrongLogin; whom their firm has blocked is
-    told so after the right one, as BlockedByFirm.
+    An unknown address and a wrong password both raise WrongLogin and take the same time. A user
+    locked out by their firm gets BlockedByFirm, but only after a correct password.
     """
 
     heavy: ClassVar[bool] = True
@@ -28,32 +28,32 @@ class BeginLogin(Command[LoginStep]):
     portal: Portal
     utility: str
     firm_id: str = Field(default="", max_length=100)
-    """The firm one wants to act for; passed over when one may not."""
+    """The firm to act for; ignored if the user has no access to it."""
     attempt: str = Field(default="", max_length=200, repr=False)
-    """The secret the login is to be known by; one is made when it is empty.
+    """Secret that identifies the login attempt; generated if empty.
 
-    Who names it can go on with the login although the answer came too late.
+    A client that supplies it can continue the login even if the response times out.
     """
     caller: Caller = Caller()
 
 
 class ResendCode(Command[Nothing]):
-    """A new SMS code for a login attempt (public). Never resets what was counted."""
+    """Send a new SMS code for a login attempt (public). Failed attempts are not reset."""
 
     attempt: SecretText
     caller: Caller = Caller()
 
 
 class AskLoginPasskey(Command[PasskeyOptions]):
-    """A challenge for the person's passkeys at this portal, bound to this attempt (public)."""
+    """Create a passkey challenge bound to this login attempt and portal (public)."""
 
     attempt: SecretText
 
 
 class CompleteFactor(Command[OpenedSession]):
-    """The second factor (public).
+    """Verify the second factor and open a session (public).
 
-    Refuses WrongCode, CodeExpired, PasskeyRefused, TooManyTries, LoginExpired.
+    Raises WrongCode, CodeExpired, PasskeyRefused, TooManyTries, LoginExpired.
     """
 
     secret_reply: ClassVar[bool] = True
@@ -64,7 +64,7 @@ class CompleteFactor(Command[OpenedSession]):
 
 
 class BeginMobileEnrolment(Command[Nothing]):
-    """Forced enrolment: the mobile, and the proof e-mailed at this login (public)."""
+    """Start mandatory mobile enrolment, using the token emailed during this login (public)."""
 
     attempt: SecretText
     mobile: Mobile
@@ -73,7 +73,7 @@ class BeginMobileEnrolment(Command[Nothing]):
 
 
 class ConfirmMobileEnrolment(Command[OpenedSession]):
-    """The code sent to the new number; opens the session (public)."""
+    """Verify the code sent to the newly enrolled mobile and open a session (public)."""
 
     secret_reply: ClassVar[bool] = True
     attempt: SecretText

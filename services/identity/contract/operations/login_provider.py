@@ -1,4 +1,4 @@
-"""Staff by their utility's own login (OpenID Connect)."""
+"""Requests for staff login through the utility's SSO provider (OpenID Connect)."""
 
 from __future__ import annotations
 
@@ -17,13 +17,16 @@ from services.identity.contract.types.login_provider import (
 
 
 class GetStaffLogin(Query[StaffLogin]):
-    """What staff of the utility log in with beside e-mail and password (public)."""
+    """Return the SSO login option of a utility's staff, if any (public)."""
 
     utility: str
 
 
 class BeginProviderLogin(Command[SentToProvider]):
-    """Send somebody to the utility's own login (public). Refuses NoLoginProvider."""
+    """Start an SSO login and return the provider URL to redirect to (public).
+
+    Raises NoLoginProvider.
+    """
 
     secret_reply: ClassVar[bool] = True
     seconds: ClassVar[float] = 8.0
@@ -31,9 +34,10 @@ class BeginProviderLogin(Command[SentToProvider]):
 
 
 class CompleteProviderLogin(Command[BackFromProvider]):
-    """Somebody is back (public; the attempt's secret is the proof that it is the same browser).
+    """Complete an SSO login from the provider's callback (public).
 
-    Refuses LoginExpired, ProviderDenied, ProviderUnavailable.
+    The `attempt` secret proves that the same browser started the login. Raises LoginExpired,
+    ProviderDenied, ProviderUnavailable.
     """
 
     secret_reply: ClassVar[bool] = True
@@ -42,5 +46,5 @@ class CompleteProviderLogin(Command[BackFromProvider]):
     state: Annotated[str, Field(max_length=500)]
     code: Annotated[str, Field(max_length=4000)] = ""
     issuer: Annotated[str, Field(max_length=500)] = ""
-    """Whose answer it says it is (RFC 9207)."""
+    """The callback's `iss` parameter (RFC 9207)."""
     caller: Caller = Caller()

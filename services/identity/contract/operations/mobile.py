@@ -1,4 +1,4 @@
-"""A new mobile number, by one who still has a factor."""
+"""Requests for changing the mobile number of a user who still has a second factor."""
 
 from __future__ import annotations
 
@@ -9,15 +9,20 @@ from services.identity.contract.types.enums import SecretText
 
 
 class BeginMobileChange(Command[Nothing]):
-    """Send a code to the new number. Refuses StepUpNeeded, OnHold, TooManySends."""
+    """Send a verification code to the new mobile number.
+
+    Raises StepUpNeeded, OnHold, TooManySends.
+    """
 
     mobile: Mobile
     caller: Caller = Caller()
 
 
 class ConfirmMobileChange(Command[Nothing]):
-    """The code makes it the number. Both old contacts are told, other sessions end, and sensitive
-    actions wait 24 hours. Refuses StepUpNeeded, WrongCode, CodeExpired, TooManyTries.
+    """Verify the code and switch to the new mobile number.
+
+    Notifies the email address and the old number, ends other sessions and blocks sensitive
+    operations for 24 hours. Raises StepUpNeeded, WrongCode, CodeExpired, TooManyTries.
     """
 
     code: SecretText

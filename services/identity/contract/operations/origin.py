@@ -1,4 +1,4 @@
-"""Where an unproven request comes from."""
+"""The origin of an unauthenticated request."""
 
 from __future__ import annotations
 
@@ -10,9 +10,11 @@ from services.chassis.messages import Message
 
 
 class Caller(Message):
-    """Where an unproven request comes from: limits count against it, sessions show it."""
+    """IP address and device of an unauthenticated client, used for rate limits and session
+    lists.
+    """
 
     address: str = ""
     device: str = ""
     known_as: Annotated[str, Field(max_length=200)] = ""
-    """The random name this browser was given at an earlier login; empty when it has none."""
+    """Random device id given to this browser at an earlier login; empty if it has none."""

@@ -1,4 +1,4 @@
-"""Passwords: changed by one who knows it, set anew by one who can read the mail."""
+"""Requests for changing and resetting passwords."""
 
 from __future__ import annotations
 
@@ -10,9 +10,9 @@ from services.identity.contract.types.enums import Portal, SecretText
 
 
 class ChangePassword(Command[Nothing]):
-    """The present one and a new one; every other session ends and the owner is told.
+    """Change the caller's password, end all other sessions and notify the owner.
 
-    Refuses StepUpNeeded, WrongPassword, WeakPassword, TooManyTries.
+    Raises StepUpNeeded, WrongPassword, WeakPassword, TooManyTries.
     """
 
     heavy: ClassVar[bool] = True
@@ -21,9 +21,9 @@ class ChangePassword(Command[Nothing]):
 
 
 class AskPasswordReset(Command[Nothing]):
-    """A link by e-mail, if anybody has the address (public). Answered alike whether or not.
+    """Email a password reset link, without revealing whether the address has an account (public).
 
-    Refuses TooManySends, counted against the network address alone.
+    Raises TooManySends, based only on the client's IP address.
     """
 
     email: StoredEmail
@@ -33,9 +33,9 @@ class AskPasswordReset(Command[Nothing]):
 
 
 class ResetPassword(Command[Nothing]):
-    """The link's token and a new password (public). Ends every session, opens none.
+    """Set a new password with a reset token and end all sessions (public).
 
-    The second factor stays what it is. Refuses LinkExpired, WeakPassword.
+    Does not log the user in or change the second factor. Raises LinkExpired, WeakPassword.
     """
 
     heavy: ClassVar[bool] = True

@@ -1,4 +1,4 @@
-"""People."""
+"""Requests for the caller's profile and for importing a person."""
 
 from __future__ import annotations
 
@@ -11,25 +11,25 @@ from services.identity.contract.types.people import PersonView
 
 
 class GetMe(Query[PersonView]):
-    """Oneself."""
+    """Return the caller's profile."""
 
 
 class UpdateMe(Command[PersonView]):
-    """Change one's language or name."""
+    """Change the caller's language or name."""
 
     language: Language | None = None
     name: Name | None = None
 
 
 class EndIntroduction(Command[Nothing]):
-    """Oneself has been through the introduction of the portal one is at, or passes it over."""
+    """Mark the current portal's introductory tour as completed or skipped by the caller."""
 
 
 class ImportPerson(Command[PersonView]):
-    """A person known from before (system).
+    """Import one person from a previous system (system).
 
-    Without a mobile they register one at their next login, the safe way. `password` is for demo
-    data; without it the person sets one through a reset.
+    A person without a mobile number enrols one at the next login. `password` is for demo data;
+    otherwise the person sets one through a password reset.
     """
 
     secret_reply: ClassVar[bool] = False

@@ -1,4 +1,6 @@
-"""Practising both sides of a case, at the utility for training."""
+"""Requests for practice sandboxes, where a user plays both firm and utility on the training
+portal.
+"""
 
 from __future__ import annotations
 
@@ -12,22 +14,22 @@ from services.identity.contract.types.practice import PracticeCount, PracticeDoo
 
 
 class OpenPractice(Command[PracticeDoor]):
-    """A ticket into one's own practice, which begins when there is none.
+    """Return a login ticket for the caller's practice sandbox, creating the sandbox if needed.
 
-    Refuses NoTraining, TooManyPractices.
+    Raises NoTraining, TooManyPractices.
     """
 
     secret_reply: ClassVar[bool] = True
     portal: Portal | None = None
-    """Which side to play; None: the one the caller is on."""
+    """The portal to practise in; None means the caller's current portal."""
     as_colleague: bool = False
-    """As somebody else at the utility: nobody decides what they have proposed themselves."""
+    """Log in as a second staff member, since a user cannot approve their own proposal."""
     afresh: bool = False
-    """Leave what has been done, and begin another."""
+    """Discard the current sandbox and start a new one."""
 
 
 class EnterPractice(Command[OpenedSession]):
-    """The ticket opens a session there (public). Refuses LoginExpired."""
+    """Exchange a ticket for a session in the practice sandbox (public). Raises LoginExpired."""
 
     secret_reply: ClassVar[bool] = True
     ticket: SecretText
@@ -35,11 +37,11 @@ class EnterPractice(Command[OpenedSession]):
 
 
 class CountPractices(Query[PracticeCount]):
-    """How many of those who came from the utility practise now. Refuses RoleMissing."""
+    """Count the active practice sandboxes of this utility's users. Raises RoleMissing."""
 
 
 class EndPractices(Command[PracticeCount]):
-    """An administrator ends them all: each begins anew when its owner comes back.
+    """End all practice sandboxes of this utility's users and return the count (administrator).
 
-    Answers how many. Refuses RoleMissing.
+    Each user gets a new sandbox on their next visit. Raises RoleMissing.
     """

@@ -1,4 +1,4 @@
-"""One's own data: taken out, and erased."""
+"""Requests for exporting and erasing the caller's personal data."""
 
 from __future__ import annotations
 
@@ -7,11 +7,11 @@ from services.identity.contract.types.privacy import PersonExport
 
 
 class ExportMe(Query[PersonExport]):
-    """All that identity knows of oneself."""
+    """Export all personal data that the identity service stores about the caller."""
 
 
 class EraseMe(Command[Nothing]):
-    """Delete one's account for good; names in archived documents stay.
+    """Permanently erase the caller's account. Names in archived documents are retained.
 
-    Refuses StepUpNeeded, OnHold, LastAdministrator.
+    Raises StepUpNeeded, OnHold, LastAdministrator.
     """

@@ -1,4 +1,4 @@
-"""A firm states what it can prove, and a registrar looks at the proof."""
+"""Requests for submitting and reviewing a firm's qualifications."""
 
 from __future__ import annotations
 
@@ -14,13 +14,16 @@ from services.identity.contract.types.trades import TradeCode
 
 
 class ListQualifications(Query[Qualifications]):
-    """Those of the firm one acts for; a registrar names a firm, or sees what waits."""
+    """List the qualifications of the caller's firm.
+
+    A registrar gets those of `firm_id`, or all pending ones.
+    """
 
     firm_id: str = Field(default="", max_length=100)
 
 
 class StateQualification(Command[QualificationView]):
-    """The firm's administrator states one; it counts when it is verified."""
+    """Submit a qualification, which takes effect once verified (firm administrator)."""
 
     type: TradeCode
     number: Annotated[str, Field(min_length=1, max_length=60), NoNationalId, OneLine]
@@ -28,23 +31,23 @@ class StateQualification(Command[QualificationView]):
     issued_on: Day
     expires_on: Day | None = None
     document_id: str | None = Field(default=None, max_length=100)
-    """Proof, uploaded to the firm's folder."""
+    """Id of the supporting document, uploaded to the firm's folder."""
 
 
 class DropQualification(Command[Nothing]):
-    """The firm's administrator takes one back. Refuses QualificationNotFound."""
+    """Withdraw a qualification (firm administrator). Raises QualificationNotFound."""
 
     qualification_id: str
 
 
 class VerifyQualification(Command[QualificationView]):
-    """The registrar has looked at the proof. Refuses QualificationNotOpen."""
+    """Mark a qualification as verified (registrar). Raises QualificationNotOpen."""
 
     qualification_id: str
 
 
 class RefuseQualification(Command[QualificationView]):
-    """The registrar says why not. Refuses QualificationNotOpen."""
+    """Refuse a qualification with a reason (registrar). Raises QualificationNotOpen."""
 
     qualification_id: str
     reason: Reason

@@ -1,4 +1,4 @@
-"""A firm registers itself."""
+"""Requests for a firm's self-registration."""
 
 from __future__ import annotations
 
@@ -19,11 +19,11 @@ from services.identity.contract.types.trades import TradeCode
 
 
 class RegisterFirm(Command[RegistrationReceipt]):
-    """A firm and its first administrator; sends an SMS code and an e-mail link (public).
+    """Register a firm and its first administrator, sending an SMS code and an email link (public).
 
-    A private person's number is refused as PrivatePerson, not as a malformed field. Refuses
-    PrivatePerson, FirmKnown, WeakPassword, TooManySends, UnknownUtility.
-    An address that already has an account is answered alike; its owner is asked by e-mail.
+    A private individual's number raises PrivatePerson rather than a validation error. The response
+    does not reveal whether the address has an account; if it has, the owner is asked by email.
+    Raises PrivatePerson, FirmKnown, WeakPassword, TooManySends, UnknownUtility.
     """
 
     heavy: ClassVar[bool] = True
@@ -36,16 +36,16 @@ class RegisterFirm(Command[RegistrationReceipt]):
 
 
 class GetRegistration(Query[RegistrationReceipt]):
-    """How far it has come (public; the id is told only to its sender).
+    """Return a registration's progress (public; only the registrant knows the id).
 
-    Refuses RegistrationNotFound, also when it is a day old.
+    Raises RegistrationNotFound, also once the registration is a day old.
     """
 
     registration_id: Annotated[str, Field(max_length=100)]
 
 
 class ResendRegistrationCode(Command[Nothing]):
-    """A new SMS code for a registration, or a new link by e-mail (public). Refuses TooManySends."""
+    """Resend a registration's SMS code or email link (public). Raises TooManySends."""
 
     registration_id: str
     proves: Literal["mobile", "email"] = "mobile"
@@ -53,14 +53,14 @@ class ResendRegistrationCode(Command[Nothing]):
 
 
 class ProveMobile(Command[RegistrationReceipt]):
-    """The code that was sent by SMS (public). Refuses WrongCode, CodeExpired, TooManyTries."""
+    """Verify a registration's SMS code (public). Raises WrongCode, CodeExpired, TooManyTries."""
 
     registration_id: str
     code: SecretText
 
 
 class ProveEmail(Command[RegistrationReceipt]):
-    """The token of the link that was sent by e-mail (public). Refuses LinkExpired."""
+    """Verify a registration's emailed token (public). Raises LinkExpired."""
 
     registration_id: str
     token: SecretText

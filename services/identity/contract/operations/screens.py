@@ -1,4 +1,4 @@
-"""Screens on a wall that show the duty centre's board without a login."""
+"""Requests for wall displays, which show the duty centre's board without a login."""
 
 from __future__ import annotations
 
@@ -12,9 +12,9 @@ from services.identity.contract.types.screens import NewScreen, ScreenReader, Sc
 
 
 class MakeScreen(Command[NewScreen]):
-    """Let a screen show the board until somebody ends it (duty officer, administrator; stepped up).
+    """Authorise a wall display until it is revoked (duty officer or administrator, with step-up).
 
-    Refuses RoleMissing, StepUpNeeded.
+    Raises RoleMissing, StepUpNeeded.
     """
 
     secret_reply: ClassVar[bool] = True
@@ -22,17 +22,17 @@ class MakeScreen(Command[NewScreen]):
 
 
 class ListScreens(Query[Screens]):
-    """The utility's. Refuses RoleMissing."""
+    """List the utility's wall displays. Raises RoleMissing."""
 
 
 class EndScreen(Command[Nothing]):
-    """It shows nothing new from now on. Refuses RoleMissing, ScreenNotFound."""
+    """Revoke a wall display, which then receives no updates. Raises RoleMissing, ScreenNotFound."""
 
     screen_id: str
 
 
 class CheckScreen(Query[ScreenReader]):
-    """May this screen show the board? (public; the secret is the proof). Refuses ScreenNotFound."""
+    """Authenticate a wall display by its secret (public). Raises ScreenNotFound."""
 
     secret: SecretText
     utility: str

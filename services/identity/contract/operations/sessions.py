@@ -1,4 +1,4 @@
-"""Sessions and what one acts for."""
+"""Requests for checking, listing and ending sessions, and for switching firm."""
 
 from __future__ import annotations
 
@@ -12,9 +12,10 @@ from services.identity.contract.types.security import SecurityEvents
 
 
 class CheckSession(Query[CheckedSession]):
-    """Is the session alive? Moves its idle limit (public; the secret is the proof).
+    """Validate a session secret and extend the idle timeout (public).
 
-    `passive` only looks: an open event stream must not keep an idle session alive.
+    `passive` leaves the timeout unchanged, so that an open event stream does not keep an idle
+    session alive.
     """
 
     secret: SecretText
@@ -23,28 +24,28 @@ class CheckSession(Query[CheckedSession]):
 
 
 class EndSession(Command[Nothing]):
-    """End one of one's own sessions; without an id, the current one."""
+    """End one of the caller's sessions, by default the current one."""
 
     session_id: str = ""
 
 
 class EndEverySession(Command[Nothing]):
-    """Sign out everywhere, on both portals; this session too."""
+    """End all the caller's sessions on both portals, including the current one."""
 
 
 class ListSecurityEvents(Query[SecurityEvents]):
-    """What has happened to one's account, newest first."""
+    """List the security events of the caller's account, newest first."""
 
     cursor: str = Field(default="", max_length=200)
     limit: int = Field(default=25, ge=1, le=100)
 
 
 class ListSessions(Query[SessionRows]):
-    """One's own living sessions."""
+    """List the caller's active sessions."""
 
 
 class ActFor(Command[PersonView]):
-    """Choose which firm, at which utility, one acts for from now on."""
+    """Switch the firm and utility that the session acts for."""
 
     firm_id: str
     utility: str

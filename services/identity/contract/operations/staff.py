@@ -1,4 +1,4 @@
-"""The utility's own people, for its administrators."""
+"""Requests for administering a utility's staff."""
 
 from __future__ import annotations
 
@@ -20,7 +20,7 @@ from services.identity.contract.types.users import (
 
 
 class ListStaff(Query[StaffPage]):
-    """The staff of the utility."""
+    """List the utility's staff."""
 
     q: Annotated[str, Field(max_length=100), OneLine] = ""
     person_id: str = ""
@@ -31,48 +31,48 @@ class ListStaff(Query[StaffPage]):
 
 
 class ChangeStaffRoles(Edit[StaffRow]):
-    """Other roles at the utility. Refuses LastAdministrator, UserNotFound, Overtaken."""
+    """Replace a staff member's roles. Raises LastAdministrator, UserNotFound, Overtaken."""
 
     person_id: str
     roles: StaffRoles
 
 
 class LockStaff(Command[StaffRow]):
-    """Keep somebody from working at the utility; all their sessions end at once.
+    """Lock a staff member out of the utility and end all their sessions immediately.
 
-    Refuses OwnAccount, LastAdministrator.
+    Raises OwnAccount, LastAdministrator.
     """
 
     person_id: str
 
 
 class UnlockStaff(Command[StaffRow]):
-    """Let them work again."""
+    """Restore a locked staff member's access."""
 
     person_id: str
 
 
 class RemoveStaff(Command[Nothing]):
-    """End somebody's post. Refuses OwnAccount, LastAdministrator."""
+    """Remove a person from the utility's staff. Raises OwnAccount, LastAdministrator."""
 
     person_id: str
 
 
 class AskStaffPhoneRelease(Command[PhoneReleaseRow]):
-    """Ask another administrator to release a lost phone. Refuses OwnAccount."""
+    """Ask a second administrator to remove a staff member's lost phone. Raises OwnAccount."""
 
     person_id: str
     checked: IdentityCheck
 
 
 class ListStaffPhoneReleases(Query[PhoneReleases]):
-    """Those that wait for a second person."""
+    """List lost-phone requests awaiting a second administrator."""
 
 
 class ConfirmStaffPhoneRelease(Command[Nothing]):
-    """The second person: not the one who asked, nor the one it is about.
+    """Confirm a lost-phone request. The caller must be neither the requester nor the phone's owner.
 
-    Refuses OwnAccount, ReleaseNotFound.
+    Raises OwnAccount, ReleaseNotFound.
     """
 
     release_id: str

@@ -1,4 +1,4 @@
-"""Proving oneself again inside a session, before something sensitive."""
+"""Requests for step-up authentication: repeating the second factor before a sensitive operation."""
 
 from __future__ import annotations
 
@@ -12,19 +12,20 @@ from services.identity.contract.types.login import OpenedSession
 
 
 class SendStepUpCode(Command[Nothing]):
-    """An SMS code to the registered mobile. Refuses TooManySends."""
+    """Send a step-up code by SMS to the registered mobile number. Raises TooManySends."""
 
     caller: Caller = Caller()
 
 
 class AskStepUpPasskey(Command[PasskeyOptions]):
-    """A challenge for one's passkeys at this portal, bound to this session."""
+    """Create a step-up passkey challenge bound to this session and portal."""
 
 
 class StepUp(Command[OpenedSession]):
-    """Any registered factor. The session gets a fresh secret; the old one is worth nothing.
+    """Verify any registered second factor and rotate the session secret.
 
-    Refuses WrongCode, CodeExpired, PasskeyRefused, TooManyTries; failures count as at a login.
+    Failures count towards the login limits. Raises WrongCode, CodeExpired, PasskeyRefused,
+    TooManyTries.
     """
 
     secret_reply: ClassVar[bool] = True

@@ -1,4 +1,4 @@
-"""Professions and qualifications."""
+"""Request for the catalogue of professions and qualifications."""
 
 from __future__ import annotations
 
@@ -7,7 +7,7 @@ from services.identity.contract.types.trades import Trades
 
 
 class ListTrades(Query[Trades]):
-    """Which professions a firm may state, and which qualifications it may prove (public)."""
+    """List the professions and qualification types available to firms (public)."""
 
     utility: str = ""
-    """Whose choice of professions counts; empty: all are offered."""
+    """The utility whose selection of professions applies; empty means all professions."""

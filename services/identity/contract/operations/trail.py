@@ -1,4 +1,4 @@
-"""The audit trail."""
+"""Request for reading the audit log."""
 
 from __future__ import annotations
 
@@ -7,15 +7,15 @@ from typing import Literal
 from services.chassis.messages.trail import ListTrailRequest
 
 TrailOf = Literal["identity", "cases", "documents", "notify"]
-"""Whose trail: each service keeps its own."""
+"""A service that has its own audit log."""
 
 
 class ListTrail(ListTrailRequest):
-    """Identity's trail at the utility (auditor, administrator); looking is written down too.
+    """List the identity service's audit log for the utility (auditor, administrator).
 
-    Identity is asked first whichever trail is looked at, and notes it. Of another service's trail
-    it has nothing to show.
+    Every audit log search is sent here first, so that the search itself is recorded. The result is
+    empty if `service` names another service.
     """
 
     service: TrailOf | None = None
-    """The one trail looked at; None: all of them."""
+    """The service whose audit log is being searched; None means all."""

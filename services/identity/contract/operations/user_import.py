@@ -1,4 +1,4 @@
-"""Existing users."""
+"""Request for importing a utility's existing users from a file."""
 
 from __future__ import annotations
 
@@ -10,11 +10,11 @@ from services.identity.contract.types.user_import import FileContent, ImportRepo
 
 
 class ImportUsers(Command[ImportReport]):
-    """Import users of known firms from a CSV file or a workbook (administrator).
+    """Import users of existing firms from a CSV file or a workbook (administrator).
 
-    Columns by name, in any order: e-mail, name, organisation number, roles, language. A dry run
-    does and undoes it all. They get no password and no mobile here: both are set at their next
-    login, the safe way. Repeating it changes nothing. Refuses UnreadableFile.
+    Columns are matched by name, in any order: email, name, organisation number, roles, language. A
+    dry run is rolled back. Users set their own password and mobile number at their next login.
+    Idempotent. Raises UnreadableFile.
     """
 
     seconds: ClassVar[float] = 30.0

@@ -1,4 +1,4 @@
-"""Brukeradministrasjonen: people in firms, for the firm's administrators and the utility's."""
+"""Requests for user administration (brukeradministrasjon) by firm and utility administrators."""
 
 from __future__ import annotations
 
@@ -18,10 +18,10 @@ from services.identity.contract.types.users import (
 
 
 class ListUsers(Query[UserPage]):
-    """People of one's own firm; for staff those of every firm at the utility, or of one."""
+    """List the users of the caller's firm. Staff get the users of `firm_id`, or of all firms."""
 
     q: Annotated[str, Field(max_length=100), OneLine] = ""
-    """Part of a name, an address, or a firm's name."""
+    """Part of a user's name, email address or firm name."""
     firm_id: str = ""
     person_id: str = ""
     role: FirmRole | None = None
@@ -31,7 +31,7 @@ class ListUsers(Query[UserPage]):
 
 
 class ChangeUserRoles(Edit[UserRow]):
-    """Other roles in the firm. Refuses LastAdministrator, UserNotFound, Overtaken."""
+    """Replace a user's roles in the firm. Raises LastAdministrator, UserNotFound, Overtaken."""
 
     person_id: str
     firm_id: str = ""
@@ -39,9 +39,9 @@ class ChangeUserRoles(Edit[UserRow]):
 
 
 class LockUser(Command[UserRow]):
-    """Keep somebody from acting for the firm; all their sessions end at once.
+    """Lock a user out of the firm and end all their sessions immediately.
 
-    Refuses OwnAccount, and LastAdministrator unless the utility does it.
+    Raises OwnAccount, and LastAdministrator unless the caller is utility staff.
     """
 
     person_id: str
@@ -49,28 +49,29 @@ class LockUser(Command[UserRow]):
 
 
 class UnlockUser(Command[UserRow]):
-    """Let them act for the firm again."""
+    """Restore a locked user's access to the firm."""
 
     person_id: str
     firm_id: str = ""
 
 
 class RemoveUser(Command[Nothing]):
-    """Take somebody out of the firm. Refuses LastAdministrator, OwnAccount, UserNotFound."""
+    """Remove a user from the firm. Raises LastAdministrator, OwnAccount, UserNotFound."""
 
     person_id: str
     firm_id: str = ""
 
 
 class LeaveFirm(Command[Nothing]):
-    """Leave the firm one acts for. Refuses LastAdministrator."""
+    """Remove the caller from the current firm. Raises LastAdministrator."""
 
 
 class ReleasePhone(Command[UserRow]):
-    """Help somebody who lost their phone, after a check of who they are.
+    """Remove a user's lost phone as a login factor, after verifying their identity.
 
-    They register a new mobile at their next login with the proof e-mailed at that login. Refuses
-    OwnAccount, TwoPersonsNeeded for somebody who is staff as well, and to a firm InOtherFirms.
+    The user enrols a new mobile at the next login, with a token emailed during that login. Raises
+    OwnAccount, TwoPersonsNeeded if the user is also staff, and InOtherFirms if a firm asks for a
+    user of several firms.
     """
 
     person_id: str

@@ -1,4 +1,4 @@
-"""Utilities."""
+"""Requests for listing and configuring utilities."""
 
 from __future__ import annotations
 
@@ -28,7 +28,7 @@ Explanation = Annotated[str, Field(min_length=1, max_length=1000), NoNationalId,
 
 
 class ListUtilities(Query[Utilities]):
-    """Every utility of the installation (public)."""
+    """List all utilities in the installation (public)."""
 
 
 class ConfigureUtility(Command[UtilityView]):
@@ -38,63 +38,64 @@ class ConfigureUtility(Command[UtilityView]):
 
 
 class DescribeUtility(Edit[UtilityView]):
-    """An administrator says what the utility is called, how it looks and what it uses.
+    """Change the utility's name, branding and preferences (administrator).
 
-    What is not named stays. Its addresses are set up by whoever runs the installation. Refuses
+    Omitted fields are unchanged. Portal URLs are set by the installation's operator. Raises
     RoleMissing, Overtaken.
     """
 
     name: Name | None = None
     short_name: Name | None = None
     logo_text: Annotated[str, Field(max_length=40), OneLine] | None = None
-    """Beside the logo; empty: the name."""
+    """Text shown beside the logo; empty means the utility's name."""
     theme: Theme | None = None
     languages: list[Language] | None = Field(default=None, min_length=1, max_length=3)
     private_forms: WebAddress | None = None
     centre: MapCentre | None = None
     coordinate_system: CoordinateSystem | None = None
     professions: list[TradeCode] | None = Field(default=None, max_length=100)
-    """What firms may call themselves from now on; empty: every profession. They keep what they
-    are."""
+    """Professions that firms may select; empty means all.
+
+    Firms retain the professions they have.
+    """
 
 
 class SetLogo(Edit[UtilityView]):
-    """An administrator gives the utility a picture, shown on every page (PNG, JPEG or WebP).
+    """Set the logo shown on every page, as PNG, JPEG or WebP (administrator).
 
-    Refuses RoleMissing, NotAPicture, Overtaken.
+    Raises RoleMissing, NotAPicture, Overtaken.
     """
 
     picture: str = Field(max_length=MOST_LOGO)
-    """In base64, 100 KiB before that; empty takes it away."""
+    """Base64-encoded image of at most 100 KiB before encoding; empty removes the logo."""
 
 
 class GetLogo(Query[Logo]):
-    """The picture of that name (public). Refuses NoSuchLogo."""
+    """Return a utility's logo by name (public). Raises NoSuchLogo."""
 
     utility: str = Field(max_length=40)
     name: str = Field(max_length=64)
 
 
 class SetTwoFactorPolicy(Edit[TwoFactorPolicy]):
-    """An administrator says from when, and why, everybody logs in with two factors.
+    """Set the announced start date and explanation of two-factor login (administrator).
 
-    It is what people are told, before the instant and after it. It opens no way past the second
-    factor, which every login asks for whatever stands here.
+    This only changes the notice shown to users. Every login requires a second factor regardless.
 
-    `seen` is the version of the utility. Refuses RoleMissing, ExplanationMissing, Overtaken.
+    `seen` is the utility's version. Raises RoleMissing, ExplanationMissing, Overtaken.
     """
 
     since: Instant | None = None
     why: dict[Language, Explanation] = {}
-    """Empty: the portal's own words."""
+    """Explanation by language; empty means the portal's default text."""
 
 
 class GetInactivityTimes(Query[InactivityView]):
-    """When unused accounts of the utility are deactivated and erased (staff)."""
+    """Return the periods after which inactive accounts are deactivated and erased (staff)."""
 
 
 class SetInactivityTimes(InactivityTimes, Edit[InactivityView]):
-    """An administrator says when; never off. Refuses RoleMissing, Overtaken.
+    """Set the utility's account inactivity periods, which cannot be disabled (administrator).
 
-    An account with places at several utilities follows the longest of each time.
+    An account at several utilities gets the longest of each period. Raises RoleMissing, Overtaken.
     """

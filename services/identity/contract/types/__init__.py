@@ -1,1 +1,1 @@
-"""Shapes identity answers with."""
+"""Response and value types of the identity service."""

@@ -1,4 +1,4 @@
-"""A firm's own software, and the keys it calls with."""
+"""API key types."""
 
 from __future__ import annotations
 
@@ -8,14 +8,14 @@ from typing import Literal
 from services.chassis.messages import Message
 
 ApiScope = Literal["cases:read", "cases:write", "documents:read", "documents:write", "firm:read"]
-"""What a key may do; a route of the API names the one it asks for, or is closed to keys."""
+"""A permission of an API key. Routes that declare no scope reject API keys."""
 
 API_KEY_BEGINS = "epk_"
-"""How every key begins, so that people and secret scanners recognise one."""
+"""Prefix of every API key, so that people and secret scanners can recognise one."""
 
 
 class ApiKeyView(Message):
-    """A key without its secret; `prefix` is what it begins with."""
+    """An API key without its secret. `prefix` is the first characters of the secret."""
 
     key_id: str
     name: str
@@ -23,20 +23,20 @@ class ApiKeyView(Message):
     scopes: list[ApiScope]
     created_at: datetime
     created_by: str
-    """Who made it, by name as it was."""
+    """The creator's name at the time of creation."""
     expires_at: datetime
     expires_soon: bool
     last_used_at: datetime | None
-    """To the minute."""
+    """Time of last use, accurate to a minute."""
 
 
 class ApiKeys(Message):
-    """A firm's living keys at one utility, newest first."""
+    """A firm's active API keys at one utility, newest first."""
 
     items: list[ApiKeyView]
 
 
 class NewApiKey(ApiKeyView):
-    """A key just made. `secret` is told this once and never again."""
+    """A newly created API key. `secret` is returned only this once."""
 
     secret: str

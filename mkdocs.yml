@@ -51,6 +51,12 @@ nav:
       - Compatibility: compatibility.md
       - Changelog: repository/CHANGELOG.md
       - Security: repository/SECURITY.md
+  - Behaviour:
+      - Accounts and login: behaviour/accounts.md
+      - Files and the journal: behaviour/journal.md
+      - Messages: behaviour/messages.md
+      - Emergencies: behaviour/emergencies.md
+      - Publishing: behaviour/publishing.md
   - API:
       - HTTP API: api.md
   - Develop:

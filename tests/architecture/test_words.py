@@ -1,4 +1,4 @@
-"""What people read uses one word for one thing, as services/GLOSSARY.md says."""
+"""Norwegian texts use the terms that services/GLOSSARY.md prescribes."""
 
 from __future__ import annotations
 
@@ -6,7 +6,7 @@ from tests.architecture.checks.sources import ROOT, Source, files
 from tests.architecture.checks.vocabulary import never, unwanted
 from tests.architecture.verdict import none_of
 
-HEADING = "One word for one thing, in what people read"
+HEADING = "Terms in Norwegian texts"
 TEXTS = (
     "gateway",
     "services/notify/delivery/messages/texts",

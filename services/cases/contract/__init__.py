@@ -1,1 +1,1 @@
-"""PUBLIC: what cases can be asked, what it tells, and how it refuses."""
+"""Public interface of the cases service: its requests, events, types and errors."""

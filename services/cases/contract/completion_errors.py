@@ -1,4 +1,4 @@
-"""How cases refuses around final documentation."""
+"""Errors about a case's final documentation."""
 
 from __future__ import annotations
 
@@ -6,28 +6,28 @@ from services.chassis.messages import Refusal
 
 
 class NoSuchItem(Refusal):
-    """The documentation of the case has no such part."""
+    """The case's final documentation checklist has no such item."""
 
     kind = "not_found"
 
 
 class EmptyDelivery(Refusal):
-    """A part is delivered with a file or a few words."""
+    """A documentation item was delivered with neither a file nor a text."""
 
     kind = "invalid"
 
 
 class ReasonMissing(Refusal):
-    """A part that is returned, or approved without having been delivered, needs a reason."""
+    """A reason is required to return a documentation item, or to approve an undelivered item."""
 
     kind = "invalid"
 
 
 class DateAhead(Refusal):
-    """Work begins and is completed today or earlier."""
+    """The start or completion date of the work is in the future."""
 
     kind = "invalid"
 
 
 class DocumentationIncomplete(Refusal):
-    """Parts are missing or were returned; facts: `items`."""
+    """Documentation items are missing or were returned for correction; facts: `items`."""

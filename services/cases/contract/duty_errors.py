@@ -1,4 +1,4 @@
-"""How cases refuses around duties."""
+"""Errors about permit obligations."""
 
 from __future__ import annotations
 
@@ -6,6 +6,6 @@ from services.chassis.messages import Refusal
 
 
 class DutyNotFound(Refusal):
-    """The case has no such duty that is open."""
+    """The case has no such open permit obligation."""
 
     kind = "not_found"

@@ -1,4 +1,4 @@
-"""How cases refuses."""
+"""General domain errors of the cases service."""
 
 from __future__ import annotations
 
@@ -6,7 +6,7 @@ from services.chassis.messages import Refusal, refusal
 
 
 class CaseNotFound(Refusal):
-    """Unknown, or another firm's, or another utility's: which is not told."""
+    """The case does not exist, or belongs to another firm or utility; the error hides which."""
 
     kind = "not_found"
 
@@ -18,43 +18,45 @@ class NoSuchCaseType(Refusal):
 
 
 class ActionNotOpen(Refusal):
-    """The case is not where this can be done; facts: `action`, `status`, `reason`."""
+    """The action is not allowed in the case's current state; facts: `action`, `status`,
+    `reason`.
+    """
 
 
 class StaleVersion(Refusal):
-    """Somebody saved in between; facts: `version` now, `by` and `at` of the last save."""
+    """Another save came first; facts: the current `version`, and `by` and `at` of that save."""
 
 
 class InvalidForm(Refusal):
-    """Values of the wrong type, or unknown fields; `errors` names them."""
+    """The form has unknown fields or values of the wrong type; `errors` lists them."""
 
     kind = "invalid"
 
 
 class FormIncomplete(Refusal):
-    """Something required is missing; `errors` names it."""
+    """Required answers are missing from the form; `errors` lists them."""
 
     kind = "invalid"
 
 
 class NotForYourProfession(Refusal):
-    """The type is for other professions; facts: `professions`."""
+    """The case type is restricted to other professions; facts: `professions`."""
 
     kind = "forbidden"
 
 
 class QualificationMissing(Refusal):
-    """The type asks for proof the firm lacks, or that has run out; facts: `needs`."""
+    """A qualification that the case type requires is missing or has expired; facts: `needs`."""
 
     kind = "forbidden"
 
 
 class TypeNotOpen(Refusal):
-    """The type opens later or has closed; facts: `opens_at`, `closes_at`."""
+    """The case type opens later or has closed; facts: `opens_at`, `closes_at`."""
 
 
 class DraftOutdated(Refusal):
-    """The type asks otherwise since the draft began; facts: `version`, the one to take over to."""
+    """The case type's form changed after the draft began; facts: the `version` to upgrade to."""
 
 
 class FirmNotApproved(Refusal):
@@ -64,23 +66,23 @@ class FirmNotApproved(Refusal):
 
 
 class IntakeFrozen(Refusal):
-    """A freeze window blocks this; facts: `ends_at`. The draft is kept."""
+    """A freeze window blocks the submission; facts: `ends_at`. The draft is retained."""
 
 
 class UnknownItem(Refusal):
-    """An answer names an item that is not open."""
+    """An answer refers to a deficiency item that is not open."""
 
     kind = "invalid"
 
 
 class EmptyAnswer(Refusal):
-    """An answer needs a file or a reason."""
+    """An answer to a deficiency item needs a file or a reason."""
 
     kind = "invalid"
 
 
 class AlreadyAnswered(Refusal):
-    """A colleague has answered the item meanwhile; facts: `numbers` of the items."""
+    """A colleague has already answered these deficiency items; facts: their `numbers`."""
 
     kind = "conflict"
 
@@ -92,35 +94,37 @@ class DocumentNotReady(Refusal):
 
 
 class NothingToRemove(Refusal):
-    """The file was sent already, stands in the draft's form, or is another's or gone."""
+    """The file cannot be removed: it was submitted, is used in the form, belongs to another user or
+    no longer exists.
+    """
 
 
 class InstantPassed(Refusal):
-    """What is to hold from an instant cannot have begun before."""
+    """The requested start time is in the past."""
 
     kind = "invalid"
 
 
 class DateInThePast(Refusal):
-    """The last day must be today or later."""
+    """The due date must be today or later."""
 
     kind = "invalid"
 
 
 class BadInterval(Refusal):
-    """It must end after it starts, and end in the future."""
+    """An interval must end after it starts, and end in the future."""
 
     kind = "invalid"
 
 
 class ConditionsMissing(Refusal):
-    """An approval with conditions names at least one; one without names none."""
+    """A conditional approval needs at least one condition; a plain approval must have none."""
 
     kind = "invalid"
 
 
 class OwnProposal(Refusal):
-    """Who proposed a decision does not make it."""
+    """The user who proposed a decision may not also approve it."""
 
     kind = "forbidden"
 
@@ -132,44 +136,49 @@ class FreezeNotFound(Refusal):
 
 
 class FreezesOverlap(Refusal):
-    """Another window stops the same thing then; facts: its `starts_at` and `ends_at`."""
+    """Another freeze window blocks the same action in that period; facts: its `starts_at` and
+    `ends_at`.
+    """
 
 
 class NoSuchCaseworker(Refusal):
-    """Nobody of that id handles cases at this utility."""
+    """The utility has no caseworker with this id."""
 
     kind = "invalid"
 
 
 class ViewNotFound(Refusal):
-    """One has saved no such view here."""
+    """The user has no such saved view at this utility."""
 
     kind = "not_found"
 
 
 class TooManyViews(Refusal):
-    """One has as many saved views as are kept; facts: `most`."""
+    """The user has reached the limit on saved views; facts: `most` (the limit)."""
 
 
 class LimitPassed(Refusal):
-    """The time that should be extended is over, or does not run."""
+    """The processing deadline cannot be extended because it has passed or is not running."""
 
 
 class BadExtension(Refusal):
-    """The new date must be later than the one the firm was told."""
+    """An extended deadline must be later than the deadline already given to the firm."""
 
     kind = "invalid"
 
 
 class ClosingNotAnnounced(Refusal):
-    """The firm has not been told that the case will be closed, or not long ago enough.
+    """The firm has not been warned that the case will be closed, or the notice period is still
+    running.
 
-    Facts: `closes_after`, None before the notice.
+    Facts: `closes_after`, which is None before the warning.
     """
 
 
 class HandledByAnother(Refusal):
-    """Somebody else handles the case than one thought; facts: `name`, empty for nobody."""
+    """The case's caseworker is not the one the caller expected; facts: `name`, empty if
+    unassigned.
+    """
 
 
 class NothingToAppeal(Refusal):
@@ -177,11 +186,11 @@ class NothingToAppeal(Refusal):
 
 
 class AppealElsewhere(Refusal):
-    """The appeal is not where this can be done; facts: `state`."""
+    """The step is not allowed in the appeal's current state; facts: `state`."""
 
 
 class UnknownTarget(Refusal):
-    """An item is aimed at a field the form does not have, or a file the case does not have."""
+    """A deficiency item refers to a form field or file that the case does not have."""
 
     kind = "invalid"
 
@@ -191,7 +200,7 @@ class CaseChanged(Refusal):
 
 
 class NothingPrepared(Refusal):
-    """There is no prepared letter to send."""
+    """There is no draft deficiency letter to send."""
 
 
 class NoSuchVersion(Refusal):
@@ -201,7 +210,9 @@ class NoSuchVersion(Refusal):
 
 
 class CaseTypeInvalid(Refusal):
-    """The case type makes no sense or its version is taken; facts: `faults`, each with its line."""
+    """The case type is invalid or its version exists; facts: `faults`, each with its line
+    number.
+    """
 
     kind = "invalid"
 

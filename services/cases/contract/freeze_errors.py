@@ -1,4 +1,4 @@
-"""How cases refuses around openings, freezes and their exemptions."""
+"""Errors about the go-live date, freeze windows and exemptions."""
 
 from __future__ import annotations
 
@@ -6,10 +6,10 @@ from services.chassis.messages import Refusal
 
 
 class UtilityNotOpen(Refusal):
-    """The utility's portal takes nothing in before its go-live; facts: `opens_at`."""
+    """The utility's portal accepts no submissions before its go-live; facts: `opens_at`."""
 
 
 class ExemptionNotFound(Refusal):
-    """No such exemption holds at this utility."""
+    """The utility has no such active freeze exemption."""
 
     kind = "not_found"

@@ -1,4 +1,4 @@
-"""How cases refuses what is brought in from an earlier system."""
+"""Errors about importing cases from a legacy system."""
 
 from __future__ import annotations
 
@@ -6,12 +6,12 @@ from services.chassis.messages import Refusal
 
 
 class UnreadableLegacyFile(Refusal):
-    """The file is no table of cases; facts: `why`, and `missing` columns."""
+    """The import file is not a readable table of cases; facts: `why`, and the `missing` columns."""
 
     kind = "invalid"
 
 
 class LegacyRowNotFound(Refusal):
-    """No row has that number."""
+    """No staged import row has that number."""
 
     kind = "not_found"

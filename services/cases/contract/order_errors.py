@@ -1,4 +1,4 @@
-"""How cases refuses around orders."""
+"""Errors about work orders."""
 
 from __future__ import annotations
 
@@ -6,45 +6,49 @@ from services.chassis.messages import Refusal
 
 
 class OrderNotFound(Refusal):
-    """Unknown, or another firm's or utility's: which is not told."""
+    """The order does not exist, or belongs to another firm or utility; the error hides which."""
 
     kind = "not_found"
 
 
 class KindNotOffered(Refusal):
-    """The utility, or the case's type, takes no such orders."""
+    """The utility or the case type does not offer this kind of order."""
 
 
 class OrderTooLate(Refusal):
-    """The lead time has passed for that day; facts: `order_by`, and `earliest`, a day."""
+    """The ordering deadline for that day has passed; facts: `order_by`, and the `earliest`
+    available day.
+    """
 
 
 class WindowTaken(Refusal):
-    """No crew is free then; facts: `next`, the first free window after it, None for none."""
+    """No crew is free in that time window; facts: `next`, the next free window or None."""
 
 
 class NoWorkThatDay(Refusal):
-    """Nobody goes out on that day, or at that time."""
+    """Crews do not work on the requested day or at the requested time."""
 
     kind = "invalid"
 
 
 class PlansChanged(Refusal):
-    """Revised plans come first, and are approved, before the utility comes."""
+    """Revised plans must be submitted and approved before work can be ordered."""
 
 
 class AnswerMissing(Refusal):
-    """What the crew or the rules ask for is not answered; `errors` names it."""
+    """Order details that the crew or the rules require are missing; `errors` lists them."""
 
     kind = "invalid"
 
 
 class ChangeTooLate(Refusal):
-    """The firm must call the zone: the limit for changing by itself has passed; facts: `limit`."""
+    """The cut-off for changing the order online has passed, so the firm must phone the zone; facts:
+    `limit`.
+    """
 
 
 class OrderMoved(Refusal):
-    """It has got another time since one read it."""
+    """The order was rescheduled after the caller read it."""
 
 
 class NoSuchCrew(Refusal):

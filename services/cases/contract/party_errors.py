@@ -1,4 +1,4 @@
-"""How cases refuses what firms do on each other's cases."""
+"""Errors about additional firms on a case, and about transfers."""
 
 from __future__ import annotations
 
@@ -6,34 +6,38 @@ from services.chassis.messages import Refusal
 
 
 class FirmCannotTakePart(Refusal):
-    """The firm named cannot be on the case; facts: `reason`.
+    """The given firm cannot take part in the case; facts: `reason`.
 
-    One of `unknown`, `not_approved`, `profession`, `applicant`, `already`: of a firm that is not
-    approved here nothing more is told than that.
+    The reason is `unknown`, `not_approved`, `profession`, `applicant` or `already`. Nothing more is
+    disclosed about a firm that is not approved at this utility.
     """
 
     kind = "invalid"
 
 
 class CaseInvitationNotFound(Refusal):
-    """No such invitation or party, or not yours to answer: which is not told."""
+    """The invitation or party does not exist, or the caller may not act on it; the error hides
+    which.
+    """
 
     kind = "not_found"
 
 
 class NotYourPart(Refusal):
-    """The firm is on the case, but this is the applicant's to do; facts: `standing`."""
+    """Only the applicant may do this, not another party; facts: `standing`, the caller's access
+    level.
+    """
 
     kind = "forbidden"
 
 
 class NotOfTheFirm(Refusal):
-    """The person does not belong to the firm that has the case."""
+    """The person does not belong to the firm that owns the case."""
 
     kind = "invalid"
 
 
 class ConfirmationMissing(Refusal):
-    """A transfer needs a confirmation of each firm; facts: `missing` sides."""
+    """A transfer needs confirmation from both firms; facts: the `missing` sides."""
 
     kind = "invalid"

@@ -1,4 +1,4 @@
-"""Who reads cases. Who does not see a case sees neither its documents nor the queue."""
+"""Roles that may read cases. Other roles cannot see case documents or the queue either."""
 
 from __future__ import annotations
 

@@ -1,1 +1,4 @@
-"""What cases tells. Each carries what a listener needs to act without asking back."""
+"""Events published by the cases service.
+
+Each carries enough data that a consumer need not call back.
+"""

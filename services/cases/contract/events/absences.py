@@ -1,4 +1,4 @@
-"""Of approvers who are away."""
+"""Events about approvers' absences."""
 
 from __future__ import annotations
 
@@ -10,7 +10,7 @@ from services.chassis.messages import Event
 
 
 class StandInBegan(Event):
-    """An approver is away from now on, and somebody stands in for them."""
+    """An approver's absence has begun, and a substitute now acts for them."""
 
     aggregate_kind: ClassVar[str] = "absence"
     aggregate_field: ClassVar[str] = "person_id"
@@ -20,4 +20,4 @@ class StandInBegan(Event):
     stand_in: PersonRef
     ends_at: datetime
     waiting: int
-    """Proposals that wait for an approver."""
+    """Number of proposed decisions awaiting approval."""

@@ -1,4 +1,4 @@
-"""Of appeals."""
+"""Events about appeals."""
 
 from __future__ import annotations
 
@@ -11,7 +11,7 @@ from services.cases.contract.types.parties import PersonRef
 
 
 class CaseAppealed(SentWithFiles):
-    """The firm appealed the decision; `late` when the time to appeal had ended."""
+    """The firm appealed the decision; `late` is true if the appeal deadline had passed."""
 
     unaudited: ClassVar[frozenset[str]] = frozenset({"text"})
     text: str
@@ -22,27 +22,30 @@ class CaseAppealed(SentWithFiles):
 
 
 class AppealPrepared(CaseEvent):
-    """The utility keeps its decision; its letter to the appeal body is written."""
+    """The utility upholds its decision and has written its letter to the appeal body."""
 
     unaudited: ClassVar[frozenset[str]] = frozenset({"letter", "view", "text"})
     letter: str
     view: str
-    """The utility's own."""
+    """The utility's assessment of the appeal."""
     language: Literal["nb", "nn", "en"]
-    """In which both are written."""
+    """Language of `letter` and `view`."""
     prepared_by: PersonRef
     prepared_at: datetime
     again: bool
-    """The letter takes the place of one that was prepared before."""
+    """Whether this letter replaces an earlier one."""
     body: Texts | None
     text: str = ""
-    """The appeal itself; empty, and the dates None, for one of a decision made elsewhere."""
+    """Text of the appeal.
+
+    Empty, and the dates None, if the decision was made outside the portal.
+    """
     received_at: datetime | None = None
     decided_at: datetime | None = None
 
 
 class AppealHandled(CaseEvent):
-    """One step of the appeal's way; `reason` is what the firm is told of it."""
+    """An appeal advanced by one step; `reason` is the explanation shown to the firm."""
 
     unaudited: ClassVar[frozenset[str]] = frozenset({"reason"})
     step: AppealStep

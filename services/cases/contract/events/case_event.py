@@ -1,4 +1,4 @@
-"""Common to all that happens to a case."""
+"""Base classes of case events."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ from services.chassis.messages import Event
 
 
 class CaseEvent(Event):
-    """Common to all that happens to a case; `revision` is the case's version after it."""
+    """Base class of case events; `revision` is the case's version after the event."""
 
     aggregate_kind: ClassVar[str] = "case"
     aggregate_field: ClassVar[str] = "case_id"
@@ -27,20 +27,21 @@ class CaseEvent(Event):
     waiting_on: WaitingOn = Field(validation_alias=AliasChoices("waiting_on", "ball"))
     firm: FirmRef
     contact: PersonRef | None
-    """Who acts for the firm on this case."""
+    """The firm's contact person for the case."""
     caseworker: PersonRef | None
     place: str
     properties: list[str] = []
-    """Each with its address and numbers, as a letter names it; empty where the form asks for none.
+    """Address and cadastral numbers of each property, formatted for letters; empty if the form has
+    no property field.
     """
     parties: dict[str, PartyRight] = {}
-    """Other firms on the case now, each with its right."""
+    """Access rights of the other firms currently on the case, by firm id."""
     duties_open: bool = False
-    """The firm has yet to do something after the approval, and sends files for it."""
+    """Whether the firm has open permit obligations, for which it may still upload files."""
     previous_firms: list[str] = Field(
         default=[], validation_alias=AliasChoices("previous_firms", "formers")
     )
-    """Firms the case was taken from."""
+    """Ids of the firms that owned the case before a transfer."""
 
     @computed_field  # type: ignore[prop-decorator]  # as pydantic documents it
     @property
@@ -56,8 +57,8 @@ class CaseEvent(Event):
 
 
 class SentWithFiles(CaseEvent):
-    """Common to what is sent with files: they belong to the case from then on, and not before."""
+    """Base class of events that submit files. The files become part of the case with this event."""
 
     document_ids: list[str] = []
     replaced: dict[str, str] = {}
-    """Earlier files of the case that were corrected -> the new version of each."""
+    """Id of each corrected file, mapped to the id of its new version."""

@@ -1,4 +1,4 @@
-"""Of work that is done, and its documentation."""
+"""Events about completed work and its final documentation."""
 
 from __future__ import annotations
 
@@ -10,41 +10,43 @@ from services.chassis.messages import Message
 
 
 class NoticeAccepted(CaseEvent):
-    """The utility has taken note of a notice; the work may start."""
+    """The utility has acknowledged a notice of work, so the work may start."""
 
     reason: str = ""
 
 
 class ItemDelivered(SentWithFiles):
-    """A firm delivered a part of the final documentation."""
+    """A firm delivered an item of the final documentation."""
 
     item: str
     anew: bool = False
-    """The utility had looked at it, and is to look again while the work goes on."""
+    """Whether the item was reviewed before and needs another review while the work continues."""
 
 
 class FileTakenBack(CaseEvent):
-    """A firm had delivered the wrong file; it is documentation no more, and stays with the case."""
+    """A firm withdrew a wrong file from the final documentation; the file stays on the case."""
 
     item: str
     document_id: str
 
 
 class ItemChecked(CaseEvent):
-    """The utility looked at a part, or is to look at it again."""
+    """The utility reviewed a documentation item, or reopened it for review."""
 
     item: str
     label: Texts | None = None
-    """None in events from before it was told."""
+    """The item's label; None in events from earlier releases."""
     approved: bool | None
-    """None: it was approved by mistake."""
+    """Result of the review; None if a mistaken approval was undone."""
     reason: str
     at_once: bool = False
-    """The firm hears now that it must mend it; else with the whole."""
+    """Whether the firm is notified of a rejection now, rather than when the whole documentation is
+    returned.
+    """
 
 
 class CompletionReported(CaseEvent):
-    """The work is done; `missing` counts the parts that are still to come."""
+    """The firm reported the work complete; `missing` counts the undelivered documentation items."""
 
     completed_on: date
     missing: int
@@ -52,31 +54,31 @@ class CompletionReported(CaseEvent):
 
 
 class DocumentationDelivered(CaseEvent):
-    """Every part is in and waits to be checked."""
+    """All documentation items are delivered and await review."""
 
 
 class ReturnedPart(Message):
-    """What must be mended, and why."""
+    """A documentation item that must be corrected, with the reason."""
 
     label: Texts
     reason: str
 
 
 class DocumentationReturned(CaseEvent):
-    """Parts must be mended."""
+    """The utility returned documentation items to the firm for correction."""
 
     parts: list[ReturnedPart]
     due_at: datetime
 
 
 class DocumentationApproved(CaseEvent):
-    """Everything is in order; the case has ended."""
+    """The utility approved the final documentation, which ends the case."""
 
     reason: str
 
 
 class DocumentationReminded(CaseEvent):
-    """Documentation is due soon, or late."""
+    """Reminder that the final documentation is due soon or overdue."""
 
     late: bool
     missing: int

@@ -1,4 +1,4 @@
-"""Of decisions and statements."""
+"""Events about decisions and preliminary statements."""
 
 from __future__ import annotations
 
@@ -11,17 +11,17 @@ from services.cases.contract.types.parties import ClientView, PersonRef
 
 
 class DecisionProposed(CaseEvent):
-    """A decision waits for an approver."""
+    """A decision was proposed and awaits an approver."""
 
     outcome: Outcome
     proposed_by: PersonRef | None = None
-    """None in events from before approvers were told."""
+    """Author of the proposal; None in events from earlier releases."""
     away: list[str] = []
-    """Approvers who are not there now."""
+    """Ids of the approvers who are currently absent."""
 
 
 class ProposalDeclined(CaseEvent):
-    """The approver sent it back; without names in events from before its author was told."""
+    """The approver declined a proposed decision. Events from earlier releases lack the names."""
 
     proposed_by: PersonRef | None = None
     declined_by: PersonRef | None = None
@@ -29,11 +29,11 @@ class ProposalDeclined(CaseEvent):
 
 
 class ProposalTakenBack(CaseEvent):
-    """It waits for no approver any more."""
+    """A proposed decision was withdrawn and no longer awaits approval."""
 
 
 class DecisionEvent(CaseEvent):
-    """Common to a decision that is made and one that is corrected: what it says."""
+    """Base class of events that carry the content of a new or corrected decision."""
 
     unaudited: ClassVar[frozenset[str]] = frozenset({"text", "client"})
     outcome: Outcome
@@ -45,23 +45,26 @@ class DecisionEvent(CaseEvent):
     appeal_until: datetime | None
     appeal_weeks: int | None = None
     appeal_body: Texts | None = None
-    """Who decides an appeal."""
+    """Name of the body that decides appeals."""
     client: ClientView | None = None
 
 
 class DecisionRecorded(DecisionEvent):
-    """The utility decided."""
+    """The utility made a decision on the case."""
 
 
 class DecisionCorrected(DecisionEvent):
-    """A slip in the decision was mended: this is how it reads now. Its date stands."""
+    """A clerical error in a decision was corrected.
+
+    Carries the new text; the decision date is unchanged.
+    """
 
     reason: str
-    """What was mended."""
+    """Description of the correction."""
     corrected_by: PersonRef
     corrected_at: datetime
     appeal_anew: bool
-    """The time to appeal counts from the correction."""
+    """Whether the appeal period restarts from the correction."""
 
 
 class StatementGiven(CaseEvent):

@@ -1,4 +1,4 @@
-"""Of deficiency letters."""
+"""Events about deficiency letters."""
 
 from __future__ import annotations
 
@@ -19,29 +19,29 @@ class InformationRequested(CaseEvent):
     due_at: datetime
     items: list[ItemView]
     about: dict[str, Texts] = {}
-    """What an item is aimed at, by its id: the label of a field, or a file's name."""
+    """Label of the field, or name of the file, that each item refers to, by item id."""
 
 
 class SupplementSent(SentWithFiles):
-    """The firm answered; `complete` when no item is left open."""
+    """The firm answered a deficiency letter; `complete` is true if no item remains open."""
 
     letter: int
     complete: bool
 
 
 class ItemsWaived(CaseEvent):
-    """The utility does without these items; the status tells whether others are left to answer."""
+    """The utility waived these deficiency items; the status shows whether others remain open."""
 
     unaudited: ClassVar[frozenset[str]] = frozenset({"items"})
     letter: int
     items: list[ItemView]
     reason: str
     due_at: datetime
-    """For the items that are left."""
+    """Deadline for the remaining items."""
 
 
 class AnswerDateSet(CaseEvent):
-    """The firm is to answer the letter by another day than it said."""
+    """The deadline for answering a deficiency letter was changed."""
 
     letter: int
     due_at: datetime
@@ -49,6 +49,6 @@ class AnswerDateSet(CaseEvent):
 
 
 class SupplementAccepted(CaseEvent):
-    """The utility is satisfied with the answers."""
+    """The utility accepted the firm's answers to a deficiency letter."""
 
     letter: int

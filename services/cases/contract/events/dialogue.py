@@ -1,4 +1,4 @@
-"""Of the dialogue; what was written is never told, it is fetched by those who may read it."""
+"""Events about case messages. They omit the message text, which authorised readers fetch."""
 
 from __future__ import annotations
 
@@ -11,7 +11,7 @@ from services.chassis.messages import Event
 
 
 class MessageSent(SentWithFiles):
-    """Somebody wrote to the other side."""
+    """The firm or the utility sent a message on the case."""
 
     message_id: str
     kind: MessageKind
@@ -20,14 +20,19 @@ class MessageSent(SentWithFiles):
 
 
 class MessagesWaiting(CaseEvent):
-    """Messages have lain unread for a while: the other side should be told, once for all."""
+    """Messages have been unread for a while; the recipient should get one notification for all of
+    them.
+    """
 
     to: Side
     count: int
 
 
 class NoteWritten(Event):
-    """An internal note: not a case's event, as those reach its firms."""
+    """An internal note was written.
+
+    This is not a `CaseEvent`, because those reach the case's firms.
+    """
 
     aggregate_kind: ClassVar[str] = "case"
     aggregate_field: ClassVar[str] = "case_id"

@@ -1,4 +1,4 @@
-"""Of the utility's documents on a case."""
+"""Events about documents that the utility adds to a case."""
 
 from __future__ import annotations
 
@@ -6,6 +6,6 @@ from services.cases.contract.events.case_event import CaseEvent
 
 
 class DocumentPutIn(CaseEvent):
-    """The timeline says that the utility put a document on the case; open pages show it."""
+    """The utility added a document to the case's timeline; open pages refresh to show it."""
 
     document_id: str

@@ -1,4 +1,4 @@
-"""Of drafts that nobody writes in."""
+"""Events about abandoned drafts and unused files."""
 
 from __future__ import annotations
 
@@ -8,16 +8,16 @@ from services.cases.contract.events.case_event import CaseEvent
 
 
 class DraftExpiring(CaseEvent):
-    """The draft is taken away unless somebody writes in it."""
+    """Warning that an inactive draft will be deleted unless it is edited."""
 
     expires_at: datetime
 
 
 class DraftExpired(CaseEvent):
-    """It was taken away; what it said is erased."""
+    """An inactive draft expired, and its content was erased."""
 
 
 class FilesRemoved(CaseEvent):
-    """Files that were never sent, and never will be: they are to be erased."""
+    """Uploaded files that will never be submitted should be erased."""
 
     document_ids: list[str]

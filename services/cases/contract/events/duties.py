@@ -1,4 +1,4 @@
-"""Of duties that follow a permit."""
+"""Events about permit obligations."""
 
 from __future__ import annotations
 
@@ -9,15 +9,15 @@ from services.cases.contract.types.enums import Texts
 
 
 class DutyAnswered(SentWithFiles):
-    """A firm has done what its permit obliges it to."""
+    """A firm has fulfilled a permit obligation."""
 
     label: Texts
     next_due_at: datetime | None
-    """When it must be done again; None for what is done once."""
+    """Next deadline of a recurring obligation; None for a one-off obligation."""
 
 
 class DutyReminded(CaseEvent):
-    """A duty is due soon, or late."""
+    """Reminder that a permit obligation is due soon or overdue."""
 
     label: Texts
     late: bool

@@ -1,4 +1,4 @@
-"""Of cases that are closed, and opened again."""
+"""Events about closing and reopening cases."""
 
 from __future__ import annotations
 
@@ -8,13 +8,15 @@ from services.cases.contract.events.case_event import CaseEvent
 
 
 class CaseClosed(CaseEvent):
-    """Nothing more is to be done."""
+    """The case was closed and needs no further action."""
 
     reason: str
 
 
 class CaseClosedUnanswered(CaseEvent):
-    """The deficiency letter was not followed up; a new application is needed."""
+    """The case was closed because a deficiency letter went unanswered; a new application is
+    needed.
+    """
 
     letter: int
     asked_at: datetime
@@ -24,6 +26,6 @@ class CaseClosedUnanswered(CaseEvent):
 
 
 class CaseReopened(CaseEvent):
-    """A leader opened it again."""
+    """A manager at the utility reopened a closed case."""
 
     reason: str

@@ -1,4 +1,4 @@
-"""Of exemptions, and of freezes that come up for firms with something outstanding."""
+"""Events about freeze exemptions, and warnings to firms about upcoming freezes."""
 
 from __future__ import annotations
 
@@ -11,7 +11,7 @@ from services.chassis.messages import Event
 
 
 class ExemptionGranted(Event):
-    """A freeze does not stop this firm, or this case of the firm."""
+    """A firm, or one of its cases, was exempted from a freeze window."""
 
     aggregate_kind: ClassVar[str] = "exemption"
     aggregate_field: ClassVar[str] = "exemption_id"
@@ -26,7 +26,7 @@ class ExemptionGranted(Event):
 
 
 class ExemptionRevoked(Event):
-    """It is stopped again."""
+    """An exemption was revoked, so the freeze window applies again."""
 
     aggregate_kind: ClassVar[str] = "exemption"
     aggregate_field: ClassVar[str] = "exemption_id"
@@ -37,7 +37,9 @@ class ExemptionRevoked(Event):
 
 
 class FreezeComesUp(CaseEvent):
-    """The firm has an unanswered letter, and supplements are soon stopped for a while."""
+    """A freeze window will soon block answers while the firm has an unanswered deficiency
+    letter.
+    """
 
     freeze_id: str
     starts_at: datetime

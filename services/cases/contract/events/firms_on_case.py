@@ -1,4 +1,4 @@
-"""Of firms on a case."""
+"""Events about the firms that take part in a case."""
 
 from __future__ import annotations
 
@@ -7,7 +7,7 @@ from services.cases.contract.types.parties import FirmRef, PartyRight, PartyRole
 
 
 class PartyInvited(CaseEvent):
-    """The applicant asked a firm onto the case."""
+    """The applicant invited another firm to the case."""
 
     party_id: str
     party: FirmRef
@@ -16,7 +16,7 @@ class PartyInvited(CaseEvent):
 
 
 class PartyAnswered(CaseEvent):
-    """The firm that was asked accepted, or declined."""
+    """The invited firm accepted or declined the invitation to the case."""
 
     party: FirmRef
     role: PartyRole
@@ -24,14 +24,14 @@ class PartyAnswered(CaseEvent):
 
 
 class PartyEnded(CaseEvent):
-    """A firm is not on the case any more, or its invitation was taken back."""
+    """A firm is no longer a party to the case, or its invitation was withdrawn."""
 
     party: FirmRef
     role: PartyRole
 
 
 class PartyCorrected(CaseEvent):
-    """Staff corrected what a firm is on the case."""
+    """Staff corrected a firm's role or access right on the case."""
 
     party: FirmRef
     role: PartyRole
@@ -39,20 +39,20 @@ class PartyCorrected(CaseEvent):
 
 
 class ContactChanged(CaseEvent):
-    """Somebody else acts for the applicant."""
+    """The applicant's contact person for the case changed."""
 
 
 class FirmChangedOnCase(CaseEvent):
-    """The case belongs to another firm now; `firm` is the new one."""
+    """The case was transferred to another firm; `firm` is the new owner."""
 
     former: FirmRef
     former_contact: PersonRef | None = None
-    """Who acted for it."""
+    """The previous firm's contact person."""
     reason: str
 
 
 class NewApplicationNeeded(CaseEvent):
-    """Another firm takes the work over and applies anew; this case stays where it is."""
+    """Another firm takes over the work and must apply again; this case is not transferred."""
 
     taken_by: FirmRef
     new_case_id: str

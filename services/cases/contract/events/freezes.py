@@ -1,4 +1,4 @@
-"""Of freeze windows."""
+"""Events about freeze windows."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Of many cases at once that somebody else handles now."""
+"""Events about bulk reassignment of cases."""
 
 from __future__ import annotations
 
@@ -9,7 +9,9 @@ from services.chassis.messages import Event
 
 
 class CasesHandedOver(Event):
-    """Somebody has got several cases, or nobody has them any more; `CaseAssigned` tells of each."""
+    """Several cases were reassigned or unassigned at once; each also gets a `CaseAssigned`
+    event.
+    """
 
     aggregate_kind: ClassVar[str] = "handover"
     aggregate_field: ClassVar[str] = "handover_id"
@@ -19,4 +21,4 @@ class CasesHandedOver(Event):
     given_to: PersonRef | None
     count: int
     taken_from: dict[str, int]
-    """How many each of those had who handled them before, by who they are."""
+    """Number of cases taken from each previous caseworker, by person id."""

@@ -1,4 +1,4 @@
-"""Of cases brought over from the system that was there before."""
+"""Events about cases imported from the legacy system."""
 
 from __future__ import annotations
 
@@ -10,7 +10,7 @@ from services.chassis.messages import Event, Message
 
 
 class BroughtCase(Message):
-    """A case as others need to know it."""
+    """Summary of an imported case for other services."""
 
     case_id: str
     revision: int
@@ -18,14 +18,14 @@ class BroughtCase(Message):
     status: Status
     waiting_on: WaitingOn
     firm_id: str
-    """Empty while its firm is not in the portal."""
+    """Id of the owning firm; empty until that firm is registered in the portal."""
     parties: dict[str, PartyRight]
 
 
 class LegacyCasesBrought(Event):
-    """Some cases came into the portal, changed with their file, or got their firm.
+    """Legacy cases were imported, updated from the import file, or linked to their firm.
 
-    One event for many: nobody is notified of any of them.
+    One event covers the whole batch and triggers no notifications.
     """
 
     aggregate_kind: ClassVar[str] = "legacy_import"

@@ -1,4 +1,4 @@
-"""A case's ways."""
+"""Events about creating, submitting, assigning and withdrawing a case."""
 
 from __future__ import annotations
 
@@ -15,14 +15,17 @@ class CaseCreated(CaseEvent):
 
 
 class CaseSubmitted(CaseEvent):
-    """The firm sent it in; `CaseReceived` of the same transaction says so to other services."""
+    """The firm submitted the case.
+
+    Audit log only: other services get `CaseReceived` from the same transaction.
+    """
 
     audit_only: ClassVar[bool] = True
     document_ids: list[str]
 
 
 class CaseReceived(CaseEvent):
-    """Received by the utility, with a number and a zone; the receipt follows."""
+    """The utility received the case and gave it a number and a zone; a receipt follows."""
 
     unaudited: ClassVar[frozenset[str]] = frozenset({"summary", "translations", "client"})
     received_at: datetime
@@ -31,29 +34,34 @@ class CaseReceived(CaseEvent):
     summary: list[tuple[Texts, str]]
     """Label and shown value of each answered field, for the receipt; values in bokmål."""
     translations: dict[int, Texts] = {}
-    """Values another language says otherwise, by their place in `summary`."""
+    """Translations of the values that differ by language, by index in `summary`."""
     client: ClientView | None = None
     document_ids: list[str] | None = None
-    """The files of the form; None in events from before they were told here: all there were."""
+    """Files attached to the form.
+
+    None, in events from earlier releases, means all the case's files.
+    """
 
 
 class CaseFollowed(CaseEvent):
-    """The firm sent in another case about this one: more for it, new plans, an exemption."""
+    """The firm submitted a case that refers to this one, such as a supplement, revised plans or an
+    exemption request.
+    """
 
     following: CaseLink
     following_title: Texts
 
 
 class CaseAssigned(CaseEvent):
-    """Somebody else handles it now, or nobody."""
+    """The case was assigned to another caseworker, or unassigned."""
 
     former: PersonRef | None = None
-    """Who had it."""
+    """The previous caseworker."""
     assigned_by: PersonRef | None = None
-    """None: the system, when somebody has left."""
+    """The user who reassigned the case; None if the system did so because a caseworker left."""
     with_others: bool = False
-    """One of several that were given at once: `CasesHandedOver` tells of them together."""
+    """Whether this is part of a bulk reassignment, which `CasesHandedOver` summarises."""
 
 
 class CaseWithdrawn(CaseEvent):
-    """The firm took it back."""
+    """The firm withdrew the case."""

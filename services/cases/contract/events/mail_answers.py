@@ -1,4 +1,4 @@
-"""What became of answers to mails."""
+"""Events about the outcome of e-mail replies."""
 
 from __future__ import annotations
 
@@ -8,7 +8,9 @@ from services.chassis.messages import Event
 
 
 class MailAnswerSettled(Event):
-    """An answer to a mail is a message of the case, or its sender may not write there."""
+    """An e-mail reply was added to the case as a message, or rejected because its sender may not
+    write there.
+    """
 
     aggregate_kind: ClassVar[str] = "case"
     aggregate_field: ClassVar[str] = "case_id"

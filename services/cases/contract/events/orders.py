@@ -1,4 +1,4 @@
-"""Of orders; each belongs to its case."""
+"""Events about work orders (shut-off, tapping, inspection), each of which belongs to a case."""
 
 from __future__ import annotations
 
@@ -11,7 +11,7 @@ from services.chassis.messages import Message
 
 
 class OrderFacts(Message):
-    """An order as others need to know it."""
+    """Summary of a work order for other services."""
 
     order_id: str
     number: str
@@ -24,91 +24,97 @@ class OrderFacts(Message):
     ends_at: datetime | None
     crew: str
     firm: FirmRef
-    """Who ordered it, or has taken it over; the case may be another firm's."""
+    """The firm that placed or took over the order, which may differ from the case's firm."""
     contact: PersonRef | None
 
 
 class OrderWindow(Message):
-    """From when to when somebody comes."""
+    """The time window in which a crew arrives."""
 
     starts_at: datetime
     ends_at: datetime
 
 
 class OrderEvent(CaseEvent):
-    """Common to what happens to an order."""
+    """Base class of work order events."""
 
     order: OrderFacts
     reason: str = ""
 
 
 class OrderPlaced(OrderEvent):
-    """A firm has ordered, or taken another window."""
+    """A firm placed a work order or chose a new time window for it."""
 
     changed: bool = False
-    """It was ordered before, and has another window now."""
+    """Whether an existing order was moved to a new time window."""
     zone_email: str = ""
     description: str = ""
     on_site: str = ""
-    """Whom to ask for there."""
+    """The contact person on site."""
 
 
 class UrgentOrderRegistered(OrderEvent):
-    """The duty centre has sent a crew for a firm that called; its application is still to come."""
+    """The duty centre dispatched a crew for a firm that phoned; the firm must apply afterwards."""
 
     zone_email: str = ""
     incident: str = ""
-    """Reference of the emergency that called for it."""
+    """Reference of the incident that caused the order."""
 
 
 class OrderRouted(OrderEvent):
-    """Its case has another zone now, which has yet to say when it comes."""
+    """The order moved to another zone with its case; the new zone has yet to schedule it."""
 
     zone_email: str = ""
 
 
 class OrderPlanned(OrderEvent):
-    """The zone comes then."""
+    """The zone scheduled the work order."""
 
     before: OrderWindow | None = None
-    """What the firm had been told or had ordered, when it is another time now."""
+    """The previously confirmed or requested time window, if the time has changed."""
     told_wrong_time: bool = False
-    """Those affected know another time, so the firm is to tell them anew."""
+    """Whether affected residents were given a different time, so the firm must notify them
+    again.
+    """
 
 
 class OrderRejected(OrderEvent):
-    """The zone does not come."""
+    """The zone rejected the work order."""
 
     turn_on_missing: bool = False
-    """It was to turn the water on, which is off, and nobody else has been ordered to."""
+    """Whether the order was to restore water that is still shut off, and no other order will do
+    so.
+    """
 
 
 class OrderPostponed(OrderEvent):
-    """The order needs another window; the crew may have come in vain."""
+    """The order needs a new time window; `wasted` is true if the crew made a wasted trip."""
 
     wasted: bool
 
 
 class OrderCancelled(OrderEvent):
-    """Nobody needs to come any more."""
+    """The work order was cancelled."""
 
     zone_email: str = ""
     called_off: bool = False
-    """The firm did not cancel it: its case has ended, or is to be decided anew, or there is
-    nothing to turn on."""
+    """Whether the system cancelled the order: its case ended or needs a new decision, or there is
+    no shut-off to reverse.
+    """
     nothing_to_turn_on: bool = False
-    """The water is not shut off after all."""
+    """Whether a turn-on order was cancelled because the water will not be shut off."""
     turn_on_missing: bool = False
-    """As of `OrderRejected`."""
+    """Same meaning as `OrderRejected.turn_on_missing`."""
 
 
 class OrderReopened(OrderEvent):
-    """It was said to be done, and was not."""
+    """A work order that was wrongly marked as done was reopened."""
 
 
 class OrderProgressed(OrderEvent):
-    """Those affected were told, the crew is there, or it is done: an inspection may have found
-    something wrong."""
+    """A work order advanced: residents were notified, the crew arrived, or the work is done (an
+    inspection may have found defects).
+    """
 
     turn_on_missing: bool = False
-    """The water is off now, and nobody has ordered it on again."""
+    """Whether the water is now shut off with no order to turn it back on."""

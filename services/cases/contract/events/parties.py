@@ -1,4 +1,4 @@
-"""Who is on a case."""
+"""Events about changes to the firm that owns a case."""
 
 from __future__ import annotations
 
@@ -9,8 +9,8 @@ from services.cases.contract.types.parties import FirmRef
 
 
 class FirmReplaced(CaseEvent):
-    """Another firm has the case from now on: `firm`."""
+    """The case's firm was replaced by `firm`, as after a merger."""
 
     before: FirmRef
     why: Literal["merged", "renamed"]
-    """Earlier releases told of a new name too."""
+    """Cause of the replacement; only earlier releases published `renamed`."""

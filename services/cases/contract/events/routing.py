@@ -1,4 +1,4 @@
-"""Of where a case goes."""
+"""Events about routing cases to zones."""
 
 from __future__ import annotations
 
@@ -7,6 +7,6 @@ from services.cases.contract.types.parties import ZoneView
 
 
 class CaseRouted(CaseEvent):
-    """Another zone handles it now; None: somebody distributes it by hand."""
+    """The case was routed to another zone; `zone` is None if it awaits manual routing."""
 
     zone: ZoneView | None

@@ -1,4 +1,4 @@
-"""Work that could not wait for its application."""
+"""Events about emergency work done before an application."""
 
 from __future__ import annotations
 
@@ -11,29 +11,30 @@ from services.chassis.messages import Event
 
 
 class ApplicationOwed(CaseEvent):
-    """A firm has worked in an emergency; a draft waits for what it has to send in."""
+    """A firm did emergency work; a draft was created for the application it must now submit."""
 
     incident: str
-    """The emergency's reference."""
+    """The incident's reference."""
 
 
 class DocumentationOwed(Event):
-    """A firm has worked in an emergency, and another must send in the notice of it: this one keeps
-    what it has documented, and gives it to them.
+    """A firm did emergency work that another firm must report.
+
+    It must retain its documentation and hand it to that firm.
     """
 
     aggregate_kind: ClassVar[str] = "incident"
     aggregate_field: ClassVar[str] = "incident"
 
     incident: str
-    """The emergency's reference."""
+    """The incident's reference."""
     firm: FirmRef
     place: str
     type_title: Texts
-    """What has to be sent in."""
+    """Title of the case type that must be submitted."""
     for_whom: Texts
-    """Who may."""
+    """Description of the firms that may submit that case type."""
     manual: str
-    """Path of the page that explains it."""
+    """Path of the manual page that explains the procedure."""
     parts: list[Texts]
-    """What must be documented."""
+    """Labels of the required documentation items."""

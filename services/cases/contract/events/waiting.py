@@ -1,4 +1,4 @@
-"""Of time: more of it, an answer on the way, reminders, and approvals that run out."""
+"""Events about deadlines: extensions, interim answers, reminders and lapsing approvals."""
 
 from __future__ import annotations
 
@@ -9,14 +9,16 @@ from services.cases.contract.events.case_event import CaseEvent
 
 
 class CaseExtended(CaseEvent):
-    """The utility needs more time, and says why; told before the limit ended."""
+    """The utility extended its processing deadline, with a reason, before the deadline passed."""
 
     expected_by: datetime
     reason: str
 
 
 class InterimAnswerGiven(CaseEvent):
-    """No answer within a month: the firm is told why and when (forvaltningsloven section 11 a)."""
+    """The case is undecided after a month, so the firm gets the reason and an expected date
+    (forvaltningsloven section 11 a).
+    """
 
     received_at: datetime
     expected_by: datetime | None
@@ -24,7 +26,10 @@ class InterimAnswerGiven(CaseEvent):
 
 
 class LetterReminded(CaseEvent):
-    """A deficiency letter is unanswered; `overdue` carries from when the case may be closed."""
+    """Reminder of an unanswered deficiency letter.
+
+    Once overdue, `closes_after` is when the case may be closed.
+    """
 
     letter: int
     when: Literal["before", "overdue"]
@@ -33,16 +38,16 @@ class LetterReminded(CaseEvent):
 
 
 class WorkStarted(CaseEvent):
-    """The firm has begun what was approved; the approval does not lapse any more."""
+    """The firm started the approved work, so the approval can no longer lapse."""
 
 
 class LapseWarned(CaseEvent):
-    """The approval lapses unless work begins; told twice."""
+    """Warning that the approval will lapse unless work begins; published twice."""
 
     lapses_at: datetime
 
 
 class CaseLapsed(CaseEvent):
-    """Nobody used the approval in time."""
+    """The approval lapsed because the work did not start in time."""
 
     lapsed_at: datetime

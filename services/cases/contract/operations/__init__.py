@@ -1,1 +1,1 @@
-"""What cases can be asked."""
+"""Requests (commands and queries) that the cases service accepts."""

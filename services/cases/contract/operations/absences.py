@@ -1,4 +1,4 @@
-"""Approvers who are away, and their stand-ins."""
+"""Requests about approvers' absences and their substitutes."""
 
 from __future__ import annotations
 
@@ -8,14 +8,14 @@ from services.chassis.norway import Day
 
 
 class ListAbsences(Query[Absences]):
-    """Who is away (approver, administrator)."""
+    """List approvers' absences (approvers and administrators only)."""
 
 
 class AddAbsence(Command[Absences]):
-    """An approver is away, and another stands in; one absence at a time.
+    """Register an approver's absence and substitute; each approver can have one absence at a time.
 
-    Refuses InvalidRequest for days that have passed or are turned round, for somebody who is away
-    already, and for a stand-in who is no approver, or away as well.
+    Raises InvalidRequest if the dates are past or reversed, the approver already has an absence, or
+    the substitute is not an approver or is also absent.
     """
 
     person_id: str
@@ -25,6 +25,6 @@ class AddAbsence(Command[Absences]):
 
 
 class EndAbsence(Command[Absences]):
-    """They are back, or do not go."""
+    """End an approver's absence, or cancel a planned absence."""
 
     person_id: str

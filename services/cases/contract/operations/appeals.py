@@ -1,4 +1,4 @@
-"""Appeals of decisions."""
+"""Requests about appeals against decisions."""
 
 from __future__ import annotations
 
@@ -12,68 +12,70 @@ from services.chassis.messages import Lines, Query
 
 
 class AppealDecision(FirmMove):
-    """The firm appeals; a late appeal is taken in and flagged. Refuses NothingToAppeal."""
+    """Appeal a decision (firm). A late appeal is accepted and flagged. Raises NothingToAppeal."""
 
     action = "appeal"
     text: Annotated[str, Field(min_length=3, max_length=20000), Lines]
-    """What should be changed, and why."""
+    """The change that the firm requests, and its grounds."""
     document_ids: list[str] = Field(default=[], max_length=20)
 
 
 class WithdrawAppeal(FirmMove):
-    """The firm takes the appeal back; the decision stands."""
+    """Withdraw the firm's appeal, leaving the decision in force."""
 
     action = "withdraw_appeal"
     reason: Annotated[str, Field(max_length=2000), Lines] = ""
 
 
 class AdmitAppeal(StaffMove):
-    """A leader lets a late appeal in (forvaltningsloven section 31). Refuses AppealElsewhere."""
+    """Admit a late appeal (manager; forvaltningsloven section 31). Raises AppealElsewhere."""
 
     action = "admit_appeal"
     reason: Annotated[str, Field(min_length=3, max_length=4000), Lines]
 
 
 class RejectAppeal(StaffMove):
-    """A leader rejects an appeal without trying it: too late, or not a party."""
+    """Dismiss an appeal without reviewing it, because it is late or not from a party (manager)."""
 
     action = "reject_appeal"
     reason: Annotated[str, Field(min_length=3, max_length=4000), Lines]
 
 
 class PrepareAppeal(StaffMove):
-    """The utility keeps its decision, and writes the letter that the appeal goes on with."""
+    """Write the cover letter to the appeal body when the utility upholds its decision."""
 
     action = "prepare_appeal"
     letter: Annotated[str, Field(min_length=3, max_length=4000), Lines]
-    """What the letter begins with."""
+    """Opening text of the letter."""
     reason: Annotated[str, Field(min_length=3, max_length=20000), Lines]
-    """The utility's own view, which stands in it."""
+    """The utility's assessment of the appeal, which is included in the letter."""
 
 
 class PreviewAppealLetter(Query[AppealPrepared]):
-    """What the move would tell, for its letter; nothing is written. Refuses as the move does."""
+    """Dry-run `PrepareAppeal` and return its event for a letter preview. Raises the same errors."""
 
     move: PrepareAppeal
 
 
 class SendOnAppeal(StaffMove):
-    """The appeal has been sent to the appeal body, with the letter that was prepared."""
+    """Record that the appeal and the prepared letter were sent to the appeal body."""
 
     action = "send_on_appeal"
     reason: Annotated[str, Field(max_length=20000), Lines] = ""
-    """What the firm is told; the utility's own view when nothing is said."""
+    """Explanation for the firm; defaults to the utility's assessment of the appeal."""
 
 
 class OverturnDecision(StaffMove):
-    """The decision falls, by the utility's own doing or the appeal body's; a new one is made."""
+    """Record that the utility or the appeal body overturned the decision, so a new one is
+    needed.
+    """
 
     action = "overturn_decision"
     reason: Annotated[str, Field(min_length=3, max_length=20000), Lines]
 
 
 class UpholdDecision(StaffMove):
-    """The appeal body found that the decision stands."""
+    """Record that the appeal body upheld the decision."""
 
     action = "uphold_decision"
     reason: Annotated[str, Field(min_length=3, max_length=20000), Lines]

@@ -1,4 +1,4 @@
-"""What happens, or must be done, on which day."""
+"""Requests for the calendar of orders, planned starts and deadlines."""
 
 from __future__ import annotations
 
@@ -10,16 +10,17 @@ from services.chassis.norway import Day
 
 
 class GetCalendar(Query[Calendar]):
-    """A firm's orders, planned starts, deadlines and duties, or the orders and starts of a zone.
+    """Return a firm's orders, planned starts, deadlines and permit obligations, or a zone's orders
+    and starts.
 
-    Orders that were rejected or cancelled are there too, by their status.
+    Rejected and cancelled orders are included, marked by their status.
     """
 
     model_config = ConfigDict(populate_by_name=True, serialize_by_alias=True)
 
     from_: Day | None = Field(default=None, alias="from")
-    """None: this week's Monday."""
+    """First day; defaults to this week's Monday."""
     to: Day | None = None
-    """None: the Sunday after; 120 days on at most."""
+    """Last day, at most 120 days after the first; defaults to the following Sunday."""
     zone: str = Field(default="", max_length=40)
-    """For the utility's people; empty: all zones."""
+    """Zone filter, for staff; empty means all zones."""

@@ -1,4 +1,4 @@
-"""The catalogue."""
+"""Requests about the catalogue of case types."""
 
 from __future__ import annotations
 
@@ -11,10 +11,10 @@ from services.chassis.messages import Command, Nothing, OneLine, Query
 
 
 class ListCaseTypes(Query[Catalogue]):
-    """The public catalogue, or what in it fits a search: best match first.
+    """List the public catalogue, or the case types that match a search, best match first.
 
-    Searches titles in all languages, names the forms had before, and keywords; spelling may be a
-    little off.
+    The search covers titles in all languages, names of legacy forms and keywords, and tolerates
+    small spelling mistakes.
     """
 
     utility: str
@@ -22,9 +22,9 @@ class ListCaseTypes(Query[Catalogue]):
 
 
 class FindOldForm(Query[OldForm]):
-    """The type that took the place of a form that used to be (public). Refuses NoSuchCaseType.
+    """Find the case type that replaced a legacy form (public). Raises NoSuchCaseType.
 
-    `address` is the last part of the old form's address, or its name.
+    `address` is the last segment of the legacy form's URL, or its name.
     """
 
     utility: str
@@ -32,9 +32,9 @@ class FindOldForm(Query[OldForm]):
 
 
 class ConfigureCatalogue(Command[Nothing]):
-    """What a utility says of its catalogue: an administrator's, or set up by the system.
+    """Set a utility's mapping from legacy forms to case types (administrator or system).
 
-    Refuses NoSuchCaseType when an old form leads to a type that is not there, RoleMissing.
+    Raises RoleMissing, or NoSuchCaseType if a legacy form maps to an unknown type.
     """
 
     utility: str
@@ -42,7 +42,7 @@ class ConfigureCatalogue(Command[Nothing]):
 
 
 class GetCaseType(Query[CaseTypeView]):
-    """One type with its form (public); the newest version, or the one a case keeps."""
+    """Return a case type with its form (public), in the given version or else the latest."""
 
     utility: str
     code: str

@@ -1,4 +1,4 @@
-"""The work is done: its completion, the final documentation, and the utility's check of it."""
+"""Requests about reporting work complete, and delivering and reviewing final documentation."""
 
 from __future__ import annotations
 
@@ -21,22 +21,21 @@ ItemName = Annotated[str, Field(max_length=60)]
 
 
 class GetChecklist(Query[Checklist]):
-    """What the final documentation of a case consists of, and what is missing."""
+    """Return a case's final documentation checklist, showing the missing items."""
 
     case_id: str
 
 
 class ListOwedDocumentation(Query[OwedDocumentations]):
-    """Cases whose work is done and whose firm has not delivered everything."""
+    """List cases whose work is complete but whose firm still owes documentation."""
 
     cursor: str = Field(default="", max_length=400)
     limit: int = Field(default=25, ge=1, le=50)
 
 
 class ListUncheckedDocumentation(Query[UncheckedDocumentations]):
-    """Cases with delivered documentation that waits to be looked at, also before the work is done.
-
-    For staff.
+    """List cases with delivered documentation that awaits review, even if the work is not complete
+    (staff).
     """
 
     cursor: str = Field(default="", max_length=400)
@@ -44,9 +43,9 @@ class ListUncheckedDocumentation(Query[UncheckedDocumentations]):
 
 
 class DeliverItem(Command[Checklist]):
-    """A firm delivers one part: files, words, or both. Refuses NoSuchItem, EmptyDelivery.
+    """Deliver a documentation item as files, text or both (firm). Raises NoSuchItem, EmptyDelivery.
 
-    What was delivered before is added to, unless the utility returned it.
+    Adds to an earlier delivery of the item, unless the utility returned that delivery.
     """
 
     case_id: str
@@ -57,7 +56,9 @@ class DeliverItem(Command[Checklist]):
 
 
 class TakeBackFile(Command[Checklist]):
-    """A firm has delivered the wrong file, and nobody has looked at the part yet."""
+    """Withdraw a wrongly delivered file from a documentation item that is not yet reviewed
+    (firm).
+    """
 
     case_id: str
     item: ItemName
@@ -65,51 +66,61 @@ class TakeBackFile(Command[Checklist]):
 
 
 class CheckItem(Command[Checklist]):
-    """The utility approves one part, returns it, says why it is not needed, or takes that back."""
+    """Review a documentation item: approve, return or waive it, or undo an approval (staff)."""
 
     case_id: str
     item: ItemName
     approved: bool | None
-    """None: it was approved by mistake, and is to be checked again."""
+    """Result of the review; None undoes a mistaken approval so that the item is reviewed again."""
     reason: Annotated[str, Field(max_length=2000), Lines] = ""
     seen: AwareDatetime | None = None
-    """As in `Judgement`: refuses CaseChanged when the firm has sent something since."""
+    """When the reviewer loaded the case.
+
+    Raises CaseChanged if the firm has submitted anything since.
+    """
 
 
 class DeliverCompletion(FirmMove):
-    """The work is done (ferdigmelding). What is missing of the documentation may follow."""
+    """Report the work complete (ferdigmelding). Missing documentation may follow later."""
 
     action = "deliver_completion"
     completed_on: Day | None = None
-    """None: today. Refuses DateAhead."""
+    """Completion date; defaults to today. A future date raises DateAhead."""
     text: Annotated[str, Field(max_length=4000), Lines] = ""
-    """Where what was built differs from what was approved; what was mended, when the open trench
-    was not in order and nobody is to look at it again."""
+    """Deviations from the approved plans, and any repairs after a failed open-trench inspection
+    that will not be repeated.
+    """
     orders: Literal["cancel", "keep"] | None = None
-    """What becomes of orders that were for the work itself and nobody has come for; asked for when
-    there are any."""
+    """Whether to cancel or keep outstanding orders for the work itself; required if there are
+    any.
+    """
 
 
 class DeliverFinalDocumentation(FirmMove):
-    """Every part is in (sluttdokumentasjon). Refuses DocumentationIncomplete."""
+    """Submit the complete final documentation (sluttdokumentasjon).
+
+    Raises DocumentationIncomplete.
+    """
 
     action = "deliver_final_documentation"
 
 
 class ReturnDocumentation(StaffMove):
-    """Parts must be mended; the firm is told which, and why."""
+    """Return documentation items to the firm for correction, with a reason for each."""
 
     action = "return_documentation"
     returned: list[ReturnedItem] = Field(default=[], max_length=60)
-    """Those not returned one by one before."""
+    """Items to return, in addition to any already returned individually."""
 
 
 class ApproveDocumentation(Judgement):
-    """Everything is in order, and the case ends. Refuses DocumentationIncomplete, and
-    InvalidRequest without `sure` while the open trench was not in order when last looked at.
+    """Approve the final documentation, which ends the case.
+
+    Raises DocumentationIncomplete, or InvalidRequest if the latest open-trench inspection failed
+    and `sure` is not set.
     """
 
     action = "approve_documentation"
     reason: Annotated[str, Field(max_length=2000), Lines] = ""
     sure: bool = False
-    """It is to end all the same."""
+    """Confirms ending the case despite a failed open-trench inspection."""

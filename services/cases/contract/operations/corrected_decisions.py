@@ -1,4 +1,4 @@
-"""Slips in decisions that were sent."""
+"""Requests that correct clerical errors in issued decisions."""
 
 from __future__ import annotations
 
@@ -12,9 +12,10 @@ from services.chassis.messages import Lines, Query
 
 
 class CorrectDecision(StaffMove):
-    """An approver mends a slip in a decision that was sent; a new letter takes the old one's place.
+    """Correct a clerical error in an issued decision (approver); a new letter replaces the old.
 
-    Refuses ConditionsMissing, and InvalidRequest for another number of conditions, or no change.
+    Raises ConditionsMissing, or InvalidRequest if the number of conditions differs or nothing
+    changes.
     """
 
     action = "correct_decision"
@@ -22,12 +23,15 @@ class CorrectDecision(StaffMove):
     undocumented: list[Annotated[str, Lines]] | None = Field(default=None, max_length=30)
     text: Annotated[str, Field(min_length=3, max_length=20000), Lines] | None = None
     reason: Annotated[str, Field(min_length=3, max_length=2000), Lines]
-    """What was mended; it stands in the letter."""
+    """Description of the correction, printed in the letter."""
     appeal_anew: bool = False
-    """The decision says something else now: the time to appeal begins again."""
+    """Whether the correction changes the decision's meaning, which restarts the appeal period."""
 
 
 class PreviewCorrection(Query[DecisionCorrected]):
-    """What the move would tell, for its letter; nothing is changed. Refuses as the move does."""
+    """Dry-run `CorrectDecision` and return its event for a letter preview.
+
+    Raises the same errors.
+    """
 
     move: CorrectDecision

@@ -1,4 +1,4 @@
-"""What staff put right about the firms of a case."""
+"""Requests by which staff correct a case's contact person and parties."""
 
 from __future__ import annotations
 
@@ -12,22 +12,22 @@ from services.chassis.messages import Command, Query
 
 
 class ListFirmPeople(Query[FirmPeople]):
-    """Who may be the contact of a case: the people of its firm at the utility (staff)."""
+    """List the people in a case's firm at this utility who can be its contact person (staff)."""
 
     case_id: str = Field(max_length=100)
 
 
 class ReplaceContact(Command[CaseView]):
-    """Staff say who acts for the firm on a case. Refuses NotOfTheFirm."""
+    """Set the firm's contact person on a case (staff). Raises NotOfTheFirm."""
 
     case_id: str = Field(max_length=100)
     person_id: str = Field(max_length=100)
 
 
 class CorrectParty(Command[CaseView]):
-    """Staff correct what a firm is on a case, and what it may do there.
+    """Correct a firm's role and access right on a case (staff).
 
-    Refuses CaseInvitationNotFound for one that is not there any more.
+    Raises CaseInvitationNotFound if the firm is no longer a party.
     """
 
     party_id: str = Field(max_length=100)

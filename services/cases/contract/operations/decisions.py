@@ -1,4 +1,4 @@
-"""Decisions and statements."""
+"""Requests about decisions and preliminary statements."""
 
 from __future__ import annotations
 
@@ -13,10 +13,10 @@ from services.chassis.messages import Lines, Query
 
 
 class ProposeDecision(StaffMove):
-    """A drafted decision for an approver.
+    """Propose a decision to an approver.
 
-    Refuses InvalidRequest, without `sure`, while a question of the firm's has no answer, or when
-    nobody else could decide.
+    Unless `sure` is set, raises InvalidRequest if a question from the firm is unanswered or no
+    other approver is available.
     """
 
     action = "propose_decision"
@@ -26,33 +26,36 @@ class ProposeDecision(StaffMove):
     """Conditions the firm does not have to document."""
     text: Annotated[str, Field(min_length=3, max_length=20000), Lines]
     sure: bool = False
-    """It is meant, though the firm waits for an answer, or nobody can decide yet."""
+    """Confirms the action although the firm awaits an answer or no approver is available yet."""
 
 
 class PreviewProposal(Query[DecisionRecorded]):
-    """What would be told if somebody decided as proposed, for the letter; not yet who does.
+    """Return the event for a preview of the proposed decision's letter, without naming an approver.
 
-    Refuses as the move does, and changes nothing.
+    Changes nothing, and raises the same errors as `ProposeDecision`.
     """
 
     move: ProposeDecision
 
 
 class DeclineProposal(Judgement):
-    """The approver sends it back."""
+    """Send a proposed decision back to its author (approver)."""
 
     action = "decline_proposal"
     reason: Annotated[str, Field(min_length=3, max_length=2000), Lines]
 
 
 class TakeBackProposal(StaffMove):
-    """A caseworker wants to change the proposal before anybody decides on it."""
+    """Withdraw a proposed decision before it is approved, in order to change it (caseworker)."""
 
     action = "take_back_proposal"
 
 
 class DecideCase(Judgement):
-    """The approver decides; the letter follows. Refuses OwnProposal, and as `ProposeDecision`."""
+    """Decide a case (approver); a letter follows.
+
+    Raises OwnProposal and the errors of `ProposeDecision`.
+    """
 
     action = "decide"
     outcome: Outcome | None = None
@@ -60,29 +63,32 @@ class DecideCase(Judgement):
     undocumented: list[Annotated[str, Lines]] | None = Field(default=None, max_length=30)
     text: Annotated[str, Field(min_length=3, max_length=20000), Lines] | None = None
     sure: bool = False
-    """As in `ProposeDecision`."""
+    """Confirms the decision although a question from the firm is unanswered."""
 
 
 class PreviewDecision(Query[DecisionRecorded]):
-    """What the move would tell, for its letter; nothing is decided. Refuses as the move does."""
+    """Dry-run `DecideCase` and return its event for a letter preview. Raises the same errors."""
 
     move: DecideCase
 
 
 class AnswerStatement(StaffMove):
-    """The answer to a request for a preliminary statement (forhåndsuttalelse).
+    """Answer a request for a preliminary statement (forhåndsuttalelse).
 
-    Refuses as `ProposeDecision` does.
+    Raises the same errors as `ProposeDecision`.
     """
 
     action = "answer_statement"
     text: Annotated[str, Field(min_length=3, max_length=20000), Lines]
     conditions: list[Annotated[str, Lines]] = Field(default=[], max_length=30)
     sure: bool = False
-    """As in `ProposeDecision`."""
+    """Confirms the statement although a question from the firm is unanswered."""
 
 
 class PreviewStatement(Query[StatementGiven]):
-    """What the move would tell, for its letter; nothing is given. Refuses as the move does."""
+    """Dry-run `AnswerStatement` and return its event for a letter preview.
+
+    Raises the same errors.
+    """
 
     move: AnswerStatement

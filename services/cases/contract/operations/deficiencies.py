@@ -1,4 +1,4 @@
-"""Deficiency letters."""
+"""Requests about deficiency letters."""
 
 from __future__ import annotations
 
@@ -24,30 +24,36 @@ from services.chassis.norway import Day
 
 
 class RequestInformation(StaffMove):
-    """A deficiency letter (mangelbrev); a minor lack pauses the clock, a major one resets it."""
+    """Send a deficiency letter (mangelbrev).
+
+    A minor deficiency pauses the processing clock; a major one resets it.
+    """
 
     action = "request_information"
     missing: list[MissingItem] = Field(min_length=1, max_length=30)
     due_on: Day | None = None
-    """The last day; the deadline is the midnight after it. Refuses DateInThePast.
+    """Last day to answer; the deadline is midnight at its end. A past date raises DateInThePast.
 
-    None: what the type gives, three weeks as a rule.
+    Defaults to the case type's answer period, usually three weeks.
     """
     severity: Severity = "minor"
     sure: bool = False
-    """The day is meant, though it is more than twelve weeks ahead."""
+    """Confirms a due date more than twelve weeks ahead."""
 
 
 class PreviewInformationRequest(Query[InformationRequested]):
-    """What the move would tell, for its letter; nothing is sent. Refuses as the move does."""
+    """Dry-run `RequestInformation` and return its event for a letter preview.
+
+    Raises the same errors.
+    """
 
     move: RequestInformation
 
 
 class PrepareLetter(StaffMove):
-    """Write on a letter that is not sent yet; it replaces what was written before.
+    """Save a draft deficiency letter, replacing any earlier draft.
 
-    Without items it is thrown away.
+    Saving with no items discards the draft.
     """
 
     action = "prepare"
@@ -55,45 +61,48 @@ class PrepareLetter(StaffMove):
     due_on: Day | None = None
     severity: Severity = "minor"
     sure: bool = False
-    """As in `RequestInformation`."""
+    """Confirms a due date more than twelve weeks ahead."""
 
 
 class SendLetter(StaffMove):
-    """Send the prepared letter, every item in one. Refuses NothingPrepared."""
+    """Send the draft deficiency letter with all its items. Raises NothingPrepared."""
 
     action = "send"
 
 
 class SupplementCase(FirmMove):
-    """The firm answers items, or sends something of its own accord, or both. Refuses IntakeFrozen.
+    """Answer deficiency items, send unrequested material, or both (firm). Raises IntakeFrozen.
 
-    Items left open keep it waiting on the firm.
+    The case keeps waiting on the firm while any item is open.
     """
 
     action = "supplement"
     answers: list[Answer] = Field(default=[], max_length=30)
     text: Annotated[str, Field(max_length=4000), Lines] = ""
-    """What is sent of its own accord."""
+    """Text that the firm sends on its own initiative."""
     document_ids: list[str] = Field(default=[], max_length=20)
 
 
 class CloseUnanswered(StaffMove):
-    """Close a case whose letter was not followed up; refuses ClosingNotAnnounced."""
+    """Close a case whose deficiency letter went unanswered. Raises ClosingNotAnnounced."""
 
     action = "close_unanswered"
     reason: Annotated[str, Field(min_length=3, max_length=2000), Lines]
 
 
 class PreviewClosing(Query[CaseClosedUnanswered]):
-    """What the move would tell, for its letter; nothing is closed. Refuses as the move does."""
+    """Dry-run `CloseUnanswered` and return its event for a letter preview.
+
+    Raises the same errors.
+    """
 
     move: CloseUnanswered
 
 
 class CloseUnansweredCases(Command[ClosingReport]):
-    """Close those of the chosen cases that may be closed; one that may not stops no other.
+    """Close the selected cases as unanswered, skipping any that may not be closed.
 
-    `dry_run` tells what would happen and changes nothing.
+    `dry_run` reports the result without changing anything.
     """
 
     case_ids: list[Annotated[str, Field(max_length=100)]] = Field(min_length=1, max_length=100)
@@ -103,22 +112,22 @@ class CloseUnansweredCases(Command[ClosingReport]):
 
 
 class ListUnanswered(Query[UnansweredLetters]):
-    """Deficiency letters whose time is over (staff)."""
+    """List overdue deficiency letters (staff)."""
 
     limit: int = Field(default=100, ge=1, le=100)
 
 
 class GetSubmissions(Query[Submissions]):
-    """Every version of what was sent in, with what changed field by field and file by file."""
+    """Return every version that the firm submitted, with the changes per field and file."""
 
     case_id: str
 
 
 class GetDeficiencyStatistics(Query[DeficiencyStatistics]):
-    """What is asked for, and why, per type and form step (staff)."""
+    """Return statistics on deficiencies and their reasons, per case type and form step (staff)."""
 
     since: Day | None = None
-    """None: a year back."""
+    """Start of the period; defaults to one year ago."""
     until: Day | None = None
     type: str = Field(default="", max_length=40)
 

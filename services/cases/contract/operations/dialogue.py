@@ -1,4 +1,4 @@
-"""The dialogue of a case."""
+"""Requests about the messages on a case."""
 
 from __future__ import annotations
 
@@ -12,19 +12,19 @@ from services.chassis.messages import Command, Lines, Nothing, Query
 
 
 class ListMessages(Query[Dialogue]):
-    """The newest messages of a case, oldest of them first; to a firm without internal notes."""
+    """List a case's latest messages in chronological order. Firms do not get internal notes."""
 
     case_id: str
     cursor: str = Field(default="", pattern=r"^[0-9]{0,9}$")
-    """From `next`: the page of older ones."""
+    """The previous response's `next` value, to fetch older messages."""
     limit: int = Field(default=50, ge=1, le=100)
 
 
 class SendMessage(Command[DialogueEntry]):
-    """Write to the other side, also in a freeze and after the decision.
+    """Send a message between firm and utility; also allowed during a freeze and after the decision.
 
-    Refuses ActionNotOpen for a draft (nobody at the utility sees it) and DocumentNotReady; an
-    internal note is for staff alone and has no attachments, which every party could open.
+    Raises DocumentNotReady, or ActionNotOpen for a draft, which the utility cannot see. Internal
+    notes are for staff only and cannot have attachments, because every party could open them.
     """
 
     case_id: str
@@ -34,13 +34,16 @@ class SendMessage(Command[DialogueEntry]):
 
 
 class SettleQuestion(StaffMove):
-    """What a firm asked after the case had ended needs no written answer. Refuses CaseNotFound."""
+    """Mark a question that a firm asked after the case ended as needing no written answer.
+
+    Raises CaseNotFound.
+    """
 
     action = "settle_question"
 
 
 class ReadMessages(Command[Nothing]):
-    """One has had the messages on the screen, up to a number."""
+    """Mark a case's messages as read by the caller, up to message number `up_to`."""
 
     case_id: str
     up_to: int = Field(ge=1)

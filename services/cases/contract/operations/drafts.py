@@ -1,4 +1,4 @@
-"""From draft to submit, and taking it back."""
+"""Requests that create, edit, submit and withdraw a case."""
 
 from __future__ import annotations
 
@@ -14,23 +14,26 @@ from services.chassis.messages import Command, Lines, Nothing, OneLine, Query
 
 
 class CreateCase(Command[CaseView]):
-    """A draft, perhaps with what an earlier case said. Refuses NoSuchCaseType,
-    NotForYourProfession, CaseNotFound for an earlier case one may not see."""
+    """Create a draft, optionally prefilled from an earlier case.
+
+    Raises NoSuchCaseType, NotForYourProfession, or CaseNotFound if the caller may not see the
+    earlier case.
+    """
 
     type: str
     title: Annotated[str, Field(max_length=200), OneLine] = ""
     copy_of: str | None = Field(default=None, max_length=100)
-    """A case of the firm whose answers are taken over where they still fit."""
+    """One of the firm's cases, whose answers are copied where they fit the new form."""
     reference_case: Annotated[str, Field(max_length=100), OneLine] | None = None
-    """A case of the firm this one follows on; place and client are taken over."""
+    """The firm's case that this one follows up; its location and client are copied."""
 
 
 class SaveForm(Command[CaseView]):
-    """Autosave of a draft: the given values replace those fields, null removes one.
+    """Autosave a draft: each given value replaces that field, and null removes it.
 
-    Refuses StaleVersion (somebody else saved in between) and ActionNotOpen after submit. What is
-    half or wrong is kept as it was typed, in `unfinished`: `CheckCase` says what is wrong with it.
-    Unknown fields, and what nobody can have typed, are refused as InvalidForm.
+    Incomplete or invalid input is stored as typed in `unfinished`, and `CheckCase` reports its
+    errors. Raises StaleVersion if another save came first, ActionNotOpen after submission, and
+    InvalidForm for unknown fields or values that the form could not have produced.
     """
 
     case_id: str
@@ -38,13 +41,13 @@ class SaveForm(Command[CaseView]):
     values: dict[str, Any] = Field(max_length=200)
     title: Annotated[str, Field(max_length=200), OneLine] | None = None
     page: str = Field(default="", max_length=40)
-    """Names the open page that saves, so that it is not taken for another's (see CompareDraft)."""
+    """Id of the browser page that saves, so that `CompareDraft` can recognise its own saves."""
 
 
 class CompareDraft(Query[DraftComparison]):
-    """What one would save, against what others have saved since `version`. Refuses InvalidForm.
+    """Compare unsaved values with what others have saved since `version`. Raises InvalidForm.
 
-    What the same `page` saved since is one's own; an empty name is nobody's.
+    Later saves from the same `page` count as the caller's own; an empty `page` matches none.
     """
 
     case_id: str
@@ -54,13 +57,13 @@ class CompareDraft(Query[DraftComparison]):
 
 
 class ListDraftVersions(Query[DraftVersions]):
-    """Versions of a draft that can be restored."""
+    """List the versions of a draft that can be restored."""
 
     case_id: str
 
 
 class RestoreDraft(Command[CaseView]):
-    """Back to the answers of an earlier version. Refuses StaleVersion, NoSuchVersion."""
+    """Restore a draft's answers from an earlier version. Raises StaleVersion, NoSuchVersion."""
 
     case_id: str
     version: int
@@ -68,23 +71,23 @@ class RestoreDraft(Command[CaseView]):
 
 
 class DeleteDraft(Command[Nothing]):
-    """Erase a draft with its answers and files, for the whole firm. Refuses ActionNotOpen."""
+    """Erase a draft with its answers and files, for the whole firm. Raises ActionNotOpen."""
 
     case_id: str
 
 
 class CheckCase(Query[CheckView]):
-    """What is missing before it can be submitted."""
+    """Validate a draft and return everything that blocks its submission."""
 
     case_id: str
 
 
 class SubmitCase(FirmMove):
-    """Send it in; it is received at once.
+    """Submit a draft; the utility receives it immediately.
 
-    Refuses FormIncomplete, DocumentNotReady (with `retry_after` for a file not yet heard of),
-    IntakeFrozen, FirmNotApproved, NotForYourProfession, QualificationMissing, UtilityNotOpen,
-    TypeNotOpen, DraftOutdated, NotYourPart, StaleVersion, ActionNotOpen.
+    Raises FormIncomplete, DocumentNotReady (with `retry_after` if the file's upload event has not
+    arrived), IntakeFrozen, FirmNotApproved, NotForYourProfession, QualificationMissing,
+    UtilityNotOpen, TypeNotOpen, DraftOutdated, NotYourPart, StaleVersion, ActionNotOpen.
     """
 
     action = "submit"
@@ -92,7 +95,7 @@ class SubmitCase(FirmMove):
 
 
 class WithdrawCase(FirmMove):
-    """The firm takes it back."""
+    """Withdraw a submitted case (firm)."""
 
     action = "withdraw"
     reason: Annotated[str, Field(max_length=2000), Lines] = ""

@@ -1,4 +1,4 @@
-"""The duties that follow a permit."""
+"""Requests about permit obligations."""
 
 from __future__ import annotations
 
@@ -12,23 +12,23 @@ from services.chassis.messages import Lines, Query
 
 
 class ListDuties(Query[Duties]):
-    """The open duties of the firm's cases, or of the utility's, the first due first."""
+    """List the open permit obligations of the firm's or the utility's cases, earliest due first."""
 
     overdue: bool = False
-    """Only those whose last day has passed."""
+    """Whether to list only overdue obligations."""
     cursor: str = Field(default="", max_length=400)
     limit: int = Field(default=25, ge=1, le=100)
 
 
 class AnswerDuty(FirmMove):
-    """The firm has done what a permit obliges it to; a duty that repeats comes again.
+    """Report a permit obligation as fulfilled (firm); a recurring obligation gets a new due date.
 
-    Refuses DutyNotFound, also for one that a colleague has answered.
+    Raises DutyNotFound, also if a colleague has already reported it.
     """
 
     action = "answer_duty"
     duty_id: str = Field(max_length=100)
     text: Annotated[str, Field(min_length=3, max_length=4000), Lines]
     number: float | None = Field(default=None, ge=0, le=1_000_000_000)
-    """What `number_label` of the duty asks for."""
+    """The measurement requested by the obligation's `number_label`."""
     document_ids: list[str] = Field(default=[], max_length=20)

@@ -1,4 +1,4 @@
-"""Ending a case, opening it again, and more time."""
+"""Requests that close, reopen or extend a case, accept a notice, or report the start of work."""
 
 from __future__ import annotations
 
@@ -12,52 +12,53 @@ from services.chassis.norway import Day
 
 
 class CloseCase(Judgement):
-    """Nothing more is to be done; a notice may be taken note of so.
+    """Close a case that needs no further action; this can also acknowledge a notice.
 
-    Refuses InvalidRequest, naming what is still open, without `sure`.
+    Unless `sure` is set, raises InvalidRequest listing anything still outstanding.
     """
 
     action = "close"
     reason: Annotated[str, Field(max_length=2000), Lines] = ""
     sure: bool = False
-    """It is to end though water is off, somebody is to come, the open trench was not in order, or
-    work or an answer is not done."""
+    """Confirms closing despite shut-off water, a pending order, a failed open-trench inspection,
+    unfinished work or an unanswered question.
+    """
 
 
 class AcceptNotice(Judgement):
-    """The utility takes note of a notice: it needs no decision, and the work may start."""
+    """Acknowledge a notice of work, which needs no decision, so that the work may start."""
 
     action = "accept_notice"
     reason: Annotated[str, Field(max_length=2000), Lines] = ""
     """A remark to the firm."""
     sure: bool = False
-    """As in `ProposeDecision`."""
+    """Confirms the action although a question from the firm is unanswered."""
 
 
 class ReopenCase(StaffMove):
-    """A leader opens a case again; the reason is logged."""
+    """Reopen a case (manager); the reason is logged."""
 
     action = "reopen"
     reason: Annotated[str, Field(min_length=3, max_length=2000), Lines]
 
 
 class ReportStart(FirmMove):
-    """The firm tells that the work has begun, so that the approval does not lapse."""
+    """Report that the work has started, so that the approval does not lapse (firm)."""
 
     action = "report_start"
     started_on: Day | None = None
-    """None: today. Refuses DateAhead."""
+    """Start date; defaults to today. A future date raises DateAhead."""
 
 
 class ExtendCase(StaffMove):
-    """The utility needs more time; the firm is told.
+    """Extend the utility's processing deadline and notify the firm.
 
-    Refuses LimitPassed, BadExtension, and InvalidRequest for a date far ahead without `sure`.
+    Raises LimitPassed, BadExtension, or InvalidRequest for a distant date unless `sure` is set.
     """
 
     action = "extend"
     until: Day
-    """The last day; a weekend or holiday moves to the next working day."""
+    """New last day; a weekend or holiday moves to the next working day."""
     reason: Annotated[str, Field(min_length=3, max_length=2000), Lines]
     sure: bool = False
-    """The date is meant, though it is more than twelve weeks after the limit."""
+    """Confirms a date more than twelve weeks after the current deadline."""

@@ -1,4 +1,4 @@
-"""Exemptions from a freeze window."""
+"""Requests about exemptions from a freeze window."""
 
 from __future__ import annotations
 
@@ -12,24 +12,24 @@ from services.chassis.norway import Instant, Orgnr
 
 
 class GrantExemption(Command[ExemptionView]):
-    """The zone's operator, or an approver, lets one firm or one case through a freeze.
+    """Exempt one firm or one case from a freeze window (zone operator or approver).
 
-    Exactly one of `orgnr`, `case_id` and `number` names whom. Refuses FreezeNotFound,
-    ActionNotOpen for a freeze that is over, BadInterval for an end outside it, FirmCannotTakePart
-    for a firm that is not approved here, CaseNotFound.
+    Give exactly one of `orgnr`, `case_id` and `number`. Raises FreezeNotFound, CaseNotFound,
+    ActionNotOpen if the freeze has ended, BadInterval if `ends_at` is outside it, and
+    FirmCannotTakePart if the firm is not approved at this utility.
     """
 
     freeze_id: str
     orgnr: Orgnr | None = None
     case_id: str | None = None
     number: Annotated[str, Field(max_length=40), OneLine] | None = None
-    """The case's own number, as people know it."""
+    """The case number shown to users."""
     reason: Annotated[str, Field(min_length=3, max_length=2000), Lines]
     ends_at: Instant | None = None
-    """When the freeze ends unless an earlier instant is given."""
+    """End of the exemption; defaults to the end of the freeze window, and cannot be later."""
 
 
 class RevokeExemption(Command[Nothing]):
-    """It holds no more. Refuses ExemptionNotFound."""
+    """Revoke a freeze exemption. Raises ExemptionNotFound."""
 
     exemption_id: str

@@ -1,4 +1,4 @@
-"""Files that were chosen and not sent."""
+"""Requests about files that were uploaded but not submitted."""
 
 from __future__ import annotations
 
@@ -6,9 +6,10 @@ from services.chassis.messages import Command, Nothing
 
 
 class RemoveFile(Command[Nothing]):
-    """Have a file erased that one chose for an answer or a message and has not sent.
+    """Erase a file that the caller uploaded for an answer or message and has not submitted.
 
-    Refuses NothingToRemove, and DocumentNotReady with `retry_after` for a file not yet heard of.
+    Raises NothingToRemove, or DocumentNotReady with `retry_after` if the file's upload event has
+    not arrived.
     """
 
     case_id: str

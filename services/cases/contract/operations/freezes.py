@@ -1,4 +1,4 @@
-"""Freeze windows."""
+"""Requests about freeze windows, the periods in which submissions are blocked."""
 
 from __future__ import annotations
 
@@ -13,21 +13,22 @@ from services.chassis.norway import Instant
 
 
 class PlanFreeze(Command[FreezeView]):
-    """An administrator plans a freeze window. Refuses BadInterval, FreezesOverlap."""
+    """Schedule a freeze window (administrator). Raises BadInterval, FreezesOverlap."""
 
     starts_at: Instant
     ends_at: Instant
     blocks: list[Switch] = Field(min_length=1)
     reason: dict[Literal["nb", "nn", "en"], Annotated[str, Lines]]
-    """In bokmål at least."""
+    """The reason by language; bokmål is required."""
     announce_at: Instant | None = None
-    """When the public is told; at once unless a later instant is given."""
+    """When the freeze is announced to the public; defaults to now."""
 
 
 class ChangeFreeze(Edit[FreezeView]):
-    """Change or cancel a freeze; every banner and date follows, and who was told is told anew.
+    """Change or cancel a freeze window. Banners and dates are updated, and earlier recipients are
+    notified again.
 
-    What is left out stays as it is. Refuses BadInterval, FreezesOverlap, Overtaken.
+    Omitted fields are unchanged. Raises BadInterval, FreezesOverlap, Overtaken.
     """
 
     freeze_id: str
@@ -43,10 +44,10 @@ class MoveFreeze(ChangeFreeze):
 
 
 class ListFreezes(Query[FreezeWindows]):
-    """Every freeze of the utility (staff)."""
+    """List all the utility's freeze windows (staff)."""
 
 
 class GetNotices(Query[FreezeWindows]):
-    """Running and coming freezes (public)."""
+    """List current and upcoming freeze windows (public)."""
 
     utility: str

@@ -1,4 +1,4 @@
-"""Who handles a case."""
+"""Requests that assign cases to caseworkers and configure zones."""
 
 from __future__ import annotations
 
@@ -13,35 +13,44 @@ from services.chassis.norway import Kommunenr
 
 
 class AssignCase(StaffMove):
-    """A caseworker takes it, or gives it to another. Refuses NoSuchCaseworker, HandledByAnother."""
+    """Assign a case to the caller or another caseworker.
+
+    Raises NoSuchCaseworker, HandledByAnother.
+    """
 
     action = "assign"
     person_id: str = ""
-    """Empty: oneself; `none`: nobody, and the case waits for somebody again."""
+    """The new caseworker. Empty means the caller; `none` returns the case to the queue."""
     instead_of: str | None = None
-    """Who handles it as far as one knows, `none` for nobody: a page that has grown old takes no
-    case away from a colleague. None: whoever it is."""
+    """The expected current caseworker (`none` if unassigned), so that a stale page cannot take a
+    case from a colleague. None skips the check.
+    """
     person_name: str = ""
-    """Not used: names are those identity told."""
+    """Ignored: names come from the identity service."""
 
 
 class AssignCases(Command[Handovers]):
-    """Many cases to one person, or back to the queue; one that cannot move stops no other.
+    """Assign several cases to one person or return them to the queue, skipping any that cannot be
+    reassigned.
 
-    Refuses RoleMissing, NoSuchCaseworker.
+    Raises RoleMissing, NoSuchCaseworker.
     """
 
     case_ids: list[Annotated[str, Field(max_length=100)]] = Field(min_length=1, max_length=100)
     person_id: str = Field(min_length=1, max_length=100)
-    """`none`: nobody, and they wait for somebody again."""
+    """The new caseworker; `none` returns the cases to the queue."""
     instead_of: dict[str, str] = Field(default={}, max_length=100)
-    """Who handles each as far as one knows, by the case's id, `none` for nobody: one that somebody
-    else has taken meanwhile stays with them. Of a case that is not named: whoever it is."""
+    """The expected current caseworker (`none` if unassigned) by case id.
+
+    A case that another caseworker has since taken is skipped; unlisted cases are not checked.
+    """
     seconds: ClassVar[float] = 30.0
 
 
 class ConfigureZone(Command[Nothing]):
-    """A zone as data: gnr ranges, contact, default caseworker (system)."""
+    """Configure a zone's cadastral number ranges, contact details and default caseworker
+    (system).
+    """
 
     utility: str
     code: str

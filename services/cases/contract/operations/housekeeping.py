@@ -1,4 +1,4 @@
-"""Is it alive, and what was parked."""
+"""Requests for health checks and parked (dead-lettered) events."""
 
 from __future__ import annotations
 
@@ -10,12 +10,12 @@ from services.chassis.messages.housekeeping import (
 
 
 class Canary(CanaryRequest):
-    """Prove that cases consumes and works."""
+    """Check that the cases service is consuming and handling requests."""
 
 
 class ListParked(ListParkedRequest):
-    """Parked events of cases."""
+    """List the cases service's parked (dead-lettered) events."""
 
 
 class ReplayParked(ReplayParkedRequest):
-    """Replay one of them."""
+    """Retry a parked (dead-lettered) event."""

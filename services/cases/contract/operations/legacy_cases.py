@@ -1,4 +1,4 @@
-"""Bringing in the cases of the system that was there before; all of it is for administrators."""
+"""Requests that import cases from a legacy system (administrators only)."""
 
 from __future__ import annotations
 
@@ -24,15 +24,15 @@ Number = Annotated[str, Field(min_length=1, max_length=60)]
 
 
 class StageLegacyCases(Command[StagedRows]):
-    """Take in rows of a file, to be looked at; no case is made. Refuses UnreadableLegacyFile.
+    """Stage rows of an import file for review, without creating cases. Raises UnreadableLegacyFile.
 
-    A row with the number of an earlier one takes its place, unless both are of one `upload`: then
-    the number stands twice.
+    A row replaces an earlier row with the same case number. If both come from the same `upload`,
+    the number is flagged as a duplicate instead.
     """
 
     upload: str = Field(max_length=64)
     columns: list[Annotated[str, Field(max_length=200)]] = Field(max_length=100)
-    """The header, as it is written."""
+    """The file's header row, verbatim."""
     rows: list[list[Cell]] = Field(max_length=1000)
     first_line: int = Field(ge=1)
     lines: list[Annotated[int, Field(ge=1, lt=2**31)]] = Field(default=[], max_length=1000)
@@ -42,28 +42,28 @@ class StageLegacyCases(Command[StagedRows]):
 
 
 class GetLegacyColumns(Query[ColumnSpec]):
-    """The fields of a legacy file, and the headers by which they are recognised."""
+    """List the fields of a legacy import file and the headers by which they are recognised."""
 
 
 class GetLegacyImport(Query[LegacyImport]):
-    """How far the import has come, and what is wrong with what."""
+    """Return the progress of the legacy import and a summary of its problems."""
 
 
 class ListLegacyRows(Query[LegacyRows]):
-    """Rows of the file, all or those with one problem."""
+    """List staged import rows, optionally only those with a given problem."""
 
     problem: LegacyFault | LegacyRemark | None = None
     column: LegacyColumn | None = None
     q: Annotated[str, Field(max_length=60), OneLine] = ""
-    """The beginning of a number."""
+    """Case number prefix to search for."""
     cursor: str = Field(default="", max_length=200)
     limit: int = Field(default=25, ge=1, le=100)
 
 
 class MendLegacyRow(Command[LegacyRow]):
-    """Correct cells of a row; what is not named stays. Refuses LegacyRowNotFound.
+    """Correct cells of a staged import row; other cells are unchanged. Raises LegacyRowNotFound.
 
-    It stays mended when the same file is taken in again, until the file itself says something else.
+    The correction survives a new upload of the file, unless the file's own value has changed.
     """
 
     number: Number
@@ -71,9 +71,9 @@ class MendLegacyRow(Command[LegacyRow]):
 
 
 class ExplainLegacyWord(Command[Nothing]):
-    """Say which case type, or which status, a word of the old system stands for.
+    """Map a value from the legacy system to a case type or status.
 
-    Remembered for every row, and every further file.
+    The mapping applies to all rows, including those of later files.
     """
 
     column: Literal["type", "status"]
@@ -82,7 +82,7 @@ class ExplainLegacyWord(Command[Nothing]):
 
 
 class BringOverLegacyCases(Command[LegacyImport]):
-    """Begin to make cases of the rows that are ready, or rest. It goes on by itself."""
+    """Start (`go`) or pause the background job that creates cases from valid staged rows."""
 
     go: bool = True
 
@@ -91,4 +91,4 @@ class DiscardLegacyRows(Command[Nothing]):
     """Delete the staged rows that have not become cases."""
 
     upload: str = Field(default="", max_length=64)
-    """Only the rows that were last staged by this upload."""
+    """If set, delete only the rows last staged by this upload."""

@@ -1,4 +1,4 @@
-"""Cases on the map."""
+"""Requests for a case's map."""
 
 from __future__ import annotations
 
@@ -7,9 +7,9 @@ from services.chassis.messages import Query
 
 
 class GetCaseMap(Query[CaseMap]):
-    """What lies where on a case, and other open cases close by that the reader may see.
+    """Return a case's map features, and nearby open cases that the caller may see.
 
-    A property nobody has placed is left out. Refuses CaseNotFound.
+    Properties without coordinates are omitted. Raises CaseNotFound.
     """
 
     case_id: str

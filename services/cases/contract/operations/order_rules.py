@@ -1,4 +1,4 @@
-"""How a utility takes orders."""
+"""Requests about a utility's rules for work orders."""
 
 from __future__ import annotations
 
@@ -11,13 +11,14 @@ from services.chassis.norway import Day
 
 
 class GetOrderRules(Query[OrderRules]):
-    """Kinds with lead times and windows, closed days, and crews."""
+    """Return the order rules: lead times and time windows per kind, closed days, and crews."""
 
 
 class SetOrderRules(Edit[OrderRules]):
-    """An administrator sets them, a zone its crews; what is not named stays.
+    """Update the order rules (administrator) or a zone's crews (zone operator); omitted fields are
+    unchanged.
 
-    Orders that have a window keep it. Refuses NoSuchZone, Overtaken.
+    Existing orders keep their time windows. Raises NoSuchZone, Overtaken.
     """
 
     kinds: dict[OrderKind, OrderRule] | None = None

@@ -1,4 +1,4 @@
-"""Orders of work on the public network."""
+"""Requests about work orders on the public network."""
 
 from __future__ import annotations
 
@@ -20,38 +20,47 @@ from services.chassis.norway import Day
 
 
 class PlaceOrder(Command[OrderView]):
-    """A firm orders work for an approved case, in a window that is free.
+    """Order work for an approved case in a free time window (firm).
 
-    An urgent order needs no lead time and no window, and passes a freeze: it says why. Refuses
-    KindNotOffered, OrderTooLate, WindowTaken, NoWorkThatDay, PlansChanged, AnswerMissing; what is
-    wrong with the time of `turn_on` is told of that field.
+    An urgent order must give a reason; it needs no lead time or window and is exempt from freezes.
+    Raises KindNotOffered, OrderTooLate, WindowTaken, NoWorkThatDay, PlansChanged, AnswerMissing.
+    Problems with the `turn_on` time are reported against that field.
     """
 
     case_id: str
     kind: OrderKind
     wanted: WantedTime | None = None
-    """Needed for what is not urgent."""
+    """The requested time window; required unless the order is urgent."""
     urgent: bool = False
     details: OrderDetails = OrderDetails()
     turn_on: WantedTime | None = None
-    """When water that is ordered off is to be on again: an order of its own, or neither."""
+    """For a shut-off, when to turn the water back on.
+
+    This places a second order; both succeed or neither does.
+    """
 
 
 class ListOrderDays(Query[OrderDays]):
-    """The days and windows one can still order for, for a case."""
+    """List the days and time windows still available for an order on a case."""
 
     model_config = ConfigDict(populate_by_name=True, serialize_by_alias=True)
 
     kind: OrderKind
     case_id: str = Field(max_length=100)
     from_: Day | None = Field(default=None, alias="from")
-    """None: the first day that can be had."""
+    """First day; defaults to the earliest day that can be ordered."""
     to: Day | None = None
-    """None: three weeks on. Nobody orders for later than 60 days from today."""
+    """Last day; defaults to three weeks after the first.
+
+    Orders can be placed at most 60 days ahead.
+    """
 
 
 class ListOrders(Query[Orders]):
-    """The firm's orders, or the utility's, by time; those without one first, whatever the days."""
+    """List the firm's or the utility's orders by time.
+
+    Unscheduled orders come first and ignore the date filter.
+    """
 
     model_config = ConfigDict(populate_by_name=True, serialize_by_alias=True)
 
@@ -61,19 +70,23 @@ class ListOrders(Query[Orders]):
     zone: str = Field(default="", max_length=40)
     status: list[OrderStatus] = []
     water_off: bool = False
-    """Only where the water was shut off in the last 30 days, and nobody is to turn it on."""
+    """Whether to list only shut-offs of the last 30 days that have no order to turn the water back
+    on.
+    """
     cursor: str = Field(default="", max_length=400)
     limit: int = Field(default=25, ge=1, le=100)
 
 
 class GetOrder(Query[OrderView]):
-    """One order."""
+    """Return one work order."""
 
     order_id: str
 
 
 class ChangeOrder(OrderAction):
-    """The firm takes another window, until a limit before the one it has."""
+    """Move an order to another time window (firm); allowed until a cut-off before the current
+    window.
+    """
 
     action = "change"
     by_firm = True
@@ -82,87 +95,93 @@ class ChangeOrder(OrderAction):
 
 
 class CancelOrder(OrderAction):
-    """The firm needs it no more, until the same limit."""
+    """Cancel an order (firm); allowed until the same cut-off as `ChangeOrder`."""
 
     action = "cancel"
     by_firm = True
     reason: Annotated[str, Field(max_length=2000), Lines] = ""
     sure: bool = False
-    """It is meant, though the water is off: the reason says who turns it on."""
+    """Confirms cancelling while the water is off; `reason` must say who will turn it on."""
 
 
 class ReportTold(OrderAction):
-    """Those who lose their water have been told."""
+    """Confirm that the residents affected by a shut-off have been notified (firm)."""
 
     action = "report_told"
     by_firm = True
 
 
 class AcceptOrder(OrderAction):
-    """The zone comes in the window that was ordered."""
+    """Accept an order for the requested time window (zone)."""
 
     action = "accept"
 
 
 class MoveOrder(OrderAction):
-    """The zone comes at another time, or with another crew. Refuses WindowTaken, NoSuchCrew."""
+    """Reschedule an order or change its crew (zone). Raises WindowTaken, NoSuchCrew."""
 
     action = "move"
     wanted: WantedTime
     crew: str = Field(default="", max_length=20)
-    """Empty: the first that is free."""
+    """Code of the crew; empty picks the first free crew."""
     reason: Annotated[str, Field(max_length=2000), Lines] = ""
     sure: bool = False
-    """The time is meant, though it is at night or on a day off. An urgent order is not asked."""
+    """Confirms a time at night or on a non-working day. Urgent orders do not need it."""
 
 
 class RejectOrder(OrderAction):
-    """The zone does not come, and says why."""
+    """Reject an order, with a reason (zone)."""
 
     action = "reject"
     reason: Annotated[str, Field(min_length=3, max_length=2000), Lines]
     sure: bool = False
-    """It is meant, though the water is off and nobody else is to turn it on."""
+    """Confirms rejecting while the water is off and no other order will turn it on."""
 
 
 class StartOrder(OrderAction):
-    """The crew is there."""
+    """Record that the crew has arrived on site."""
 
     action = "start"
 
 
 class CompleteOrder(OrderAction):
-    """It is done."""
+    """Record that the ordered work is done."""
 
     action = "complete"
     reason: Annotated[str, Field(max_length=2000), Lines] = ""
-    """What the firm should know."""
+    """Optional remark for the firm."""
 
 
 class ReportFault(OrderAction):
-    """Of an inspection: something must be mended before the trench is filled in."""
+    """Record that an inspection found a defect that must be fixed before the trench is
+    backfilled.
+    """
 
     action = "report_fault"
     reason: Annotated[str, Field(min_length=3, max_length=2000), Lines]
 
 
 class ReopenOrder(OrderAction):
-    """It was not done after all: taken back within a day, unless something followed."""
+    """Undo an order's completion; allowed within a day, unless later steps have followed."""
 
     action = "reopen"
     reason: Annotated[str, Field(max_length=2000), Lines] = ""
-    """What the firm should know."""
+    """Optional remark for the firm."""
 
 
 class PostponeOrder(OrderAction):
-    """The zone cannot come after all; the firm takes another window, or the zone gives one."""
+    """Postpone an order that the zone cannot attend; the firm or the zone then picks a new time
+    window.
+    """
 
     action = "postpone"
     reason: Annotated[str, Field(min_length=3, max_length=2000), Lines]
 
 
 class ReportWastedTrip(OrderAction):
-    """The crew came and could not work: nothing was ready, or nobody was there."""
+    """Record that the crew arrived but could not work, because the site was not ready or was
+    unattended.
+    """
 
     action = "wasted_trip"
     reason: Annotated[str, Field(min_length=3, max_length=2000), Lines]

@@ -1,4 +1,4 @@
-"""The overview: what waits, what has been looked at, what somebody saved, and it all as a file."""
+"""Requests for the case overview: counts, read markers, saved views and export."""
 
 from __future__ import annotations
 
@@ -20,39 +20,39 @@ from services.chassis.messages import Command, Nothing, OneLine, Query
 
 
 class GetOverview(Query[Overview]):
-    """What waits for the firm, and what is new."""
+    """Return the firm's overview of cases that need action or have unread changes."""
 
 
 class CountCases(Query[CaseCount]):
-    """How many cases stand so, for the number on a tab."""
+    """Count the cases with the given statuses, for a tab's badge."""
 
     status: list[Status] = Field(min_length=1)
 
 
 class MarkCaseSeen(Command[Nothing]):
-    """One has looked at the case as it is now. Refuses CaseNotFound."""
+    """Mark the case's current state as seen by the caller. Raises CaseNotFound."""
 
     case_id: str
 
 
 class ExportCases(ListCases, Query[CasePage]):
-    """A list in larger pages, for a file."""
+    """List cases in larger pages, for export to a file."""
 
     limit: int = Field(default=500, ge=1, le=500)
 
 
 class SaveView(Command[SavedViewView]):
-    """Keep filters under a name; the same name replaces them. Refuses TooManyViews."""
+    """Save list filters under a name, replacing any view of that name. Raises TooManyViews."""
 
     name: Annotated[str, Field(min_length=1, max_length=60), OneLine]
     filters: CaseFilters
 
 
 class ListViews(Query[SavedViews]):
-    """One's own saved views here."""
+    """List the caller's saved views at this utility."""
 
 
 class DropView(Command[Nothing]):
-    """Forget one. Refuses ViewNotFound."""
+    """Delete a saved view. Raises ViewNotFound."""
 
     view_id: str

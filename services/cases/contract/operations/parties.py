@@ -1,4 +1,4 @@
-"""Several firms on one case, and cases that change firm."""
+"""Requests about additional firms on a case, and transfers between firms."""
 
 from __future__ import annotations
 
@@ -18,10 +18,10 @@ from services.chassis.norway import Orgnr
 
 
 class InviteParty(Command[CaseView]):
-    """The applicant asks another firm onto the case.
+    """Invite another firm to the case (applicant).
 
-    Refuses FirmCannotTakePart when it is not approved at the utility, is the applicant, or is on
-    the case or asked already.
+    Raises FirmCannotTakePart if that firm is not approved at the utility, is the applicant, or is
+    already a party or invited.
     """
 
     case_id: str
@@ -31,38 +31,38 @@ class InviteParty(Command[CaseView]):
 
 
 class ListInvitations(Query[Invitations]):
-    """Cases the firm is asked onto and has not answered."""
+    """List the firm's unanswered invitations to cases."""
 
 
 class AnswerInvitation(Command[Nothing]):
-    """The invited firm accepts or declines. Refuses CaseInvitationNotFound."""
+    """Accept or decline an invitation to a case. Raises CaseInvitationNotFound."""
 
     party_id: str
     accept: bool
 
 
 class EndParty(Command[Nothing]):
-    """The applicant takes a firm (or an invitation) off the case, or that firm leaves it.
+    """Remove a party or an invitation from a case (applicant), or leave the case (that party).
 
-    Refuses CaseInvitationNotFound for what is not there, or not any more.
+    Raises CaseInvitationNotFound if it does not exist or has already ended.
     """
 
     party_id: str
 
 
 class TakeContact(Command[CaseView]):
-    """Somebody of the applicant becomes the one the utility writes to."""
+    """Make the caller, a member of the applicant firm, the case's contact person."""
 
     case_id: str
 
 
 class TransferCase(Command[CaseView]):
-    """The utility gives a case to another firm.
+    """Transfer a case to another firm (staff).
 
-    With the policy `confirmed` both firms' confirmations are recorded, the history stays, and the
-    former firm keeps what it had seen and its own documents. With `new_application` the new firm
-    gets a draft that continues this case, which stays where it is. Refuses ConfirmationMissing,
-    FirmCannotTakePart, ActionNotOpen when the case has ended.
+    Under the `confirmed` policy, both firms' confirmations are recorded, the history stays, and the
+    previous firm retains access to its own documents and to what it had already seen. Under
+    `new_application`, the new firm gets a follow-up draft and this case is not moved. Raises
+    ConfirmationMissing, FirmCannotTakePart, or ActionNotOpen if the case has ended.
     """
 
     case_id: str
@@ -72,4 +72,4 @@ class TransferCase(Command[CaseView]):
 
 
 class ListFormerCases(Query[FormerCases]):
-    """Cases the firm had before they were given to another."""
+    """List the cases that were transferred from the caller's firm to another."""

@@ -1,4 +1,4 @@
-"""What cases keeps of a person, for that person, and the trail for those who may read it."""
+"""Requests for a person's own data in the cases service, and for its audit log."""
 
 from __future__ import annotations
 
@@ -7,11 +7,13 @@ from services.chassis.messages.trail import ListActivityRequest, ListTrailReques
 
 
 class ExportMine(ExportMineRequest):
-    """What oneself has written, sent in, read and set up in cases."""
+    """Export the caller's personal data: what they wrote, submitted, read and configured in this
+    service.
+    """
 
 
 class ListActivity(ListActivityRequest):
-    """What oneself has done, newest first."""
+    """List the caller's own audit log entries, newest first."""
 
 
 class ListDeeds(ListActivityRequest):
@@ -19,4 +21,4 @@ class ListDeeds(ListActivityRequest):
 
 
 class ListTrail(ListTrailRequest):
-    """Cases' own trail. Refuses RoleMissing."""
+    """List the cases service's audit log. Raises RoleMissing."""

@@ -1,4 +1,4 @@
-"""Versions of case types, at an administrator's desk."""
+"""Requests by which an administrator edits and publishes versions of case types."""
 
 from __future__ import annotations
 
@@ -15,45 +15,53 @@ from services.chassis.messages import Command, Query
 from services.chassis.norway import Instant
 
 LONGEST_SOURCE = 400_000
-"""Characters; the longest type of the product is a tenth of it."""
+"""Maximum length of a case type's YAML, in characters: ten times the longest built-in type."""
 
 
 class ListTypeVersions(Query[TypeVersions]):
-    """What is published here: with the product, and by the utility itself. Refuses RoleMissing."""
+    """List the published case type versions, both built-in and the utility's own.
+
+    Raises RoleMissing.
+    """
 
 
 class GetTypeSource(Query[TypeSource]):
-    """A version as YAML, with a free version number for the next. Refuses NoSuchCaseType."""
+    """Return a case type version as YAML, with an unused number for the next version.
+
+    Raises NoSuchCaseType.
+    """
 
     code: str
     version: int | None = None
-    """The current one unless another is named."""
+    """The version to return; defaults to the current version."""
 
 
 class CheckTypeVersion(Query[TypeReport]):
-    """What publishing this text would mean: faults by line, differences, a preview."""
+    """Validate a case type's YAML without publishing it; return errors by line, differences and a
+    preview.
+    """
 
     source: str = Field(max_length=LONGEST_SOURCE)
 
 
 class PublishTypeVersion(Command[TypeVersionRow]):
-    """Publish a version for one's own utility; new cases begin with it from `valid_from`.
+    """Publish a case type version for the caller's utility; new cases use it from `valid_from`.
 
-    Refuses CaseTypeInvalid (whose facts hold the faults), InstantPassed for an instant that has
-    passed, RoleMissing.
+    Raises CaseTypeInvalid (with the errors as facts), InstantPassed if `valid_from` is in the past,
+    RoleMissing.
     """
 
     source: str = Field(max_length=LONGEST_SOURCE)
     valid_from: Instant | None = None
-    """At once unless a later instant is given."""
+    """When the version takes effect; defaults to now."""
 
 
 class RenewDraft(Command[CaseView]):
-    """Go over to the newest version of the type; answers it has no place for are dropped.
+    """Upgrade a draft to the latest version of its case type, dropping answers that no longer fit.
 
-    Refuses CaseNotFound, NotYourPart, RoleMissing, StaleVersion, ActionNotOpen after submit.
+    Raises CaseNotFound, NotYourPart, RoleMissing, StaleVersion, or ActionNotOpen after submission.
     """
 
     case_id: str
     version: int | None = None
-    """Of the draft, when the caller wants to be told that somebody else has saved."""
+    """The draft's expected version, to detect concurrent saves; None skips the check."""

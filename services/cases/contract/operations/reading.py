@@ -1,4 +1,4 @@
-"""Reading cases."""
+"""Queries that read and list cases."""
 
 from __future__ import annotations
 
@@ -10,19 +10,19 @@ from services.chassis.messages import Query
 
 
 class GetCase(Query[CaseView]):
-    """One case. Unknown and foreign ones are CaseNotFound."""
+    """Return one case. Raises CaseNotFound if it does not exist or the caller may not see it."""
 
     case_id: str
 
 
 class ListCases(CaseFilters, Query[CasePage]):
-    """The firm's overview, or the utility's queue."""
+    """List the firm's cases, or the utility's case queue."""
 
     cursor: str = ""
     limit: int = Field(default=25, ge=1, le=100)
 
 
 class GetTimeline(Query[Timeline]):
-    """The progress of the case."""
+    """Return the timeline of a case."""
 
     case_id: str

@@ -1,4 +1,4 @@
-"""What a utility has chosen where utilities differ."""
+"""Requests about a utility's policy settings."""
 
 from __future__ import annotations
 
@@ -11,23 +11,24 @@ from services.chassis.norway import Instant
 
 
 class GetRules(Query[RulesView]):
-    """The utility's choices (public: everybody may know when it opens)."""
+    """Return the utility's policy settings; public, because they include its go-live date."""
 
     utility: str
 
 
 class SetRules(Edit[RulesView]):
-    """An administrator sets them; what is not named stays. `opens_at` moves until it has passed.
+    """Update a utility's policy settings (administrator); omitted fields are unchanged.
 
-    The system sets up a utility with them, in whatever past, and changes nothing that stands.
-    Refuses BadInterval for an opening that has been, or a new one in the past, and Overtaken.
+    `opens_at` can be changed until it has passed. When the system sets up a utility, it may give a
+    past date, and it never overwrites existing settings. Raises Overtaken, or BadInterval if the
+    current or the new go-live is in the past.
     """
 
     utility: str = ""
-    """Named by the system; others set their own utility's."""
+    """The utility to configure. Only the system sets this; users configure their own utility."""
     opens_at: Instant | None = None
     transfer: TransferPolicy | None = None
     duty_forms: dict[DutyCode, FormAddress] | None = Field(default=None, max_length=20)
-    """All of them: one that is left out is gone."""
+    """URL of the external form for each permit obligation; replaces the whole mapping."""
     not_offered: list[TypeCode] | None = Field(default=None, max_length=200)
-    """All of them: one that is left out is offered."""
+    """Case types that the utility does not offer; replaces the whole list."""

@@ -1,4 +1,4 @@
-"""What the utility does with a deficiency letter that is out."""
+"""Requests by which the utility follows up a deficiency letter it has sent."""
 
 from __future__ import annotations
 
@@ -12,9 +12,9 @@ from services.chassis.norway import Day
 
 
 class WaiveItems(StaffMove):
-    """The utility does without some of what it asked for. Refuses UnknownItem.
+    """Waive some items of a deficiency letter. Raises UnknownItem.
 
-    When no item is left open, the case goes on.
+    Processing resumes when no item remains open.
     """
 
     action = "waive_items"
@@ -23,16 +23,17 @@ class WaiveItems(StaffMove):
 
 
 class WithdrawLetter(StaffMove):
-    """The utility does without all that is not answered yet, and the case goes on."""
+    """Waive all unanswered items of a deficiency letter and resume processing."""
 
     action = "withdraw_letter"
     reason: Annotated[str, Field(min_length=3, max_length=2000), Lines]
 
 
 class SetAnswerDate(StaffMove):
-    """Another last day to answer the open letter. Refuses DateInThePast.
+    """Change the deadline for answering the open deficiency letter.
 
-    Refuses InvalidRequest for a day more than twelve weeks ahead without `sure`.
+    Raises DateInThePast, or InvalidRequest for a date more than twelve weeks ahead unless `sure` is
+    set.
     """
 
     action = "set_answer_date"
@@ -42,6 +43,8 @@ class SetAnswerDate(StaffMove):
 
 
 class AcceptSupplement(Judgement):
-    """The caseworker is satisfied; the clock goes on."""
+    """Accept the firm's answers to a deficiency letter and restart the processing clock
+    (caseworker).
+    """
 
     action = "accept_supplement"

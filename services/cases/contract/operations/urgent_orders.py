@@ -1,4 +1,4 @@
-"""Work that cannot wait for an application."""
+"""Requests for urgent work that cannot wait for an application."""
 
 from __future__ import annotations
 
@@ -12,18 +12,18 @@ from services.chassis.messages import Command, OneLine
 
 
 class RegisterUrgentOrder(Command[OrderView]):
-    """The duty centre sends a crew for a firm that calls, and the firm applies afterwards.
+    """Dispatch a crew for a firm that phoned the duty centre; the firm applies afterwards.
 
-    The description and whom to ask for on site are needed. Refuses NoSuchZone, KindNotOffered,
-    AnswerMissing, and a firm that is not approved.
+    `details` must include a description and an on-site contact. Raises NoSuchZone, KindNotOffered,
+    AnswerMissing; a firm that is not approved is also rejected.
     """
 
     orgnr: str = Field(pattern=r"^\d{9}$")
     kind: OrderKind
     place: Annotated[str, Field(min_length=1, max_length=200), OneLine]
     zone: str = Field(default="", max_length=40)
-    """Empty: whoever distributes cases finds out."""
+    """Code of the zone; empty leaves the case for manual routing."""
     details: OrderDetails
     incident: str = Field(default="", max_length=60)
-    """Reference of the emergency that called for it."""
+    """Reference of the incident that caused the order."""
     urgent: Literal[True] = True

@@ -1,4 +1,4 @@
-"""Zones, and where a case goes."""
+"""Requests about zones and the routing of cases to them."""
 
 from __future__ import annotations
 
@@ -13,16 +13,16 @@ from services.chassis.norway import ShownPhoneIfAny
 
 
 class ListZones(Query[Zones]):
-    """Every zone of the utility (staff)."""
+    """List all the utility's zones (staff)."""
 
     outlines: bool = True
-    """With the ranges and polygons it covers."""
+    """Whether to include each zone's cadastral ranges and polygons."""
 
 
 class SetZone(Edit[ZoneSetup]):
-    """An administrator makes or changes a zone; its ranges and polygons become those given.
+    """Create or update a zone, replacing its ranges and polygons (administrator).
 
-    Refuses ZoneRangeTaken for a range that is another zone's, NoSuchCaseworker, Overtaken.
+    Raises ZoneRangeTaken if a range belongs to another zone, NoSuchCaseworker, Overtaken.
     """
 
     code: str = Field(pattern=r"^[a-z0-9-]{2,20}$")
@@ -32,15 +32,15 @@ class SetZone(Edit[ZoneSetup]):
     ] = ""
     phone: Annotated[str, Field(max_length=20), OneLine] = ""
     default_caseworker: str = Field(default="", max_length=100)
-    """A person id; empty: nobody."""
+    """Person id of the zone's default caseworker; empty for none."""
     ranges: list[ZoneRange] = Field(default=[], max_length=500)
     polygons: list[Ring] = Field(default=[], max_length=50)
 
 
 class SetZoneContact(Edit[ZoneSetup]):
-    """An editor says how a zone is reached; what goes to it stays.
+    """Update a zone's phone number and e-mail address, without affecting routing (editor).
 
-    Refuses ZoneNotFound, Overtaken.
+    Raises ZoneNotFound, Overtaken.
     """
 
     code: str = Field(min_length=1, max_length=40)
@@ -51,7 +51,7 @@ class SetZoneContact(Edit[ZoneSetup]):
 
 
 class RouteCase(Command[CaseView]):
-    """Send a case to another zone, with the reason. Refuses NoSuchZone."""
+    """Route a case to another zone, with a reason. Raises NoSuchZone."""
 
     case_id: str
     zone: str = Field(min_length=1, max_length=40)
@@ -59,4 +59,4 @@ class RouteCase(Command[CaseView]):
 
 
 class ListCaseworkers(Query[Caseworkers]):
-    """Whom a case can be given to (staff)."""
+    """List the caseworkers to whom a case can be assigned (staff)."""

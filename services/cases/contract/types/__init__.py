@@ -1,1 +1,1 @@
-"""Shapes cases answers with."""
+"""Response and value types of the cases service."""

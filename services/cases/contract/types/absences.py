@@ -1,4 +1,4 @@
-"""Approvers who are away."""
+"""Types for approvers' absences."""
 
 from __future__ import annotations
 
@@ -9,7 +9,7 @@ from services.chassis.messages import Message
 
 
 class AbsenceView(Message):
-    """Somebody is away from the first day to the last, and another decides meanwhile."""
+    """An approver's absence (dates inclusive) and the substitute who decides meanwhile."""
 
     person: PersonRef
     stand_in: PersonRef
@@ -18,7 +18,7 @@ class AbsenceView(Message):
 
 
 class Absences(Message):
-    """Those that run or are to come, soonest first, and who can be named."""
+    """Current and upcoming absences, soonest first, and the approvers who can be selected."""
 
     items: list[AbsenceView]
     approvers: list[PersonRef]

@@ -1,4 +1,4 @@
-"""What the reader may do now, as every page and client sees it."""
+"""The actions available to a user, as shown in every page and API client."""
 
 from __future__ import annotations
 
@@ -6,9 +6,11 @@ from services.chassis.messages import Message
 
 
 class ActionView(Message):
-    """A move and whether it is open now, from the guard that executes it."""
+    """A lifecycle action and whether it is currently allowed, according to the guard that enforces
+    it.
+    """
 
     name: str
     enabled: bool
     reason: str | None = None
-    """Code of the guard that closes it; a text exists for each."""
+    """Code of the guard that blocks the action; each code has a translated message."""

@@ -1,4 +1,4 @@
-"""Appeals of decisions."""
+"""Types for appeals against decisions."""
 
 from __future__ import annotations
 
@@ -10,27 +10,31 @@ from services.chassis.messages import Message
 
 
 class AppealView(Message):
-    """An appeal, and how far it has come; `state` stays when it is settled."""
+    """An appeal and its progress; `state` retains its last value once the appeal is settled."""
 
     text: str
     document_ids: list[str] = []
     by: PersonRef
     received_at: datetime
     appeal_until: datetime | None = None
-    """The limit it was measured against."""
+    """The appeal deadline that applied when the appeal was received."""
     state: AppealState
     status_before: Status
-    """What the case is again if the decision stands."""
+    """The status that the case returns to if the decision is upheld."""
     body: Texts | None = None
-    """Who decides when the utility does not change its mind."""
+    """Name of the body that decides the appeal if the utility upholds its decision."""
     letter: str = ""
-    """What the letter to the appeal body begins with."""
+    """Opening text of the letter to the appeal body."""
     prepared_at: datetime | None = None
-    """When that letter was written; the utility's view stands under `reason`."""
+    """When the letter to the appeal body was written; `reason` then holds the utility's
+    assessment.
+    """
     sent_on_at: datetime | None = None
     settled_at: datetime | None = None
     case_id: str | None = None
-    """The case the appeal is, when it was sent in as one."""
+    """Id of the appeal's own case, if it was submitted as a separate case."""
     case_number: str | None = None
     reason: str = ""
-    """What was said last: why it was let in or rejected, or what the appeal body found."""
+    """The latest explanation: why the appeal was admitted or dismissed, or the appeal body's
+    finding.
+    """

@@ -1,4 +1,4 @@
-"""What happens, or must be done, on which day."""
+"""Types for the calendar of orders, planned starts and deadlines."""
 
 from __future__ import annotations
 
@@ -13,38 +13,39 @@ from services.cases.contract.types.parties import CaseLink, FirmRef
 from services.chassis.messages import Message
 
 CalendarKind = Literal["order", "start", "answer", "documentation", "duty"]
-"""A crew comes, the firm means to begin, and the last days to answer, to document, and to do what
-a permit obliges to."""
+"""Kinds of calendar entry: a crew visit, a planned start of work, or the deadline for an answer,
+final documentation or a permit obligation.
+"""
 
 
 class CalendarEntry(Message):
-    """One thing on one day."""
+    """An order, planned start or deadline on one calendar day."""
 
     model_config = ConfigDict(populate_by_name=True, serialize_by_alias=True)
 
     kind: CalendarKind
     entry_id: str
-    """The order's id, the duty's, or the case's."""
+    """Id of the order, permit obligation or case, depending on `kind`."""
     title: Texts
-    """What is ordered or to be done, or the type of the case."""
+    """Title of the order kind, the obligation or the case type."""
     case: CaseLink
     firm: FirmRef
     place: str
     zone: str
     day: date = Field(alias="date")
     hours: Hours | None = None
-    """None: some time that day."""
+    """The time window; None for an all-day entry."""
     status: OrderStatus | None = None
-    """Of an order."""
+    """The order's status; None for other kinds of entry."""
     urgent: bool = False
     begun: bool = False
-    """The work has begun, so that a planned start is behind."""
+    """Whether the work has begun, which makes the planned start obsolete."""
     revision: int
-    """Grows with each change."""
+    """Version number that increases with each change to the entry."""
     changed_at: datetime
 
 
 class Calendar(Message):
-    """By day and time; what takes the whole day comes first."""
+    """Calendar entries sorted by day and time, with all-day entries first."""
 
     items: list[CalendarEntry]

@@ -1,4 +1,4 @@
-"""A case, in a list and by itself."""
+"""Types for a case's list row, detail view and timeline."""
 
 from __future__ import annotations
 
@@ -35,7 +35,7 @@ from services.chassis.norway import Property
 
 
 class CaseRow(Message):
-    """A case in a list."""
+    """Summary of a case, as shown in lists."""
 
     case_id: str
     number: str | None
@@ -48,7 +48,7 @@ class CaseRow(Message):
     place: str
     zone: str | None
     zone_name: str = ""
-    """Empty for the zone that distributes by hand, which nobody has named."""
+    """Name of the zone; empty for the manual routing queue, which has no name."""
     caseworker: PersonRef | None
     submitted_at: datetime | None
     expected_by: datetime | None
@@ -56,17 +56,19 @@ class CaseRow(Message):
     updated_at: datetime
     version: int
     urgent: bool = False
-    """The firm says that it cannot wait."""
+    """Whether the firm marked the case as urgent."""
     edited: Edited | None = None
-    """Who saved a draft last."""
+    """Author and time of the draft's last save."""
     question: bool = False
-    """The firm has asked something, and waits for an answer."""
+    """Whether a question from the firm awaits an answer."""
     unread: int = 0
-    """Messages of the dialogue that the reader has not read."""
+    """Number of case messages that the caller has not read."""
     news: bool = False
-    """The other side has done something since one looked; in lists only."""
+    """Whether the other side has changed the case since the caller last viewed it; set only in
+    lists.
+    """
     found_in: str = ""
-    """The words of the answers in which a search found the case; in lists only."""
+    """Excerpt of the form answers that matched the search; set only in lists."""
 
     @computed_field(json_schema_extra={"deprecated": True})  # type: ignore[prop-decorator]  # as pydantic documents it
     @property
@@ -77,23 +79,23 @@ class CaseRow(Message):
     @model_validator(mode="before")
     @classmethod
     def _drop_duplicate_ball(cls, data: Any) -> Any:
-        """A serialised row has both names, and the second would be refused as an extra field."""
+        """Drop `ball` if `waiting_on` is present too, or it would be rejected as an extra field."""
         if isinstance(data, dict) and "waiting_on" in data and "ball" in data:
             return {name: value for name, value in data.items() if name != "ball"}
         return data
 
 
 class CasePage(Message):
-    """A page of a list; `next` is the cursor of the following one."""
+    """One page of a case list; `next` is the cursor of the following page."""
 
     items: list[CaseRow]
     next: str | None = None
     searched_for: str = ""
-    """When nothing was found: the street names nearest to what was typed, which were found."""
+    """Similar street names that were searched instead, when the typed query had no matches."""
 
 
 class CaseView(CaseRow):
-    """A case page."""
+    """Full details of a case, as shown on its page."""
 
     utility: str
     type_version: int
@@ -104,75 +106,85 @@ class CaseView(CaseRow):
     zone_contact: ZoneView | None
     values: dict[str, Any]
     unfinished: dict[str, Any] = {}
-    """What a draft has that is no answer yet, by field, as it was typed."""
+    """A draft's incomplete or invalid input, as typed, by field name."""
     origin: Origin
     properties: list[Property]
     deficiencies: list[DeficiencyView]
     prepared: PreparedLetter | None = None
-    """The letter being written; the utility's own."""
+    """The draft deficiency letter; visible to staff only."""
     proposal: ProposalView | None
-    """Until it is decided; the utility's own."""
+    """The proposed decision, until the case is decided; visible to staff only."""
     away: list[AbsenceView] = []
-    """Approvers who are away while a proposal waits; the utility's own."""
+    """Absences of approvers while a proposal is pending; visible to staff only."""
     waits_for_absent: bool = False
-    """Everybody who could decide the proposal is away; the utility's own."""
+    """Whether every approver who could decide the proposal is absent; visible to staff only."""
     decision: DecisionView | None
     earlier_decisions: list[DecisionView] = []
-    """Put aside by a reopening or an appeal, oldest first."""
+    """Decisions superseded by a reopening or an appeal, oldest first."""
     appeal: AppealView | None = None
-    """Of the decision; of a case that is an appeal, while the case it is about waits for it."""
+    """The appeal against the decision.
+
+    For a case that is itself an appeal, set while the appealed case awaits the outcome.
+    """
     started_at: datetime | None = None
-    """When the firm told that the approved work had begun."""
+    """When the firm reported that the approved work had started."""
     lapses_at: datetime | None = None
-    """When an approval that nobody uses lapses."""
+    """When the approval lapses if the work has not started."""
     checklist: Checklist = Checklist(items=[])
-    """What must be in order before an approved case can end; empty before an approval."""
+    """Documentation required before an approved case can end; empty before approval."""
     orders: list[OrderView] = []
-    """By time; those of an approved case."""
+    """Work orders of an approved case, sorted by time."""
     turn_on_missing: bool = False
-    """The water is off, and nobody has ordered it on again."""
+    """Whether the water is shut off with no order to turn it back on."""
     inspect_again: bool = False
-    """The open trench was not in order when it was last looked at, and nobody is to come again."""
+    """Whether the latest open-trench inspection failed and no new inspection is ordered."""
     orders_first: list[Texts] = []
-    """What must be ordered before the approved work may start."""
+    """Titles of the order kinds that must be ordered before the approved work may start."""
     duties: list[DutyView] = []
-    """What the approval obliges the firm to afterwards, by when it is due; done ones too."""
+    """Permit obligations, both open and fulfilled, sorted by due date."""
     order_kinds: list[OrderKind] = []
-    """What may be ordered for a case of the type, once it is approved."""
+    """Kinds of work that can be ordered once the case is approved."""
     parties: list[PartyView] = []
-    """The applicant first, then those invited; what others answered is the applicant's to see."""
+    """The applicant, then the invited firms.
+
+    Other firms' answers to invitations are hidden from invited firms.
+    """
     standing: Standing = "applicant"
-    """What the reader is on the case."""
+    """The caller's relationship to the case, which determines their access."""
     client: ClientView | None = None
-    """Whom it is for, as the form says; the applicant is a professional firm."""
+    """The client (tiltakshaver) named in the form, for whom the applicant firm does the work."""
     contact: PersonRef | None = None
-    """Who acts for the applicant."""
+    """The applicant firm's contact person."""
     continues: CaseLink | None = None
-    """The case whose work this one takes over."""
+    """The earlier case whose work this case takes over."""
     follows: CaseLink | None = None
-    """The case its form says it is about, where the reader may see it."""
+    """The case that the form refers to, if the caller may see it."""
     exemptions: list[ExemptionView] = []
-    """What lets the case, or its firm, through a freeze now."""
+    """Active freeze exemptions for the case or its firm."""
     former_until: datetime | None = None
-    """Set when the reader's firm has left the case: this is how it looked then."""
+    """When the caller's firm lost the case, if it did; the view then shows the case as of that
+    time.
+    """
     actions: list[ActionView]
     newer: NewerVersion | None = None
-    """A draft's type has a newer version: what changed, and what would be dropped."""
+    """For a draft whose case type has a newer version: the changes, and the answers an upgrade
+    would drop.
+    """
     sequence: int
 
 
 class TimelineEntry(Message):
-    """One step of the case's progress."""
+    """One entry in a case's timeline."""
 
     at: datetime
     action: str
     status: Status
     by: str
-    """Empty: the system itself."""
+    """Name of the actor; empty for the system."""
     facts: dict[str, Any] = {}
 
 
 class Timeline(Message):
-    """Oldest first."""
+    """A case's timeline, oldest entry first."""
 
     items: list[TimelineEntry]

@@ -20,18 +20,18 @@ from services.chassis.messages import Message, OneLine
 
 
 class Choice(Message):
-    """One option of a choice."""
+    """One option of a choice field."""
 
     value: str
     label: Texts
 
 
 MOST_FILES = 20
-"""Files in one field of a form, and with one answer."""
+"""Maximum number of files in one form field or one answer."""
 
 
 class FieldView(Message):
-    """A field of a form step, as data."""
+    """Definition of one field in a form step."""
 
     name: str
     type: FieldType
@@ -39,54 +39,55 @@ class FieldView(Message):
     help: Texts | None = None
     required: bool = False
     shown_when: dict[str, list[str]] = {}
-    """Other field -> values for which this one is shown (all must hold); hidden means absent.
+    """Condition for showing the field: the allowed values of other fields, all of which must match.
 
-    A `yes_no` field is true or false in the form, and is named `yes` or `no` here.
+    A hidden field counts as unanswered. A `yes_no` field is a boolean in the form but is written
+    `yes` or `no` here.
     """
     required_when: dict[str, list[str]] = {}
     choices: list[Choice] = []
     unit: str = ""
     whole: bool = False
-    """Whole numbers only."""
+    """Whether only integers are accepted."""
     minimum: float | None = None
     maximum: float | None = None
     max_length: int | None = None
     kind: str = ""
     """Attachment type code (SITUASJONSPLAN, FOTO, ...) for attachments."""
     accept: list[str] = []
-    """Media types an attachment may have."""
+    """Media types accepted for an attachment."""
     columns: list[FieldView] = []
-    """What each row of a repeating group holds; none of them depends on another."""
+    """Fields of each row in a repeating group; they cannot depend on each other."""
     fewest: int | None = None
     most: int | None = None
-    """Rows of a repeating group."""
+    """Maximum number of rows in a repeating group; `fewest` is the minimum."""
     refers_to: Referable | None = None
-    """How far the case must have come that a field of type `case` names by its number."""
+    """For a field of type `case`, the stage that the referenced case must have reached."""
 
 
 class FormRule(Message):
-    """How several answers must fit each other; asked only of answers that are shown.
+    """A validation rule across several form fields; it applies only to visible fields.
 
-    `order`: none is lower or earlier than the one before it. `within`: the second date is at most
-    `days` after the first. `past`: no date lies ahead of today. `sum`: the numbers add up to
-    `total`; `rows.column` adds up a column. `any_of`: at least one is answered. `equal`: all are
-    the same. What is wrong is said at `said_at`, else at `total`, else at the last field.
+    `order`: the values are in non-decreasing order. `within`: the second date is at most `days`
+    after the first. `past`: no date is in the future. `sum`: the numbers add up to `total`;
+    `rows.column` sums a column. `any_of`: at least one field is answered. `equal`: all values are
+    the same. The error is shown at `said_at`, else at `total`, else at the last field.
     """
 
     kind: RuleKind
     fields: list[str]
     total: str = ""
     said_at: str = ""
-    """The field to put right, where it is not the last."""
+    """The field at which the error is shown, if not the default."""
     days: int | None = None
     when: dict[str, list[str]] = {}
-    """As a field's `shown_when`: the rule holds only then."""
+    """Condition under which the rule applies, in the format of `FieldView.shown_when`."""
     says: Texts
-    """What one reads when the answers do not fit."""
+    """Error message shown when the rule fails."""
 
 
 class StepView(Message):
-    """A step of the wizard."""
+    """One step of the form wizard."""
 
     key: str
     title: Texts
@@ -95,7 +96,7 @@ class StepView(Message):
 
 
 class CaseTypeSummary(Message):
-    """A type in the public catalogue."""
+    """A case type as listed in the public catalogue."""
 
     code: str
     version: int
@@ -107,62 +108,64 @@ class CaseTypeSummary(Message):
     how_long: Texts
     professions: list[str]
     qualifications: list[str | list[str]] = []
-    """What the firm must have proven; of an inner list, one."""
+    """Qualifications that the firm must have verified; a nested list means any one of its
+    entries.
+    """
     opens_at: datetime | None = None
     closes_at: datetime | None = None
     open: bool = True
     manual: str = ""
-    """Path of the manual page."""
+    """Path of the case type's page in the user manual."""
     urgent: bool = False
-    """Goes ahead of the ordinary queue."""
+    """Whether cases of this type go ahead of the ordinary queue."""
     private: bool = False
-    """A private person may send the same through the utility's own website."""
+    """Whether a private individual can submit the equivalent form on the utility's own website."""
     old_names: list[str] = []
-    """What the form was called before, and is searched for by."""
+    """Former names of the form, which the search also matches."""
 
 
 class OldForm(Message):
-    """A form that used to be, and the type that took its place."""
+    """A legacy form and the case type that replaced it."""
 
     address: Annotated[str, Field(min_length=1, max_length=200), OneLine]
-    """The last part of its address, or its name."""
+    """The last segment of the legacy form's URL, or its name."""
     code: str = Field(max_length=20)
 
 
 class CaseTypeView(CaseTypeSummary):
-    """A type with its form; the JSON Schema is made from the same source."""
+    """A case type with its form, and a JSON Schema generated from the same definition."""
 
     steps: list[StepView]
     preconditions: list[Texts]
     competence: list[Texts] = []
-    """What whoever does the work must hold: any one of these."""
+    """Certificates of which the person doing the work must hold at least one."""
     rules: list[FormRule] = []
     answer_weeks: int = 3
-    """How long a firm has to answer a deficiency letter, unless the caseworker names a day."""
+    """Default number of weeks that a firm has to answer a deficiency letter."""
     appeal_weeks: int | None = None
     appeal_body: Texts | None = None
-    """Who decides an appeal; None where nothing can be appealed."""
+    """Name of the body that decides appeals; None if the type cannot be appealed."""
     work: WorkTerms | None = None
-    """What follows an approval; None where nothing is built."""
+    """Orders, documentation and obligations that follow approval; None if nothing is built."""
     json_schema: dict[str, Any]
 
 
 class OrderableWork(Message):
-    """Work the utility does on the public network, ordered on an approved case."""
+    """Work on the public network that a firm can order from the utility for an approved case."""
 
     label: Texts
     help: Texts
     working_days: int
-    """Before the day it is wanted."""
+    """Lead time: how many working days before the requested day the order must be placed."""
     cutoff: str
-    """Until when on that day, on Oslo's clocks: `10:00`."""
+    """Time of day (Oslo time) by which to order on the last possible day, such as `10:00`."""
 
 
 class Catalogue(Message):
-    """Types in the order of the catalogue, or the best match first when one has searched."""
+    """Case types in catalogue order, or best match first for a search."""
 
     items: list[CaseTypeSummary]
     opens_at: datetime | None = None
-    """When the utility begins to take cases in the portal; None: it has begun."""
+    """The utility's go-live time; None if its portal is already open."""
     work: list[OrderableWork] = []
-    """What can be ordered once a case is approved; empty when one searches."""
+    """Work that can be ordered once a case is approved; empty for a search."""

@@ -1,4 +1,4 @@
-"""What follows an approval: the parts of the final documentation, and what each case still owes."""
+"""Types for the final documentation that follows an approval."""
 
 from __future__ import annotations
 
@@ -15,47 +15,51 @@ from services.chassis.messages.photos import Taken
 
 
 class DocumentationPart(Message):
-    """A part of the final documentation (sluttdokumentasjon), as a case type names it."""
+    """Definition of a final documentation item (sluttdokumentasjon) in a case type."""
 
     code: str = Field(pattern=r"^[a-z][a-z0-9_]{1,39}$")
     kind: str
-    """Attachment type code of its files."""
+    """Attachment type code of the item's files."""
     label: Texts
     help: Texts | None = None
     required: bool = True
     on_site: bool = False
-    """Photographed before the trench is filled in: time and place are asked for."""
+    """Whether the item is photographed before the trench is backfilled; time and location are then
+    requested.
+    """
     shown_when: dict[str, list[str]] = {}
-    """As a form field's: the part belongs only to cases that were answered so."""
+    """Form answers for which the item applies, in the format of `FieldView.shown_when`."""
 
 
 class WorkTerms(Message):
-    """What a case type lets a firm do, and demands of it, once its case is approved."""
+    """What a firm may order and must deliver once a case of this type is approved."""
 
     orders: list[OrderKind] = []
     orders_first: dict[OrderKind, dict[str, list[str]]] = {}
-    """What must be ordered before the firm may start, when the form has one of these answers."""
+    """Orders required before the work may start, each with the form answers that make it
+    required.
+    """
     after_urgent_work: bool = False
-    """A firm sends it in afterwards when the work could not wait for it."""
+    """Whether this case type is the one to submit after emergency work."""
     urgent_answers: dict[str, str] = {}
-    """What is answered beforehand then, for the firm to look over."""
+    """Answers prefilled in a draft created after emergency work, for the firm to review."""
     urgent_why: str = ""
-    """The field that then has what had happened."""
+    """The field prefilled with the description of the emergency."""
     documentation: list[DocumentationPart] = []
     documentation_weeks: int = Field(default=2, ge=1, le=52)
-    """From the day the work was completed until all parts are in."""
+    """Weeks from completion of the work until all documentation is due."""
     duties: list[DutyTerms] = []
-    """What the firm owes afterwards, also when the case has ended."""
+    """Permit obligations, which continue after the case has ended."""
 
 
 class TakenAt(Taken):
-    """The same of a photo that was delivered."""
+    """Time and location at which a delivered photo was taken."""
 
     document_id: str = Field(max_length=100)
 
 
 class ChecklistItem(Message):
-    """A part of the documentation, or a condition of the decision, and how far it has come."""
+    """A documentation item or decision condition in a case's checklist, with its status."""
 
     item: str
     label: Texts
@@ -64,44 +68,44 @@ class ChecklistItem(Message):
     required: bool = True
     on_site: bool = False
     condition: bool = False
-    """A condition the decision set; `label` is its own words."""
+    """Whether the item is a condition of the decision; `label` is then the condition's text."""
     status: ItemStatus = "missing"
     text: str = ""
-    """What the firm wrote."""
+    """The firm's text for the item."""
     document_ids: list[str] = []
     taken: list[TakenAt] = []
     delivered_at: datetime | None = None
     delivered_by: PersonRef | None = None
     reason: str = ""
-    """What the utility said when it returned the part, or found that it is not needed."""
+    """The utility's reason for returning or waiving the item."""
     checked_at: datetime | None = None
     checked_by: PersonRef | None = None
 
     @property
     def is_unseen(self) -> bool:
-        """Delivered, and nobody of the utility has looked at it yet."""
+        """Whether the item is delivered but not yet reviewed by the utility."""
         return self.status == "delivered" and self.checked_at is None
 
 
 class Checklist(Message):
-    """Everything that must be in order before the case can end."""
+    """The documentation items and conditions that must be approved before a case can end."""
 
     items: list[ChecklistItem]
     completed_on: date | None = None
-    """When the firm said that the work was done."""
+    """Completion date of the work, as reported by the firm."""
     due_at: datetime | None = None
-    """When what is missing must be in; None before completion."""
+    """Deadline for the missing items; None until the work is reported complete."""
 
     @property
     def owed(self) -> list[ChecklistItem]:
-        """What the firm must still deliver."""
+        """The required items that the firm must still deliver or correct."""
         return [
             each for each in self.items if each.required and each.status in {"missing", "returned"}
         ]
 
 
 class OwedDocumentation(Message):
-    """What is missing of the documentation of one case whose work is done."""
+    """The missing documentation of one case whose work is complete."""
 
     case: CaseLink
     type_title: Texts
@@ -110,36 +114,36 @@ class OwedDocumentation(Message):
     completed_on: date | None
     due_at: datetime | None
     missing: list[Texts]
-    """The parts and conditions, by name."""
+    """Labels of the missing items and conditions."""
 
 
 class OwedDocumentations(Message):
-    """Soonest due first."""
+    """A page of cases with missing documentation, earliest deadline first."""
 
     items: list[OwedDocumentation]
     next: str | None = None
 
 
 class UncheckedDocumentation(Message):
-    """What the firm of one case has delivered, and nobody at the utility has looked at."""
+    """One case's delivered documentation that the utility has not yet reviewed."""
 
     case: CaseLink
     firm: FirmRef
     place: str
     delivered_at: datetime
-    """Of the part that has waited longest."""
+    """Delivery time of the oldest unreviewed item."""
     parts: list[Texts]
 
 
 class UncheckedDocumentations(Message):
-    """Longest waiting first."""
+    """A page of cases with unreviewed documentation, longest waiting first."""
 
     items: list[UncheckedDocumentation]
     next: str | None = None
 
 
 class ReturnedItem(Message):
-    """A part the utility sends back."""
+    """A documentation item that the utility returns for correction."""
 
     item: str = Field(max_length=60)
     reason: Annotated[str, Field(min_length=3, max_length=2000), Lines]

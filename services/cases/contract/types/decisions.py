@@ -1,4 +1,4 @@
-"""Decisions."""
+"""Types for proposed and final decisions."""
 
 from __future__ import annotations
 
@@ -11,34 +11,36 @@ from services.chassis.messages import Message
 
 
 class DecisionView(Message):
-    """A decision, proposed or made."""
+    """A proposed or final decision on a case."""
 
     outcome: Outcome | Literal["statement"]
     conditions: list[str] = []
-    """The firm documents each before its case can end."""
+    """Conditions that the firm must document before the case can end."""
     undocumented: list[str] = []
-    """Conditions nobody documents: what the utility does itself, or what only has to be kept."""
+    """Conditions that need no documentation, such as the utility's own tasks or rules to comply
+    with.
+    """
     text: str
     proposed_by: PersonRef | None = None
     decided_by: PersonRef | None = None
     stands_in_for: str = ""
-    """The approver who was away, when their stand-in decided."""
+    """Name of the absent approver, if a substitute made the decision."""
     decided_at: datetime | None = None
     appeal_until: datetime | None = None
     corrected_by: PersonRef | None = None
-    """Who mended a slip in it last."""
+    """The person who last corrected a clerical error in the decision."""
     corrected_at: datetime | None = None
     corrected: str = ""
-    """What was mended."""
+    """Description of the latest correction."""
 
     @property
     def all_conditions(self) -> list[str]:
-        """In the order of the letter."""
+        """All conditions, in the order in which the decision letter lists them."""
         return [*self.conditions, *self.undocumented]
 
 
 class ReturnedView(Message):
-    """An approver sent a proposal back."""
+    """An approver's rejection of a proposed decision, with the reason."""
 
     by: PersonRef
     at: datetime
@@ -46,11 +48,11 @@ class ReturnedView(Message):
 
 
 class ProposalView(DecisionView):
-    """A proposed decision; kept when it is sent back, so that the caseworker improves it."""
+    """A proposed decision. It is retained when declined, so that the caseworker can revise it."""
 
     proposed_at: datetime | None = None
-    """None for one from before this was kept."""
+    """When the decision was proposed; None for proposals from earlier releases."""
     returned: ReturnedView | None = None
-    """Set until a new proposal is made."""
+    """The approver's rejection, until a new proposal is made."""
     news_since: bool = False
-    """The firm has sent something that the proposal does not know of."""
+    """Whether the firm has submitted anything since the proposal was made."""

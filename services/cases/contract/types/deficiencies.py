@@ -17,30 +17,32 @@ ItemCode = Literal[
 
 
 class PageMark(Message):
-    """A place on a page of one of the case's files, for who reads the item to look at."""
+    """A position on a page of a case file, to which a deficiency item points."""
 
     document_id: str = Field(max_length=100)
     page: int = Field(ge=1, le=200)
     x: float = Field(ge=0, le=1)
     y: float = Field(ge=0, le=1)
-    """As parts of the upright page's width and height, from its upper left corner."""
+    """`x` and `y` are fractions of the upright page's width and height, from its top left
+    corner.
+    """
 
 
 class MissingItem(Message):
-    """Something the utility asks for."""
+    """One item requested in a deficiency letter."""
 
     code: ItemCode = "other"
     reason: DeficiencyReason = "other"
-    """Why it is asked for; counted, so that a form step that is misunderstood is seen."""
+    """Why the item is requested; used in statistics that reveal misunderstood form steps."""
     text: Annotated[str, Field(min_length=3, max_length=2000), Lines]
     target: str = ""
-    """Field name or document id it is aimed at."""
+    """Name of the field, or id of the document, that the item refers to."""
     mark: PageMark | None = None
-    """Where on a drawing it is."""
+    """Position on a drawing that the item refers to."""
 
 
 class ItemView(MissingItem):
-    """A missing item with its answer."""
+    """A deficiency item with the firm's answer."""
 
     text: str = Field(min_length=3, max_length=2000)  # as stored, not normalised again
     item_id: str
@@ -60,28 +62,30 @@ class DeficiencyView(Message):
     severity: Severity
     sent_at: datetime
     due_at: datetime
-    """Half-open: the next local midnight after the last day; shown as "til og med"."""
+    """Exclusive deadline: local midnight at the end of the last day, shown as "til og med"."""
     items: list[ItemView]
     closed_at: datetime | None = None
     closes_after: datetime | None = None
-    """From when the case may be closed unanswered; None until the firm was told."""
+    """When the case may be closed as unanswered; None until the firm has been warned."""
 
 
 class Answer(Message):
-    """The firm's answer to one item: a file, a corrected value, or why not."""
+    """The firm's answer to a deficiency item: files, a corrected value or an explanation."""
 
     item_id: str
     text: Annotated[str, Field(max_length=4000), Lines] = ""
     document_ids: list[str] = Field(default=[], max_length=20)
-    """Files; where the item is aimed at a field or a file of the form, they take its place."""
+    """Attached files. If the item refers to a field or file of the form, they replace it."""
     value: Any = None
-    """The new value of the field the item is aimed at."""
+    """The new value of the field that the item refers to."""
     again: bool | None = None
-    """False is refused when somebody has answered the item already; else the answer is replaced."""
+    """If False, answering an already answered item is rejected; otherwise the earlier answer is
+    replaced.
+    """
 
 
 class PreparedLetter(Message):
-    """A deficiency letter being written; the firm does not see it."""
+    """A draft deficiency letter, which the firm cannot see."""
 
     missing: list[MissingItem]
     due_on: date | None = None
@@ -91,7 +95,7 @@ class PreparedLetter(Message):
 
 
 class FieldChange(Message):
-    """A field whose value differs between two versions of what was sent in; None: not answered."""
+    """A field whose value differs between two submitted versions; None means unanswered."""
 
     field: str
     step: str
@@ -100,7 +104,9 @@ class FieldChange(Message):
 
 
 class FileChange(Message):
-    """A file that came or went between two versions; `field` is empty for one beside the form."""
+    """A file added or removed between two submitted versions; `field` is empty if it is not part of
+    the form.
+    """
 
     document_id: str
     field: str
@@ -108,28 +114,28 @@ class FileChange(Message):
 
 
 class SubmissionView(Message):
-    """One version of what the firm has sent in, and how it differs from the one before."""
+    """One submitted version of a case, with its changes from the previous version."""
 
     version: int
     at: datetime
     by: PersonRef
     letter: int | None = None
-    """The deficiency letter it answers."""
+    """Number of the deficiency letter that this submission answers."""
     items: list[int] = []
-    """Numbers of the items it answers."""
+    """Numbers of the deficiency items that this submission answers."""
     text: str = ""
     changes: list[FieldChange] = []
     files: list[FileChange] = []
 
 
 class Submissions(Message):
-    """Oldest first; the first is what was sent in at the beginning."""
+    """All submitted versions of a case, starting with the original."""
 
     items: list[SubmissionView]
 
 
 class UnansweredRow(Message):
-    """A deficiency letter whose time is over."""
+    """An overdue deficiency letter in a list."""
 
     case_id: str
     number_of_case: str | None
@@ -142,36 +148,38 @@ class UnansweredRow(Message):
     open_items: int
     due_at: datetime
     told_at: datetime | None
-    """When the firm was told that the case may be closed."""
+    """When the firm was warned that the case may be closed."""
     closes_after: datetime | None
     closable: bool
 
 
 class UnansweredLetters(Message):
-    """Longest overdue first."""
+    """Overdue deficiency letters, longest overdue first."""
 
     items: list[UnansweredRow]
 
 
 class ClosingOutcome(Message):
-    """What became, or would become, of one case of a bulk closing."""
+    """The actual or dry-run result for one case in a bulk closing."""
 
     case_id: str
     number: str | None = None
     outcome: Literal["closed", "would_close", "already_closed", "refused"]
     code: str | None = None
-    """Of the refusal."""
+    """The error code, if closing was refused."""
 
 
 class ClosingReport(Message):
-    """One line for each case that was chosen, in the order they were chosen."""
+    """Results of a bulk closing, one per selected case, in request order."""
 
     dry_run: bool
     items: list[ClosingOutcome]
 
 
 class ReasonCount(Message):
-    """How often something was asked for in a form step of a type, and why."""
+    """Number of deficiency items for one combination of case type, form step, item code and
+    reason.
+    """
 
     type: str
     type_title: Texts
@@ -183,12 +191,14 @@ class ReasonCount(Message):
 
 
 class DeficiencyStatistics(Message):
-    """Most frequent first; letters sent in the period, cancelled items left out."""
+    """Deficiency counts for letters sent in a period, most frequent first, excluding cancelled
+    items.
+    """
 
     since: date
     until: date
     training: bool
-    """True for a utility for training: nothing is counted there."""
+    """Whether this is a training utility, for which nothing is counted."""
     cases_received: int
     cases_asked: int
     items: list[ReasonCount]

@@ -9,13 +9,13 @@ from services.cases.contract.types.parties import FirmRef, PersonRef
 from services.chassis.messages import Message
 
 MessageKind = Literal["question", "answer", "notice", "internal_note"]
-"""An internal note is the utility's own: no firm ever sees that it exists."""
+"""Kinds of case message. Internal notes are for staff; firms cannot see that they exist."""
 
 Side = Literal["firm", "utility"]
 
 
 class ReadMark(Message):
-    """Somebody has had the message on their screen."""
+    """A read receipt for a case message."""
 
     person: PersonRef
     side: Side
@@ -23,7 +23,7 @@ class ReadMark(Message):
 
 
 class DialogueEntry(Message):
-    """One message; `number` counts within the case, internal notes included."""
+    """A case message; `number` is its sequence number in the case, counting internal notes."""
 
     message_id: str
     number: int
@@ -33,17 +33,19 @@ class DialogueEntry(Message):
     side: Side
     by: PersonRef
     firm: FirmRef | None
-    """Whose person wrote it; None for the utility's."""
+    """The author's firm; None if the author is utility staff."""
     at: datetime
     by_mail: bool = False
-    """It came as an answer to a mail, which proves less than a login."""
+    """Whether the message arrived as an e-mail reply, which is weaker proof of identity than a
+    login.
+    """
     seen: bool
-    """The reader has read it before, or wrote it."""
+    """Whether the caller wrote the message or has already read it."""
     read_by: list[ReadMark]
 
 
 class Dialogue(Message):
-    """Oldest first; `next` is the cursor of older ones."""
+    """A page of case messages, oldest first; `next` is the cursor for older messages."""
 
     items: list[DialogueEntry]
     next: str | None = None

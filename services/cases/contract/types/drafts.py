@@ -1,4 +1,4 @@
-"""Drafts that several write in, their earlier versions, and where they come from."""
+"""Types for concurrent editing, version history and origin of drafts."""
 
 from __future__ import annotations
 
@@ -11,49 +11,50 @@ from services.chassis.messages import Message
 
 
 class Edited(Message):
-    """Who saved a draft last, and when."""
+    """Author and time of a draft's last save."""
 
     by: PersonRef
     at: datetime
 
 
 class FieldConflict(Message):
-    """A field that two have changed to different answers; null is no answer."""
+    """A field that two users changed to different values; null means unanswered."""
 
     field: str
     mine: Any = None
     theirs: Any = None
     unfinished: bool = False
-    """One of them is no answer yet, and stands as it was typed."""
+    """Whether either value is incomplete input, given as it was typed."""
     by: PersonRef
     at: datetime
 
 
 class DraftComparison(Message):
-    """What one has written, held against what others have saved since one's version.
+    """The caller's unsaved changes, compared with what others have saved since the caller's
+    version.
 
-    `mine` can be saved on top of `version` at once; each conflict is somebody's to decide.
+    `mine` can be saved on top of `version` immediately; the user must resolve each conflict.
     """
 
     version: int
     mine: dict[str, Any]
     conflicts: list[FieldConflict]
     theirs: list[str]
-    """Every field others have changed since."""
+    """Names of all fields that others have changed since the caller's version."""
     edited: Edited | None
 
 
 class DraftVersion(Message):
-    """A version that can be restored; saves close together by one person are one version."""
+    """A restorable version of a draft; saves by one person in quick succession form one version."""
 
     version: int
     edited: Edited
     fields: list[str]
-    """What was changed in it."""
+    """Names of the fields changed in this version."""
 
 
 class DraftVersions(Message):
-    """Newest first; the first is what stands now."""
+    """A draft's versions, newest first, starting with the current version."""
 
     items: list[DraftVersion]
 
@@ -62,7 +63,7 @@ DropReason = Literal["gone", "does_not_fit", "attachment", "date_passed"]
 
 
 class Dropped(Message):
-    """An answer that was not taken along, and why."""
+    """An answer that was not copied to the new draft, with the reason."""
 
     field: str
     label: Texts
@@ -70,7 +71,7 @@ class Dropped(Message):
 
 
 class CaseRef(Message):
-    """Another case of the same firm."""
+    """A reference to another case of the same firm."""
 
     case_id: str
     number: str | None
@@ -79,28 +80,28 @@ class CaseRef(Message):
 
 
 class Origin(Message):
-    """Where a draft comes from."""
+    """The origin of a draft: the case it copies or follows, or the emergency that caused it."""
 
     copy_of: CaseRef | None = None
     reference: CaseRef | None = None
     dropped: list[Dropped] = []
     prefilled: list[str] = []
-    """Fields filled in beforehand, to be looked over."""
+    """Names of the prefilled fields, which the user should review."""
     urgent_order: str = ""
-    """Number of the order that could not wait for this application."""
+    """Number of the urgent order that preceded this application."""
     incident: str = ""
-    """Reference of the emergency in which the work was done."""
+    """Reference of the incident during which the work was done."""
 
     @property
     def is_after_the_work(self) -> bool:
-        """The work is done: the firm has to send it in."""
+        """Whether the draft covers emergency work already done, which the firm must report."""
         return bool(self.urgent_order or self.incident)
 
 
 class Duplicate(Message):
-    """An open case of the same type on the same property.
+    """A possible duplicate: an open case of the same type on the same property.
 
-    Another firm's shows nothing but that there is one.
+    For another firm's case, only its existence is disclosed.
     """
 
     own: bool

@@ -1,4 +1,6 @@
-"""What a permit obliges a firm to afterwards: reports, controls, what must be returned or ended."""
+"""Types for permit obligations ("duties"): reports, inspections, and things to return or
+discontinue.
+"""
 
 from __future__ import annotations
 
@@ -15,30 +17,32 @@ DutyCode = Annotated[str, Field(pattern=r"^[a-z][a-z0-9_]{1,39}$")]
 
 
 class DutyTerms(Message):
-    """A duty as a case type names it."""
+    """Definition of a permit obligation in a case type."""
 
     code: DutyCode
     label: Texts
     help: Texts
     follows: Literal["approval", "completion"] = "approval"
-    """It begins when the case is approved, or when the work is done."""
+    """The event that starts the obligation: approval of the case or completion of the work."""
     counted_from: str = ""
-    """A date of the form; the time counts from it when it is later than the beginning."""
+    """Name of a date field in the form; if its date is after the starting event, the period runs
+    from it.
+    """
     due_months: int = Field(default=0, ge=0, le=120)
     due_weeks: int = Field(default=0, ge=0, le=52)
-    """With the months, from the beginning to the last day."""
+    """Weeks added to `due_months` to give the period from the start to the first due date."""
     every_months: int | None = Field(default=None, ge=1, le=120)
-    """From one last day to the next; None for what is done once."""
+    """Months between due dates; None for a one-off obligation."""
     number: Texts | None = None
-    """What is asked for as a number beside the words."""
+    """Label of a number that the firm must report along with its text."""
     kind: str | None = None
-    """Attachment type code of its files; None where there is nothing to attach."""
+    """Attachment type code of the obligation's files; None if there is nothing to attach."""
     shown_when: dict[str, list[str]] = {}
-    """As a form field's: only cases that were answered so have the duty."""
+    """Form answers for which the obligation applies, in the format of `FieldView.shown_when`."""
 
 
 class DutyView(Message):
-    """A duty of a case, open or done."""
+    """An open or fulfilled permit obligation of a case."""
 
     duty_id: str
     case: CaseLink
@@ -51,10 +55,10 @@ class DutyView(Message):
     kind: str | None
     every_months: int | None
     form_url: str = ""
-    """Where one applies for it; empty where that is nowhere, or the utility has not said where."""
+    """URL of the external application form for the obligation; empty if none is configured."""
     due_at: datetime
     answered_at: datetime | None
-    """None while it is open."""
+    """When the obligation was fulfilled; None while it is open."""
     answered_by: PersonRef | None
     text: str
     number: float | None
@@ -62,7 +66,7 @@ class DutyView(Message):
 
 
 class Duties(Message):
-    """Open duties, the first due first."""
+    """A page of open permit obligations, earliest due first."""
 
     items: list[DutyView]
     next: str | None = None

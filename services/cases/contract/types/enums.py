@@ -1,4 +1,4 @@
-"""The closed lists of cases."""
+"""Enumerations of the cases service."""
 
 from __future__ import annotations
 
@@ -38,15 +38,15 @@ CaseClass = Literal["application", "notice", "statement", "appeal"]
 
 
 Topic = Literal["plan", "connect", "work", "meter", "discharge", "mains", "running"]
-"""What one wants to do: the groups of the catalogue."""
+"""Groups of the catalogue, by the task that the applicant wants to do."""
 
 
 Referable = Literal["open", "approved", "decided"]
-"""How far a case must have come to be referred to by another."""
+"""The stage that a case must have reached before another case can refer to it."""
 
 
 RuleKind = Literal["order", "within", "past", "sum", "any_of", "equal"]
-"""How answers must fit each other."""
+"""Kinds of cross-field validation rule; see `FormRule`."""
 
 
 FieldType = Literal[
@@ -67,7 +67,7 @@ Switch = Literal["new_cases", "supplements", "orders"]
 OrderKind = Literal[
     "shut_off", "turn_on", "tapping", "connection", "inspection", "meter", "flushing"
 ]
-"""What the utility's people do on its own network, or look at in an open trench."""
+"""Kinds of work order: work by the utility's crews on its network, or an open-trench inspection."""
 
 
 OrderStatus = Literal[
@@ -82,11 +82,15 @@ OrderStatus = Literal[
     "cancelled",
     "postponed",
 ]
-"""`accepted` has its window and no crew yet; `told`: those affected have been told."""
+"""Statuses of a work order.
+
+`accepted` has a time window but no crew yet; `told` means that affected residents have been
+notified.
+"""
 
 
 ItemStatus = Literal["missing", "delivered", "returned", "approved"]
-"""Of one part of the final documentation."""
+"""Statuses of a final documentation item."""
 
 
 FreezeState = Literal["planned", "announced", "active", "ended", "cancelled"]
@@ -103,7 +107,7 @@ DeficiencyReason = Literal[
     "wrong_property",
     "other",
 ]
-"""Why something is asked for, counted per type and form step."""
+"""Reasons for a deficiency item, counted in statistics per case type and form step."""
 
 
 AppealState = Literal["in_time", "late", "admitted", "sent_on", "withdrawn"]
@@ -121,7 +125,7 @@ FaultCode = Literal[
     "no_property", "no_time_zone", "closes_before_opens", "appeal_halfway", "rule_field",
     "rule_kind", "version_reserved", "version_taken", "version_not_newer",
 ]  # fmt: skip
-"""What can be wrong with a case type."""
+"""Codes of validation errors in a case type definition."""
 
 
 ChangeKind = Literal[
@@ -129,8 +133,8 @@ ChangeKind = Literal[
     "no_longer_required", "conditions_changed", "choices_changed", "limits_changed",
     "words_changed", "rules_changed", "terms_changed",
 ]  # fmt: skip
-"""How two versions of a case type differ."""
+"""Kinds of difference between two versions of a case type."""
 
 
 VersionState = Literal["current", "scheduled", "earlier"]
-"""`current`: new cases begin with it."""
+"""States of a published case type version; new cases use the `current` version."""

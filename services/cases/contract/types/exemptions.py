@@ -9,7 +9,7 @@ from services.chassis.messages import Message
 
 
 class ExemptionView(Message):
-    """One firm, or one case, that a freeze does not stop until `ends_at`; never both."""
+    """An exemption from a freeze window until `ends_at`, for either one firm or one case."""
 
     exemption_id: str
     freeze_id: str

@@ -1,4 +1,4 @@
-"""What is missing in a form."""
+"""Types for the result of validating a draft's form."""
 
 from __future__ import annotations
 
@@ -9,7 +9,7 @@ from services.chassis.messages import Message
 
 
 class FieldProblem(Message):
-    """One thing in the way of submitting."""
+    """A validation error that blocks submission of a draft."""
 
     field: str
     code: str
@@ -18,13 +18,16 @@ class FieldProblem(Message):
 
 
 class CheckView(Message):
-    """What is missing before the case can be submitted; complete when empty."""
+    """Result of validating a draft; `complete` is true if there are no `problems`."""
 
     complete: bool
     problems: list[FieldProblem]
     steps_complete: list[str]
     duplicates: list[Duplicate] = []
-    """Open cases of the same type on the same property; a warning, no obstacle."""
+    """Open cases of the same type on the same property; a warning that does not block
+    submission.
+    """
     elsewhere: list[str] = []
-    """Numbers of municipalities its properties are in and none of the utility's zones: a question,
-    as a border is no obstacle either."""
+    """Municipality numbers of properties outside the utility's zones; a warning that does not block
+    submission.
+    """

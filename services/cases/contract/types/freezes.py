@@ -1,4 +1,4 @@
-"""Freeze windows."""
+"""Types for freeze windows, the periods in which submissions are blocked."""
 
 from __future__ import annotations
 
@@ -10,7 +10,10 @@ from services.chassis.messages import Message
 
 
 class FreezeView(Message):
-    """A freeze window (nedetid); instants are half-open, week numbers are only shown."""
+    """A freeze window (nedetid): a half-open interval in which submissions are blocked.
+
+    Week numbers are for display only.
+    """
 
     freeze_id: str
     utility: str
@@ -20,14 +23,16 @@ class FreezeView(Message):
     reason: Texts
     state: FreezeState
     exemptions: list[ExemptionView] = []
-    """Shown to staff; a firm sees its own on its cases."""
+    """The window's exemptions, for staff only; a firm sees its own exemptions on its cases."""
     version: str = ""
-    """Of when it begins and ends, what it stops, and why."""
+    """Version token covering the start, end, blocked actions and reason, to detect concurrent
+    edits.
+    """
 
 
 class FreezeWindows(Message):
-    """Soonest first."""
+    """Freeze windows, soonest first."""
 
     items: list[FreezeView]
     opens_at: datetime | None = None
-    """Go-live, while it lies ahead: nothing is taken in before it."""
+    """The utility's go-live time, if in the future; nothing can be submitted before it."""

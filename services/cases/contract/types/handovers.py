@@ -1,4 +1,4 @@
-"""What became of many cases that were given to somebody."""
+"""Types for the results of a bulk reassignment of cases."""
 
 from __future__ import annotations
 
@@ -9,19 +9,19 @@ from services.chassis.messages import Message
 
 
 class Handover(Message):
-    """One of the cases."""
+    """The result for one case in a bulk reassignment."""
 
     case_id: str
     number: str | None = None
     outcome: Literal["given", "kept", "refused"]
-    """Kept: they had it already."""
+    """The result; `kept` means that the case was already assigned to that person."""
     code: str = ""
-    """Why it was refused."""
+    """The error code, if the reassignment was refused."""
     former: PersonRef | None = None
-    """Who had it."""
+    """The previous caseworker."""
 
 
 class Handovers(Message):
-    """Each of the cases, in the order they were named."""
+    """Results of a bulk reassignment, one per case, in request order."""
 
     items: list[Handover]

@@ -1,4 +1,4 @@
-"""Cases of the system that was there before, on their way into the portal."""
+"""Types for importing cases from a legacy system."""
 
 from __future__ import annotations
 
@@ -30,7 +30,10 @@ LegacyColumn = Literal[
     "designer",
     "builder",
 ]
-"""What a file may say of a case. `designer` and `builder`: organisation numbers of firms on it."""
+"""Fields of a legacy import file.
+
+`designer` and `builder` are organisation numbers of other firms on the case.
+"""
 
 LegacyFault = Literal[
     "missing",
@@ -47,18 +50,23 @@ LegacyFault = Literal[
     "repeated",
     "number_taken",
 ]
-"""What keeps a row out until it is mended."""
+"""Errors that block the import of a row until they are corrected."""
 
 LegacyRemark = Literal["orgnr_missing", "property_missing", "changed_here", "shortened"]
-"""What is better mended, and keeps no case out. `changed_here`: somebody has worked on the case in
-the portal, so the file changes nothing of it any more."""
+"""Warnings that do not block the import of a row.
+
+`changed_here` means that the case was changed in the portal, so the file no longer updates it.
+"""
 
 LegacyState = Literal["unread", "stopped", "ready", "done"]
-"""`stopped` by a fault; `done`: the case is in the portal as the file says."""
+"""States of a staged import row.
+
+`stopped` is blocked by an error; `done` means that the case matches the file.
+"""
 
 
 class LegacyProblem(Message):
-    """One thing about one cell."""
+    """An error or warning about one cell of an import row."""
 
     column: LegacyColumn
     code: LegacyFault | LegacyRemark
@@ -66,14 +74,14 @@ class LegacyProblem(Message):
 
 
 class RepeatedRow(Message):
-    """What a file says where a number stands again."""
+    """A later row of an import file that repeats a case number."""
 
     line: int
     cells: dict[LegacyColumn, str]
 
 
 class LegacyRow(Message):
-    """A row of the file, with what was mended since; `case_id` once it is in the portal."""
+    """A staged import row, including corrections; `case_id` is set once it is imported."""
 
     number: str
     line: int
@@ -82,18 +90,18 @@ class LegacyRow(Message):
     problems: list[LegacyProblem]
     case_id: str | None
     other: RepeatedRow | None = None
-    """When the file names the number twice and says different things, until somebody has looked."""
+    """A conflicting row with the same case number, until an administrator has reviewed it."""
 
 
 class LegacyRows(Message):
-    """In the order of the file."""
+    """A page of staged import rows, in file order."""
 
     items: list[LegacyRow]
     next: str | None
 
 
 class LegacyCount(Message):
-    """How many rows have one thing."""
+    """Number of import rows that have a given problem in a given column."""
 
     column: LegacyColumn
     code: LegacyFault | LegacyRemark
@@ -102,7 +110,7 @@ class LegacyCount(Message):
 
 
 class UnknownWord(Message):
-    """A type or status nobody has explained yet."""
+    """A legacy type or status value that has not been mapped yet."""
 
     column: Literal["type", "status"]
     written: str
@@ -110,24 +118,24 @@ class UnknownWord(Message):
 
 
 class MissingFirm(Message):
-    """A firm with cases that is not in the portal: it sees them once it is let in."""
+    """A firm that has legacy cases but is not registered; it gets access to them once approved."""
 
     orgnr: str
     name: str
     rows: int
     open: int
-    """Of them, those that have not ended."""
+    """Number of the firm's legacy cases that are still open."""
 
 
 class TypeChoice(Message):
-    """What a word of the old system may stand for."""
+    """A case type to which a legacy value can be mapped."""
 
     code: str
     title: Texts
 
 
 class LegacyImport(Message):
-    """How far it has come, and what is left."""
+    """Progress of the legacy import and its remaining problems."""
 
     unread: int
     stopped: int
@@ -135,26 +143,29 @@ class LegacyImport(Message):
     done: int
     problems: list[LegacyCount]
     words: list[UnknownWord]
-    """The most frequent first, at most a hundred."""
+    """Unmapped type and status values, most frequent first; at most 100."""
     firms: list[MissingFirm]
-    """The same."""
+    """Unregistered firms, those with most rows first; at most 100."""
     types: list[TypeChoice]
     statuses: list[Status]
     running: bool
-    """Cases are being brought over now."""
+    """Whether the background import is running."""
     begun_by: PersonRef | None
     begun_at: datetime | None
     missing: int
-    """Done, and yet not in the portal: always 0, and looked up each time."""
+    """Consistency check, recomputed on each read: rows marked done that have no case.
+
+    Should be 0.
+    """
 
 
 class StagedRows(Message):
-    """What became of some rows of a file."""
+    """Result of staging a batch of import rows."""
 
     new: int
     changed: int
     unchanged: int
     without_number: list[int]
-    """Lines that name no case, and were left out."""
+    """Line numbers of rows that were skipped because they have no case number."""
     mapping: dict[str, int] = {}
     """The column that each field was read from, counted from 1."""

@@ -1,4 +1,4 @@
-"""What is drawn in forms, and a case on the map as GeoJSON (RFC 7946)."""
+"""Types for geometries drawn in forms, and for a case's map as GeoJSON (RFC 7946)."""
 
 from __future__ import annotations
 
@@ -10,34 +10,36 @@ from services.chassis.norway import Latitude, Longitude
 
 
 class Corner(Message):
-    """A bend of a line, or a corner of an area, in degrees."""
+    """A vertex of a line or polygon, in degrees."""
 
     lat: Latitude
     lon: Longitude
 
 
 MapKind = Literal["property", "drawing", "nearby"]
-"""A property of the case, what its form has drawn, or another open case close by."""
+"""Kinds of map feature: a property of the case, a geometry drawn in its form, or a nearby open
+case.
+"""
 Position = tuple[float, float]
-"""Longitude first, then latitude, in degrees of WGS 84."""
+"""A GeoJSON position: longitude, then latitude, in WGS 84 degrees."""
 
 
 class Point(Message):
-    """A place."""
+    """A GeoJSON point."""
 
     type: Literal["Point"] = "Point"
     coordinates: Position
 
 
 class LineString(Message):
-    """A route."""
+    """A GeoJSON line, such as a pipe route."""
 
     type: Literal["LineString"] = "LineString"
     coordinates: list[Position]
 
 
 class Polygon(Message):
-    """An area: one ring, which ends where it begins."""
+    """A GeoJSON polygon with one closed ring."""
 
     type: Literal["Polygon"] = "Polygon"
     coordinates: list[list[Position]]
@@ -47,20 +49,20 @@ Geometry = Point | LineString | Polygon
 
 
 class MapFacts(Message):
-    """What is at the place."""
+    """The GeoJSON properties of a map feature."""
 
     kind: MapKind
     label: str
-    """The address, or the property's numbers; empty for a drawing."""
+    """The property's address or cadastral numbers; empty for a drawn geometry."""
     drawn: Texts | None = None
-    """What the form calls the drawing."""
+    """Label of the form field in which the geometry was drawn."""
     case_id: str
     number: str | None
     type_title: Texts
 
 
 class MapFeature(Message):
-    """One thing on the map."""
+    """A GeoJSON feature on a case's map."""
 
     type: Literal["Feature"] = "Feature"
     geometry: Geometry
@@ -68,7 +70,7 @@ class MapFeature(Message):
 
 
 class CaseMap(Message):
-    """The case's own places first."""
+    """A case's map as a GeoJSON feature collection, with the case's own features first."""
 
     type: Literal["FeatureCollection"] = "FeatureCollection"
     features: list[MapFeature]

@@ -1,4 +1,4 @@
-"""What somebody does to a case along its lifecycle."""
+"""Base classes of the commands that perform lifecycle actions ("moves") on cases and orders."""
 
 from __future__ import annotations
 
@@ -12,37 +12,47 @@ from services.chassis.messages import Command
 
 
 class Move(Command[CaseView]):
-    """The API has an address for each move, and a case's page a form."""
+    """Base class of lifecycle actions on a case.
+
+    Each has an API route and a form on the case page.
+    """
 
     action: ClassVar[str]
-    """Its name in the address, on the button and, where it changes the case, in the lifecycle."""
+    """Name of the action in its URL, on its button and, if it changes the case, in the
+    lifecycle.
+    """
 
     case_id: str
 
 
 class FirmMove(Move):
-    """A move of a firm on the case."""
+    """Base class of case actions performed by a firm."""
 
 
 class OrderAction(Command[OrderView]):
-    """A move of an order, which has an address of its own as well."""
+    """Base class of actions on a work order. Each has its own API route."""
 
     action: ClassVar[str]
     by_firm: ClassVar[bool] = False
-    """By who writes for the firm; else by the zone's people."""
+    """Whether the firm performs the action; otherwise the zone's staff do."""
 
     order_id: str
     seen: int | None = Field(default=None, ge=0)
-    """How many entries its log had when one read it; refuses OrderMoved when it has got another
-    time since. None compares nothing."""
+    """Length of the order's log when the caller read it.
+
+    Raises OrderMoved if the order was rescheduled since; None skips the check.
+    """
 
 
 class StaffMove(Move):
-    """A move of the utility's."""
+    """Base class of case actions performed by utility staff."""
 
 
 class Judgement(StaffMove):
-    """A move that judges what lies there. Refuses CaseChanged when that is not what was read."""
+    """Base class of staff actions that assess the case's content.
+
+    Raises CaseChanged if it changed after the caller read it.
+    """
 
     seen: AwareDatetime | None = None
-    """`updated_at` of the case as it was read; None compares nothing."""
+    """The case's `updated_at` when the caller read it; None skips the check."""

@@ -1,4 +1,4 @@
-"""Orders of work on the public network (bestillinger), and when they can be had."""
+"""Types for work orders on the public network (bestillinger) and their scheduling."""
 
 from __future__ import annotations
 
@@ -17,11 +17,13 @@ from services.chassis.norway import ClockTime, Day, LeadTime
 Answered = Literal["yes", "not_needed"]
 Asked = Literal["permit", "fee", "affected"]
 FOR_WORK: frozenset[OrderKind] = frozenset({"shut_off", "tapping", "connection"})
-"""Without these the work cannot be done: afterwards nobody needs them any more."""
+"""Order kinds that are prerequisites for the firm's work, and so are not needed once it is
+complete.
+"""
 
 
 class Hours(Message):
-    """A part of a day on Oslo's clocks, half-open."""
+    """A half-open range of times of day, in Oslo time."""
 
     model_config = ConfigDict(populate_by_name=True, serialize_by_alias=True)
 
@@ -30,14 +32,14 @@ class Hours(Message):
 
     @model_validator(mode="after")
     def forwards(self) -> Self:
-        """It ends after it begins."""
+        """Validate that the range ends after it begins."""
         if self.to <= self.from_:
             raise PydanticCustomError("hours_backwards", "The window ends before it begins")
         return self
 
 
 class WantedTime(Message):
-    """When a firm wants the work done; without hours it gets the first that are free."""
+    """The requested time for ordered work; without hours, the day's first free window is used."""
 
     model_config = ConfigDict(populate_by_name=True, serialize_by_alias=True)
 
@@ -47,7 +49,7 @@ class WantedTime(Message):
 
 
 class OrderTime(Message):
-    """The window an order has."""
+    """The time window assigned to an order."""
 
     model_config = ConfigDict(populate_by_name=True, serialize_by_alias=True)
 
@@ -57,61 +59,63 @@ class OrderTime(Message):
 
 
 class FreeWindow(Hours):
-    """A window of a day, and whether a crew is free in it."""
+    """A time window, and whether a crew is available in it."""
 
     free: bool
 
 
 class OrderDay(Message):
-    """A working day with its windows."""
+    """A working day with its time windows for orders."""
 
     model_config = ConfigDict(populate_by_name=True, serialize_by_alias=True)
 
     day: date = Field(alias="date")
     order_by: datetime
-    """The first instant at which an order for that day is too late."""
+    """Exclusive deadline for placing an order for this day."""
     windows: list[FreeWindow]
 
 
 class OrderDays(Message):
-    """The days one can still order for; soonest first, those without a free window too."""
+    """The days that can still be ordered, soonest first, including fully booked days."""
 
     items: list[OrderDay]
     earliest: date
-    """The first day one that is ordered now may have."""
+    """The earliest day available to an order placed now."""
 
 
 class Affected(Message):
-    """Who loses their water, and who tells them."""
+    """The customers who lose water during the work, and who is to notify them."""
 
     who: Annotated[str, Field(min_length=3, max_length=2000), Lines]
     told_by: Literal["firm", "utility"] = "firm"
 
 
 class OrderDetails(Message):
-    """What the crew must know."""
+    """Details of an order that the crew needs."""
 
     description: Annotated[str, Field(max_length=2000), Lines] = ""
     dimension: Annotated[str, Field(max_length=100), OneLine] = ""
-    """Of the pipe, with its material."""
+    """Dimension and material of the pipe."""
     on_site: Annotated[str, Field(max_length=200), OneLine] = ""
-    """Whom to ask for there, with a phone number."""
+    """Name and phone number of the contact person on site."""
     permit: Answered | None = None
-    """The building permit is given, or none is needed."""
+    """Whether the building permit has been granted or is not needed."""
     fee: Answered | None = None
-    """The connection fee is paid, or there is none."""
+    """Whether the connection fee has been paid or does not apply."""
     plans_unchanged: bool = True
-    """It is built as it was approved; else revised plans come first."""
+    """Whether the work follows the approved plans; if not, revised plans must be submitted
+    first.
+    """
     affected: Affected | None = None
 
     @property
     def is_told_by_firm(self) -> bool:
-        """Some lose their water, and the firm has taken it on to tell them."""
+        """Whether customers lose water and the firm is responsible for notifying them."""
         return self.affected is not None and self.affected.told_by == "firm"
 
 
 class OrderEntry(Message):
-    """What has happened to an order."""
+    """An entry in a work order's history."""
 
     at: datetime
     action: str
@@ -119,11 +123,13 @@ class OrderEntry(Message):
     by: str
     reason: str = ""
     window: OrderTime | None = None
-    """When the order was to be carried out then; None also in entries from before this was kept."""
+    """The order's time window at that point; None if unscheduled, or in entries from earlier
+    releases.
+    """
 
 
 class OrderView(Message):
-    """An order."""
+    """A work order with its available actions and history."""
 
     order_id: str
     number: str
@@ -135,47 +141,51 @@ class OrderView(Message):
     status: OrderStatus
     urgent: bool
     window: OrderTime | None
-    """None for an urgent order that nobody has planned yet."""
+    """The scheduled time window; None for an urgent order that is not yet scheduled."""
     earliest: date | None = None
-    """The first day the firm could have had when it ordered."""
+    """The earliest day that was available when the order was placed."""
     change_until: datetime | None = None
-    """Until when the firm may change or cancel it by itself."""
+    """Deadline for the firm to change or cancel the order online."""
     place: str
     zone: str
     crew: str
-    """Name of the crew that comes; empty when the zone has named none."""
+    """Name of the assigned crew; empty if the zone has not assigned a crew."""
     details: OrderDetails
     wasted_trips: int = 0
     told_wrong_time: bool = False
-    """Those affected were told of another time; the firm is to tell them anew."""
+    """Whether affected residents were given a different time, so the firm must notify them
+    again.
+    """
     actions: list[ActionView]
     log: list[OrderEntry]
 
     @property
     def is_for_work(self) -> bool:
-        """Nobody needs it any more when the work is done."""
+        """Whether the order is a prerequisite for the firm's work, and so is not needed once it is
+        complete.
+        """
         return self.kind in FOR_WORK
 
 
 class Orders(Message):
-    """By time, those without one first."""
+    """A page of work orders sorted by time, with unscheduled orders first."""
 
     items: list[OrderView]
     next: str | None = None
 
 
 class OrderRule(Message):
-    """How a utility takes orders of one kind."""
+    """A utility's rules for one kind of order: availability, lead times and time windows."""
 
     offered: bool = True
     lead: LeadTime
     change: LeadTime
-    """The same for changing and cancelling."""
+    """Lead time for changing or cancelling an order."""
     windows: list[Hours] = Field(min_length=1, max_length=12)
 
 
 class OrderKindView(OrderRule):
-    """A kind of order, with what is asked for."""
+    """A kind of order with its rules, labels and the questions that the firm must answer."""
 
     kind: OrderKind
     label: Texts
@@ -184,20 +194,23 @@ class OrderKindView(OrderRule):
 
 
 class Crew(Message):
-    """People who go out together: one order at a time."""
+    """A work crew, which handles one order at a time."""
 
     code: str = Field(pattern=r"^[a-z0-9-]{1,20}$")
     name: Annotated[str, Field(min_length=1, max_length=60), OneLine]
     zone: str = Field(max_length=40)
     kinds: list[OrderKind] = []
-    """What they do; empty: everything."""
+    """Order kinds that the crew handles; empty means all."""
 
 
 class OrderRules(Message):
-    """How a utility takes orders. A zone without crews takes any number in each window."""
+    """A utility's rules for work orders.
+
+    A zone without crews accepts unlimited orders per time window.
+    """
 
     kinds: list[OrderKindView]
     closed: list[date]
-    """Days on which nobody goes out, besides weekends and public holidays."""
+    """Days on which crews do not work, in addition to weekends and public holidays."""
     crews: list[Crew]
     version: str = Field(default_factory=version_of)

@@ -1,4 +1,4 @@
-"""What somebody sees first: what waits for them, and what they have set up."""
+"""Types for the case overview: filters, counts and saved views."""
 
 from __future__ import annotations
 
@@ -14,22 +14,22 @@ Sort = Literal["-updated", "updated", "due", "-submitted"]
 
 
 class CaseFilters(Message):
-    """What narrows and sorts a list of cases."""
+    """Filters and sort order of a case list."""
 
     q: Annotated[str, Field(max_length=100), OneLine] = ""
     status: list[Status] = []
     type: str = Field(default="", max_length=40)
     waiting_on: WaitingOn | Literal["somebody"] | None = None
-    """`somebody`: either side; what has ended is left out."""
+    """Filter on whose turn it is; `somebody` matches either side and excludes ended cases."""
     zone: str = Field(default="", max_length=40)
     assignee: str = Field(default="", max_length=100)
-    """A person id, `me` or `none`."""
+    """Filter on the caseworker: a person id, `me` or `none`."""
     due: str = Field(default="", pattern=r"^(overdue|week|month|\d{4}-\d{2}-\d{2})?$")
-    """Due by now, within seven or thirty days, or on a day at the latest."""
+    """Filter on the deadline: overdue, within seven or thirty days, or on or before a date."""
     urgent: bool = False
-    """Only what the firm says is urgent."""
+    """Whether to list only cases that the firm marked as urgent."""
     shared: bool = False
-    """Instead of the firm's own cases, those of other firms it takes part in."""
+    """Whether to list other firms' cases in which the firm is a party, instead of its own."""
     sort: Sort = "-updated"
     ball: WaitingOn | None = Field(
         default=None,
@@ -51,33 +51,33 @@ class CaseFilters(Message):
 
 
 class Overview(Message):
-    """Counts of a firm's people's first page; each stops at 100, so that none is ever slow."""
+    """Counts for a firm's home page; each is capped at 100 to keep the queries fast."""
 
     model_config = ConfigDict(json_schema_serialization_defaults_required=True)
 
     ours: int
-    """Sent in, and it is the firm's turn."""
+    """Number of submitted cases that are waiting on the firm."""
     shared: int = 0
-    """The same in other firms' cases that the firm may answer for."""
+    """Number of other firms' cases that are waiting on an answer that this firm may give."""
     invitations: int = 0
-    """Asked onto another firm's case, and not answered yet."""
+    """Number of unanswered invitations to other firms' cases."""
     theirs: int
-    """It is the utility's turn."""
+    """Number of cases that are waiting on the utility."""
     drafts: int
     unread: int
-    """Changed by the utility in the last 30 days and not looked at since."""
+    """Number of cases changed by the utility in the last 30 days and not viewed since."""
     next: list[CaseRow]
-    """What the firm must do something with, deadline first; five at most."""
+    """Up to five cases that need action from the firm, earliest deadline first."""
 
 
 class CaseCount(Message):
-    """How many there are; 100 stands for that many or more."""
+    """A number of cases, capped at 100."""
 
     count: int
 
 
 class SavedViewView(Message):
-    """Filters somebody has given a name."""
+    """A named set of case list filters saved by a user."""
 
     view_id: str
     name: str
@@ -85,6 +85,6 @@ class SavedViewView(Message):
 
 
 class SavedViews(Message):
-    """A person's own, oldest first."""
+    """A user's saved views, oldest first."""
 
     items: list[SavedViewView]

@@ -1,4 +1,4 @@
-"""Who is on a case."""
+"""Types for the firms, people and zones involved in a case."""
 
 from __future__ import annotations
 
@@ -11,20 +11,25 @@ from services.cases.contract.types.enums import Texts
 from services.chassis.messages import Message, OneLine
 
 PartyRole = Literal["SOK", "PRO", "UTF"]
-"""Ansvarlig søker, prosjekterende, utførende: the words of plan- og bygningsloven chapter 23."""
+"""Roles from plan- og bygningsloven chapter 23: applicant (SOK), designer (PRO) and contractor
+(UTF).
+"""
 
 PartyRight = Literal["read", "contribute"]
-"""Contribute: send files and messages, and answer items of a deficiency letter; what commits the
-applicant (the form, submit, withdraw, appeal) stays the applicant's."""
+"""Access rights of a party.
+
+`contribute` allows sending files and messages and answering deficiency items. Only the applicant
+may edit the form, submit, withdraw or appeal.
+"""
 
 PartyState = Literal["invited", "active", "declined", "ended"]
 
 Standing = Literal["applicant", "contribute", "read", "former", "utility"]
-"""What the reader's firm is on the case; staff stand on the utility's side."""
+"""The caller's relationship to a case, which determines their access; `utility` for staff."""
 
 
 class FirmRef(Message):
-    """A firm as it was on the case."""
+    """A snapshot of a firm's identity, as recorded on the case."""
 
     firm_id: str
     name: str
@@ -32,33 +37,36 @@ class FirmRef(Message):
 
 
 class PersonRef(Message):
-    """A person as they were."""
+    """A snapshot of a person's id and name."""
 
     person_id: str
     name: str
 
 
 class ClientView(Message):
-    """Whom the work or the permit is for: a party of the case, no user and not its applicant."""
+    """The client (tiltakshaver) for whom the work or permit is.
+
+    A party to the case, but neither a user nor the applicant.
+    """
 
     kind: Literal["business", "person"]
     name: str
     orgnr: str = ""
     contact: str = ""
-    """Who answers for a business."""
+    """The contact person, if the client is a business."""
     address: str = ""
     email: str = ""
     mobile: str = ""
 
 
 class FirmPeople(Message):
-    """People of a firm, by name."""
+    """A firm's people, sorted by name."""
 
     items: list[PersonRef]
 
 
 class ZoneView(Message):
-    """Who handles the area, and how to reach them."""
+    """The zone that handles an area, with its contact details."""
 
     code: str
     name: str
@@ -67,7 +75,7 @@ class ZoneView(Message):
 
 
 class PartyView(Message):
-    """A firm on a case; the applicant has no id, as it is changed by transfer only."""
+    """A firm on a case. The applicant has no `party_id`, because only a transfer can replace it."""
 
     party_id: str | None
     firm: FirmRef
@@ -78,7 +86,7 @@ class PartyView(Message):
 
 
 class InvitationView(Message):
-    """What an invited firm sees before it has accepted: enough to know what it is about."""
+    """The summary of a case that an invited firm can see before accepting."""
 
     party_id: str
     case_id: str
@@ -93,20 +101,20 @@ class InvitationView(Message):
 
 
 class Invitations(Message):
-    """Newest first."""
+    """A firm's invitations to cases, newest first."""
 
     items: list[InvitationView]
 
 
 class CaseLink(Message):
-    """Another case this one is bound to."""
+    """A reference to a related case."""
 
     case_id: str
     number: str | None
 
 
 class FormerCase(Message):
-    """A case the firm had before it was given to another."""
+    """A case that was transferred from the caller's firm to another."""
 
     case_id: str
     number: str | None
@@ -117,15 +125,15 @@ class FormerCase(Message):
 
 
 class FormerCases(Message):
-    """The latest lost first."""
+    """Cases transferred from the caller's firm, most recent transfer first."""
 
     items: list[FormerCase]
 
 
 class Confirmation(Message):
-    """How a firm said that it agrees to a transfer."""
+    """A record of how a firm agreed to the transfer of a case."""
 
     side: Literal["former", "new"]
     by: Annotated[str, Field(min_length=2, max_length=100), OneLine]
-    """The name of who said so for the firm."""
+    """Name of the person who confirmed on the firm's behalf."""
     how: Literal["letter", "email", "phone", "meeting", "portal"]

@@ -1,4 +1,4 @@
-"""Versions of case types: what is wrong with one, what changed, what is published."""
+"""Types for validating, comparing and listing versions of case types."""
 
 from __future__ import annotations
 
@@ -11,18 +11,18 @@ from services.chassis.messages import Message
 
 
 class Fault(Message):
-    """Something that makes no sense in a case type."""
+    """A validation error in a case type definition."""
 
     code: FaultCode
     place: str
-    """`steps.work.fields.kind`."""
+    """Dotted path to the error in the definition, such as `steps.work.fields.kind`."""
     line: int | None = None
-    """Counted from 1 in the text that was sent; None for what stands in a shared block."""
+    """Line in the submitted YAML, counted from 1; None if the error is in a shared block."""
     facts: dict[str, Any] = {}
 
 
 class TypeChange(Message):
-    """One difference between two versions."""
+    """One difference between two versions of a case type."""
 
     kind: ChangeKind
     field: str
@@ -33,41 +33,41 @@ class TypeChange(Message):
 
 
 class NewerVersion(Message):
-    """The type has a newer version than the draft began with."""
+    """Notice that a draft's case type has a newer version, with the changes."""
 
     version: int
     changes: list[TypeChange]
     dropped: list[Texts]
-    """Names of the fields whose answers the newer version has no place for."""
+    """Labels of the fields whose answers an upgrade would drop."""
     binding: bool = True
-    """More than words changed: the draft is taken over before it is sent in."""
+    """Whether more than wording changed, so the draft must be upgraded before submission."""
 
 
 class TypeVersionRow(Message):
-    """A published version, as the catalogue's desk lists it."""
+    """A published case type version, as listed for administrators."""
 
     code: str
     version: int
     title: Texts
     own: bool
-    """The utility's own; otherwise it came with the product."""
+    """Whether the utility published the version; otherwise it is built in."""
     valid_from: datetime | None
     published_at: datetime
     published_by: str
-    """Empty: it came with the product."""
+    """Name of the publisher; empty for a built-in version."""
     state: VersionState
 
 
 class TypeVersions(Message):
-    """Every version this utility can see, in the order of the catalogue, newest first."""
+    """All case type versions available to the utility, in catalogue order and then newest first."""
 
     items: list[TypeVersionRow]
     old_forms: list[OldForm]
-    """Where the utility's old forms lead."""
+    """The utility's mapping from legacy forms to case types."""
 
 
 class TypeSource(Message):
-    """A version as YAML, to begin a new one from; `next_version` is free."""
+    """A case type version as YAML, to base a new version on; `next_version` is an unused number."""
 
     code: str
     version: int
@@ -76,14 +76,14 @@ class TypeSource(Message):
 
 
 class TypeReport(Message):
-    """What publishing a text would mean; publishable when `faults` is empty."""
+    """Result of validating a case type's YAML; it can be published if `faults` is empty."""
 
     faults: list[Fault]
     code: str = ""
     version: int | None = None
     compared_with: int | None = None
-    """The version that is current; None for a new type."""
+    """The current version, against which `changes` are computed; None for a new type."""
     changes: list[TypeChange] = []
     preview: CaseTypeView | None = None
     drafts: int = 0
-    """Open drafts of the type at the utility, whose owners will be told."""
+    """Number of the utility's open drafts of this type, whose owners will be notified."""

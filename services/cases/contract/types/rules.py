@@ -1,4 +1,4 @@
-"""What a utility has chosen where utilities differ."""
+"""Types for a utility's policy settings."""
 
 from __future__ import annotations
 
@@ -12,18 +12,20 @@ from services.chassis.messages import Message, version_of
 FormAddress = Annotated[str, Field(pattern=r"^https://[^\s/?#]+(/\S*)?$", max_length=300)]
 TypeCode = Annotated[str, Field(pattern=r"^[A-Z0-9-]{2,20}$")]
 TransferPolicy = Literal["confirmed", "new_application"]
-"""A case changes firm with both firms' confirmation, or the new firm applies anew."""
+"""Policies for changing a case's firm: transfer with both firms' confirmation, or a new
+application.
+"""
 
 
 class RulesView(Message):
-    """A utility's choices."""
+    """A utility's policy settings."""
 
     utility: str
     opens_at: datetime | None = None
-    """Go-live: before it drafts are made and nothing is sent in."""
+    """The go-live time, before which drafts can be created but not submitted."""
     transfer: TransferPolicy = "confirmed"
     duty_forms: dict[str, FormAddress] = {}
-    """Where the municipality takes what a duty asks to apply for, by the duty's code."""
+    """URL of the municipality's application form for each permit obligation, by obligation code."""
     not_offered: list[TypeCode] = []
-    """Types of the catalogue of which the utility takes no new cases."""
+    """Case types for which the utility accepts no new cases."""
     version: str = Field(default_factory=version_of)

@@ -1,4 +1,4 @@
-"""Zones as data: who handles which area."""
+"""Types for zones, which determine who handles the cases in an area."""
 
 from __future__ import annotations
 
@@ -16,11 +16,11 @@ Number = Annotated[int, Field(ge=1, le=HIGHEST)]
 Easting = Annotated[float, Field(ge=-100_000, le=1_200_000)]
 Northing = Annotated[float, Field(ge=6_300_000, le=8_000_000)]
 Ring = Annotated[list[tuple[Easting, Northing]], Field(min_length=3, max_length=2000)]
-"""Corners in EPSG:25832, metres; closed by itself."""
+"""A polygon's vertices in EPSG:25832 metres; the ring is closed implicitly."""
 
 
 class ZoneRange(Message):
-    """Properties of a municipality by number, both ends included."""
+    """An inclusive range of cadastral numbers (gnr, bnr) in one municipality."""
 
     kommunenr: Kommunenr
     gnr_from: Number
@@ -30,33 +30,36 @@ class ZoneRange(Message):
 
     @model_validator(mode="after")
     def forwards(self) -> Self:
-        """It ends where it begins, or later."""
+        """Validate that the range does not end before it begins."""
         if self.gnr_to < self.gnr_from or self.bnr_to < self.bnr_from:
             raise PydanticCustomError("range_backwards", "The range ends before it begins")
         return self
 
 
 class ZoneSetup(Message):
-    """A zone with all that decides which cases go there."""
+    """A zone with the ranges and polygons that route cases to it."""
 
     code: str
     name: str
     email: str
     phone: str
     default_caseworker: PersonRef | None
-    """Named on each case that comes in; who it is still takes the case."""
+    """The caseworker named on each incoming case, who must still take the case explicitly."""
     ranges: list[ZoneRange]
     polygons: list[Ring]
     version: str = Field(default_factory=version_of)
 
 
 class Zones(Message):
-    """By code; the zone for what no other holds is `fordeling`."""
+    """A utility's zones, sorted by code.
+
+    `fordeling` is the fallback for cases that match no other zone.
+    """
 
     items: list[ZoneSetup]
 
 
 class Caseworkers(Message):
-    """Those who handle cases at the utility, by name."""
+    """A utility's caseworkers, sorted by name."""
 
     items: list[PersonRef]

@@ -18,20 +18,20 @@ SERVED = (
     "@fontsource-variable/inter/files/inter-latin*-wght-normal.woff2",
     "@navikt/aksel-icons/dist/svg/*.svg",
 )
-"""What `gateway/ui/bundle.py` reads from `node_modules`."""
+"""The files in `node_modules` that the gateway serves."""
 SHIPPED_PACKAGES = (
     *("htmx.org", "@digdir/*", "@fontsource-variable/*", "@navikt/*", "ol", "rbush", "quickselect"),
     *("prosemirror-*", "orderedmap", "rope-sequence", "w3c-keyname"),
     *("markdown-it", "entities", "linkify-it", "mdurl", "punycode.js", "uc.micro"),
 )
-"""Served or bundled, so their licences are included."""
+"""The npm packages that are served or bundled, whose licences must be included."""
 
 
 class FrontEndHook(BuildHookInterface[Any]):
     """Hatch finds this class through `pyproject.toml`."""
 
     def initialize(self, version: str, build_data: dict[str, Any]) -> None:
-        """Build the front end unless it is there, and include it."""
+        """Build the front end if necessary, and add it to the distribution."""
         root = Path(self.root)
         if (root / VENDOR).exists() or version == "editable":
             return

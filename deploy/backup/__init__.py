@@ -1,1 +1,1 @@
-"""Saves all that a running portal must not lose, and brings it back."""
+"""Backup and restore of the databases, stored files and emergency report spool."""

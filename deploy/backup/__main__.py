@@ -1,7 +1,7 @@
-"""`python -m deploy.backup save`, and `python -m deploy.backup restore`, perhaps with a name.
+"""`python -m deploy.backup save` and `python -m deploy.backup restore [NAME]`.
 
-SUPERUSER_URL, OBJECT_STORE, SPOOL_DIR and LIFELINE_DIR say what is saved, BACKUPS in which folder.
-Saving goes on beside the running portal; before a restore it must be stopped.
+SUPERUSER_URL, OBJECT_STORE, SPOOL_DIR and LIFELINE_DIR locate the data, and BACKUPS the backups.
+The portal can run during a backup but must be stopped for a restore.
 """
 
 from __future__ import annotations
@@ -23,14 +23,14 @@ from services.chassis.objects import LAST_BACKUP, store_from
 
 
 class StillRunning(Exception):
-    """Somebody uses the databases that are to be replaced."""
+    """A restore was refused because clients are still connected to the databases."""
 
 
 def save(backups: Backups, now: datetime) -> str:
-    """Everything as it was at one moment; says what there is.
+    """Take a consistent backup and return a summary.
 
-    Files are copied before and after that moment: what is removed meanwhile was there, and what has
-    just come is there.
+    Files are copied both before and after the database snapshot, so that files deleted or added
+    during the backup are included.
     """
     server = Server.at(os.environ["SUPERUSER_URL"])
     # A mistyped bucket must fail the backup, not be created and saved as empty.
@@ -55,10 +55,10 @@ def save(backups: Backups, now: datetime) -> str:
 
 
 def restore(backups: Backups, name: str) -> tuple[str, bool]:
-    """Bring a backup back and compare; what came of it, and whether nothing differs.
+    """Restore and verify a backup. Return a summary and whether everything matched.
 
-    A database takes the place of the present one when all four have been restored and are as they
-    were. Raises StillRunning.
+    The current databases are replaced only after all four have been restored and verified. Raises
+    StillRunning.
     """
     server, store = Server.at(os.environ["SUPERUSER_URL"]), store_from(os.environ["OBJECT_STORE"])
     spool, lifeline = Path(os.environ["SPOOL_DIR"]), Path(os.environ["LIFELINE_DIR"])
@@ -88,7 +88,7 @@ def _counted(contents: dict[str, databases.Contents]) -> str:
 
 
 def main(arguments: list[str]) -> int:
-    """0 when all is well; otherwise 1 and a sentence."""
+    """Run the command. Return 0 on success, or print an error and return 1."""
     backups = Backups(Path(os.environ["BACKUPS"]))
     try:
         match arguments:

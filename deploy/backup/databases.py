@@ -1,4 +1,4 @@
-"""A database as a file of `pg_dump`, and back; what is in it is counted before and after."""
+"""Database dump and restore with `pg_dump`, verified by row counts and checksums."""
 
 from __future__ import annotations
 
@@ -11,7 +11,7 @@ from deploy.postgres.roles import DATABASES, create_database_statement, grant_st
 from deploy.postgres.server import Connection, Server, rows
 
 Contents = dict[str, list[str]]
-"""Table -> how many rows it has, and the sum of their hashes."""
+"""Table name -> its row count and the sum of its row hashes."""
 
 _TABLES = "SELECT tablename FROM pg_tables WHERE schemaname = 'public' ORDER BY tablename"
 _CONTENTS = """
@@ -26,11 +26,11 @@ _PUBLISH_AGAIN = """
 UPDATE outbox SET published_at = NULL
 WHERE published_at > (SELECT max(published_at) FROM outbox) - interval '1 day'
 """
-"""The broker's queues are not saved; whoever has an event already takes it for the twin it is."""
+"""Republishes the last day's events, as broker queues are not backed up. Consumers deduplicate."""
 
 
 def save(server: Server, database: str, seen: Connection, file: Path) -> Contents:
-    """Write what that connection sees, and tell what it is."""
+    """Dump the snapshot of the connection `seen`, and return its row counts and checksums."""
     [(snapshot,)] = rows(seen, "SELECT pg_export_snapshot()")
     server.run(
         "pg_dump",
@@ -43,7 +43,7 @@ def save(server: Server, database: str, seen: Connection, file: Path) -> Content
 
 
 def contents(connection: Connection) -> Contents:
-    """Of all tables."""
+    """Return the row count and checksum of every table."""
     found = {}
     for (table,) in rows(connection, _TABLES):
         [(count, hashes)] = rows(connection, SQL(_CONTENTS).format(Identifier(table)))
@@ -52,13 +52,13 @@ def contents(connection: Connection) -> Contents:
 
 
 def users(server: Server) -> list[str]:
-    """Who is connected to the portal's databases."""
+    """Return the application names of the clients connected to the portal's databases."""
     with server.connected("postgres") as connection:
         return [name or "somebody" for (name,) in rows(connection, _USERS, list(DATABASES))]
 
 
 def restore_beside(server: Server, database: str, file: Path) -> Contents:
-    """Into a database of another name, so that a failure costs nothing; tell what it is."""
+    """Restore a dump under a temporary name, and return its row counts and checksums."""
     beside = _beside(database)
     server.execute(
         "postgres",
@@ -71,7 +71,7 @@ def restore_beside(server: Server, database: str, file: Path) -> Contents:
 
 
 def put_in_place(server: Server, database: str) -> None:
-    """The restored one becomes the database, and the former is gone."""
+    """Drop the current database and rename the restored one to replace it."""
     server.execute(_beside(database), _PUBLISH_AGAIN)
     server.execute(
         "postgres",
@@ -82,7 +82,7 @@ def put_in_place(server: Server, database: str) -> None:
 
 
 def differences(saved: Mapping[str, Contents], restored: Mapping[str, Contents]) -> list[str]:
-    """Tables that are not what they were, each with its database."""
+    """Return the tables, as `database.table`, whose restored contents differ from the backup."""
     return [
         f"{database}.{table}"
         for database in saved

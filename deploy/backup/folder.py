@@ -1,9 +1,9 @@
-"""The folder of backups.
+"""The layout of the backup folder.
 
-objects/            every stored file once, for all backups that have it
-2026-12-23T010000/  a backup: a file for each database, the emergency reports, what the lifeline
-                    knows, `files.json` (stored files and their sizes) and `contents.json`, which
-                    is written last: without it a backup is none
+- `objects/`: one copy of each stored file, shared by all backups.
+- `2026-12-23T010000/`: one backup. It holds a dump of each database, the emergency reports, the
+  lifeline's state, `files.json` (stored files and their sizes) and `contents.json`, which is
+  written last and marks the backup as complete.
 """
 
 from __future__ import annotations
@@ -20,17 +20,17 @@ from deploy.backup.stored_files import Sizes, forget_all_but
 from services.chassis.objects.folder import FolderStore
 
 KEPT = timedelta(days=30)
-"""What was erased in the portal is gone from every backup after that."""
+"""Retention of backups. Data erased in the portal disappears from all backups after this time."""
 _NAME, _NAMES = "%Y-%m-%dT%H%M%S", "????-??-??T??????"
 
 
 class NoBackup(Exception):
-    """There is none of that name, or none at all."""
+    """The requested backup does not exist, or there are no backups."""
 
 
 @dataclass(frozen=True)
 class Backup:
-    """One of them."""
+    """The folder of one backup."""
 
     folder: Path
 
@@ -43,7 +43,7 @@ class Backup:
         return self.folder / "lifeline"
 
     def database(self, name: str) -> Path:
-        """As `pg_dump` wrote it; `pg_restore` reads it without us too."""
+        """Return the path of a database's dump, which plain `pg_restore` can also read."""
         return self.folder / f"{name}.dump"
 
     @property
@@ -59,7 +59,7 @@ class Backup:
         return dict(json.loads((self.folder / "contents.json").read_text()))
 
     def complete(self, files: Sizes, contents: Mapping[str, Contents]) -> None:
-        """It counts from now on."""
+        """Write the manifest files that mark the backup as complete."""
         (self.folder / "files.json").write_text(json.dumps(files))
         draft = self.folder / "contents.json.new"
         draft.write_text(json.dumps(contents, indent=1))
@@ -68,7 +68,7 @@ class Backup:
 
 @dataclass(frozen=True)
 class Backups:
-    """All of them."""
+    """The folder that holds all backups."""
 
     root: Path
 
@@ -77,28 +77,28 @@ class Backups:
         return FolderStore(self.root / "objects")
 
     def begin(self, at: datetime) -> Backup:
-        """A new one, closed to others: it holds all that the portal knows of people.
+        """Create the folder of a new backup, with mode 0700 because it will hold personal data.
 
-        Raises OSError where there is no folder of backups: a disk that is not mounted, perhaps.
+        Raises OSError if the backup root is missing, for example because a disk is not mounted.
         """
         folder = self.root / at.strftime(_NAME)
         folder.mkdir(mode=0o700)
         return Backup(folder)
 
     def whole(self) -> list[Backup]:
-        """The oldest first."""
+        """Return the complete backups, oldest first."""
         found = [Backup(folder) for folder in sorted(self.root.glob(_NAMES))]
         return [backup for backup in found if backup.is_whole]
 
     def find(self, name: str = "") -> Backup:
-        """The one of that name, else the newest. Raises NoBackup."""
+        """Return the named backup, or the newest if `name` is empty. Raises NoBackup."""
         named = [backup for backup in self.whole() if name in ("", backup.folder.name)]
         if not named:
             raise NoBackup(f"There is no backup {name or 'at all'} in {self.root}.")
         return named[-1]
 
     def forget_old(self, now: datetime) -> None:
-        """Those past their time or never finished, but the newest whole one, and their files."""
+        """Delete expired and incomplete backups and their files, but never the newest good one."""
         last, oldest = self.find().folder.name, (now - KEPT).strftime(_NAME)
         for folder in self.root.glob(_NAMES):
             outlived = folder.name < oldest or not Backup(folder).is_whole

@@ -1,8 +1,8 @@
-"""One moment in all databases, although each service commits for itself.
+"""A consistent snapshot across the four databases, although each service commits separately.
 
-What a service hears of another begins as a row of the other's outbox. While nobody can write to any
-outbox, every database is looked at: none of them then knows of an event that another has not kept.
-What was on its way at that moment is in an outbox, and is published again after a restore.
+Every event starts as a row in its publisher's outbox. The snapshots are taken while all outboxes
+are locked against writes, so no snapshot contains an event that its publisher's snapshot lacks.
+Events in flight are still in an outbox and are republished after a restore.
 """
 
 from __future__ import annotations
@@ -18,14 +18,14 @@ from deploy.postgres.server import Connection, Server, rows
 
 TRIES = 10
 _HOLD = "SET LOCAL lock_timeout = '1s'; LOCK TABLE outbox IN SHARE MODE"
-"""Others who commit wait behind us, and give up after four seconds."""
+"""Locks an outbox. The timeout is short because blocked writers give up after four seconds."""
 
 
 @contextmanager
 def one_moment(server: Server) -> Iterator[dict[str, Connection]]:
-    """A connection to each database; all see the same moment until the end.
+    """Yield a connection to each database, with mutually consistent snapshots.
 
-    Raises LockNotAvailable when a database was busy with one transaction all the time.
+    Raises LockNotAvailable if a long transaction blocks every attempt to lock an outbox.
     """
     with ExitStack() as readers:
         for tries_left in reversed(range(TRIES)):
@@ -48,8 +48,8 @@ def _look(server: Server, readers: ExitStack) -> dict[str, Connection]:
 
 
 def look_at(server: Server, readers: ExitStack, database: str) -> Connection:
-    """A connection that goes on seeing what is there now."""
+    """Return a read-only connection that is pinned to the database's current snapshot."""
     connection = readers.enter_context(server.connected(database))
     connection.set_session(isolation_level="REPEATABLE READ", readonly=True)
-    rows(connection, "SELECT 1")  # the first question decides what is seen
+    rows(connection, "SELECT 1")  # the first query fixes the snapshot
     return connection

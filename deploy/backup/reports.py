@@ -1,7 +1,8 @@
-"""The gateway's emergency reports and what the lifeline knows: files that belong to no database.
+"""Backup of the state outside the databases: the emergency report spool and lifeline files.
 
-Beside a report lie marks (`gateway/emergency/spool.py`). Two of them say what notify has, so they
-are as old as its database; all else may be newer, and what is newer is not lost.
+Each report has marker files (see the gateway's spool). Two markers record that notify has received
+something, so they must not be newer than notify's database. All other files may be newer, and a
+restore preserves them.
 """
 
 from __future__ import annotations
@@ -15,22 +16,28 @@ KNOWN_TO_NOTIFY = (".handed", ".told")
 
 
 def known_to_notify(spool: Path) -> set[str]:
-    """Marks that say so; to be read before the databases are."""
+    """Return the markers that record receipt by notify. Call this before the database snapshot."""
     return {file.name for file in spool.iterdir() if file.suffix in KNOWN_TO_NOTIFY}
 
 
 def save(spool: Path, known: Collection[str], target: Path) -> int:
-    """Every report with its marks, of notify's only the `known`; how many reports."""
+    """Copy the reports and their markers, and return the number of reports.
+
+    Of the markers that record receipt by notify, only those in `known` are copied.
+    """
     target.mkdir()
     for file in _whole_files(spool):
         if file.suffix not in KNOWN_TO_NOTIFY or file.name in known:
-            with suppress(FileNotFoundError):  # settled since the folder was read
+            with suppress(FileNotFoundError):  # deleted since the folder was listed
                 shutil.copy2(file, target)
     return len(list(target.glob("*.json")))
 
 
 def bring_back(kept: Path, spool: Path) -> int:
-    """Add what is not there; what notify has forgotten with its database is handed on again."""
+    """Restore the missing reports, and return the number of reports in the spool.
+
+    Receipt markers newer than the backup are deleted, so those reports are sent to notify again.
+    """
     for name in known_to_notify(spool) - known_to_notify(kept):
         (spool / name).unlink()
     for file in _whole_files(kept):
@@ -40,7 +47,11 @@ def bring_back(kept: Path, spool: Path) -> int:
 
 
 def replace_folder(source: Path, target: Path) -> None:
-    """What is in it is as old as the database: of two lists of who is on call, the newer wins."""
+    """Replace the contents of `target` with those of `source`.
+
+    The lifeline's files must not be newer than the database, because the newer of two on-call lists
+    takes precedence.
+    """
     for each in target.iterdir():
         if each.is_dir():
             shutil.rmtree(each)
@@ -50,5 +61,5 @@ def replace_folder(source: Path, target: Path) -> None:
 
 
 def _whole_files(folder: Path) -> list[Path]:
-    """Those that are being written begin with a dot."""
+    """List a folder, skipping files that are still being written (names starting with a dot)."""
     return [file for file in folder.iterdir() if not file.name.startswith(".")]

@@ -1,4 +1,4 @@
-"""The object store's files: each is copied once, for all backups that have it."""
+"""Backup of the object store. Each file is copied once and shared by all backups."""
 
 from __future__ import annotations
 
@@ -8,21 +8,21 @@ from contextlib import suppress
 from services.chassis.objects import LAST_DIAGNOSIS, NoSuchObject, ObjectStore, hash_in
 
 Sizes = dict[str, int]
-"""Key -> bytes."""
+"""Object key -> size in bytes."""
 
 
 class Damaged(Exception):
-    """What lies under a key does not have the hash that is its name."""
+    """An object's contents do not match its expected size or the hash in its key."""
 
 
 def copy_new(source: ObjectStore, target: ObjectStore) -> Sizes:
-    """Copy what the target lacks; gives all that the source has, less what is damaged there.
+    """Copy the objects that the target lacks, and return the sizes of all source objects.
 
-    What is removed meanwhile is left out: nothing names it any more.
+    Damaged objects are omitted, as are objects deleted during the copy, which are unreferenced.
     """
     found = {}
     for listed in source.walk():
-        if listed.key == LAST_DIAGNOSIS:  # it changes, and all backups share one copy of each key
+        if listed.key == LAST_DIAGNOSIS:  # mutable, but backups share one copy of each key
             continue
         with suppress(NoSuchObject, Damaged):
             found[listed.key] = _copied(source, target, listed.key, listed.size)
@@ -30,7 +30,7 @@ def copy_new(source: ObjectStore, target: ObjectStore) -> Sizes:
 
 
 def bring_back(source: ObjectStore, target: ObjectStore, sizes: Mapping[str, int]) -> list[str]:
-    """Copy what the target lacks of these; gives the keys that could not be had whole."""
+    """Restore the listed objects that the target lacks. Return the missing or damaged keys."""
     lost = []
     for key, size in sizes.items():
         try:
@@ -41,7 +41,10 @@ def bring_back(source: ObjectStore, target: ObjectStore, sizes: Mapping[str, int
 
 
 def _copied(source: ObjectStore, target: ObjectStore, key: str, size: int) -> int:
-    """Its size. Raises NoSuchObject and Damaged, and then the target has nothing there."""
+    """Copy one object and return its size.
+
+    Raises NoSuchObject, or Damaged after deleting the copy.
+    """
     known = target.head(key)
     if known is not None and known.size == size:
         return size
@@ -53,7 +56,7 @@ def _copied(source: ObjectStore, target: ObjectStore, key: str, size: int) -> in
 
 
 def forget_all_but(kept: ObjectStore, wanted: Iterable[Mapping[str, int]]) -> int:
-    """Remove what no backup has any more; how many went."""
+    """Delete the objects that no backup references, and return how many were deleted."""
     still = {key for sizes in wanted for key in sizes}
     gone = [listed.key for listed in kept.walk() if listed.key not in still]
     for key in gone:

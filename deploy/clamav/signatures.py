@@ -1,4 +1,4 @@
-"""A signature base of our own, for machines that fetch none: small, and quick to load."""
+"""A minimal ClamAV signature database for tests and hosts that download no signatures."""
 
 import hashlib
 import io
@@ -7,17 +7,17 @@ import time
 from collections.abc import Mapping
 
 TEST_FILE = (
-    rb"X5O!P%@AP[4\PZX54(P^)7CC)7}"  # in two parts, as scanners would else find it here
+    rb"X5O!P%@AP[4\PZX54(P^)7CC)7}"  # split, so that scanners do not flag this source file
     rb"$EICAR-STANDARD-ANTIVIRUS-TEST-FILE!$H+H*"
 )
-"""Harmless, and found by every scanner, so that one can see that it looks (EICAR)."""
+"""The EICAR test file: harmless, and detected by every virus scanner."""
 KNOWN = {"Eicar-Test-Signature": TEST_FILE}
 
 
 def signature_base(known: Mapping[str, bytes] = KNOWN, version: int = 1) -> bytes:
-    """The file `daily.cud` that has these contents found, wherever they stand, by their names.
+    """Build a `daily.cud` database that detects each `known` byte string under its name.
 
-    ClamAV tells its version, as it does that of the official base.
+    ClamAV reports its version as it does for the official database.
     """
     signatures = "".join(f"{name}:0:*:{content.hex()}\n" for name, content in known.items())
     head = f"ClamAV-VDB:-:{version}:{len(known)}:90:X:X:portal:{time.time():.0f}"

@@ -1,1 +1,1 @@
-"""Tells the way of one case through the services."""
+"""A command that traces one case through the services."""

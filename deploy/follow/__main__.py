@@ -1,7 +1,8 @@
-"""`python -m deploy.follow VA-2026-000001`: the way of a case, from each request to the SMS.
+"""`python -m deploy.follow VA-2026-000001`: trace a case from HTTP request to SMS.
 
-What was done and by whom, when it was told and heard, and what came of every message. The last word
-of a line is the request's id, as it stands in all logs and in the answer's `X-Request-Id`.
+It prints each action and its actor, each event published and received, and the state of each
+notification. A line ends with the request id, which also appears in the logs and in the
+`X-Request-Id` response header.
 """
 
 from __future__ import annotations
@@ -14,13 +15,13 @@ from deploy.postgres.server import Server
 
 
 def told(step: Step) -> str:
-    """One line."""
+    """Format a step as one line of output."""
     at = step.at.strftime("%Y-%m-%d %H:%M:%S.%f")[:-3]
     return f"{at}  {step.where:<10} {step.what}  {step.trace}".rstrip()
 
 
 def main(arguments: list[str]) -> int:
-    """0, or 1 and a sentence."""
+    """Print the trace. Return 0 on success, or print an error and return 1."""
     if len(arguments) != 1:
         sys.stderr.write("usage: python -m deploy.follow NUMBER, as in VA-2026-000001\n")
         return 1

@@ -1,4 +1,4 @@
-"""What the databases know of a case, put together by time."""
+"""A case's timeline, built from the audit, outbox, inbox and delivery tables."""
 
 from __future__ import annotations
 
@@ -38,11 +38,11 @@ FROM delivery WHERE trace = ANY(%s)
 
 
 class NoSuchCase(LookupError):
-    """Nobody has that number."""
+    """No case has the given number."""
 
 
 class Step(NamedTuple):
-    """Something that happened in a service; `trace` is the request it began with."""
+    """One entry in a case's timeline. `trace` is the id of the originating request."""
 
     at: datetime
     where: str
@@ -51,9 +51,9 @@ class Step(NamedTuple):
 
 
 def steps_of(server: Server, number: str) -> list[Step]:
-    """In the order they happened. Raises NoSuchCase.
+    """Return a case's timeline in chronological order. Raises NoSuchCase.
 
-    Two utilities may have given the same number: both cases are told, one after the other.
+    If two utilities have used the same number, the two timelines are concatenated.
     """
     with server.connected("cases") as cases:
         found = [case_id for (case_id,) in rows(cases, _CASES, number)]
@@ -63,7 +63,7 @@ def steps_of(server: Server, number: str) -> list[Step]:
 
 
 def _way_of(server: Server, case_id: str) -> list[Step]:
-    """Within one instant a service first hears, then does, then tells; messages come last."""
+    """Return one case's steps by time; ties are ordered received, audited, published, sent."""
     steps: list[Step] = []
     for service in DATABASES:
         with server.connected(service) as database:

@@ -1,1 +1,1 @@
-"""Container images, and the settings that the containers of one site are given."""
+"""Container images, and the generator of a site's container settings."""

@@ -1,7 +1,7 @@
-"""`python3 -m deploy.images SITE FOLDER`: every file that `deploy/compose.yaml` reads.
+"""`python3 -m deploy.images SITE FOLDER`: generate the files that `deploy/compose.yaml` reads.
 
-SITE holds what only the site knows (`NAME=value` lines, see `site_settings.py`). Secrets and keys
-are made once and kept in FOLDER; run it again after a change of SITE to renew the rest.
+SITE holds the site's own settings (`NAME=value` lines, see `site_settings.py`). Secrets and keys
+are generated once and stored in FOLDER. Run the command again after changing SITE.
 """
 
 import sys
@@ -15,14 +15,14 @@ from deploy.local.speech import tell
 
 
 def main() -> int:
-    """Two arguments, one sentence."""
+    """Generate the site's files and return the exit status."""
     if len(sys.argv) != 3:
         tell("usage: python3 -m deploy.images SITE FOLDER")
         return 2
     try:
         venv.ensure(for_tests=False)
         go_on_as("deploy.images")
-        from deploy.images.site_files import write  # its packages are there now
+        from deploy.images.site_files import write  # needs the packages in .venv
 
         write(Path(sys.argv[1]), DataFolder(Path(sys.argv[2]).resolve()))
     except (CannotStart, OSError) as obstacle:

@@ -12,7 +12,7 @@ IMPLICIT_TLS_PORT = "465"
 
 
 def alarm_mails(site: Mapping[str, str]) -> dict[str, Any]:
-    """Mail each alarm once, and again while it lasts. Raises CannotStart."""
+    """Return an Alertmanager configuration that emails alarms every 4 hours. Raises CannotStart."""
     account = _own_account(site) or _portal_account(site)
     port = str(account.get("port", 587))
     smtp: dict[str, Any] = {

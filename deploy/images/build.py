@@ -1,7 +1,7 @@
-"""Builds every image with Debian's podman, and needs no registry of images for it.
+"""Build every image with Debian's podman, without access to an image registry.
 
-They begin with Debian's packages and this machine's Node.js, where a site's begin with the images
-that the Containerfile names.
+The base images named in the Containerfile are replaced by one built from Debian's packages, and
+Node.js is mounted from the host.
 """
 
 from __future__ import annotations
@@ -25,17 +25,17 @@ NPM = "../lib/node_modules/npm/bin/npm-cli.js"
 FROM_HERE = {
     "/etc/apt/sources.list.d": "ro",
     "/etc/pip.conf": "ro",
-    "/etc/ssl/certs": "O",  # packages write to it; that is forgotten with the step
+    "/etc/ssl/certs": "O",  # overlay: writes are discarded after each build step
     "/root/.npmrc": "ro",
     "/usr/bin/node": "ro",
     "/usr/etc/npmrc": "ro",
     "/usr/lib/node_modules": "ro",
 }
-"""What this machine knows of package sources, and its Node.js: seen while an image is built."""
+"""Host paths mounted during a build: package source configuration and Node.js."""
 
 
 def podman(*arguments: str) -> str:
-    """What it says. Raises CannotStart with its reason."""
+    """Run podman and return its output. Raises CannotStart with the error output."""
     command = ["podman", "--runtime", "runc", "--cgroup-manager", "cgroupfs", *arguments]
     done = subprocess.run(command, capture_output=True, text=True, check=False)
     if done.returncode != 0:
@@ -45,18 +45,18 @@ def podman(*arguments: str) -> str:
 
 
 def image(target: str) -> str:
-    """The name compose.yaml knows it by."""
+    """Return the image name that compose.yaml uses for a Containerfile target."""
     return f"entreprenorportalen/{target}"
 
 
 def targets() -> list[str]:
-    """Each stage of the Containerfile that ends with a command."""
+    """Return the Containerfile stages that have a CMD and are built as images."""
     stages = re.split(r"^FROM ", CONTAINERFILE.read_text(), flags=re.M)[1:]
     return [stage.split()[2] for stage in stages if "\nCMD " in stage]
 
 
 def build(bills: Path) -> None:
-    """All images; what each is made of is written to the folder."""
+    """Build all images and write each one's bill of materials to the folder `bills`."""
     options = begin_with(CONTAINERFILE)
     options += ["--ignorefile", f"{CONTAINERFILE}.dockerignore"]
     bills.mkdir(parents=True, exist_ok=True)
@@ -71,7 +71,7 @@ def build(bills: Path) -> None:
 
 
 def begin_with(containerfile: Path) -> list[str]:
-    """What `podman build` is told so that its images begin with Debian's own packages."""
+    """Return `podman build` options that substitute the local Debian base image."""
     options = ["--file", str(containerfile), "--isolation", "chroot", "--network", "host"]
     _make_base()
     named = re.findall(r"^ARG (\w+)=", containerfile.read_text(), re.M)
@@ -81,7 +81,7 @@ def begin_with(containerfile: Path) -> list[str]:
 
 
 def _make_base() -> None:
-    """Debian 12 with Python, as small as `debootstrap` makes it; kept for the next time."""
+    """Build a minimal Debian 12 base image with Python, unless it already exists."""
     if podman("images", "--quiet", OWN_BASE):
         return
     with tempfile.TemporaryDirectory() as folder:

@@ -1,4 +1,4 @@
-"""What an image is made of, as a CycloneDX bill of materials, read from its files."""
+"""CycloneDX bills of materials, generated from an image's file system."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ FRONTEND = "opt/portal/node_modules/.package-lock.json"
 
 
 def bill_of_materials(root: Path, name: str) -> dict[str, Any]:
-    """Debian's, Python's and the front-end's packages below the image's root folder."""
+    """Return a bill of the Debian, Python and npm packages under an image's root folder."""
     found = {*_debian(root), *_python(root), *_frontend(root)}
     return {
         "bomFormat": "CycloneDX",

@@ -1,6 +1,6 @@
-"""An engine for Docker Compose where there is no Docker: Debian's podman, in a network of its own.
+"""A Docker-compatible engine for hosts without Docker: podman in its own network namespace.
 
-Nothing in it reaches the world, and nobody outside reaches what it runs.
+Its containers have no outside network access in either direction.
 """
 
 from __future__ import annotations
@@ -40,7 +40,7 @@ HEALTH_SECONDS = 2.0
 
 
 def ensure_programs() -> None:
-    """Install them once. Raises CannotStart."""
+    """Install Docker Compose from conda-forge if it is missing. Raises CannotStart."""
     if (PROGRAMS / "bin" / "docker-compose").exists():
         return
     if shutil.which("micromamba") is None:
@@ -53,7 +53,7 @@ def ensure_programs() -> None:
 
 @contextmanager
 def compose_engine(folder: Path) -> Iterator[dict[str, str]]:
-    """The environment in which `docker compose` reaches it."""
+    """Start podman's Docker API and yield the environment that points `docker compose` at it."""
     ensure_programs()
     settings, docker, socket = folder / "engine.conf", folder / "docker", folder / "engine.sock"
     settings.write_text(SETTINGS)
@@ -80,7 +80,7 @@ def compose_engine(folder: Path) -> Iterator[dict[str, str]]:
 
 
 def _watch_health(environment: dict[str, str], stopping: Event) -> None:
-    """Ask each container how it is, which podman leaves to systemd."""
+    """Run the health checks of starting containers, which podman normally leaves to systemd."""
     while not stopping.wait(HEALTH_SECONDS):
         listed = ["podman", "ps", "--filter", "health=starting", "--format", "{{.Names}}"]
         found = subprocess.run(listed, env=environment, capture_output=True, text=True, check=False)

@@ -1,6 +1,6 @@
-"""`python prune.py PYPROJECT GROUP`: uninstall every package that the dependency group can spare.
+"""`python prune.py PYPROJECT GROUP`: uninstall the packages that a dependency group does not need.
 
-It runs inside an image build, by the interpreter of the environment that it prunes.
+It runs during an image build, with the interpreter of the environment that it prunes.
 """
 
 import subprocess
@@ -14,7 +14,7 @@ from packaging.utils import canonicalize_name
 
 
 def members(pyproject: Path, group: str) -> set[str]:
-    """The packages of a dependency group, with those of the groups it includes."""
+    """Return the packages of a dependency group and of the groups that it includes."""
     names: set[str] = set()
     for entry in tomllib.loads(pyproject.read_text())["dependency-groups"][group]:
         names |= {entry} if isinstance(entry, str) else members(pyproject, entry["include-group"])
@@ -22,7 +22,7 @@ def members(pyproject: Path, group: str) -> set[str]:
 
 
 def with_requirements(names: set[str]) -> set[str]:
-    """The packages and all that they require, as installed here."""
+    """Return the packages and their transitive requirements, as installed."""
     seen: set[tuple[str, str]] = set()
     waiting = [(name, "") for name in names]
     while waiting:
@@ -37,7 +37,7 @@ def with_requirements(names: set[str]) -> set[str]:
 
 
 def main(pyproject: str, group: str) -> None:
-    """pip itself goes too."""
+    """Uninstall every package that the group does not need, including pip."""
     installed = {canonicalize_name(each.name) for each in metadata.distributions()}
     spare = sorted(installed - with_requirements(members(Path(pyproject), group)))
     subprocess.run([sys.executable, "-m", "pip", "uninstall", "--yes", "-q", *spare], check=True)

@@ -1,4 +1,4 @@
-"""What a site's containers read: their settings, passwords and keys, made by `deploy.images`."""
+"""Generation of the environment files, passwords and keys that a site's containers read."""
 
 import json
 import runpy
@@ -23,14 +23,14 @@ from deploy.postgres.roles import (
 from deploy.rabbitmq.definitions import USERS, definitions
 from services.chassis.objects.address import MOVING
 
-# The folder is closed to others; the files are open, because the users inside the containers, whose
-# numbers the machine does not know, must read what is mounted from it.
+# The folder is private, but its files are world-readable: the containers' users have ids unknown to
+# the host and must read the mounted files.
 READABLE_INSIDE = 0o644
 IN_CONTAINER = DataFolder(Path("/data"))
 
 
 def database_script(secrets: Mapping[str, str]) -> str:
-    """SQL that PostgreSQL's image runs when its volume is empty."""
+    """Return the SQL that the PostgreSQL image runs to initialise an empty volume."""
     statements: list[str] = []
     for database in DATABASES:
         roles = (database, owner_role(database))
@@ -45,7 +45,7 @@ def database_script(secrets: Mapping[str, str]) -> str:
 
 
 def with_own_store(site: Mapping[str, str], secrets: Mapping[str, str]) -> dict[str, str]:
-    """The site with the address of compose.yaml's S3 server where OBJECT_STORE says `own`."""
+    """Return the site's settings with `own` in OBJECT_STORE replaced by the bundled S3 URL."""
     own = f"s3://portal:{secrets['s3']}@s3:8333/portal?secure=0"
     stores = site["OBJECT_STORE"].split(MOVING)
     named = MOVING.join(own if store == "own" else store for store in stores)
@@ -53,13 +53,13 @@ def with_own_store(site: Mapping[str, str], secrets: Mapping[str, str]) -> dict[
 
 
 def s3_users(secrets: Mapping[str, str]) -> dict[str, Any]:
-    """That server's only user, as SeaweedFS reads it."""
+    """Return the SeaweedFS configuration for the bundled S3 server's single user."""
     keys = {"accessKey": "portal", "secretKey": secrets["s3"]}
     return {"identities": [{"name": "portal", "credentials": [keys], "actions": ["Admin"]}]}
 
 
 def site_files(site: Mapping[str, str], folder: DataFolder) -> dict[str, str]:
-    """All files by their place in the folder. Secrets are taken from the folder, or made there."""
+    """Return each generated file's contents by relative path. Missing secrets are generated."""
     secrets = open_secrets(folder)
     site = with_own_store(site, secrets)
     instance = Instance(
@@ -87,7 +87,7 @@ def site_files(site: Mapping[str, str], folder: DataFolder) -> dict[str, str]:
 
 
 def write(site_file: Path, folder: DataFolder) -> None:
-    """Write everything."""
+    """Write the keys and all generated files of a site into the folder."""
     site = read_site(site_file)
     folder.root.mkdir(mode=OURS_ALONE, parents=True, exist_ok=True)
     folder.root.chmod(OURS_ALONE)

@@ -1,6 +1,4 @@
-"""What each container of a site is given: the table of the local processes, moved to the real
-world.
-"""
+"""The environment of each container: the local process table with a site's production values."""
 
 from collections.abc import Mapping
 from pathlib import Path
@@ -15,7 +13,7 @@ from deploy.local.processes import (
 )
 from deploy.local.settings import Instance, environment
 
-# What only the site knows. Nothing here has a default: a site that forgets one must hear of it.
+# Settings that come from `site.env`. A missing one is an error unless it is in OPTIONAL.
 SITE_SETTINGS = (
     "PUBLIC_URL",
     "OPERATOR_URL",
@@ -65,16 +63,16 @@ FIRST_RELEASE_DEFAULTS = {
 # Any `site.env` may lack these, which were added after the second release.
 OPTIONAL = {"SMTP_TLS": "auto", "MAIL_OAUTH": "{}", "MAIL_CA": "", "ALARMS_SMTP": "{}"}
 
-# A mail server may ask for no login; its line says so by being empty.
+# These may be empty, for example if the mail server needs no login.
 MAY_BE_EMPTY = ("SMTP_USER", "SMTP_PASSWORD", "MAIL_CA")
 
-# What stands in `site.example` where a site has a name, a number or a secret of its own.
+# Placeholders from `site.example`. A value that still contains one is rejected.
 EXAMPLES = (".example", "ACCESS:SECRET", "0000000")
 
-# The address of a stand-in; the real service is where its own library says.
+# Sandbox URLs, omitted in production so that the client libraries use the real services.
 STAND_INS = ("TWILIO_BASE_URL", "SANDBOX_URL")
 
-# Limits are as the code has them; those of one machine are wider.
+# Limits that the demo raises. They are omitted in production, where the defaults apply.
 DEMO_LIMITS = (*SEND_LIMITS, *CALLER_LIMITS, *TEXT_HOURS)
 
 VIRUS_SCANNER = "clamav:3310"
@@ -88,14 +86,14 @@ METRICS_PORT = "9090"
 
 
 def deployed() -> tuple[Process, ...]:
-    """The processes of a site: all but the stand-ins."""
+    """Return the processes that run in production: all except the sandbox."""
     return tuple(process for process in PROCESSES if process.name != "sandbox")
 
 
 def read_site(path: Path) -> dict[str, str]:
-    """The site's own `NAME=value` lines.
+    """Parse and validate the `NAME=value` lines of `site.env`.
 
-    Refuses a name that is missing or unknown, and a value that is still the example's.
+    Raises CannotStart for a missing or unknown setting, or a placeholder from `site.example`.
     """
     lines = [line.strip() for line in path.read_text().splitlines()]
     pairs = [line.split("=", 1) for line in lines if "=" in line and not line.startswith("#")]
@@ -121,9 +119,7 @@ def read_site(path: Path) -> dict[str, str]:
 def container_environment(
     process: Process, instance: Instance, site: Mapping[str, str]
 ) -> dict[str, str]:
-    """Exactly the settings of the process's row, with the site's values and a container's
-    addresses.
-    """
+    """Return a process's environment with the site's values and the containers' addresses."""
     moved = {
         "ENVIRONMENT": "production",
         "BIND": "0.0.0.0",  # noqa: S104 - the container's own network; compose publishes on loopback
@@ -146,6 +142,6 @@ def container_environment(
 
 
 def at_server(address: str, server: str) -> str:
-    """The same user, password and database or virtual host at another server."""
+    """Return a database or broker URL with its host and port replaced by `server`."""
     who, _, place = address.rpartition("@")
     return f"{who}@{server}/{place.partition('/')[2]}"

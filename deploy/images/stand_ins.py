@@ -1,6 +1,6 @@
-"""Other makers' images by the names that compose.yaml has, built from Debian's packages.
+"""Substitutes for the third-party images in compose.yaml, built from Debian's packages.
 
-For a machine that reaches no registry of images. They take the settings that compose.yaml gives.
+They serve hosts without access to an image registry, and accept the same settings.
 """
 
 from __future__ import annotations
@@ -24,11 +24,11 @@ SERVICES = {
     "alertmanager": "alertmanager",
     "grafana": "grafana",
 }
-"""Compose services by target of the Containerfile. Grafana's only sleeps: Debian has none."""
+"""The Compose service of each Containerfile target. Debian has no Grafana, so that one sleeps."""
 
 
 def names() -> dict[str, str]:
-    """The image of each target, as compose.yaml names it when no variable overrides it."""
+    """Return each target's default image name from compose.yaml."""
     services = compose()["services"]
     return {
         target: re.sub(r"\$\{\w{1,40}:-|\}", "", services[service]["image"])
@@ -37,7 +37,7 @@ def names() -> dict[str, str]:
 
 
 def build_stand_ins() -> None:
-    """Those that are not there yet."""
+    """Build the substitute images that do not exist yet."""
     with tempfile.TemporaryDirectory() as made:
         context = Path(made)
         shutil.copytree(HERE, context, dirs_exist_ok=True)

@@ -1,9 +1,9 @@
-"""`make images`: every image is built and run, and the main job is done with the containers.
+"""`make images`: build every image and run the end-to-end case test against the containers.
 
-Then compose.yaml's whole site is run by the commands of docs/deployment.md.
+As in `compose.yaml`, each container has a read-only root, no capabilities, and only the keys and
+folders in its own settings. PostgreSQL, RabbitMQ and ClamAV run on the host.
 
-Each container has what `compose.yaml` gives it: a read-only root, no rights, and the keys and
-folders of its own settings. PostgreSQL, RabbitMQ and the virus scanner are this machine's own.
+Afterwards, the full Compose site is tested with the commands in docs/deployment.md.
 """
 
 from __future__ import annotations
@@ -33,7 +33,7 @@ from deploy.local.testbed import Testbed
 
 SERVERS = ("postgres", "rabbitmq", "clamav", "sandbox")
 USER = 10001
-"""Who the portal is in its containers."""
+"""The user id under which the portal runs in its containers."""
 WRITTEN_TO = ("objects", "staging", "spool", "lifeline", "backups")
 READY_WITHIN = 120.0
 MAIN_JOB = ("-m", "pytest", "-q", "tests/journeys/test_main_job_api.py")
@@ -41,7 +41,7 @@ SITE = ("-m", "pytest", "-q", "-rs", "tests/proofs/test_documented_commands.py")
 
 
 def try_out() -> int:
-    """Build, run, do the main job and save a backup; gives the status of what failed first."""
+    """Build the images, test them and take a backup. Return the first failing exit status."""
     debian.install(debian.CONTAINERS)
     build(ROOT / "var" / "images")
     with Testbed(SERVERS, seed=False) as bed:
@@ -59,7 +59,7 @@ def try_out() -> int:
 
 
 def hand_over(data: DataFolder) -> None:
-    """Let the containers' user write to the folders, and read the keys it is given."""
+    """Let the containers' user write to the data folders and read the keys."""
     for name in WRITTEN_TO:
         (data.root / name).mkdir(exist_ok=True)
         os.chown(data.root / name, USER, USER)
@@ -69,7 +69,7 @@ def hand_over(data: DataFolder) -> None:
 
 @contextmanager
 def containers(here: Description, every: Mapping[str, dict[str, str]]) -> Iterator[None]:
-    """All processes of the portal, ready; they are removed at the end."""
+    """Start all portal containers, wait until they are ready, and remove them on exit."""
     data = DataFolder(Path(here.data_dir))
     lasting = [process for process in deployed() if not process.task]
     try:
@@ -86,7 +86,7 @@ def containers(here: Description, every: Mapping[str, dict[str, str]]) -> Iterat
 
 
 def run(process: Process, settings: Mapping[str, str], data: DataFolder, *arguments: str) -> str:
-    """As compose.yaml does; a task is waited for, and what it says is given back."""
+    """Run a container with compose.yaml's restrictions. For a task, wait and return its output."""
     container = compose()["services"][process.name]
     options = ["--network=host", "--ulimit=nofile=1024:1024", "--ulimit=nproc=500:500"]
     options += ["--read-only", *(f"--tmpfs={place}" for place in container["tmpfs"])]
@@ -101,18 +101,18 @@ def run(process: Process, settings: Mapping[str, str], data: DataFolder, *argume
 
 
 def places(settings: Mapping[str, str], data: DataFolder) -> list[str]:
-    """The files and folders of the instance that the settings name."""
+    """Return the paths in the data folder that the settings refer to, for mounting."""
     values = (value.removeprefix("folder:") for value in settings.values())
     return sorted({value for value in values if value.startswith(f"{data.root}/")})
 
 
 def compose() -> Any:
-    """The site in containers."""
+    """Return the parsed contents of compose.yaml."""
     return yaml.safe_load((ROOT / "deploy" / "compose.yaml").read_text())
 
 
 def wait_ready(name: str, port: int) -> None:
-    """Until it says so itself. Raises CannotStart with its last lines."""
+    """Wait until a container's `/readyz` succeeds. Raises CannotStart with the end of its log."""
     ends = time.monotonic() + READY_WITHIN
     while time.monotonic() < ends:
         try:

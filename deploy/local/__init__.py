@@ -1,5 +1,5 @@
-"""Everything that runs the portal on one machine: set-up, supervisor, control and test bed.
+"""Tools that run the portal on one machine: installer, supervisor, control socket and test bed.
 
-`python3 -m deploy.local up` needs nothing but the Python of the machine; it builds the rest and
-goes on inside `.venv`.
+`python3 -m deploy.local up` needs only the system Python. It installs everything else and then
+continues inside `.venv`.
 """

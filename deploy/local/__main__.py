@@ -35,25 +35,25 @@ TEST_COMMANDS = {
     "faults": "run mutation tests",
     "manual-pictures": "retake the screenshots of the user manual",
 }
-"""Only in a checkout. Further arguments are passed on."""
+"""Test commands, available only in a checkout. Further arguments are passed to the test runner."""
 TOOL_COMMANDS = {
     "check": "run the linters, the type checker and the import contracts",
     "docs": "build the documentation site",
     "audit": "look up published advisories for the locked packages",
     "images": "build the container images and test them",
 }
-"""Only in a checkout."""
+"""Development commands, available only in a checkout."""
 
 
 def version() -> str:
-    """The version of this checkout or installed package."""
+    """Return the version of this checkout or installed package."""
     if IN_CHECKOUT:
         return str(tomllib.loads((ROOT / "pyproject.toml").read_text())["project"]["version"])
     return metadata.version(NAME)
 
 
 def arguments() -> argparse.ArgumentParser:
-    """The command line."""
+    """Build the command-line parser."""
     parser = argparse.ArgumentParser(
         prog="python3 -m deploy.local" if IN_CHECKOUT else NAME,
         description="Run Entreprenørportalen on this machine.",
@@ -92,7 +92,7 @@ def arguments() -> argparse.ArgumentParser:
 
 
 def needs_of(command: str, rest: list[str]) -> Needs:
-    """What must be installed for the command. Named tests may be of any kind."""
+    """Return the dependency set that a command needs. Named tests may be system tests."""
     if command == "test" and not rest:
         return "tests"
     if command in (*TEST_COMMANDS, "images"):
@@ -101,7 +101,7 @@ def needs_of(command: str, rest: list[str]) -> Needs:
 
 
 def port_setting(name: str, default: int) -> int:
-    """A port from the environment."""
+    """Read a port number from an environment variable. Raises CannotStart if it is invalid."""
     given = os.environ.get(name) or str(default)
     if not given.isdecimal() or not 0 < int(given) < 65536:
         raise CannotStart(f"{name} must be a port number, not {given!r}.")
@@ -109,7 +109,7 @@ def port_setting(name: str, default: int) -> int:
 
 
 def run(chosen: argparse.Namespace, rest: list[str], data: DataFolder) -> int:
-    """Prepare what the command needs, go on inside `.venv`, and do it."""
+    """Install the command's dependencies, switch to `.venv` and run the command."""
     if chosen.command == "down":
         from deploy.local.running import stop_running
 
@@ -132,7 +132,7 @@ def run(chosen: argparse.Namespace, rest: list[str], data: DataFolder) -> int:
 
 
 def go_on(chosen: argparse.Namespace, rest: list[str], data: DataFolder) -> int:
-    """Do it, with all packages there."""
+    """Run a command whose dependencies are installed, and return its exit status."""
     # Imported here: the packages they use were possibly installed a moment ago.
     from deploy.images import trial
     from deploy.local import suite, tools
@@ -166,7 +166,7 @@ def go_on(chosen: argparse.Namespace, rest: list[str], data: DataFolder) -> int:
 
 
 def main() -> int:
-    """A command ends with 0, with pytest's status, or with one sentence and 1."""
+    """Return the exit status: 0, pytest's status, or 1 after printing an error message."""
     try:
         parser = arguments()
         chosen, rest = parser.parse_known_args()

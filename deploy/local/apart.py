@@ -1,6 +1,6 @@
-"""Programs of others that look at the portal from outside, each installed apart in `var/`.
+"""Third-party development tools, each installed in its own virtual environment in `var/`.
 
-What they bring along would otherwise be loaded into the portal's own processes.
+This keeps their dependencies out of the portal's processes.
 """
 
 import subprocess
@@ -13,7 +13,7 @@ from deploy.local.venv import digest
 
 
 def program(name: str) -> Path:
-    """Where the program is, after installing exactly what its lock file says if need be."""
+    """Return the path of a tool, installing it from its lock file on first use."""
     lock = ROOT / f"requirements-{name}.lock"
     place = ROOT / "var" / f"{name}-{digest(lock)[:12]}"
     found = place / "bin" / name

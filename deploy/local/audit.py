@@ -1,6 +1,6 @@
-"""`make audit`: are there published advisories for the locked packages?
+"""`make audit`: check the locked packages for published security advisories.
 
-Where no source of advisories can be reached it says so and fails: silence is no all-clear.
+The command fails if the advisory database is unreachable.
 """
 
 import subprocess
@@ -13,7 +13,7 @@ LOCKS = sorted(ROOT.glob("requirements*.lock"))
 
 
 def audit() -> int:
-    """Python and front-end packages; 1 when anything is known, or nothing could be asked."""
+    """Audit the Python and npm packages. Return 1 on any finding or failed lookup."""
     auditor = [str(program("pip-audit")), "--strict", "--disable-pip", "--no-deps"]
     audits = [
         *([*auditor, "--requirement", str(lock)] for lock in LOCKS),

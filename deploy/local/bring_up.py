@@ -1,6 +1,4 @@
-"""From nothing to ready: servers first and side by side, then each process as soon as what it needs
-is there.
-"""
+"""Start-up order: the servers start in parallel, then each process once its dependencies are up."""
 
 import asyncio
 import contextlib
@@ -24,7 +22,7 @@ SEEDED_WITHIN = 300.0
 
 
 class BringUp:
-    """Starts what is selected of one instance. `only` names processes; empty means all."""
+    """Starts an instance's servers and processes. `only` selects processes; empty means all."""
 
     def __init__(
         self, instance: Instance, supervisor: Supervisor, console: Console, only: tuple[str, ...]
@@ -38,7 +36,9 @@ class BringUp:
         self._done: dict[str, asyncio.Event] = {}
 
     async def everything(self, *, seed: bool, small_demo: bool = False) -> None:
-        """Return when everything is ready, demo data included."""
+        """Start all selected processes and wait until they are ready and the demo data is
+        loaded.
+        """
         is_whole = len(self.processes) == len(PROCESSES)
         work: dict[str, Coroutine[Any, Any, None]] = {}
         if "postgres" in self.servers:
@@ -74,7 +74,7 @@ class BringUp:
         await server.renew()
 
     async def _rabbitmq(self) -> None:
-        """The private node; nothing to do when a broker was given from outside."""
+        """Start the private RabbitMQ node, unless an external broker is configured."""
         if self.instance.broker is not None:
             return
         server = RabbitmqServer(
@@ -107,12 +107,16 @@ class BringUp:
         await asyncio.gather(*(self._done[name].wait() for name in names if name in self._done))
 
     def _needs_history(self, *, wanted: bool) -> bool:
-        """An interrupted history is always finished: running services would purge its keys."""
+        """Return whether the full demo must be loaded.
+
+        An interrupted load is always resumed, because running services would purge its idempotency
+        keys.
+        """
         data = self.instance.data
         return not data.seeded.exists() and (wanted or data.history_end.exists())
 
     async def _history(self) -> None:
-        """Load the full demo. The services start afterwards, and so act on none of the past."""
+        """Load the full demo before the services start, so that they do not act on past events."""
         await self._wait_for(*HISTORY.needs)
         self.console.say("creating a year of demo cases (first start only, about a minute)")
         await self.supervisor.run_task(launch_of(HISTORY, self.instance), SEEDED_WITHIN)
@@ -127,7 +131,7 @@ class BringUp:
 
 
 def launch_of(process: Process, instance: Instance) -> Launch:
-    """The table's row as something to start."""
+    """Convert a process definition into the command, environment and probe that start it."""
     metrics = instance.metrics_port(process)
     main = {"PORT": instance.port, "SANDBOX_PORT": instance.sandbox_port}.get(
         process.main_port or "", metrics
@@ -147,7 +151,7 @@ def launch_of(process: Process, instance: Instance) -> Launch:
 
 
 def first_reason(failures: BaseException) -> BaseException:
-    """The failure that started it: a task group wraps one in layers."""
+    """Return the first exception inside nested exception groups."""
     while isinstance(failures, BaseExceptionGroup):
         failures = failures.exceptions[0]
     return failures
@@ -155,7 +159,7 @@ def first_reason(failures: BaseException) -> BaseException:
 
 @contextlib.contextmanager
 def plain_failures() -> Any:
-    """Turn a group of failures into the first of them."""
+    """Re-raise an exception group as its first exception."""
     try:
         yield
     except BaseExceptionGroup as group:

@@ -1,6 +1,4 @@
-"""One supervised process: started, its output passed on, restarted when it dies, stopped when
-asked.
-"""
+"""A supervised child process: start, output forwarding, automatic restart and shutdown."""
 
 import asyncio
 import contextlib
@@ -23,10 +21,10 @@ LINE_LIMIT = 256 * 1024
 
 @dataclass(frozen=True)
 class Launch:
-    """How to start a process and how to know that it works.
+    """The command, environment and readiness probe of a child process.
 
-    `quiet`: its output goes to the log file only. `grace`: seconds between asking it to stop and
-    killing it.
+    `quiet` sends its output to the log file only. `grace` is the number of seconds between the stop
+    signal and SIGKILL.
     """
 
     name: str
@@ -43,7 +41,7 @@ class Launch:
 
 @dataclass
 class Child:
-    """A launched process and its history."""
+    """A supervised process, with its restart count and log file."""
 
     launch: Launch
     logs: Path
@@ -65,7 +63,7 @@ class Child:
 
     @property
     def pid(self) -> int | None:
-        """The living process, None between two lives."""
+        """The process id, or None while the process is not running."""
         return (
             self.process.pid
             if self.process is not None and self.process.returncode is None
@@ -73,7 +71,10 @@ class Child:
         )
 
     async def start(self, added: dict[str, str] | None = None) -> None:
-        """Start and keep running; `added` environment is for this one life."""
+        """Start the process and restart it if it exits.
+
+        `added` holds extra environment variables, which are dropped at the next restart.
+        """
         if self._keeper is not None and not self._keeper.done():
             return
         self.added = added or {}
@@ -82,12 +83,12 @@ class Child:
         self._keeper = asyncio.create_task(self._keep(process), name=self.name)
 
     async def stop(self) -> None:
-        """Ask it to end, insist after the grace time; it stays down until started."""
+        """Stop the process, killing it after the grace period. It is not restarted."""
         self.wanted = False
         if self.process is not None and self.pid is not None:
             await self._end(self.process)
         elif self._keeper is not None:
-            # Between two lives. A process born in this very moment is killed by the cancellation.
+            # A restart is pending. Cancelling it also kills a process that is being spawned.
             self._keeper.cancel()
         if self._keeper is not None:
             await asyncio.wait([self._keeper])
@@ -95,7 +96,7 @@ class Child:
             await asyncio.wait(self._readers, timeout=2)
 
     async def kill(self) -> bool:
-        """End this life as a crash would, and wait for its end; False when there is none."""
+        """Send SIGKILL to simulate a crash and wait for the exit. Return False if not running."""
         if self.process is None or self.pid is None:
             return False
         process = self.process
@@ -112,23 +113,23 @@ class Child:
             self.console.say(f"{self.name} did not stop in {self.launch.grace:.0f} s: killed")
             self.signal(signal.SIGKILL)
             await process.wait()
-        # A helper that outlived it in its session goes too.
+        # Also kill any subprocess that remains in the child's process group.
         _kill_group(process.pid)
 
     def signal(self, number: signal.Signals) -> None:
-        """Send a signal to the living process, if there is one."""
+        """Send a signal to the process if it is running."""
         if self.pid is not None:
             with contextlib.suppress(ProcessLookupError):
                 os.kill(self.pid, number)
 
     def kill_at_once(self) -> None:
-        """End it and its helpers without waiting."""
+        """Kill the process and its subprocesses without waiting."""
         self.wanted = False
         if self.pid is not None:
             _kill_group(self.pid)
 
     async def run_once(self) -> int:
-        """Run to its end and give back the exit status; for tasks such as a migration."""
+        """Run a one-off task, such as a migration, and return its exit status."""
         process = await self.spawn()
         try:
             status = await process.wait()
@@ -140,11 +141,9 @@ class Child:
         return status
 
     async def spawn(self) -> asyncio.subprocess.Process:
-        """Start one life, in a session of its own: Ctrl-C at the terminal reaches the supervisor
-        alone.
+        """Spawn the process in its own session, so that Ctrl-C reaches only the supervisor.
 
-        `setpriv` lets the kernel end the child when the supervisor itself is killed, so that
-        nothing is left running.
+        `setpriv --pdeathsig` makes the kernel stop the child if the supervisor is killed.
         """
         user = self.launch.user
         log = open_log(self.log_file)
@@ -180,7 +179,7 @@ class Child:
         return process
 
     async def _keep(self, process: asyncio.subprocess.Process) -> None:
-        """Restart on every unwished end, more slowly the oftener it happens."""
+        """Restart the process after every unexpected exit, with exponential backoff."""
         wait = FIRST_WAIT
         while True:
             born = time.monotonic()
@@ -201,7 +200,7 @@ class Child:
             self.restarts += 1
 
     async def _pass_on(self, stream: asyncio.StreamReader, log: int) -> None:
-        """Copy lines to the log file and the console until the process closes its end."""
+        """Copy the process's output to the log file and the console until end of file."""
         try:
             while True:
                 try:
@@ -217,11 +216,11 @@ class Child:
 
 
 def _kill_group(leader: int) -> None:
-    """Kill what is left of a session that we began; the leader's number is the group's."""
+    """Kill the remaining members of the process group whose leader had this process id."""
     with contextlib.suppress(ProcessLookupError):
         os.killpg(leader, signal.SIGKILL)
 
 
 def describe(status: int) -> str:
-    """An exit status as a person would say it."""
+    """Format an exit status, such as "status 1" or "killed by SIGKILL", for a log line."""
     return f"killed by {signal.Signals(-status).name}" if status < 0 else f"status {status}"

@@ -1,4 +1,4 @@
-"""A private virus scanner on loopback, with a signature base of our own."""
+"""A private ClamAV daemon on loopback, with a small signature database for tests."""
 
 import shutil
 
@@ -16,7 +16,7 @@ UNSEEN = "unseen.ndb"
 
 
 class ClamavServer:
-    """The scanner of one instance."""
+    """The ClamAV daemon of one instance."""
 
     def __init__(self, data: DataFolder, port: int, console: Console) -> None:
         self.home: Home = home_of(data, NAME, NAME)
@@ -27,7 +27,7 @@ class ClamavServer:
             )
 
     def write_settings(self) -> None:
-        """Write configuration and signatures, and remove what a killed scanner left of files."""
+        """Write the configuration and signatures, and delete leftover temporary files."""
         shutil.rmtree(self.home.path / "scanning", ignore_errors=True)
         self.home.folder("signatures")
         self.home.write("signatures/daily.cud", signature_base())
@@ -42,7 +42,7 @@ class ClamavServer:
         )
 
     def launch(self) -> Launch:
-        """How to run it: a file that takes long to look through holds up no answer."""
+        """Return how to start clamd, at low priority so that long scans do not delay requests."""
         return Launch(
             name=NAME,
             command=("nice", str(CLAMD), f"--config-file={self.home.path / 'clamd.conf'}"),

@@ -11,11 +11,14 @@ from deploy.local.speech import long_step
 VERSIONS = {"rabbitmq-server": "4.2.5", "seaweedfs": "4.18", "caddy": "2.11.2"}
 RABBITMQ_SERIES = VERSIONS["rabbitmq-server"].rpartition(".")[0]
 READABLE_BY_ALL = 0o022
-"""A umask: under root, a server runs as its own user."""
+"""The umask for installation: under root, each server runs as its own user and must read it."""
 
 
 def selected_rabbitmq() -> Path | None:
-    """The prefix of the RabbitMQ that `RABBITMQ` selects; None for Debian's. Raises CannotStart."""
+    """Return the prefix of the RabbitMQ that `RABBITMQ` selects, or None for Debian's.
+
+    Raises CannotStart.
+    """
     wanted = os.environ.get("RABBITMQ")
     if not wanted:
         return None
@@ -27,7 +30,7 @@ def selected_rabbitmq() -> Path | None:
 
 
 def install(package: str) -> Path:
-    """The package's prefix, installed on first use. Raises CannotStart."""
+    """Return a conda package's prefix, installing it on first use. Raises CannotStart."""
     version = VERSIONS[package]
     prefix = cache_folder() / f"{package}-{version}"
     complete = prefix / ".complete"
@@ -53,7 +56,10 @@ def install(package: str) -> Path:
 
 
 def cache_folder() -> Path:
-    """Where the packages are installed. Root's home is closed to the servers' users."""
+    """Return the installation folder.
+
+    Root uses /var/cache: the servers' users cannot read /root.
+    """
     if os.geteuid() == 0:
         return Path("/var/cache/entreprenorportalen")
     return Path(os.environ.get("XDG_CACHE_HOME") or Path.home() / ".cache") / "entreprenorportalen"

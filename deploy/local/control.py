@@ -1,7 +1,4 @@
-"""Ask a running instance how its processes do, and stop, start or kill one.
-
-For tests and proofs.
-"""
+"""Client for the supervisor's control socket: query, stop, start or kill processes in tests."""
 
 import json
 import os
@@ -16,43 +13,43 @@ LONGEST_ANSWER = 60.0
 
 
 class Refused(Exception):
-    """The supervisor said no, and why."""
+    """The supervisor rejected a control command; the message gives the reason."""
 
 
 class Control:
-    """Talks to the supervisor of the instance in `data_dir`.
+    """Control client for the supervisor of the instance in `data_dir`.
 
-    Each call is one question and one answer.
+    Each call opens a connection and sends one request.
     """
 
     def __init__(self, data_dir: str | Path) -> None:
         self._data = DataFolder.at(data_dir)
 
     def status(self) -> list[ChildStatus]:
-        """Every process in the order of start, `postgres` and `rabbitmq` among them."""
+        """Return the status of every process in start order, including the servers."""
         return [ChildStatus(**row) for row in self._ask("status")["children"]]
 
     def pid(self, name: str) -> int | None:
-        """The process id of one, None while it is down."""
+        """Return the id of the named process, or None while it is down."""
         return next((child.pid for child in self.status() if child.name == name), None)
 
     def stop(self, name: str) -> None:
-        """Stop in an orderly way; back when it has ended. It stays down until `start`."""
+        """Stop a process gracefully and wait for its exit. It stays down until `start`."""
         self._ask("stop", name=name)
 
     def start(self, name: str, environment: dict[str, str] | None = None) -> None:
-        """Start what was stopped; `environment` is added for this one life.
+        """Start a stopped process, without waiting until it is ready.
 
-        Back when it runs, not yet ready.
+        `environment` holds extra variables, which are dropped at the next restart.
         """
         self._ask("start", name=name, environment=environment or {})
 
     def kill(self, name: str) -> None:
-        """SIGKILL, as a crash would be; back when it is dead. The supervisor starts it again."""
+        """Send SIGKILL to simulate a crash and wait for the exit. The supervisor restarts it."""
         self._ask("kill", name=name)
 
     def wait_ready(self, name: str, within: float = 30.0) -> None:
-        """Back when its readiness check says yes; Refused after `within` seconds."""
+        """Wait until the readiness probe succeeds. Raises Refused after `within` seconds."""
         self._ask("wait_ready", name=name, within=within)
 
     def _ask(self, command: str, **details: Any) -> dict[str, Any]:
@@ -70,17 +67,16 @@ class Control:
 
 
 def short_path(data: DataFolder) -> tuple[int, str]:
-    """A way to the control socket that is short however deep the data folder lies (the kernel
-    allows 107 bytes).
+    """Return a file descriptor and a path to the control socket within the 107-byte limit.
 
-    The first value is a file descriptor that must stay open meanwhile, and be closed after.
+    The path is valid only while the descriptor is open. The caller must close it.
     """
     folder = os.open(data.root, os.O_PATH | os.O_DIRECTORY | os.O_CLOEXEC)
     return folder, f"/proc/self/fd/{folder}/{data.control.name}"
 
 
 def open_socket(data: DataFolder) -> socket.socket:
-    """Connect to the supervisor; ConnectionError when none is running there."""
+    """Connect to the supervisor. Raises ConnectionError if none is running."""
     connection = socket.socket(socket.AF_UNIX)
     try:
         folder, path = short_path(data)

@@ -15,14 +15,14 @@ from deploy.local.supervisor import LOOK_AGAIN, Supervisor
 
 
 class ControlServer:
-    """Carries out one command per line, for whoever may open the socket (mode 0600: ourselves)."""
+    """Executes JSON commands, one per line. Only the socket's owner can connect (mode 0600)."""
 
     def __init__(self, supervisor: Supervisor) -> None:
         self._supervisor = supervisor
 
     @contextlib.asynccontextmanager
     async def listening(self, data: DataFolder) -> AsyncIterator[None]:
-        """Listen while inside."""
+        """Listen on the control socket until the context exits."""
         data.control.unlink(missing_ok=True)
         server = socket.socket(socket.AF_UNIX)
         folder, path = short_path(data)

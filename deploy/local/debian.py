@@ -1,4 +1,4 @@
-"""Programs from Debian that the portal runs. Standard library only."""
+"""Installation of the Debian packages that the portal needs. Standard library only."""
 
 import ctypes.util
 import os
@@ -22,7 +22,7 @@ DO_NOT_START = "#!/bin/sh\nexit 101\n"
 
 @dataclass(frozen=True)
 class Package:
-    """A package, and how to see that what we use of it is there, however it was installed."""
+    """A Debian package, with a check for its files that works however they were installed."""
 
     name: str
     present: Callable[[], bool]
@@ -36,7 +36,7 @@ def _postgres() -> bool:
 
 
 def _program(name: str) -> Package:
-    """A package whose program is called as itself."""
+    """Describe a package that installs a program of the same name."""
     return Package(name, lambda: shutil.which(name) is not None)
 
 
@@ -58,7 +58,7 @@ OFFICE = (
     Package("fonts-liberation2", (FONTS / "liberation2").exists),
     Package("fonts-crosextra-carlito", (FONTS / "crosextra").exists),
 )
-"""Shows text documents and spreadsheets, in letters as wide as those of Word."""
+"""LibreOffice for previews of documents and spreadsheets, and fonts with Word's metrics."""
 LETTER_FONTS = (
     Package("fonts-noto-core", (FONTS / "noto" / "NotoSansArabic-Regular.ttf").exists),
     Package("fonts-wqy-microhei", (FONTS / "wqy" / "wqy-microhei.ttc").exists),
@@ -66,22 +66,22 @@ LETTER_FONTS = (
 )
 """Fallback fonts for letters: most scripts; Chinese, Japanese and Korean; symbols and emoji."""
 TO_TEST = (_program("chromium-headless-shell"),)
-"""The browser without its windows: pages cost it half the processor time."""
+"""Headless Chromium, which needs half the CPU time of the full browser."""
 S3_SERVER = (
     Package("ceph-common", lambda: shutil.which("ceph") is not None),
     *map(_program, ("ceph-mon", "ceph-osd", "radosgw")),
 )
-"""For the tests of the object store; without it they are skipped, and say so."""
+"""Ceph, for the S3 object store tests. They are skipped if it is missing."""
 FIREFOX = (_program("firefox-esr"),)
 WEBKIT = (
     Package("webkit2gtk-driver", lambda: shutil.which("WebKitWebDriver") is not None),
     Package("xvfb", lambda: shutil.which("Xvfb") is not None),
 )
-"""Both for `make browsers`."""
+"""FIREFOX and WEBKIT are needed by `make browsers`."""
 PROMTOOL = (Package("prometheus", lambda: shutil.which("promtool") is not None),)
-"""For the tests of the alarms, likewise."""
+"""Prometheus's promtool, for the alarm rule tests. They are skipped if it is missing."""
 PROXY = (_program("caddy"),)
-"""For the test of a site's proxy, likewise."""
+"""Caddy, for the reverse proxy test. It is skipped if Caddy is missing."""
 POSTFIX_MASTER, DOVECOT = Path("/usr/lib/postfix/sbin/master"), Path("/usr/sbin/dovecot")
 MAIL_SERVERS = (
     Package("postfix", POSTFIX_MASTER.exists),
@@ -89,19 +89,19 @@ MAIL_SERVERS = (
 )
 """For the tests against real mail servers; without them those are skipped."""
 STRACE = (_program("strace"),)
-"""For the proof of what the file stores sync to disk."""
+"""strace, for the test that checks that the file stores call fsync."""
 
 CONTAINERS = tuple(map(_program, ("podman", "runc", "debootstrap")))
-"""For building and trying out the images."""
+"""Tools for building and testing the container images."""
 
 
 NETWORKS = Path("/usr/lib/podman")
 COMPOSE = tuple(Package(name, (NETWORKS / name).exists) for name in ("netavark", "aardvark-dns"))
-"""For `docker compose` on podman: networks in which containers find each other by name."""
+"""Podman's network and DNS helpers, which `docker compose` needs to resolve container names."""
 
 
 def missing(packages: tuple[Package, ...]) -> list[str]:
-    """The names of the packages that are not there."""
+    """Return the names of the packages that are not installed."""
     return [package.name for package in packages if not package.present()]
 
 
@@ -117,7 +117,7 @@ def ensure_for_tests(*, system: bool) -> None:
 
 
 def _install_mail_servers() -> None:
-    """Postfix would replace another mail server, so a machine that has one is left alone."""
+    """Install Postfix and Dovecot, unless Postfix would replace another mail server."""
     if POSTFIX_MASTER.exists() or not Path("/usr/sbin/sendmail").exists():
         _try_to_install(MAIL_SERVERS, "tests against real mail servers are skipped")
 
@@ -161,7 +161,7 @@ def _may_install() -> bool:
 
 
 def install(packages: tuple[Package, ...]) -> None:
-    """Install those that are missing. Without root, raises CannotStart with the command."""
+    """Install the missing packages. Without root, raises CannotStart with the command to run."""
     absent = missing(packages)
     if not absent:
         return
@@ -195,9 +195,7 @@ def _apt(*arguments: str) -> None:
 
 @contextmanager
 def _system_services_off() -> Iterator[None]:
-    """The packages come with system services on well-known ports; we run private ones, so those are
-    not started.
-    """
+    """Stop apt from starting the packages' system services; the portal runs private servers."""
     if STARTS_SERVICES.exists():
         yield
         return

@@ -1,4 +1,4 @@
-"""Where everything of a running instance is, for programs that test, measure or inspect it."""
+"""The URLs, ports and credentials of a running instance, for tests, benchmarks and tools."""
 
 import json
 import os
@@ -16,14 +16,12 @@ VARIABLE = "TESTBED"
 
 @dataclass(frozen=True)
 class Description:
-    """Addresses carry passwords, so the file is private.
+    """Connection details of a running instance. The URLs contain passwords.
 
-    `amqp_uris` is by broker user and `amqp_admin` may do everything; `database_urls` (runtime role)
-    and `owner_urls` are
-    by service and `superuser_url` may do everything; `metrics_ports` is by process;
-    `environment_file` holds each
-    process's environment; `control_dir` is what `Control` takes, and its status has the process
-    ids.
+    `amqp_uris` is keyed by broker user, `database_urls` (runtime role) and `owner_urls` by service,
+    and `metrics_ports` by process. `amqp_admin` and `superuser_url` have full privileges.
+    `environment_file` holds each process's environment. `control_dir` is the argument for
+    `Control`, whose status includes the process ids.
     """
 
     base_url: str
@@ -44,26 +42,26 @@ class Description:
 
     @property
     def control(self) -> Control:
-        """Stops, starts and kills its processes."""
+        """A client that stops, starts and kills the instance's processes."""
         return Control(self.control_dir)
 
     @classmethod
     def read(cls) -> "Description":
-        """The instance that this program was started in; KeyError when there is none."""
+        """Read the description that `TESTBED` points to. Raises KeyError if it is unset."""
         return cls.read_from(Path(os.environ[VARIABLE]))
 
     @classmethod
     def read_from(cls, path: Path) -> "Description":
-        """The instance described in that file."""
+        """Read a description from a JSON file."""
         return cls(**json.loads(path.read_text()))
 
     def write(self, path: Path) -> None:
-        """Keep it for others to read."""
+        """Write the description to a JSON file that only the owner can read."""
         write_private(path, json.dumps(asdict(self), indent=2))
 
 
 def describe(instance: Instance) -> Description:
-    """Where everything of this instance is."""
+    """Collect the connection details of an instance."""
     ports = {process.name: instance.metrics_port(process) for process in PROCESSES}
     return Description(
         base_url=instance.public_url,

@@ -86,7 +86,7 @@ def _page(root: Path, source: Path) -> tuple[str, list[Path]]:
 
 
 def _markdown(root: Path, source: Path) -> str:
-    """A page as it is, a folder as a list of its pages, and any other file as a code block."""
+    """Return Markdown for a path: a page unchanged, a folder as an index, other files as code."""
     if source.suffix == ".md":
         return source.read_text(encoding="utf-8")
     heading = f"# {source.relative_to(root)}\n\n"

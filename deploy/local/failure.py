@@ -1,5 +1,5 @@
-"""The one way in which a command gives up: a sentence for the person at the keyboard."""
+"""The exception with which a command reports a fatal error to the user."""
 
 
 class CannotStart(Exception):
-    """What stands in the way, in one sentence. The command prints it and ends with status 1."""
+    """A fatal error. The command prints the message and exits with status 1."""

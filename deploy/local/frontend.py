@@ -28,7 +28,7 @@ def ensure() -> None:
 
 
 def _ensure_made(name: str, sources: Sequence[Path], step: Sequence[str], doing: str) -> None:
-    """The stamp is written last, so a step that broke off is repeated."""
+    """Run a build step if its sources changed. The stamp is written last, so a failure reruns."""
     stamp = ROOT / "node_modules" / name
     mark = hashlib.sha256(b"".join(source.read_bytes() for source in sources)).hexdigest()
     with PACKAGES[0].open() as lock:

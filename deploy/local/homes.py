@@ -1,4 +1,4 @@
-"""Folders for the servers, which run under users of their own when we are root."""
+"""Data folders of the servers, which run as their own system users when started by root."""
 
 import ctypes
 import hashlib
@@ -18,20 +18,20 @@ _CLONE_NEWNS, _MS_BIND, _MS_REC, _MS_SLAVE = 0x20000, 0x1000, 0x4000, 0x80000
 
 @dataclass(frozen=True)
 class Home:
-    """A server's folder and the user it runs as; None is the user who typed the command."""
+    """A server's data folder and system user. A `user` of None means the current user."""
 
     path: Path
     user: str | None
     moved: bool
 
     def own(self, *paths: Path) -> None:
-        """Hand files that we wrote to the server's user."""
+        """Make the server's user the owner of these files."""
         if self.user is not None:
             for path in paths:
                 shutil.chown(path, self.user, pwd.getpwnam(self.user).pw_gid)
 
     def folder(self, *names: str) -> Path:
-        """A private folder below this home, made when missing."""
+        """Return a private subfolder, creating it if necessary."""
         path = self.path.joinpath(*names)
         path.mkdir(mode=OURS_ALONE, parents=True, exist_ok=True)
         self.own(path)
@@ -48,22 +48,22 @@ class Home:
 
 
 def others_may_pass(folder: Path) -> bool:
-    """True when any user may walk through the folder and all above it."""
+    """Return whether all users can traverse the folder and all its parents."""
     return all(place.stat().st_mode & PASS_THROUGH for place in (folder, *folder.parents))
 
 
 def fallback(data: DataFolder, user: str) -> Path:
-    """The last resort for a server that cannot reach the data folder: a folder in its own home."""
+    """Return a folder in the server user's home, for use when the data folder is unreachable."""
     mark = hashlib.sha256(str(data.root).encode()).hexdigest()[:12]
     return Path(pwd.getpwnam(user).pw_dir) / f"entreprenorportalen-{mark}"
 
 
 def home_of(data: DataFolder, server: str, user: str) -> Home:
-    """Create the folder of a server. Under root the server runs as `user`, who must reach it.
+    """Create a server's data folder. Under root, the server runs as `user` and must reach it.
 
-    A closed parent such as /root is never opened. The folder is then mounted on the user's home
-    directory, visibly only to our own processes. Without the right to mount, or if the instance
-    already has data there, the `fallback` folder is used and `moved` is true.
+    The permissions of a private parent such as /root are never changed. Instead, the folder is
+    bind-mounted on the user's home directory in a private mount namespace. If mounting is not
+    permitted, or the `fallback` folder already exists, that folder is used and `moved` is true.
     """
     folder = data.root / server
     if os.geteuid() != 0 or not _exists(user):
@@ -94,7 +94,7 @@ def _has_own_mounts() -> bool:
 
 
 def remove_moved(data: DataFolder) -> None:
-    """Delete what an instance kept outside its data folder; for instances that are thrown away."""
+    """Delete the fallback folders of a temporary instance, which are outside its data folder."""
     for user in ("postgres", "rabbitmq", "clamav"):
         if os.geteuid() == 0 and _exists(user):
             shutil.rmtree(fallback(data, user), ignore_errors=True)

@@ -1,8 +1,7 @@
-"""Key pairs of one instance: identity's signing keys and notify's sealing key.
+"""Key pairs of one instance: identity's signing keys and notify's encryption (sealing) key.
 
-Signing keys are two (RFC 8037, Ed25519): the first signs, the second is already known to every
-verifier, so that
-rotation is a change of order.
+There are two signing keys (RFC 8037, Ed25519). The first signs. Every verifier already knows the
+second, so keys are rotated by changing their order.
 """
 
 import base64
@@ -20,7 +19,7 @@ def _base64url(raw: bytes) -> str:
 
 
 def signing_key() -> dict[str, str]:
-    """A fresh private JSON Web Key with its own `kid`."""
+    """Generate a private JSON Web Key with a new `kid`."""
     key = Ed25519PrivateKey.generate()
     return {
         "kty": "OKP",
@@ -34,14 +33,14 @@ def signing_key() -> dict[str, str]:
 
 
 def public_half(key: dict[str, str]) -> dict[str, str]:
-    """The same key without what signs."""
+    """Return a JSON Web Key without its private part."""
     return {field: value for field, value in key.items() if field != "d"}
 
 
 def ensure_keys(data: DataFolder) -> None:
-    """Make the key files that are missing.
+    """Generate the missing key files.
 
-    A public half is written last: it exists only for a kept private half.
+    Each public key is written last, so its presence shows that the private key was stored.
     """
     token_private = data.keys / "token-private.json"
     token_public = data.keys / "token-public.json"

@@ -1,4 +1,4 @@
-"""What a person sees while the portal runs: one stream, each line prefixed with who said it."""
+"""Console output and log files of the supervised processes."""
 
 import os
 import sys
@@ -14,9 +14,7 @@ TOO_LARGE = 5_000_000
 
 
 class Console:
-    """Prints lines of many processes; silent when the output is another program's business (test
-    bed).
-    """
+    """Prints the output of all processes, prefixed by name. The test bed uses `silent`."""
 
     def __init__(self, *, silent: bool = False, colour: bool | None = None) -> None:
         self.silent = silent
@@ -32,12 +30,12 @@ class Console:
             tell(f"{self._prefix(name)} {text}")
 
     def say(self, text: str) -> None:
-        """Print a line of the supervisor's own."""
+        """Print a message from the supervisor."""
         if not self.silent:
             tell(f"{self._prefix(OURS)} {text}")
 
     def block(self, text: str) -> None:
-        """Several lines without a prefix, so that addresses can be clicked and copied."""
+        """Print several lines without a prefix, so that URLs can be clicked and copied."""
         if not self.silent:
             tell(f"\n{text}\n")
 
@@ -50,14 +48,14 @@ class Console:
 
 
 def open_log(path: Path) -> int:
-    """A log file for appending; one grown large is set aside first, so that at most two remain."""
+    """Open a log file for appending. A large file is rotated first; one old file is retained."""
     if path.exists() and path.stat().st_size > TOO_LARGE:
         path.replace(path.with_suffix(".old.log"))
     return os.open(path, os.O_WRONLY | os.O_CREAT | os.O_APPEND | os.O_CLOEXEC, 0o600)
 
 
 def last_lines(path: Path, count: int = 12) -> str:
-    """The end of a log, indented for showing below a sentence."""
+    """Return the last lines of a log, indented for an error message."""
     if not path.exists():
         return ""
     with path.open("rb") as file:

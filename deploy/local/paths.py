@@ -19,16 +19,13 @@ OURS_ALONE = 0o700
 
 @dataclass(frozen=True)
 class DataFolder:
-    """The folder that holds all that one instance remembers.
-
-    Delete it and the instance never was.
-    """
+    """The folder that holds all persistent state of one instance. Delete it to start afresh."""
 
     root: Path
 
     @classmethod
     def at(cls, place: str | Path) -> "DataFolder":
-        """A relative place counts from the checkout, or else from the current directory."""
+        """Resolve a relative path against the checkout, or the current directory if installed."""
         return cls(Path(os.path.normpath((ROOT if IN_CHECKOUT else Path.cwd()) / place)))
 
     @property
@@ -84,9 +81,9 @@ class DataFolder:
         return self.root / "demo-accounts.txt"
 
     def create(self) -> None:
-        """Make the folders.
+        """Create the folders.
 
-        The database and broker users pass through the root; all else is ours alone.
+        The servers' users can traverse the root folder; the subfolders are private.
         """
         self.root.mkdir(mode=OTHERS_MAY_PASS, parents=True, exist_ok=True)
         self.root.chmod(OTHERS_MAY_PASS)
@@ -95,7 +92,7 @@ class DataFolder:
 
 
 def write_private(path: Path, text: str) -> None:
-    """Replace a file in one step, readable by us alone from its first byte."""
+    """Atomically replace a file with one that only the owner can read."""
     draft = path.with_name(path.name + ".new")
     draft.unlink(missing_ok=True)
     with os.fdopen(os.open(draft, os.O_WRONLY | os.O_CREAT | os.O_EXCL, 0o600), "w") as file:

@@ -1,4 +1,4 @@
-"""Ports on loopback: the two a person types are fixed, the rest are picked free and remembered."""
+"""Allocation of loopback ports: two fixed public ports, and internal ones that are persisted."""
 
 import json
 import os
@@ -9,20 +9,18 @@ from collections.abc import Callable, Iterable
 from deploy.local.failure import CannotStart
 from deploy.local.paths import DataFolder, write_private
 
-# Below the range from which Linux takes ports for outgoing connections, so that a remembered one
-# stays free.
+# Below Linux's ephemeral port range, so that outgoing connections never take a stored port.
 PICKED_FROM = range(20000, 32000)
 SHARES = 64
-"""Each process picks from a share by its number: of two instances that start together, neither sees
-the other's ports taken yet.
+"""Number of slices of the port range.
+
+Each process picks from the slice for its process id, so that instances starting at the same time do
+not choose the same ports.
 """
 
 
 def is_free(port: int) -> bool:
-    """True when nothing listens there.
-
-    SO_REUSEADDR: connections that are only closing do not count.
-    """
+    """Return whether nothing listens on the port. Connections in TIME_WAIT are ignored."""
     with socket.socket() as probe:
         probe.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
         try:
@@ -33,8 +31,9 @@ def is_free(port: int) -> bool:
 
 
 def require_free(port: int, setting: str) -> None:
-    """Refuse early and by name; a server's own words about its busy port come late and from the
-    middle of a log.
+    """Raise CannotStart if the port is in use, naming the setting that changes it.
+
+    The server's own error would appear later, in the middle of a log.
     """
     if not is_free(port):
         raise CannotStart(
@@ -48,21 +47,21 @@ def assign(
     fixed: Iterable[int],
     free: Callable[[int], bool] = is_free,
 ) -> dict[str, int]:
-    """One port per name: the remembered one while it is free, else a new one, none twice."""
+    """Assign a distinct port to each name, reusing its previous port if that is free."""
     taken = set(fixed)
     share = PICKED_FROM[os.getpid() % SHARES :: SHARES]
     assigned: dict[str, int] = {}
     for name in names:
         port = remembered.get(name)
         while port is None or port in taken or not free(port):
-            port = random.choice(share)  # noqa: S311 - a free port is no secret
+            port = random.choice(share)  # noqa: S311 - ports are not secret
         taken.add(port)
         assigned[name] = port
     return assigned
 
 
 def assign_in(data: DataFolder, names: Iterable[str], fixed: Iterable[int]) -> dict[str, int]:
-    """Assign, and remember in the data folder."""
+    """Assign ports and store them in the data folder for the next start."""
     remembered = json.loads(data.ports.read_text()) if data.ports.exists() else {}
     assigned = assign(names, remembered, fixed)
     write_private(data.ports, json.dumps(assigned, indent=2))

@@ -1,6 +1,4 @@
-"""A private PostgreSQL cluster: created once, started as a child, its roles and databases renewed
-at every start.
-"""
+"""A private PostgreSQL cluster, created once. Roles and grants are reapplied at every start."""
 
 import asyncio
 import os
@@ -33,7 +31,7 @@ COMPLETE = "cluster-complete"
 
 
 class PostgresServer:
-    """The cluster of one instance."""
+    """The PostgreSQL cluster of one instance."""
 
     def __init__(
         self, data: DataFolder, port: int, secrets: dict[str, str], console: Console
@@ -48,9 +46,9 @@ class PostgresServer:
             )
 
     def launch(self) -> Launch:
-        """How to run it.
+        """Return how to start PostgreSQL.
 
-        SIGINT is its fast shutdown; SIGTERM would wait for every client to leave.
+        SIGINT is its fast shutdown; SIGTERM would wait for every client to disconnect.
         """
         return Launch(
             name=NAME,
@@ -71,7 +69,7 @@ class PostgresServer:
         )
 
     def create(self) -> None:
-        """Create the cluster when it is missing or was left half made, and renew its settings."""
+        """Create the cluster if it is missing or incomplete, and rewrite its configuration."""
         complete = self.home.path / COMPLETE
         if not complete.exists():
             self._initdb()
@@ -80,9 +78,7 @@ class PostgresServer:
             self.home.write(f"cluster/{name}", (SETTINGS / name).read_text())
 
     def _initdb(self) -> None:
-        """Sorting follows Norwegian rules (ICU nb-NO: æ, ø, å last) whatever locales the machine
-        has.
-        """
+        """Run initdb with Norwegian collation (ICU nb-NO), regardless of the system's locales."""
         shutil.rmtree(self.cluster, ignore_errors=True)
         with tempfile.NamedTemporaryFile("w", dir=self.home.path) as password:
             password.write(self.secrets["postgres/postgres"])
@@ -119,7 +115,7 @@ class PostgresServer:
             )
 
     async def renew(self) -> None:
-        """Create or renew roles, databases and rights."""
+        """Create or update the roles, databases and grants."""
         await asyncio.to_thread(self._roles_and_databases)
         await asyncio.gather(*(asyncio.to_thread(self._grant, name) for name in DATABASES))
 
@@ -144,7 +140,7 @@ class PostgresServer:
 
 
 class _Session:
-    """A superuser's cursor, one transaction per statement (CREATE DATABASE allows no other)."""
+    """A superuser cursor in autocommit mode, which CREATE DATABASE requires."""
 
     def __init__(self, port: int, database: str, password: str) -> None:
         self._place = (
@@ -166,6 +162,6 @@ class _Session:
 
 
 def database_url(port: int, secrets: dict[str, str], database: str, *, owner: bool = False) -> str:
-    """The address of a database for its runtime role or, for migrations, its owner."""
+    """Return a database's URL for its runtime role or, for migrations, its owner."""
     role = owner_role(database) if owner else database
     return f"postgresql+psycopg2://{role}:{secrets[f'postgres/{role}']}@127.0.0.1:{port}/{database}"

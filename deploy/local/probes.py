@@ -1,4 +1,4 @@
-"""Questions to a server whose answer is yes once it works: each tries once and never raises."""
+"""Readiness probes for servers and processes. Each makes one attempt and never raises."""
 
 import asyncio
 from collections.abc import Awaitable, Callable
@@ -10,7 +10,7 @@ AMQP_GREETING = b"AMQP\x00\x00\x09\x01"
 
 
 async def _exchange(port: int, question: bytes, length: int) -> bytes:
-    """Send a few bytes and read the first bytes of the answer; empty when there is none."""
+    """Send a request and return the first `length` bytes of the response, or b"" on failure."""
     try:
         async with asyncio.timeout(TIMEOUT_SECONDS):
             reader, writer = await asyncio.open_connection("127.0.0.1", port)
@@ -24,7 +24,7 @@ async def _exchange(port: int, question: bytes, length: int) -> bytes:
 
 
 def http_ok(port: int, path: str = "/readyz") -> Probe:
-    """The process answers 200; its own readiness check decides what that means."""
+    """Return a probe that succeeds when the readiness endpoint responds with 200."""
 
     async def probe() -> bool:
         request = f"GET {path} HTTP/1.1\r\nHost: localhost:{port}\r\nConnection: close\r\n\r\n"
@@ -34,7 +34,7 @@ def http_ok(port: int, path: str = "/readyz") -> Probe:
 
 
 def listening(port: int) -> Probe:
-    """Something accepts connections."""
+    """Return a probe that succeeds when the port accepts a TCP connection."""
 
     async def probe() -> bool:
         try:
@@ -49,8 +49,9 @@ def listening(port: int) -> Probe:
 
 
 def amqp(port: int) -> Probe:
-    """A broker greets: its listeners open last, after users and rights were loaded. A frame of type
-    1 is Connection.Start.
+    """Return a probe that succeeds when the broker sends Connection.Start (frame type 1).
+
+    RabbitMQ opens its listeners last, after loading users and permissions.
     """
 
     async def probe() -> bool:
@@ -60,7 +61,10 @@ def amqp(port: int) -> Probe:
 
 
 def postgres(port: int) -> Probe:
-    """A cluster asks for a password: while it starts or recovers it sends an error instead."""
+    """Return a probe that succeeds when PostgreSQL requests authentication.
+
+    During start-up or recovery, it sends an error instead.
+    """
     body = b"\x00\x03\x00\x00user\x00postgres\x00database\x00postgres\x00\x00"
     greeting = (len(body) + 4).to_bytes(4, "big") + body
 

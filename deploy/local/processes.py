@@ -1,7 +1,6 @@
-"""Every process of the portal as data: what it runs, what it waits for, and exactly which settings
-it is given.
+"""The portal's process table: each process's command, dependencies and settings.
 
-A process gets only the secrets named here. The values of the settings are in `settings.py`.
+A process receives only the secrets listed here. The values are in `settings.py`.
 """
 
 from dataclasses import dataclass
@@ -10,7 +9,7 @@ from deploy.postgres.roles import DATABASES
 
 SERVICES = DATABASES
 
-# Told to every process.
+# Settings that every process receives.
 EVERYONE = (
     "ENVIRONMENT",
     "SERVICE",
@@ -21,7 +20,7 @@ EVERYONE = (
     "METRICS_HOST",
 )
 
-# What verifies service tokens and seals secrets for notify; both are public halves.
+# Public keys for verifying service tokens and for encrypting secrets sent to notify.
 PUBLIC_KEYS = ("TOKEN_PUBLIC_KEYS", "SEAL_PUBLIC_KEY")
 
 TELEPHONE = (
@@ -45,7 +44,7 @@ MAIL = (
 FILES = ("OBJECT_STORE", "STAGING_DIR")
 LIFELINE = ("SPOOL_DIR", "LIFELINE_DIR", "LIFELINE_PHONES", "DUTY_PHONE_SHOWN")
 
-# How many messages identity may cause; larger on one machine than their defaults, never off.
+# Limits on the SMS and emails that identity triggers. The demo raises them but keeps them on.
 SEND_LIMITS = (
     "SENDS_PER_NUMBER_TEN_MINUTES",
     "SENDS_PER_NUMBER_DAY",
@@ -55,7 +54,7 @@ SEND_LIMITS = (
     "INVITATIONS_DAY",
 )
 
-# How often one address may ask; on one machine everybody has the same address. Never off.
+# Request rate limits. The demo raises them because all clients share one IP address.
 CALLER_LIMITS = (
     "STRANGERS_READS_AT_ONCE",
     "STRANGERS_READS_A_MINUTE",
@@ -76,14 +75,12 @@ SERVERS = ("postgres", "epmd", "rabbitmq", "clamav")
 
 @dataclass(frozen=True)
 class Process:
-    """One process.
+    """The definition of one portal process.
 
-    `service` is what it calls itself, and the database role it uses when `settings` name a
-    database.
-    `broker` is its user at RabbitMQ. `task`: runs once before those that need it, instead of for
-    ever.
-    `needs` are names of processes or tasks that must be ready before; one that starts `early` takes
-    long to load, and waits for them itself. `main_port` names the setting of its main port.
+    `service` is its SERVICE setting and, if it uses a database, its database role. `broker` is its
+    RabbitMQ user. A `task` runs once instead of continuously. `needs` names the processes and tasks
+    that must be ready first. An `early` process is slow to load, so it starts immediately and waits
+    for them itself. `main_port` names the setting that holds its main port.
     """
 
     name: str
@@ -99,7 +96,7 @@ class Process:
 
     @property
     def command(self) -> tuple[str, ...]:
-        """What follows the Python interpreter."""
+        """The arguments to the Python interpreter."""
         return ("-m", self.module, *self.arguments)
 
 
@@ -273,15 +270,15 @@ FOLLOW = Process(
 )
 
 TOOLS = (BACKUP, FOLLOW)
-"""Run by hand or by the clock, beside the portal."""
+"""Tools that run alongside the portal, on demand or on a schedule."""
 
 BY_NAME = {process.name: process for process in (*PROCESSES, SEED)}
 
 
 def selected(only: tuple[str, ...]) -> tuple[Process, ...]:
-    """The processes asked for and the tasks they need; all when nothing was asked for.
+    """Return the named processes and their dependencies, or all processes if none is named.
 
-    KeyError names a stranger.
+    Raises KeyError for an unknown name.
     """
     if not only:
         return PROCESSES

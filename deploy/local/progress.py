@@ -14,7 +14,7 @@ _BUSY_STATES = ("R", "D")
 
 
 async def is_working() -> bool:
-    """Sample all our descendants for three seconds.
+    """Return whether any descendant process is busy in most samples over three seconds.
 
     All are counted because a process may be idle while it waits for another, such as the broker.
     """
@@ -43,7 +43,7 @@ def _is_busy(thread: Path) -> bool:
 
 
 def _stat(place: Path) -> list[str]:
-    """State, parent id and the following fields of proc(5); empty if it has ended."""
+    """Return the fields of /proc/PID/stat from the state onwards, or [] if the process exited."""
     try:
         return (place / "stat").read_text(errors="replace").rpartition(")")[2].split()
     except OSError:

@@ -1,4 +1,4 @@
-"""A private RabbitMQ node and its port mapper, both children of ours, both on loopback only."""
+"""A private RabbitMQ node and its port mapper (epmd), supervised and bound to loopback."""
 
 import json
 import os
@@ -25,7 +25,7 @@ ERLANG = (
 
 
 class RabbitmqServer:
-    """The broker of one instance."""
+    """The RabbitMQ node of one instance."""
 
     def __init__(
         self, data: DataFolder, ports: dict[str, int], secrets: dict[str, str], console: Console
@@ -45,7 +45,7 @@ class RabbitmqServer:
             )
 
     def write_settings(self) -> None:
-        """Write configuration, users and rights, and the cookie."""
+        """Write the configuration, users, permissions and Erlang cookie."""
         passwords = {user: self.secrets[f"rabbitmq/{user}"] for user in USERS}
         users = self.home.write("definitions.json", json.dumps(definitions(passwords), indent=2))
         self.home.write(
@@ -55,17 +55,13 @@ class RabbitmqServer:
             f"load_definitions = {users}\n",
         )
         self.home.write("enabled_plugins", "[].\n")
-        # The cookie must be 0400 in HOME; a file that Erlang made itself would be a guessable 20
-        # letters.
+        # The cookie must be in HOME with mode 0400. Erlang's generated cookie is guessable.
         (self.home.path / ".erlang.cookie").unlink(missing_ok=True)
         self.home.write(".erlang.cookie", self.secrets["rabbitmq-cookie"]).chmod(0o400)
         self.home.folder(self._store)
 
     def port_mapper(self) -> Launch:
-        """Erlang's port mapper in the foreground.
-
-        Left to itself it becomes a daemon that outlives the node.
-        """
+        """Return how to start epmd in the foreground. By default it would outlive the node."""
         port = self.ports[PORT_MAPPER]
         return Launch(
             name=PORT_MAPPER,
@@ -80,7 +76,7 @@ class RabbitmqServer:
         )
 
     def launch(self) -> Launch:
-        """The node. Debian's script in PATH insists on its own users; the one it wraps does not."""
+        """Return how to start the node, bypassing Debian's wrapper, which forces a system user."""
         return Launch(
             name=NAME,
             command=(str(self._server),),
@@ -109,7 +105,7 @@ class RabbitmqServer:
             "RABBITMQ_MNESIA_BASE": str(home / self._store),
             "RABBITMQ_LOG_BASE": str(home / "log"),
             "RABBITMQ_CONFIG_FILE": str(home / "rabbitmq.conf"),
-            # The machine's own settings must not leak in.
+            # Ignore the system-wide RabbitMQ configuration.
             "RABBITMQ_CONF_ENV_FILE": str(home / "none.conf"),
             "RABBITMQ_ADVANCED_CONFIG_FILE": str(home / "none.config"),
             "RABBITMQ_CONFIG_FILES": str(home / "none.d"),
@@ -119,7 +115,5 @@ class RabbitmqServer:
 
 
 def amqp_uri(port: int, secrets: dict[str, str], user: str) -> str:
-    """The address of the broker for one user; %2F is the virtual host `/`, read alike by kombu and
-    pika.
-    """
+    """Return the broker URL for a user. Both kombu and pika read %2F as the virtual host `/`."""
     return f"amqp://{user}:{secrets[f'rabbitmq/{user}']}@127.0.0.1:{port}/%2F"

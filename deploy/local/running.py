@@ -1,4 +1,4 @@
-"""One supervisor per data folder: the lock it holds, and how to find and stop it."""
+"""The lock that allows one supervisor per data folder, and functions to find and stop it."""
 
 import contextlib
 import fcntl
@@ -17,7 +17,7 @@ LONGEST_STOP = 90.0
 
 @contextlib.contextmanager
 def only_one(data: DataFolder) -> Iterator[None]:
-    """Hold the folder's lock; the kernel lets go of it however we end."""
+    """Hold the data folder's lock. The kernel releases it even after a crash."""
     descriptor = os.open(data.lock, os.O_RDWR | os.O_CREAT | os.O_CLOEXEC, 0o600)
     try:
         if not _lock(descriptor):
@@ -33,9 +33,7 @@ def only_one(data: DataFolder) -> Iterator[None]:
 
 
 def running_pid(data: DataFolder) -> int | None:
-    """The supervisor's process id, if one holds the lock and is the process that wrote its number
-    there.
-    """
+    """Return the running supervisor's process id, or None. Guards against reused ids."""
     if not data.lock.exists() or not data.supervisor.exists() or not _is_held(data.lock):
         return None
     try:
@@ -47,7 +45,7 @@ def running_pid(data: DataFolder) -> int | None:
 
 
 def stop_running(data: DataFolder) -> bool:
-    """Stop the instance and wait for its end; False when none was running."""
+    """Stop the instance and wait for it to exit. Return False if it was not running."""
     pid = running_pid(data)
     if pid is None:
         return False
@@ -79,7 +77,7 @@ def _lock(descriptor: int) -> bool:
 
 
 def _born(pid: int) -> str | None:
-    """When the process began, in ticks since boot: a number given out again has another."""
+    """Return a process's start time in ticks since boot, which exposes a reused process id."""
     try:
         return Path(f"/proc/{pid}/stat").read_text().rpartition(")")[2].split()[19]
     except OSError:

@@ -1,6 +1,4 @@
-"""Random passwords and keys of one instance, made at its first start and kept in a file for us
-alone.
-"""
+"""Random passwords and keys of one instance, generated at first start and stored privately."""
 
 import json
 import secrets
@@ -19,15 +17,15 @@ def _password() -> str:
 
 
 def _private_key() -> str:
-    """PEM, as Vonage makes one for each application."""
+    """Generate an RSA private key in PEM format, as Vonage does for each application."""
     key = rsa.generate_private_key(public_exponent=65537, key_size=2048)
     return key.private_bytes(Encoding.PEM, PrivateFormat.PKCS8, NoEncryption()).decode()
 
 
 def recipes() -> dict[str, Callable[[], str]]:
-    """Each secret by name, and how it is made.
+    """Return a generator function for each secret, by name.
 
-    Hexadecimal, so that it fits in an address unquoted.
+    Passwords are hexadecimal, so they need no escaping in URLs.
     """
     made: dict[str, Callable[[], str]] = {"postgres/postgres": _password}
     for database in DATABASES:
@@ -52,14 +50,12 @@ def recipes() -> dict[str, Callable[[], str]]:
 
 
 def complete(known: Mapping[str, str]) -> dict[str, str]:
-    """The known secrets and a new one for each name that has none, so that an older data folder
-    goes on working.
-    """
+    """Return the known secrets plus any missing ones, so that older data folders still work."""
     return {name: known.get(name) or make() for name, make in recipes().items()}
 
 
 def open_secrets(data: DataFolder) -> dict[str, str]:
-    """Read the secrets of an instance, making those that are missing."""
+    """Read an instance's secrets, generating and storing any that are missing."""
     known = json.loads(data.secrets.read_text()) if data.secrets.exists() else {}
     whole = complete(known)
     if whole != known:

@@ -32,7 +32,7 @@ from services.identity.contract.types.enums import StaffRole
 LONGEST_WAIT_SECONDS = 60.0
 ALREADY_THERE = {"AlreadyDone", "SlugTaken", "FirmKnown"}
 NOT_HEARD_OF_YET = {"NotADutyOfficer"}
-"""One service has not been told yet what another was asked to keep."""
+"""Error codes that are retried because a service has not yet consumed another's event."""
 
 
 class Seed:
@@ -54,7 +54,7 @@ class Seed:
         )
 
     async def send(self, key: str, request: Request[Any], utility: str, audience: str) -> Any:
-        """The answer to one call, repeated while the services are still coming up."""
+        """Call a service and return its response, retrying while the services start."""
         ends = clock.monotonic() + LONGEST_WAIT_SECONDS
         token = self._token(utility, audience)
         while True:
@@ -83,7 +83,7 @@ async def plan_seminars(seed: Seed, world: dict[str, Any]) -> None:
 
 
 async def run(world: dict[str, Any]) -> None:
-    """Send every step; stops at the first refusal that is not "already there"."""
+    """Send every seed request. Duplicates are ignored; any other error stops the run."""
     services = Services(os.environ["AMQP_URI"])
     await services.start()
     try:

@@ -14,9 +14,7 @@ OLDEST_POSTGRES = 15
 
 
 def postgres_programs() -> Path:
-    """The program folder of the newest PostgreSQL that is new enough; FileNotFoundError without
-    one.
-    """
+    """Return the bin folder of the newest supported PostgreSQL. Raises FileNotFoundError."""
     found = {
         int(match[1]): place
         for place in Path("/usr/lib/postgresql").glob("*/bin")
@@ -31,6 +29,6 @@ def postgres_programs() -> Path:
 
 
 def postgres_contrib() -> bool:
-    """True when the extensions we use are installed for that PostgreSQL."""
+    """Return whether the required PostgreSQL extensions are installed."""
     version = postgres_programs().parent.name
     return Path(f"/usr/share/postgresql/{version}/extension/pg_trgm.control").exists()

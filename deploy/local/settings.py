@@ -1,4 +1,4 @@
-"""The value of every setting, and the environment that a process is given from them."""
+"""The values of all settings in a local instance, and the environment of each process."""
 
 import json
 import os
@@ -9,7 +9,7 @@ from deploy.local.postgres_server import database_url
 from deploy.local.processes import EVERYONE, PROCESSES, SEED, TOOLS, Process
 from deploy.local.rabbitmq_server import amqp_uri
 
-# Passed on from whoever started us; nothing else leaks into a process.
+# The only environment variables that child processes inherit.
 INHERITED = ("PATH", "HOME", "LANG", "TZ", "TMPDIR", "TERM", "CLOCK_OFFSET")
 
 INTERNAL_PORTS = (
@@ -23,7 +23,7 @@ INTERNAL_PORTS = (
     *(f"metrics/{process.name}" for process in PROCESSES if not process.task),
 )
 
-# The demo utility's own login, as a site would describe its Entra ID; the secret is apart.
+# The demo utility's SSO provider, configured like Entra ID. Its secret is a separate setting.
 FJORDBY_ID = {
     "utility": "fjordby",
     "name": "Fjordby ID",
@@ -127,15 +127,15 @@ VALUES = {
     "AMQP_URI": "{amqp_uri}",
 }
 
-# A migration knows its database by the same name as everyone else.
+# Migrations receive the owner's URL under the usual name, DATABASE_URL.
 CALLED = {"OWNER_DATABASE_URL": "DATABASE_URL"}
 
 
 @dataclass(frozen=True)
 class Instance:
-    """All that tells one running portal from another.
+    """The data folder, ports and secrets of one local instance.
 
-    `broker` replaces the private node when given.
+    `broker` is the URL of an external broker that replaces the private RabbitMQ node.
     """
 
     data: DataFolder
@@ -172,14 +172,14 @@ class Instance:
         )
 
     def metrics_port(self, process: Process) -> int | None:
-        """Where it tells how it does; a task nowhere."""
+        """Return the port of the process's metrics endpoint, or None for a one-off task."""
         return self.ports.get(f"metrics/{process.name}")
 
 
 def environment(
     process: Process, instance: Instance, inherited: tuple[str, ...] = INHERITED
 ) -> dict[str, str]:
-    """Exactly the settings in the process's row of the table, and the few inherited ones."""
+    """Build a process's environment from its declared settings and the inherited variables."""
     facts = _facts(process, instance)
     names = [*EVERYONE, *process.settings, *(["AMQP_URI"] if process.broker else [])]
     if facts["metrics_port"] == "None":
@@ -190,7 +190,7 @@ def environment(
 
 
 def every_environment(instance: Instance) -> dict[str, dict[str, str]]:
-    """The environments of all processes, for running one by hand."""
+    """Return the environment of every process, for running one manually."""
     return {process.name: environment(process, instance) for process in (*PROCESSES, SEED, *TOOLS)}
 
 

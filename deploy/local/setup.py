@@ -28,6 +28,6 @@ def prepare(needs: Needs) -> None:
 
 
 def go_on_as(module: str) -> None:
-    """The same command again in `.venv`, if we are not there yet."""
+    """Re-execute the current command with the Python of `.venv`, unless already there."""
     if os.path.realpath(sys.prefix) != os.path.realpath(VENV):
-        os.execv(PYTHON, [str(PYTHON), "-m", module, *sys.argv[1:]])  # noqa: S606 - as said
+        os.execv(PYTHON, [str(PYTHON), "-m", module, *sys.argv[1:]])  # noqa: S606 - no shell

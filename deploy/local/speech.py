@@ -10,7 +10,7 @@ REPORT_SECONDS = 15.0
 
 def tell(text: str) -> None:
     """Print and flush, also into a pipe."""
-    print(text, flush=True)  # noqa: T201 - this is a command; its output is for people
+    print(text, flush=True)  # noqa: T201 - command-line output
 
 
 @contextmanager

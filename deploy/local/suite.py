@@ -23,9 +23,12 @@ COMMANDS = {
     "faults": ("-m", "tests.faults"),
 }
 TIERS = {"test": "not system or main_job", "test-system": "system and not main_job"}
-"""Marker expressions; every test is in exactly one. `make test` with arguments selects from all."""
+"""The pytest marker expression of each test command.
+
+Every test matches exactly one. `make test` with arguments selects from all tests.
+"""
 NEED_A_SYSTEM = ("bench", "fuzz")
-"""The others run tests, and each process of tests starts a system when one asks for it."""
+"""Commands that need a running instance up front. Under pytest, fixtures start one on demand."""
 SIDE_BY_SIDE = ("-n", "2", "--dist", "loadscope", "--no-loadscope-reorder", "--durations", "15")
 """Two processes, each with its own instance; tests/conftest.py distributes the files."""
 
@@ -41,7 +44,7 @@ CHECKS: tuple[tuple[str | Path, ...], ...] = (
 
 
 def run_tests(command: str, rest: list[str]) -> int:
-    """Run against fresh instances; gives back the command's own exit status."""
+    """Run a test command against new instances and return its exit status."""
     arguments = [str(PYTHON), *COMMANDS[command], *rest]
     if command == "test-system" or (command == "test" and not rest):
         arguments += ["-m", TIERS[command], *(() if rest else SIDE_BY_SIDE)]
@@ -56,7 +59,7 @@ def run_tests(command: str, rest: list[str]) -> int:
 
 
 def check() -> int:
-    """All checks, also after one failed; 1 if any did."""
+    """Run all checks, continuing after a failure. Return 1 if any failed."""
     failed = [check for check in CHECKS if subprocess.run(check, cwd=ROOT, check=False).returncode]
     for check in failed:
         tell(f"failed: {' '.join(Path(word).name for word in check)}")
@@ -64,7 +67,7 @@ def check() -> int:
 
 
 def set_up(data: DataFolder, rest: list[str]) -> int:
-    """Make a utility in what runs in the folder, as a site does in identity's container."""
+    """Run identity's `set_up` command against the local instance to create a utility."""
     if not data.environment.exists():
         raise CannotStart(f"Nothing was ever started in {data.root}: run `{COMMAND} up` first.")
     environment = json.loads(data.environment.read_text())["identity"]
@@ -73,7 +76,7 @@ def set_up(data: DataFolder, rest: list[str]) -> int:
 
 
 def status(data: DataFolder) -> int:
-    """Print how each process does."""
+    """Print each process's id, port and restart count."""
     try:
         children = Control(data.root).status()
     except ConnectionError as nothing:

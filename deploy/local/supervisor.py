@@ -1,4 +1,4 @@
-"""All processes of one instance: who they are, how they do, and the order in which they end."""
+"""The supervisor that starts, monitors and stops the processes of one instance."""
 
 import asyncio
 import time
@@ -23,7 +23,7 @@ T = TypeVar("T")
 
 @dataclass(frozen=True)
 class ChildStatus:
-    """How one process does.
+    """The status of one supervised process.
 
     `pid` is None while it is down; `wanted` is False after a deliberate stop.
     """
@@ -44,7 +44,7 @@ class Supervisor:
         self.children: dict[str, Child] = {}
 
     async def run(self, launch: Launch) -> Child:
-        """Start a process and keep it running from now on."""
+        """Start a process and restart it whenever it exits."""
         child = Child(launch, self.logs, self.console)
         self.children[launch.name] = child
         await child.start()
@@ -60,14 +60,14 @@ class Supervisor:
             await self._wait(self._until(launch.ready, child), child, within, "was not ready")
 
     async def run_task(self, launch: Launch, within: float) -> None:
-        """Run a process to its end. Raises CannotStart when it fails or stalls."""
+        """Run a one-off task to completion. Raises CannotStart if it fails or stalls."""
         task = Child(launch, self.logs, self.console)
         status = await self._wait(task.run_once(), task, within, "did not end")
         if status != 0:
             raise CannotStart(self._complaint(task, f"failed (status {status})"))
 
     async def _wait(self, work: Awaitable[T], child: Child, within: float, problem: str) -> T:
-        """Wait `within` seconds, and after that for as long as the instance is working."""
+        """Wait up to `within` seconds, and longer while the instance's processes are busy."""
         began, task = time.monotonic(), asyncio.ensure_future(work)
         try:
             while not (await asyncio.wait([task], timeout=min(within, REPORT_SECONDS)))[0]:
@@ -83,19 +83,19 @@ class Supervisor:
         return task.result()
 
     def status(self) -> list[ChildStatus]:
-        """Every process, in the order of start."""
+        """Return the status of every process, in start order."""
         return [
             ChildStatus(child.name, child.pid, child.launch.port, child.restarts, child.wanted)
             for child in self.children.values()
         ]
 
     def status_rows(self) -> list[dict[str, object]]:
-        """The same for the wire."""
+        """Return the status of every process as JSON-serialisable dictionaries."""
         return [asdict(status) for status in self.status()]
 
     async def close(self, last: tuple[str, ...]) -> None:
-        """Stop everything: first all who use a server, then the servers named in `last`, one after
-        the other.
+        """Stop all processes, and then the servers in `last`: two in parallel, the rest in
+        order.
         """
         first = [child for name, child in self.children.items() if name not in last]
         await asyncio.gather(*(child.stop() for child in first))
@@ -107,7 +107,7 @@ class Supervisor:
                 await self.children[name].stop()
 
     def kill_all(self) -> None:
-        """Without further waiting; for the second Ctrl-C."""
+        """Kill all processes immediately. Used on the second Ctrl-C."""
         for child in self.children.values():
             child.kill_at_once()
 

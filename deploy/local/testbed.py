@@ -28,15 +28,14 @@ LOOK_AGAIN = 0.05
 
 
 class Testbed:
-    """Starts an instance in a fresh temporary folder on free ports, and removes all of it at the
-    end.
+    """Runs an instance in a temporary folder on free ports, and deletes it on exit.
 
-    `only` names processes (default: what ONLY says, else all). `release` is another source tree
-    than this one. KEEP=1 in the environment leaves the folder for a look at its logs. The demo
-    data is the small set, unless `full_demo` is true.
+    `only` names processes (default: the ONLY variable, or all). `release` is the source tree to
+    run. KEEP=1 in the environment preserves the folder and its logs. The small demo is loaded
+    unless `full_demo` is true.
     """
 
-    # Not a class of tests, whatever its name suggests to pytest.
+    # Stop pytest from collecting this class because of its name.
     __test__ = False
 
     def __init__(
@@ -52,17 +51,17 @@ class Testbed:
         self._demo = "full" if full_demo else "small"
         self._release = release
         self.data = DataFolder(Path(tempfile.mkdtemp(prefix="entreprenorportalen-")))
-        # The database's own user walks through it.
+        # The PostgreSQL system user must be able to traverse the folder.
         self.data.root.chmod(OTHERS_MAY_PASS)
         self._supervisor: subprocess.Popen[str] | None = None
 
     @property
     def here(self) -> Description:
-        """Where everything is."""
+        """The URLs, ports and credentials of the instance."""
         return Description.read_from(self.data.description)
 
     def environment(self) -> dict[str, str]:
-        """This process's environment and the path of the description."""
+        """Return the current environment plus TESTBED, the path of the instance's description."""
         return {**os.environ, VARIABLE: str(self.data.description)}
 
     def __enter__(self) -> Self:
@@ -82,12 +81,12 @@ class Testbed:
         self._end()
 
     def start(self, release: Path = ROOT) -> None:
-        """Start that release on what the folder holds. Raises CannotStart."""
+        """Start a release on the existing data folder. Raises CannotStart."""
         ports = assign(("port", "sandbox"), {}, ())
         python = release / PYTHON.relative_to(ROOT)
         command = [str(python), "-m", "deploy.local", "up", "--silent"]
         self._supervisor = subprocess.Popen(
-            # The kernel asks the supervisor to stop if we are killed, and it stops the rest.
+            # If this process is killed, the kernel signals the supervisor to shut down.
             [
                 "setpriv",
                 "--pdeathsig",
@@ -110,7 +109,7 @@ class Testbed:
             stdout=subprocess.DEVNULL,
             stderr=subprocess.PIPE,
             text=True,
-            # Ctrl-C reaches only us; we stop it when the tests have ended.
+            # Shield the supervisor from Ctrl-C; it is stopped after the tests finish.
             start_new_session=True,
         )
         while not self.data.ready.exists():
@@ -121,7 +120,7 @@ class Testbed:
             time.sleep(LOOK_AGAIN)
 
     def stop(self) -> None:
-        """Stop it; the folder stays."""
+        """Stop the instance without deleting its data folder."""
         if self._supervisor is not None and self._supervisor.poll() is None:
             self._supervisor.send_signal(signal.SIGTERM)
             try:

@@ -1,7 +1,7 @@
-"""The commands `follow`, `doctor`, `backup` and `restore`, which run beside an instance.
+"""The commands `follow`, `doctor`, `backup` and `restore` for a local instance.
 
-An instance's passwords and keys are in no backup: keep a copy of `secrets.json` and `keys/` where
-the backups are not.
+Backups do not include passwords and keys. Store a copy of `secrets.json` and `keys/` separately
+from the backups.
 """
 
 import asyncio
@@ -21,7 +21,7 @@ from deploy.local.up import STOP_LAST, Options, open_instance
 
 
 def follow(data: DataFolder, number: str) -> int:
-    """Tell the way of a case; gives the program's status, as all of these do."""
+    """Print the trace of a case and return the exit status."""
     _ensure_running(data)
     return _run(FOLLOW, data, number)
 
@@ -34,13 +34,13 @@ def doctor(data: DataFolder, arguments: list[str]) -> int:
 
 
 def save(data: DataFolder) -> int:
-    """Save what runs in DATA to the folder BACKUPS."""
+    """Back up the instance running in DATA to the folder BACKUPS."""
     _ensure_running(data)
     return _run(BACKUP, data, "save", BACKUPS=_backups())
 
 
 def restore(options: Options, name: str) -> int:
-    """Bring a backup back, with the database server alone. The next start adds no demo data."""
+    """Restore a backup with only PostgreSQL running. The next start loads no demo data."""
     backups = _backups()
     options.data.create()
     with only_one(options.data), plain_failures():

@@ -25,13 +25,13 @@ from deploy.local.secret_store import open_secrets
 from deploy.local.settings import INTERNAL_PORTS, Instance, every_environment
 from deploy.local.supervisor import Supervisor
 
-# Stopped last, in this order: the port mapper only when the node no longer needs it.
+# Servers that are stopped last. The port mapper must outlive the RabbitMQ node.
 STOP_LAST = ("rabbitmq", "postgres", "epmd")
 
 
 @dataclass(frozen=True)
 class Options:
-    """What was asked for. `silent`: logs go to files as JSON and nothing is printed (test bed)."""
+    """Options of the `up` command. `silent` prints nothing and logs to files as JSON."""
 
     data: DataFolder
     port: int
@@ -42,7 +42,7 @@ class Options:
     small_demo: bool = False
 
     def check(self) -> None:
-        """Refuse what cannot be meant."""
+        """Raise CannotStart for an unknown process name or conflicting ports."""
         strangers = [name for name in self.only if name not in BY_NAME and name not in SERVERS]
         if strangers:
             raise CannotStart(
@@ -54,7 +54,7 @@ class Options:
 
 
 def open_instance(options: Options) -> Instance:
-    """Read or make all that the instance remembers, and write down every process's environment."""
+    """Load or create the instance's keys, ports and secrets, and write the environment file."""
     options.data.create()
     if not options.only or "gateway" in options.only:
         require_free(options.port, "PORT")
@@ -76,7 +76,7 @@ def open_instance(options: Options) -> Instance:
 
 
 def up(options: Options) -> None:
-    """Run until a signal; refuses with CannotStart, and then nothing is left running."""
+    """Run the portal until a signal arrives. Raises CannotStart after stopping all processes."""
     options.check()
     options.data.create()
     with only_one(options.data), asyncio.Runner() as runner:
@@ -109,7 +109,7 @@ async def _run(options: Options, console: Console) -> None:
 
 
 async def _unless(stop: asyncio.Event, work: Coroutine[Any, Any, None]) -> bool:
-    """Do the work, unless told to stop first; True when it was done."""
+    """Run `work`, cancelling it if `stop` is set first. Return whether it completed."""
     working = asyncio.ensure_future(work)
     stopping = asyncio.ensure_future(stop.wait())
     await asyncio.wait({working, stopping}, return_when=asyncio.FIRST_COMPLETED)
@@ -124,7 +124,7 @@ async def _unless(stop: asyncio.Event, work: Coroutine[Any, Any, None]) -> bool:
 
 
 def _on_signals(supervisor: Supervisor, console: Console) -> asyncio.Event:
-    """The first signal stops in order, the second at once."""
+    """Install signal handlers: the first signal stops gracefully, the second kills."""
     stop = asyncio.Event()
 
     def asked() -> None:

@@ -1,4 +1,4 @@
-"""The Python packages, exactly those of the lock file, in `.venv`. Standard library only."""
+"""Installation of the locked Python packages into `.venv`. Standard library only."""
 
 import fcntl
 import hashlib
@@ -21,14 +21,14 @@ OLDEST = (3, 11)
 
 
 def digest(lock: Path) -> str:
-    """The mark of a lock file."""
+    """Return the SHA-256 hash of a lock file."""
     return hashlib.sha256(lock.read_bytes()).hexdigest()
 
 
 def ensure(*, for_tests: bool) -> None:
-    """Make `.venv` hold what the lock file says; nothing to do when the stamp says so already.
+    """Install the lock file's packages into `.venv`, unless the stamp file is up to date.
 
-    The stamp is written last: a `.venv` without one was left half built and is made anew.
+    The stamp is written last, so a `.venv` without one is incomplete and is rebuilt.
     """
     if sys.version_info < OLDEST:
         raise CannotStart(f"Python 3.11 or newer is needed; this is {sys.version.split()[0]}.")
@@ -47,7 +47,7 @@ def _stamp() -> dict[str, str]:
 
 
 def _is_installed(for_tests: bool) -> bool:
-    """The test lock contains the other, so it serves for running too."""
+    """Return whether `.venv` is up to date. The development lock includes the runtime lock."""
     enough = [LOCK_TO_TEST] if for_tests else [LOCK_TO_RUN, LOCK_TO_TEST]
     stamp = _stamp()
     return PYTHON.exists() and any(stamp.get(lock.name) == digest(lock) for lock in enough)
@@ -84,7 +84,7 @@ def _run(command: list[str], obstacle: str) -> None:
 
 
 def _environment() -> dict[str, str]:
-    """Ours, without what would send packages elsewhere than into `.venv`."""
+    """Return the environment without variables that would redirect pip away from `.venv`."""
     return {
         name: value
         for name, value in os.environ.items()
@@ -94,9 +94,7 @@ def _environment() -> dict[str, str]:
 
 @contextmanager
 def _one_at_a_time() -> Iterator[None]:
-    """Two commands started at once must not build the same folder; the lock file itself is what
-    they both have.
-    """
+    """Lock the requirements file, so that concurrent commands do not both build `.venv`."""
     with LOCK_TO_RUN.open() as lock:
         fcntl.flock(lock, fcntl.LOCK_EX)
         yield

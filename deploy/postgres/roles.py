@@ -1,17 +1,16 @@
-"""The databases, who may do what in them, and the statements that make it so.
+"""The SQL that creates the databases, their roles and their privileges.
 
-Each service owns one database through two roles: `<service>_owner` creates tables (migrations
-only), `<service>` reads
-and writes rows and cannot alter anything. The audit trail is narrowed further by the migration that
-creates it.
+Each service has one database and two roles. `<service>_owner` creates tables and is used only by
+migrations. `<service>` reads and writes rows and cannot change the schema. The migration that
+creates the audit log restricts access to it further.
 """
 
 DATABASES = ("identity", "cases", "documents", "notify")
 
-# Made by the superuser: neither role may create extensions.
+# Created by the superuser, because neither role may create extensions.
 EXTENSIONS = {"identity": ("pg_trgm", "unaccent"), "cases": ("pg_trgm", "unaccent")}
 
-# A worker that waits keeps its prefetched calls, so nothing may wait for long.
+# Short timeouts, because a blocked worker also holds up the calls that it has prefetched.
 RUNTIME_LIMITS = {
     "statement_timeout": "15s",
     "lock_timeout": "5s",
@@ -20,14 +19,14 @@ RUNTIME_LIMITS = {
 
 
 def owner_role(database: str) -> str:
-    """The role that migrations use."""
+    """Return the name of the role that owns a database and runs its migrations."""
     return f"{database}_owner"
 
 
 def role_statements(database: str, passwords: dict[str, str]) -> list[str]:
-    """Create or renew both roles of a database; run as superuser, repeatable.
+    """Return idempotent superuser statements that create or update a database's two roles.
 
-    `passwords` maps a role to its password (hexadecimal, so it needs no quoting).
+    `passwords` maps each role to its password, which is hexadecimal and needs no escaping.
     """
     statements: list[str] = []
     for role in (owner_role(database), database):
@@ -44,12 +43,14 @@ def role_statements(database: str, passwords: dict[str, str]) -> list[str]:
 
 
 def create_database_statement(database: str, called: str = "") -> str:
-    """Create the database, owned by its owner role; `called` otherwise while it is restored."""
+    """Return the CREATE DATABASE statement. `called` overrides the name during a restore."""
     return f"CREATE DATABASE {called or database} OWNER {owner_role(database)}"
 
 
 def grant_statements(database: str) -> list[str]:
-    """Rights inside a database; run as superuser connected to it, repeatable."""
+    """Return idempotent statements that grant privileges; run them in that database as
+    superuser.
+    """
     owner = owner_role(database)
     defaults = f"ALTER DEFAULT PRIVILEGES FOR ROLE {owner} IN SCHEMA public"
     return [

@@ -1,4 +1,4 @@
-"""The database server, for Python and for PostgreSQL's own programs."""
+"""Superuser access to PostgreSQL through psycopg2 and the command-line programs."""
 
 from __future__ import annotations
 
@@ -21,27 +21,27 @@ AS_TEXT = {
     "intervalstyle": "postgres",
     "bytea_output": "hex",
 }
-"""So that a row reads the same at every server."""
+"""Session settings that give a row the same text form, and checksum, on every server."""
 NO_TIMEOUTS = {"idle_in_transaction_session_timeout": "0", "statement_timeout": "0"}
-"""A large database takes longer than any request may."""
+"""Session settings that disable timeouts, because dumping a large database is slow."""
 
 
 def rows(
     connection: Connection, question: str | Composable, *values: object
 ) -> list[tuple[Any, ...]]:
-    """All that the question finds."""
+    """Execute a query and return all rows."""
     with connection.cursor() as cursor:
         cursor.execute(question, values or None)
         return cursor.fetchall()
 
 
 class ProgramFailed(Exception):
-    """`pg_dump` or `pg_restore` gave up; the message is its own."""
+    """`pg_dump` or `pg_restore` failed. The message holds its error output."""
 
 
 @dataclass(frozen=True)
 class Server:
-    """Where the databases are, as a superuser."""
+    """The address and superuser credentials of a PostgreSQL server."""
 
     host: str
     port: int
@@ -50,7 +50,7 @@ class Server:
 
     @classmethod
     def at(cls, url: str) -> Self:
-        """From an address as the services have it."""
+        """Create a `Server` from a database URL."""
         parts = urlsplit(url)
         return cls(
             host=parts.hostname or "127.0.0.1",
@@ -61,7 +61,7 @@ class Server:
 
     @contextmanager
     def connected(self, database: str, *, autocommit: bool = False) -> Iterator[Connection]:
-        """A connection that is closed at the end, whatever was not committed then undone."""
+        """Yield a connection and close it on exit, rolling back any uncommitted work."""
         options = " ".join(f"-c {name}={value}" for name, value in (AS_TEXT | NO_TIMEOUTS).items())
         connection = psycopg2.connect(
             host=self.host,
@@ -77,15 +77,15 @@ class Server:
             yield connection
 
     def execute(self, database: str, *statements: str) -> None:
-        """Each statement by itself, since some allow no transaction around them."""
+        """Execute statements in autocommit mode, since some cannot run in a transaction."""
         with self.connected(database, autocommit=True) as connection:
             for statement in statements:
                 connection.cursor().execute(statement)
 
     def run(self, program: str, *arguments: str) -> None:
-        """One of PostgreSQL's programs, with the password where no list of processes shows it.
+        """Run a PostgreSQL program. Raises ProgramFailed.
 
-        Raises ProgramFailed.
+        The password is passed in the environment, so that it does not appear in process listings.
         """
         done = subprocess.run(
             [program, *arguments],

@@ -1,10 +1,8 @@
-"""Users of the broker and what each may touch: the whole of it, as data.
+"""RabbitMQ users and their least-privilege permissions.
 
-A user writes only what its work writes. Queues and exchanges are declared by `topology` before any
-service starts; a
-service may not create any. On the exchange that carries calls and replies the routing key decides
-too (topic permission):
-a service can only answer the gateway, and only the gateway can call a service.
+The `topology` user declares queues and exchanges before any service starts; services cannot create
+any. On the RPC exchange, topic permissions also restrict routing keys: only the gateway can call a
+service, and a service can only reply to the gateway.
 """
 
 import base64
@@ -22,11 +20,10 @@ ANYTHING = ".*"
 
 @dataclass(frozen=True)
 class User:
-    """What a broker user may create, publish to or bind, and consume or bind from (regular
-    expressions over names).
+    """A RabbitMQ user's configure, write and read permissions, as regular expressions.
 
-    `calls_write` and `calls_read` narrow the exchange for calls by routing key; None leaves it
-    unnarrowed.
+    `calls_write` and `calls_read` restrict routing keys on the RPC exchange; None means no
+    restriction.
     """
 
     configure: str = NOTHING
@@ -73,14 +70,15 @@ USERS: dict[str, User] = {
 
 
 def password_hash(password: str, salt: bytes | None = None) -> str:
-    """RabbitMQ's own form: base64 of a 4-byte salt and SHA-256 over salt and password."""
+    """Hash a password as RabbitMQ does: base64 of a 4-byte salt and SHA-256(salt + password)."""
     salt = salt or os.urandom(4)
     return base64.b64encode(salt + hashlib.sha256(salt + password.encode()).digest()).decode()
 
 
 def definitions(passwords: dict[str, str]) -> dict[str, Any]:
-    """The document for `load_definitions`: users, the one virtual host and all rights. `passwords`
-    is by user.
+    """Return the users, virtual host and permissions for `load_definitions`.
+
+    `passwords` maps each user to its password.
     """
     return {
         "users": [

@@ -1,5 +1,5 @@
-"""The outside world as a product of its own: phones, mailboxes, firms and addresses.
+"""Simulators of the external services: telephony, email, SSO, public registers and maps.
 
-Demo and tests talk to it instead of Twilio, Brønnøysund, Kartverket and a mail
-server; production is pointed at the real ones by configuration only.
+The demo and tests use them instead of Twilio, Vonage, Brønnøysund, Kartverket and a mail server.
+Production differs only in configuration.
 """

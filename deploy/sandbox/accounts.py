@@ -1,4 +1,4 @@
-"""The portal's accounts at Twilio and Vonage, as their consoles would show them."""
+"""The simulated state of the portal's Twilio and Vonage accounts."""
 
 from typing import Literal
 
@@ -6,7 +6,7 @@ from pydantic import BaseModel
 
 
 class TelephoneAccounts(BaseModel, extra="forbid"):
-    """The defaults are accounts that are set up as the manual says."""
+    """Account state that tests can change. The defaults describe a correct set-up."""
 
     status: Literal["active", "suspended", "closed"] = "active"
     type: Literal["Full", "Trial"] = "Full"

@@ -1,4 +1,4 @@
-"""The made-up addresses of the sandbox, in the fields Kartverket's address API answers with."""
+"""The sandbox's fictional addresses, in the response format of Kartverket's address API."""
 
 import math
 from pathlib import Path
@@ -9,13 +9,13 @@ import yaml
 FILE = Path(__file__).with_name("addresses.yaml")
 EPSG = "EPSG:4258"
 APART = 0.00018
-"""Degrees of latitude between two house numbers: some twenty metres."""
+"""Degrees of latitude between neighbouring houses, about twenty metres."""
 METRES_PER_DEGREE = 111_320.0
 Address = dict[str, Any]
 
 
 def load(path: Path = FILE) -> list[Address]:
-    """Every address, streets unfolded into their numbers."""
+    """Load all addresses, expanding each street into its house numbers."""
     source = yaml.safe_load(path.read_text(encoding="utf-8"))
     places = source["places"]
     rows = [
@@ -32,7 +32,7 @@ def load(path: Path = FILE) -> list[Address]:
 
 
 def distance(address: Address, lat: float, lon: float) -> float:
-    """Metres between an address and a point; plain, since both lie in one town."""
+    """Return the metres between an address and a point, using a flat-earth approximation."""
     point = address["representasjonspunkt"]
     north = (point["lat"] - lat) * METRES_PER_DEGREE
     east = (point["lon"] - lon) * METRES_PER_DEGREE * math.cos(math.radians(lat))

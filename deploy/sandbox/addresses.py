@@ -1,8 +1,9 @@
-"""Kartverket's open address API (api.kartverket.no/adresser/v1) as far as a portal needs it.
+"""A simulator of the parts of Kartverket's address API that the portal uses.
 
-Parameters, fields and errors follow the service's source (kartverket/matrikkel-adressesok): `sok`
-by words or cadastral number, `punktsok` by distance, and 400 for an unknown parameter or for a
-search that is empty once its operators are removed.
+It imitates api.kartverket.no/adresser/v1. Parameters, fields and errors follow the service's source
+(kartverket/matrikkel-adressesok): `sok` searches by text or cadastral number and `punktsok` by
+distance. An unknown parameter gives 400, as does a search that is empty once its operators are
+removed.
 """
 
 import re
@@ -21,7 +22,7 @@ LARGEST_PAGE, DEEPEST = 1000, 10_000
 NUMBERS = ("nummer", "gardsnummer", "bruksnummer", "festenummer", "adressekode")
 WORDS = ("adressenavn", "adressetekst", "bokstav", "kommunenummer", "postnummer", "poststed")
 OPERATORS = re.compile(r'[\\/:!(){}\[\]^?+"~-]|&&|\|\|')
-"""The API removes these from `sok`."""
+"""Search operators, which the API strips from the `sok` parameter."""
 PAGE = ("treffPerSide", "side", "utkoordsys", "asciiKompatibel", "filtrer")
 SEARCHED = (
     "adressetekst",
@@ -34,7 +35,7 @@ RETRY_AFTER = "1"
 
 
 async def _met(world: TheWorld) -> None:
-    """A fault of the address API comes before any answer."""
+    """Fail or delay the request if a fault is injected for the address API."""
     fault = world.fault_for("addresses")
     match fault.mode if fault is not None else None:
         case "429":
@@ -47,7 +48,7 @@ async def _met(world: TheWorld) -> None:
 
 
 def routes(addresses: list[Address] | None = None) -> APIRouter:
-    """The API's two searches over the made-up addresses."""
+    """Return a router with the text search and the point search."""
     known = load() if addresses is None else addresses
     router = APIRouter(prefix=PREFIX, dependencies=[Depends(_met)], tags=["Kartverket adresser"])
 
@@ -79,17 +80,17 @@ def routes(addresses: list[Address] | None = None) -> APIRouter:
 
 
 class Query:
-    """The parameters of a search as they came."""
+    """The query parameters of an address search."""
 
     def __init__(self, request: Request) -> None:
         self._given = dict(request.query_params)
 
     def others(self, *known: str) -> str:
-        """A parameter the search does not know; empty when there is none."""
+        """Return the first unknown parameter, or an empty string."""
         return next((name for name in self._given if name not in {*known, *PAGE}), "")
 
     def numbers_fit(self, *names: str) -> bool:
-        """Whether every number is one."""
+        """Return whether these parameters and the paging parameters are decimal numbers."""
         asked = [*names, "treffPerSide", "side"]
         return all(self._given[name].isdecimal() for name in asked if name in self._given)
 
@@ -101,7 +102,7 @@ class Query:
         return OPERATORS.sub(" ", _plain(self._given.get("sok", ""))).split()
 
     def around(self) -> tuple[float, float, float] | None:
-        """Latitude, longitude and radius in metres; None when one is missing or no number."""
+        """Return latitude, longitude and radius in metres, or None if any is missing or invalid."""
         try:
             lat, lon, radius = (float(self._given[name]) for name in ("lat", "lon", "radius"))
         except (KeyError, ValueError):
@@ -109,7 +110,7 @@ class Query:
         return (lat, lon, radius) if self.numbers_fit("radius") else None
 
     def names(self, address: Address) -> bool:
-        """Whether each field asked for is the address's own."""
+        """Return whether the address matches every field filter."""
         return all(
             _plain(str(address[name])) == _plain(self._given[name])
             for name in (*NUMBERS, *WORDS)
@@ -117,7 +118,7 @@ class Query:
         )
 
     def has_words(self, address: Address) -> bool:
-        """Whether every word of `sok` stands in the address; `*` at its end is any ending."""
+        """Return whether the address contains every word of `sok`. A final `*` is a wildcard."""
         searched = _plain(" ".join(str(address[name]) for name in SEARCHED))
         there = OPERATORS.sub(" ", searched).replace(",", " ").split()
         return all(
@@ -128,7 +129,9 @@ class Query:
         )
 
     def page(self, hits: list[Address]) -> Response:
-        """One page with what it is a page of; 400 outside the limits."""
+        """Return one page of results with its metadata, or 400 if the paging limits are
+        exceeded.
+        """
         size, side = int(self._given.get("treffPerSide", 10)), int(self._given.get("side", 0))
         if not 1 <= size <= LARGEST_PAGE or size * (side + 1) > DEEPEST:
             return _bad("treffPerSide")
@@ -150,5 +153,5 @@ def _bad(what: str) -> Response:
 
 
 def _plain(text: str) -> str:
-    """Lower case, composed: how the API compares."""
+    """Normalise text (NFC, case-folded) for comparison, as the API does."""
     return unicodedata.normalize("NFC", text).casefold()

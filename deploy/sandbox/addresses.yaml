@@ -1,10 +1,10 @@
-# The addresses of the sandbox. Every street is made up; the municipality number and postcodes are
-# those the demo world uses. `first_bnr` plus the house number is the property's bruksnummer, so
-# that Eksempelveien 14 stands on gnr. 164 bnr. 123, as in the demo's cases.
+# The sandbox's addresses. Every street is fictional; the municipality number and postcodes match the demo data. A
+# property's bruksnummer is `first_bnr` plus the house number, so Eksempelveien 14 is gnr. 164 bnr. 123, as in the
+# demo's cases.
 #
-# Then come the shapes a form must cope with: a letter after the number, a leased plot
-# (festenummer), a farm without a street (Matrikkeladresse), two addresses on one property, a name
-# with æ, ø and å, and a street of the same name in another municipality.
+# The edge cases are: a letter after the number, a leased plot (festenummer), a farm without a street
+# (Matrikkeladresse), two addresses on one property, a name with æ, ø and å, and a street of the same name in another
+# municipality.
 
 places:
   fjordby: {kommunenummer: "4601", kommunenavn: FJORDBY, poststed: FJORDBY}

@@ -1,7 +1,7 @@
-"""What is to happen a little later: cheap to plan by the hundred thousand, bounded in work.
+"""A scheduler for delayed jobs, with a fixed number of workers.
 
-A timer costs one handle, not one task; when it is due its job waits for one of a few workers,
-so a flood of callbacks can neither fill the memory nor drown the portal.
+A pending job costs one timer handle rather than a task. Due jobs queue for the workers, so a burst
+of callbacks neither exhausts memory nor overloads the portal.
 """
 
 import asyncio
@@ -15,7 +15,7 @@ log = logging.getLogger(__name__)
 
 
 class Agenda:
-    """Jobs by delay in seconds, done by a fixed number of workers. Open it in the loop."""
+    """Runs jobs after a delay in seconds. Call `open` inside the event loop."""
 
     def __init__(self, workers: int = WORKERS) -> None:
         self._due: asyncio.Queue[Job] = asyncio.Queue()
@@ -26,7 +26,7 @@ class Agenda:
         self._workers = [asyncio.create_task(self._work()) for _ in range(self._size)]
 
     async def close(self) -> None:
-        """Stop at once; what was planned does not happen."""
+        """Stop the workers immediately, discarding pending jobs."""
         for worker in self._workers:
             worker.cancel()
         await asyncio.gather(*self._workers, return_exceptions=True)

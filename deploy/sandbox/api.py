@@ -1,4 +1,4 @@
-"""What tests and the demo ask of the outside world: read messages, play the person, set faults."""
+"""The sandbox's control API for tests: read messages, act as a phone user, inject faults."""
 
 from typing import Annotated, Any, Literal
 
@@ -19,7 +19,7 @@ router = APIRouter(prefix="/api", tags=["Sandbox"])
 
 
 class Reply(BaseModel):
-    """A person writes a text to the portal; ``to`` defaults to the number that wrote last."""
+    """A request to send an SMS to the portal. `to` defaults to the number that last wrote."""
 
     model_config = ConfigDict(populate_by_name=True)
 
@@ -29,14 +29,14 @@ class Reply(BaseModel):
 
 
 class Press(BaseModel):
-    """A person presses keys during a call."""
+    """A request to press keys during a call."""
 
     call: str = Field(max_length=40)
     digit: str = Field(pattern=r"^[0-9*#]{1,32}$")
 
 
 class Ring(BaseModel):
-    """A person rings the portal's own number; the addresses are what stands at the provider."""
+    """A request to call the portal's number. `utility` and `fallback` set the webhook URLs."""
 
     model_config = ConfigDict(populate_by_name=True)
 
@@ -46,13 +46,13 @@ class Ring(BaseModel):
 
 
 class HangUp(BaseModel):
-    """A person hangs up."""
+    """A request to hang up a call."""
 
     call: str = Field(max_length=40)
 
 
 class SetFault(BaseModel):
-    """Make a target fail: ``none`` ends it, ``all`` means every target that knows the mode."""
+    """A request to inject a fault. Mode `none` clears it; target `all` means all that apply."""
 
     target: Target | Literal["all"]
     mode: Mode | Literal["none"]
@@ -63,7 +63,7 @@ class SetFault(BaseModel):
 
     @model_validator(mode="after")
     def known(self) -> "SetFault":
-        """A mode the target cannot play is a mistake in the test, so say it."""
+        """Reject a fault mode that the target does not support."""
         if not self.targets():
             raise ValueError(f"{self.target} cannot play {self.mode}")
         return self
@@ -80,14 +80,14 @@ async def messages(
     kind: Kind | None = None,
     limit: Annotated[int, Query(ge=1, le=20_000)] = 20_000,
 ) -> list[dict[str, Any]]:
-    """What has reached people, newest first."""
+    """List the delivered messages, newest first."""
     found = (m for m in world.ledger.newest(to) if kind in {None, m.KIND})
     return [view(message) for message, _ in zip(found, range(limit), strict=False)]
 
 
 @router.get("/messages/{id}")
 async def message(id: str, world: TheWorld) -> dict[str, Any]:
-    """One message."""
+    """Return one delivered message."""
     found = world.ledger.get(id)
     if found is None or not found.arrived:
         raise HTTPException(404, "no such message")
@@ -96,14 +96,14 @@ async def message(id: str, world: TheWorld) -> dict[str, Any]:
 
 @router.delete("/messages")
 async def forget(world: TheWorld) -> dict[str, int]:
-    """Empty every phone and mailbox, for tests."""
+    """Delete all messages from every phone and mailbox."""
     world.portal_mailbox.mails.clear()
     return {"deleted": world.ledger.clear()}
 
 
 @router.post("/reply", status_code=201)
 async def reply(request: Reply, world: TheWorld) -> dict[str, Any]:
-    """Send a text to the portal; 502 when the portal did not take it."""
+    """Send an SMS to the portal. Responds with 502 if the portal does not accept it."""
     person = canonical(request.sender)
     if not is_phone(person):
         raise HTTPException(422, "from is not a phone number")
@@ -116,7 +116,7 @@ async def reply(request: Reply, world: TheWorld) -> dict[str, Any]:
 
 @router.post("/ring", status_code=201)
 async def ring(request: Ring, world: TheWorld) -> dict[str, Any]:
-    """Ring the duty centre; the caller hears what the portal's documents say."""
+    """Place an inbound call to the duty centre, which follows the portal's TwiML."""
     person = canonical(request.sender)
     if not is_phone(person) and person != HIDDEN:
         raise HTTPException(422, "from is not a phone number")
@@ -138,7 +138,7 @@ async def ring(request: Ring, world: TheWorld) -> dict[str, Any]:
 
 @router.post("/press")
 async def press(request: Press, world: TheWorld) -> dict[str, Any]:
-    """Press keys; answers with the call after the portal's reaction. 409 when nobody listens."""
+    """Press keys and return the call after the portal responds, or 409 if no input is expected."""
     found = _call(request.call, world)
     try:
         await world.exchange.press(found.id, request.digit)
@@ -149,7 +149,7 @@ async def press(request: Press, world: TheWorld) -> dict[str, Any]:
 
 @router.post("/hangup")
 async def hang_up(request: HangUp, world: TheWorld) -> dict[str, Any]:
-    """The person hangs up, or does not take the call."""
+    """Hang up a call, or reject it if it is still ringing."""
     found = _call(request.call, world)
     await world.exchange.hang_up(found.id, "completed" if found.answered_at else "busy")
     return view(found)
@@ -157,13 +157,13 @@ async def hang_up(request: HangUp, world: TheWorld) -> dict[str, Any]:
 
 @router.get("/faults")
 async def faults(world: TheWorld) -> list[dict[str, Any]]:
-    """The faults that are on."""
+    """List the active faults."""
     return [fault.view() for fault in world.faults.active()]
 
 
 @router.post("/faults")
 async def set_fault(request: SetFault, world: TheWorld) -> list[dict[str, Any]]:
-    """Set or end a fault; answers with those that are on."""
+    """Inject or clear a fault, and return the active faults."""
     for target in request.targets():
         if request.mode == "none":
             world.faults.lift(target)
@@ -187,7 +187,7 @@ async def set_accounts(accounts: TelephoneAccounts, world: TheWorld) -> Telephon
 
 
 def view(message: Message) -> dict[str, Any]:
-    """A message as tests read it."""
+    """Serialise a message for the control API."""
     common: dict[str, Any] = {
         "id": message.id,
         "to": message.to,

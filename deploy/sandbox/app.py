@@ -1,4 +1,4 @@
-"""The web side of the sandbox: the vendors' paths, our own API, the pages."""
+"""The sandbox's web application: simulated vendor APIs, the control API and HTML pages."""
 
 from pathlib import Path
 
@@ -29,7 +29,7 @@ STATIC = Path(__file__).with_name("static")
 
 
 def build(world: World) -> FastAPI:
-    """The application over one world."""
+    """Build the FastAPI application around the shared sandbox state."""
     app = FastAPI(title="Sandkasse", docs_url=None, redoc_url=None)
     app.state.world = world
     app.add_middleware(Guard, names=world.settings.names)
@@ -47,7 +47,7 @@ def build(world: World) -> FastAPI:
 
 
 async def health() -> dict[str, str]:
-    """Alive: the process answers."""
+    """Respond to the liveness check."""
     return {"status": "ok"}
 
 

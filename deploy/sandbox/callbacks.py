@@ -1,7 +1,6 @@
-"""Twilio's side of a webhook: a signed request to the portal, retried a bounded number of times.
+"""Simulated Twilio webhooks: signed requests to the portal, with a limited number of retries.
 
-The signature is the one https://www.twilio.com/docs/usage/security describes, computed by the
-vendor's own package.
+Twilio's own package computes the signature (https://www.twilio.com/docs/usage/security).
 """
 
 import asyncio
@@ -29,7 +28,7 @@ MOST_BYTES = 64 * 1024
 log = logging.getLogger(__name__)
 Parameters = dict[str, str]
 Written = tuple[str, str | None, dict[str, str]]
-"""Address, body and headers of a request."""
+"""The URL, body and headers of a webhook request."""
 
 
 class PortalSilent(Exception):
@@ -38,7 +37,7 @@ class PortalSilent(Exception):
 
 @dataclass(frozen=True, slots=True)
 class Answer:
-    """What the portal answered."""
+    """The portal's response to a webhook."""
 
     status: int
     text: str
@@ -51,7 +50,10 @@ class Answer:
 
 
 class Callbacks:
-    """Calls the portal's webhooks, loopback only, redirects not followed. Open it in the loop."""
+    """A webhook client that is limited to loopback and follows no redirects.
+
+    Call `open` inside the event loop.
+    """
 
     AGENT = "TwilioProxy/1.1"
 
@@ -86,7 +88,7 @@ class Callbacks:
             retried += 1
 
     async def try_to_tell(self, hook: Hook, parameters: Parameters, token: str) -> Answer:
-        """Report a status once; silence counts as 503."""
+        """Send a status callback once. A connection failure or timeout is returned as 503."""
         try:
             return await self.ask(hook, parameters, token)
         except PortalSilent as silent:
@@ -94,7 +96,7 @@ class Callbacks:
             return Answer(503, "", "ct" if unconnected else "rt")
 
     def retries(self, hook: Hook, answer: Answer) -> int:
-        """Return how many retries this answer allows in all.
+        """Return the total number of retries allowed after this response.
 
         The default is one, and only after a failed connection. The URL's fragment overrides it:
         https://www.twilio.com/docs/usage/webhooks/webhooks-connection-overrides
@@ -107,7 +109,10 @@ class Callbacks:
         return min(int(overrides.get("rc", 1)), len(PAUSES))
 
     async def ask(self, hook: Hook, parameters: Parameters, token: str | None = None) -> Answer:
-        """One signed request; raises ``PortalSilent``, or ``NotLoopback`` for a bad address."""
+        """Send one signed request.
+
+        Raises `PortalUnreachable`, or `NotLoopback` for a remote URL.
+        """
         ensure_loopback(hook.url)
         if self._session is None:
             raise PortalSilent
@@ -130,7 +135,7 @@ class Callbacks:
         return Answer(response.status, text)
 
     def write(self, hook: Hook, parameters: Parameters, token: str) -> Written:
-        """A signed request; ``token`` is the same when it is repeated."""
+        """Build a signed request. `token` is the idempotency token, which retries reuse."""
         url, form = _addressed(hook, parameters)
         headers = {
             "X-Twilio-Signature": self._validator.compute_signature(url, form),
@@ -140,17 +145,17 @@ class Callbacks:
         return url, urlencode(form) if form else None, headers
 
     def read(self, text: str) -> tuple[twiml.Verb, ...]:
-        """What the portal's document says; raises ``NotTwiml``."""
+        """Parse the portal's response into TwiML verbs. Raises `NotTwiml`."""
         return twiml.parse(text)
 
 
 def absolute(base: str, address: str) -> str:
-    """A TwiML address may be relative to the document it stands in."""
+    """Resolve a URL in a TwiML document against the document's own URL."""
     return urljoin(base, address) if address else base
 
 
 def _addressed(hook: Hook, parameters: Parameters) -> tuple[str, Parameters]:
-    """A GET carries the parameters in the signed URL, a POST in the signed form."""
+    """Return the URL and form to sign: GET has the parameters in the URL, POST in the form."""
     url = hook.url.partition("#")[0]
     if hook.method != "GET":
         return url, parameters

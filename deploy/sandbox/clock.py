@@ -1,4 +1,4 @@
-"""The sandbox's own clock: the outside world does not follow the portal's shifted one."""
+"""The sandbox's clock, which ignores the portal's CLOCK_OFFSET."""
 
 from datetime import UTC, datetime
 from zoneinfo import ZoneInfo
@@ -7,5 +7,5 @@ NORWAY = ZoneInfo("Europe/Oslo")
 
 
 def now() -> datetime:
-    """This moment in UTC."""
+    """Return the current time in UTC."""
     return datetime.now(UTC)

@@ -1,4 +1,4 @@
-"""A call that has been answered: follow the TwiML, speak, listen, do as it says."""
+"""The TwiML interpreter for an answered call: prompts, key input, transfers and recording."""
 
 import asyncio
 from collections.abc import Awaitable, Callable
@@ -12,34 +12,34 @@ from .loopback import NotLoopback
 from .message import Call, Hook, Line, Listening
 
 MOST_STEPS = 50
-"""Documents one call may fetch: a redirect that never ends does end."""
+"""The maximum number of documents fetched per call, which ends redirect loops."""
 SPEECH = 14.0
-"""Characters a voice speaks in a second: listening lasts as long as the prompt plus the timeout."""
+"""Speech rate in characters per second. Input is accepted during a prompt and its timeout."""
 LONGEST_PAUSE = 10.0
 LONGEST_LISTENING = 180.0
 PRESS_WAIT = 3.0
-"""Seconds a press waits for a call that is about to listen."""
+"""Seconds that a key press waits for the call to start accepting input."""
 REPLY_WAIT = 20.0
 
 
 Connect = Callable[[twiml.Dial], Awaitable[Parameters]]
-"""Puts the caller through, and tells how it went when it is over."""
+"""A function that transfers the caller and returns Twilio's `Dial*` result parameters."""
 
 
 class NotListening(Exception):
-    """The call does not wait for digits, or is over."""
+    """The call is not waiting for key input, or has ended."""
 
 
 @dataclass(frozen=True, slots=True)
 class Step:
-    """Where the next document comes from."""
+    """The webhook and extra parameters that fetch the next TwiML document."""
 
     hook: Hook
     extra: Parameters
 
 
 class Conversation:
-    """What is said and pressed between answering and hanging up."""
+    """Executes the portal's TwiML for one call, and records the prompts and key presses."""
 
     def __init__(
         self,
@@ -50,9 +50,9 @@ class Conversation:
         connect: Connect | None = None,
     ) -> None:
         self.hung_up = False
-        """The portal ended it; otherwise it had no more to say."""
+        """True if the portal sent `<Hangup>`, rather than running out of verbs."""
         self.recordings: list[tuple[Hook, Parameters]] = []
-        """What the portal wants to be told of when the call is over."""
+        """Recording callbacks to send to the portal when the call ends."""
         self._connect = connect
         self._call = call
         self._ledger = ledger
@@ -61,10 +61,10 @@ class Conversation:
         self._typed = ""
         self._pressed: asyncio.Future[str] | None = None
         self._turn = asyncio.Event()
-        """Set while it is the person's turn, or when the call is over."""
+        """Set while the call is waiting for key input, and once it has ended."""
 
     async def follow(self, first: Step | None, inline: str, fallback: Hook | None) -> None:
-        """Speak the first document and every one it leads to, until one ends the call."""
+        """Execute the first TwiML document and those that follow, until the call ends."""
         try:
             if first is None:
                 await self._follow_from("", inline)
@@ -84,9 +84,9 @@ class Conversation:
             self._turn.set()
 
     async def press(self, digits: str) -> None:
-        """Press keys; comes back when the portal has answered or more keys are wanted.
+        """Press keys. If the input is complete, wait for the portal's response.
 
-        Refuses with ``NotListening`` when no document waits for keys.
+        Raises `NotListening` if no `<Gather>` is waiting for input.
         """
         await self._wait_for_turn(PRESS_WAIT)
         listening = self._call.listening
@@ -181,7 +181,7 @@ class Conversation:
         return Step(Hook(url=absolute(url, record.action), method=record.method), told)
 
     async def _listen(self, gather: twiml.Gather, seconds: float) -> str:
-        """The digits pressed; what was typed so far when the time is up."""
+        """Wait for key input and return the digits, which may be incomplete after a timeout."""
         self._typed = ""
         self._pressed = asyncio.get_running_loop().create_future()
         listening = Listening(digits=gather.digits, finish_on_key=gather.finish_on_key)
@@ -198,7 +198,7 @@ class Conversation:
             self._ledger.change(self._call, listening=None)
 
     def _speak(self, verb: twiml.Verb) -> int:
-        """Say a verb in words; tells how many characters a voice would have spoken."""
+        """Add a verb to the transcript and return the number of characters spoken."""
         match verb:
             case twiml.Say():
                 for _ in range(min(verb.times, 3)):
@@ -225,7 +225,7 @@ class Conversation:
 
 
 def _from(url: str, verb: twiml.Dial) -> twiml.Dial:
-    """With the addresses of a document that stood there."""
+    """Resolve the whisper URLs of a `<Dial>` against the URL of its document."""
     numbers = (
         replace(each, url=absolute(url, each.url) if each.url else "") for each in verb.numbers
     )
@@ -233,9 +233,9 @@ def _from(url: str, verb: twiml.Dial) -> twiml.Dial:
 
 
 def _entry(typed: str, listening: Listening) -> tuple[str, bool]:
-    """The digits so far and whether they are complete.
+    """Return the digits entered so far and whether the input is complete.
 
-    Without a wanted number a press counts as all the person meant to type.
+    If no digit count is set, any key press completes the input.
     """
     key = listening.finish_on_key
     ended = bool(key) and key in typed

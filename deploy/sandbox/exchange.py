@@ -1,4 +1,4 @@
-"""The telephone exchange: the calls going on, found by their id."""
+"""The simulated telephone exchange, which holds the active calls by id."""
 
 import asyncio
 from collections.abc import Callable, Mapping, Sequence
@@ -15,7 +15,7 @@ from .parties import canonical, is_phone
 from .phone_line import PhoneLine
 
 MOST_CALLS = 500
-"""Calls at once; beyond it the line is busy for the caller."""
+"""The maximum number of concurrent calls."""
 
 
 class Exchange:
@@ -50,7 +50,7 @@ class Exchange:
         fault: Fault | None = None,
         stays: bool = False,
     ) -> PhoneLine:
-        """Ring the person, or let one who rings in be heard; it lasts until someone hangs up."""
+        """Start an outbound or inbound call, which runs until either side hangs up."""
         inbound = call.direction == "inbound"
         line = PhoneLine(
             call,
@@ -68,7 +68,7 @@ class Exchange:
         return line
 
     async def _put_through(self, caller: Call, verb: twiml.Dial) -> Parameters:
-        """Ring these at once; the first who accepts talks with the caller until one hangs up."""
+        """Call all numbers in parallel and connect the first that accepts, until it hangs up."""
         lines = [self._ring(caller, number, verb) for number in verb.numbers]
         try:
             line = await _first_to_accept(lines)
@@ -106,14 +106,14 @@ class Exchange:
         return self.dial(call, first=first, ring_for=verb.timeout, fault=fault, stays=True)
 
     async def press(self, call_id: str, digits: str) -> None:
-        """Press keys in a call; refuses with ``NotListening``, also when it is over."""
+        """Press keys in a call. Raises `NotListening` if it expects no input or has ended."""
         line = self._lines.get(call_id)
         if line is None:
             raise NotListening
         await line.press(digits)
 
     async def hang_up(self, call_id: str, status: str = "completed") -> None:
-        """End a call from either side; over already is fine."""
+        """End a call from either side. Does nothing if it has already ended."""
         line = self._lines.get(call_id)
         if line is not None:
             await line.end(status)
@@ -121,7 +121,7 @@ class Exchange:
     async def close(self) -> None:
         for line in list(self._lines.values()):
             await line.end("failed")
-        await asyncio.sleep(0)  # the ended calls' own callbacks come first
+        await asyncio.sleep(0)  # let the ended calls' done callbacks run first
         for task in list(self._closing):
             task.cancel()
         await asyncio.gather(*self._closing, return_exceptions=True)
@@ -134,7 +134,7 @@ class Exchange:
 
 
 async def _first_to_accept(lines: Sequence[PhoneLine]) -> PhoneLine | None:
-    """None when all are over and nobody has."""
+    """Return the first call leg that accepts, or None if all end without accepting."""
     waiting = {line.accepted: line for line in lines}
     while waiting:
         done, _ = await asyncio.wait(waiting, return_when=asyncio.FIRST_COMPLETED)

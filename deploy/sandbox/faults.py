@@ -1,7 +1,7 @@
-"""How the outside world can fail on demand, always bounded in time.
+"""Fault injection for the simulated services.
 
-A fault belongs to one target, hits every message (or ``count`` of them, or only those to one
-number), and ends by itself after ``seconds``.
+A fault applies to one target. It affects every message, the next `count` messages, or only those to
+one recipient, and it expires after `seconds`.
 """
 
 import asyncio
@@ -56,17 +56,17 @@ MODES: dict[Target, frozenset[Mode]] = {
     "oidc": _ANY | _FORGED,
 }
 LIFETIME = 600.0
-"""Longest life of a fault in seconds."""
+"""The maximum lifetime of a fault, in seconds."""
 HELD = 30.0
-"""Longest time a hanging request is held in seconds."""
+"""The maximum time that a `hang` fault holds a request, in seconds."""
 LATE = 20.0
-"""How late a late callback is by default: past the 15 s after which an emergency is resent."""
+"""The default delay of a late callback, in seconds. An emergency is resent after 15 seconds."""
 LATEST = 120.0
 
 
 @dataclass(slots=True, kw_only=True)
 class Fault:
-    """One fault as it was asked for; ``until`` is on the monotonic clock."""
+    """An injected fault. `until` is its expiry time on the monotonic clock."""
 
     target: Target
     mode: Mode
@@ -83,7 +83,7 @@ class Fault:
         return max(0.0, self.until - time.monotonic())
 
     async def hold(self) -> None:
-        """Keep a caller waiting until the fault is lifted or has lasted long enough."""
+        """Block the request until the fault is cleared or expires, for at most `HELD` seconds."""
         try:
             async with asyncio.timeout(min(HELD, self.seconds_left)):
                 await self.lifted.wait()
@@ -101,7 +101,7 @@ class Fault:
 
 
 class Faults:
-    """At most one fault per target."""
+    """The active faults, at most one per target."""
 
     def __init__(self) -> None:
         self._set: dict[Target, Fault] = {}
@@ -116,9 +116,9 @@ class Faults:
         to: str | None = None,
         code: int | None = None,
     ) -> Fault:
-        """Start a fault, replacing the target's former one.
+        """Inject a fault, replacing the target's previous one.
 
-        For a late callback ``seconds`` is also the delay of each callback.
+        In `late-callback` mode, `seconds` is also the delay of each callback.
         """
         self.lift(target)
         fault = Fault(
@@ -134,13 +134,13 @@ class Faults:
         return fault
 
     def lift(self, target: Target) -> None:
-        """End the target's fault; whoever hangs on it is let go."""
+        """Clear the target's fault and release any requests that it is holding."""
         fault = self._set.pop(target, None)
         if fault is not None:
             fault.lifted.set()
 
     def take(self, target: Target, to: str | None = None) -> Fault | None:
-        """The fault that hits this message, counted as used; None when all is well."""
+        """Return the fault that applies to this message, if any, and decrement its count."""
         fault = self._current(target)
         if fault is None or (fault.to is not None and fault.to != to):
             return None

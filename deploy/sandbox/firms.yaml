@@ -1,11 +1,9 @@
-# The firms of the sandbox's register. Every name, number and address is made up; the numbers are
-# valid modulo 11 and of the range 2xx/3xx, which Brønnøysund never gives to a real unit but to
-# synthetic test data.
+# The firms in the sandbox's business register. Every name, number and address is fictional. The numbers have valid mod
+# 11 check digits and are in the 2xx/3xx range, which Brønnøysund reserves for test data.
 #
-# The first four belong to the demo: rørlegger, entreprenør, konsulent and the unregistered one.
-# Then come the cases an application can run into: konkurs, avvikling, tvangsoppløsning, a firm
-# outside Foretaksregisteret, sole traders, nynorsk, a foreign branch, a deleted unit (200 with
-# slettedato only) and a removed one (410).
+# The first four belong to the demo: rørlegger, entreprenør, konsulent and the unregistered firm. The rest are edge
+# cases: konkurs, avvikling, tvangsoppløsning, a firm outside Foretaksregisteret, sole traders, nynorsk, a foreign
+# branch, a deleted unit (200 with slettedato only) and a removed one (410).
 
 forms:
   AS: Aksjeselskap

@@ -1,7 +1,7 @@
-"""What every request to the sandbox meets first, and what every page is sent with.
+"""Middleware that checks Host and Origin, and adds security headers.
 
-The sandbox holds one-time codes: a foreign page in the same browser must neither read them through
-a rebound host name nor press keys in someone's call.
+The sandbox shows one-time codes. Another site in the same browser must not be able to read them
+through DNS rebinding, or to press keys in a call through CSRF.
 """
 
 from urllib.parse import urlsplit
@@ -23,7 +23,7 @@ HEADERS = {
 
 
 class Guard:
-    """Refuses unknown host names (421) and changes asked for by other sites (403)."""
+    """Rejects unknown host names (421) and cross-origin writes (403)."""
 
     def __init__(self, app: ASGIApp, names: frozenset[str]) -> None:
         self._app = app

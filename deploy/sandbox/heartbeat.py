@@ -1,4 +1,4 @@
-"""A dead man's switch: notes when the portal last said that emergencies are in time."""
+"""A simulated dead man's switch that records the portal's emergency heartbeats."""
 
 from typing import Any
 
@@ -12,7 +12,7 @@ router = APIRouter(tags=["Sandbox"])
 
 @router.get("/hjerteslag")
 async def beat(world: TheWorld) -> dict[str, str]:
-    """The address the portal is given."""
+    """Record a heartbeat from the portal."""
     world.heartbeats += 1
     world.last_heartbeat = clock.now()
     return {"status": "ok"}
@@ -20,6 +20,6 @@ async def beat(world: TheWorld) -> dict[str, str]:
 
 @router.get("/api/heartbeats")
 async def beats(world: TheWorld) -> dict[str, Any]:
-    """How many there were, and when the last one came."""
+    """Return the number of heartbeats and the time of the last one."""
     last = world.last_heartbeat
     return {"count": world.heartbeats, "last": last.isoformat() if last else None}

@@ -1,8 +1,8 @@
-"""Identifiers in the vendor's form."""
+"""Identifiers in Twilio's SID format."""
 
 import secrets
 
 
 def new_sid(prefix: str) -> str:
-    """``SM`` (text), ``CA`` (call) or our own ``EM`` (e-mail) and 32 hexadecimal digits."""
+    """Return 32 random hex digits after a prefix: `SM` (SMS), `CA` (call) or `EM` (email)."""
     return prefix + secrets.token_hex(16)

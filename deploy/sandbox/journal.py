@@ -1,4 +1,4 @@
-"""The ledger's memory on disk: one JSON object a line, only ever appended to."""
+"""Persistence for the message ledger: an append-only JSON Lines file."""
 
 import json
 from collections.abc import Iterable, Iterator
@@ -9,7 +9,7 @@ Record = dict[str, Any]
 
 
 class Journal:
-    """Append records, read them back after a restart. A line cut short by a crash is skipped."""
+    """An append-only record file, replayed after a restart. Truncated lines are skipped."""
 
     def __init__(self, folder: Path) -> None:
         folder.mkdir(parents=True, exist_ok=True, mode=0o700)
@@ -18,7 +18,7 @@ class Journal:
         self.lines = 0
 
     def append(self, record: Record) -> None:
-        """Write one line and hand it to the operating system."""
+        """Append one record and flush it, without fsync."""
         if self._file is None:
             self._file = self._path.open("a", encoding="utf-8")
         self._file.write(json.dumps(record, ensure_ascii=False, separators=(",", ":")) + "\n")
@@ -26,7 +26,7 @@ class Journal:
         self.lines += 1
 
     def read(self) -> Iterator[Record]:
-        """Every whole line, oldest first."""
+        """Yield every complete record, oldest first."""
         if not self._path.exists():
             return
         with self._path.open(encoding="utf-8", errors="replace") as file:
@@ -39,7 +39,7 @@ class Journal:
                     yield record
 
     def replace(self, records: Iterable[Record]) -> None:
-        """Start over with these records: the file never grows without end."""
+        """Atomically replace the file with these records, to compact it."""
         self.close()
         fresh = self._path.with_suffix(".fresh")
         self.lines = 0

@@ -1,5 +1,5 @@
-# What the made-up map shows besides the addresses of addresses.yaml. Corners are latitude, longitude.
-# Roads are `main` or `street`; a name is written at the road's own corner number `at`.
+# Features of the fictional map besides the houses in addresses.yaml. Corners are [latitude, longitude].
+# A road's kind is `main` or `street`. Its name is drawn at the corner with index `at`.
 
 areas:
   - {kind: water, name: Fjorden, label: [60.3925, 5.3110], corners: [[60.47, 5.16], [60.44, 5.30], [60.405, 5.312], [60.398, 5.3175], [60.394, 5.3192], [60.39, 5.3178], [60.385, 5.308], [60.372, 5.29], [60.362, 5.255], [60.345, 5.245], [60.33, 5.22], [60.33, 5.13], [60.36, 5.12], [60.40, 5.14]]}

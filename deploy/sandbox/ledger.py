@@ -1,4 +1,4 @@
-"""Everything the outside world has seen of the portal, newest first, at most 20,000 entries."""
+"""The store of simulated SMS, calls and emails, limited to the newest 20,000."""
 
 from collections.abc import Iterator
 from itertools import islice
@@ -11,11 +11,11 @@ from .parties import canonical
 
 MOST_ENTRIES = 20_000
 MOST_LINES = 5 * MOST_ENTRIES
-"""Journal lines before the file is written anew with only what the ledger still holds."""
+"""The number of journal lines at which the file is compacted."""
 
 
 class Ledger:
-    """Messages by id, by recipient and by person; each change also goes to the journal."""
+    """Messages indexed by id, recipient and person. Every change is written to the journal."""
 
     def __init__(self, journal: Journal | None = None, most: int = MOST_ENTRIES) -> None:
         self._journal = journal
@@ -27,13 +27,13 @@ class Ledger:
             self._remember(journal)
 
     def add(self, message: Message) -> None:
-        """Take in a message; the oldest gives way when the ledger is full."""
+        """Store a message, evicting the oldest if the ledger is full."""
         self._index(message)
         if self._journal is not None:
             self._write(message.record())
 
     def change(self, message: Message, **changes: Any) -> None:
-        """Change fields of a message and keep the change."""
+        """Update fields of a message and write the change to the journal."""
         for name, value in changes.items():
             setattr(message, name, value)
         message.changed_at = clock.now()
@@ -43,21 +43,21 @@ class Ledger:
         return self._all.get(id)
 
     def newest(self, to: str | None = None) -> Iterator[Message]:
-        """What has reached people, newest first, all or for one recipient."""
+        """Yield the delivered messages, newest first, optionally for one recipient."""
         source = self._all if to is None else self._by_recipient.get(canonical(to), {})
         return (message for message in reversed(list(source.values())) if message.arrived)
 
     def accepted(self) -> Iterator[Message]:
-        """What the provider has accepted, newest first, also what never arrived."""
+        """Yield every message that the provider accepted, delivered or not, newest first."""
         return reversed(list(self._all.values()))
 
     def of_person(self, person: str) -> list[Message]:
-        """Both directions of one phone or mailbox, newest first."""
+        """Return the messages to and from one phone or mailbox, newest first."""
         found = self._by_person.get(canonical(person), {})
         return [message for message in reversed(found.values()) if message.arrived]
 
     def people(self) -> list[str]:
-        """Phones and mailboxes with at least one message, latest used first."""
+        """Return the phones and mailboxes that have messages, most recently used first."""
         latest = {
             person: message
             for person, messages in self._by_person.items()
@@ -66,7 +66,7 @@ class Ledger:
         return sorted(latest, key=lambda person: latest[person].sent_at, reverse=True)
 
     def clear(self) -> int:
-        """Forget everything; tells how many there were."""
+        """Delete all messages and return how many there were."""
         count = len(self._all)
         self._all.clear()
         self._by_recipient.clear()
@@ -102,7 +102,9 @@ class Ledger:
             self._journal.replace(message.record() for message in self._all.values())
 
     def _remember(self, journal: Journal) -> None:
-        """Replay the journal: a first line creates, later lines with the same id change."""
+        """Replay the journal: the first record with an id creates a message, later ones update
+        it.
+        """
         records: dict[str, dict[str, Any]] = {}
         for record in journal.read():
             if "kind" in record:

@@ -1,4 +1,4 @@
-"""The sandbox calls nobody but this machine: the guard on every request it makes."""
+"""Guards that restrict the sandbox's outgoing requests to the loopback interface."""
 
 import ipaddress
 import socket
@@ -8,7 +8,7 @@ from aiohttp.abc import AbstractResolver, ResolveResult
 
 
 class NotLoopback(ValueError):
-    """The address is not one of this machine, or not one the sandbox can call at all."""
+    """The URL is not a plain HTTP(S) URL on the loopback interface."""
 
 
 def ensure_loopback(url: str) -> None:
@@ -34,7 +34,7 @@ def ensure_loopback(url: str) -> None:
 
 
 class LoopbackResolver(AbstractResolver):
-    """Answers 127.0.0.1 to every name, so no name can lead elsewhere between check and call."""
+    """Resolves every name to 127.0.0.1, so that DNS cannot redirect a validated URL."""
 
     async def resolve(
         self, host: str, port: int = 0, family: socket.AddressFamily = socket.AF_INET
@@ -52,4 +52,4 @@ class LoopbackResolver(AbstractResolver):
         ]
 
     async def close(self) -> None:
-        """Nothing is held."""
+        """Do nothing; the resolver holds no resources."""

@@ -1,4 +1,4 @@
-"""Foreign text made safe to show: HTML becomes words, addresses become links, nothing else."""
+"""Safe rendering of untrusted email content: HTML to plain text, and URLs to links."""
 
 import re
 from html.parser import HTMLParser
@@ -12,7 +12,7 @@ _CLOSING = ".,;:!?)]}»"
 
 
 class _Words(HTMLParser):
-    """Collects the words of a page, and after each link its address."""
+    """Extracts the text of an HTML document, with each link's URL after its label."""
 
     def __init__(self) -> None:
         super().__init__(convert_charrefs=True)
@@ -44,7 +44,7 @@ class _Words(HTMLParser):
 
 
 def text_of_html(html: str) -> str:
-    """The words and link addresses of an HTML part, one block a line."""
+    """Convert HTML to plain text with link URLs, one line per block element."""
     words = _Words()
     words.feed(html)
     words.close()
@@ -53,7 +53,7 @@ def text_of_html(html: str) -> str:
 
 
 def linked(text: str) -> Markup:
-    """Escape everything, then make http(s) addresses clickable."""
+    """Escape the text and turn its HTTP(S) URLs into links."""
     pieces: list[Markup] = []
     position = 0
     for found in _ADDRESS.finditer(text):
@@ -66,5 +66,5 @@ def linked(text: str) -> Markup:
 
 
 def breakable(address: str) -> Markup:
-    """An e-mail address that may be broken after the at sign on a narrow screen."""
+    """Escape an email address and allow a line break after the @ sign."""
     return Markup("@<wbr>").join(escape(part) for part in address.split("@"))

@@ -1,4 +1,4 @@
-"""The mail server of the outside world: takes every e-mail and keeps what a reader sees of it."""
+"""The sandbox's SMTP server, which accepts all email and stores it in the ledger."""
 
 from email import message_from_bytes, policy
 from email.message import EmailMessage
@@ -14,7 +14,7 @@ from .world import World
 
 MOST_BYTES = 30 * 1024 * 1024
 MOST_TEXT = 256 * 1024
-"""Characters kept of each part."""
+"""The maximum number of characters stored for each body part."""
 AT_RECIPIENT = {
     "undelivered": "550 5.1.1 Recipient address rejected: User unknown",
     "failed": "554 5.7.1 Relay access denied",
@@ -28,7 +28,7 @@ class Mailbox:
         self._world = world
 
     def server(self) -> SMTP:
-        """The protocol of one connection."""
+        """Create the SMTP protocol object for one connection."""
         return SMTP(
             self, data_size_limit=MOST_BYTES, enable_SMTPUTF8=True, ident="Sandkasse", timeout=60
         )
@@ -41,14 +41,14 @@ class Mailbox:
         hostname: str,
         responses: list[str],
     ) -> list[str]:
-        """It reads several commands at once, as most mail servers do (RFC 2920)."""
+        """Advertise PIPELINING (RFC 2920), as most mail servers do."""
         session.host_name = hostname
         return [*responses[:-1], "250-PIPELINING", responses[-1]]
 
     async def handle_RCPT(  # noqa: N802 - aiosmtpd's name
         self, _server: SMTP, _session: Session, envelope: Envelope, address: str, _options: object
     ) -> str:
-        """Postfix reports both an unknown recipient and a client that may not relay here."""
+        """Accept a recipient, or simulate Postfix's unknown-user and relay-denied errors."""
         faults = (each for each in self._world.faults.active() if each.target == "smtp")
         if any(each.mode in AT_RECIPIENT for each in faults):
             fault = self._world.fault_for("smtp", canonical(address))
@@ -91,7 +91,7 @@ class Mailbox:
 
 
 async def _met(fault: Fault | None) -> str | None:
-    """The reply code of a fault (RFC 3463), or None to go on."""
+    """Return the SMTP error reply (RFC 3463) for a fault, or None to accept the mail."""
     match fault.mode if fault is not None else None:
         case "429":
             return "450 4.7.1 Too many messages, try again later"
@@ -104,14 +104,14 @@ async def _met(fault: Fault | None) -> str | None:
 
 
 def _stop(message: EmailMessage) -> str:
-    """The address, when one press is said to be enough."""
+    """Return the one-click unsubscribe URL (RFC 8058), or an empty string."""
     if message["List-Unsubscribe-Post"] != "List-Unsubscribe=One-Click":
         return ""
     return str(message["List-Unsubscribe"]).strip("<>")
 
 
 def _part(message: EmailMessage, subtype: str) -> str | None:
-    """The text of the part a reader would be shown, None when there is none."""
+    """Return the decoded plain or HTML body, or None if the mail has no such part."""
     part = message.get_body(preferencelist=(subtype,))
     if part is None:
         return None

@@ -1,6 +1,6 @@
-"""A tile service as maps have for their background, drawing a town that does not exist.
+"""A map tile server that draws a fictional town.
 
-Tiles are SVG of 256 pixels, numbered as Kartverket's and others' in Web Mercator are.
+Tiles are 256-pixel SVG images with standard Web Mercator numbering, like Kartverket's.
 """
 
 import math
@@ -22,19 +22,19 @@ FILLS = {"water": "#c5dcea", "green": "#d6e6cd"}
 METRES_WIDE = {"main": 11, "street": 6}
 HOUSE_METRES = 11
 NAMES_FROM, NUMBERS_FROM = 15, 17
-"""Zoom levels from which streets have names, and houses numbers."""
+"""The lowest zoom levels that show street names and house numbers."""
 Corner = tuple[float, float]
 Zoom = Annotated[int, InPath(ge=0, le=DEEPEST)]
 
 
 class Tile:
-    """One square of the map; geometry beyond its edges is cut off by whoever shows it."""
+    """One map tile. The browser clips any geometry outside its edges."""
 
     def __init__(self, z: int, x: int, y: int) -> None:
         self.z, self._x, self._y = z, x, y
 
     def pixel(self, lat: float, lon: float) -> Corner:
-        """Where a place lies in it, from its upper left corner."""
+        """Convert a coordinate to pixels from the tile's upper left corner."""
         size = SIZE << self.z
         north = math.asinh(math.tan(math.radians(lat)))
         return (
@@ -43,15 +43,15 @@ class Tile:
         )
 
     def pixels(self, metres: float, least: float) -> float:
-        """A length on the ground, at the town's latitude."""
+        """Convert metres to pixels at the town's latitude, with a minimum of `least`."""
         return round(max(least, metres * (1 << self.z) / 77_300), 1)
 
     def line(self, corners: list[Corner]) -> str:
-        """The points of a line or an area, as SVG writes them."""
+        """Format coordinates as an SVG `points` attribute."""
         return " ".join(f"{x},{y}" for x, y in (self.pixel(*corner) for corner in corners))
 
     def draw(self, landscape: dict[str, Any], houses: list[Address]) -> str:
-        """The whole picture."""
+        """Render the tile as an SVG document."""
         parts = [*self._ground(landscape), *self._houses(houses), *self._names(landscape)]
         return (
             f'<svg xmlns="http://www.w3.org/2000/svg" width="{SIZE}" height="{SIZE}" '
@@ -100,7 +100,7 @@ class Tile:
 
 
 def routes() -> APIRouter:
-    """The tiles by zoom, column and row."""
+    """Return a router that serves tiles by zoom, column and row."""
     landscape = yaml.safe_load(FILE.read_text(encoding="utf-8"))
     houses = load()
     router = APIRouter(tags=["Kart"])

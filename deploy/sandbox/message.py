@@ -1,4 +1,4 @@
-"""What a person in the outside world receives or sends: a text, a call or an e-mail."""
+"""Data classes for simulated SMS, calls and emails."""
 
 from collections.abc import Iterable
 from dataclasses import dataclass, field, fields, is_dataclass
@@ -25,30 +25,30 @@ class Message:
     sent_at: datetime = field(default_factory=clock.now)
     changed_at: datetime = field(default_factory=clock.now)
     arrived: bool = True
-    """False when a fault accepted it and let it vanish: the provider knows it, no person does."""
+    """False if a fault dropped the message after the provider had accepted it."""
 
     @property
     def text(self) -> str:
-        """What the person reads or hears."""
+        """The message's body or, for a call, the spoken prompts."""
         raise NotImplementedError
 
     @property
     def person(self) -> str:
-        """The phone or mailbox it belongs to in the outside world."""
+        """The phone number or email address of the simulated person."""
         return self.to
 
     def record(self) -> dict[str, Any]:
-        """Everything, as JSON can hold it."""
+        """Return all fields as a JSON-serialisable dictionary."""
         return {"kind": self.KIND, **self.part(each.name for each in fields(self))}
 
     def part(self, names: Iterable[str]) -> dict[str, Any]:
-        """Some fields, as JSON can hold them."""
+        """Return the named fields as a JSON-serialisable dictionary."""
         return {name: _plain(getattr(self, name)) for name in names}
 
 
 @dataclass(slots=True, kw_only=True)
 class Hook:
-    """Where the portal wants to be told, and how."""
+    """The URL and HTTP method of one of the portal's webhooks."""
 
     url: str
     method: str = "POST"
@@ -56,7 +56,7 @@ class Hook:
 
 @dataclass(slots=True, kw_only=True)
 class Sms(Message):
-    """A text message, to a person or (``inbound``) from one."""
+    """An SMS to a person or, if `inbound`, from a person."""
 
     KIND: ClassVar[Kind] = "sms"
 
@@ -68,7 +68,7 @@ class Sms(Message):
     delivered_at: datetime | None = None
     carrier: Carrier = "twilio"
     client_ref: str = ""
-    """What Vonage's callbacks repeat of the portal's own."""
+    """The portal's own reference, which Vonage echoes in its callbacks."""
 
     @property
     def text(self) -> str:
@@ -81,7 +81,7 @@ class Sms(Message):
 
 @dataclass(slots=True, kw_only=True)
 class Line:
-    """One thing said or pressed during a call."""
+    """One line of a call's transcript: a prompt or a key press."""
 
     who: Speaker
     text: str
@@ -89,7 +89,7 @@ class Line:
 
 @dataclass(slots=True, kw_only=True)
 class Listening:
-    """The call waits for digits: how many, and which key ends them."""
+    """The key input that a call is waiting for: the digit count and the terminating key."""
 
     digits: int | None
     finish_on_key: str
@@ -97,13 +97,13 @@ class Listening:
 
 @dataclass(slots=True, kw_only=True)
 class Call(Message):
-    """A phone call with the portal: what was said to the person and what the person pressed."""
+    """A phone call with the portal, including its transcript."""
 
     KIND: ClassVar[Kind] = "call"
 
     direction: Literal["outbound-api", "outbound-dial", "inbound"] = "outbound-api"
     parent: str | None = None
-    """The call whose caller is put through by this one."""
+    """The id of the inbound call that this leg was dialled for."""
 
     lines: list[Line] = field(default_factory=list)
     listening: Listening | None = None
@@ -127,7 +127,7 @@ class Call(Message):
 
     @property
     def seconds(self) -> int | None:
-        """Length of the conversation in whole seconds, as it is billed; None until it ends."""
+        """The billed duration in whole seconds, or None until the call ends."""
         if self.ended_at is None:
             return None
         return round((self.ended_at - (self.answered_at or self.ended_at)).total_seconds())
@@ -135,7 +135,7 @@ class Call(Message):
 
 @dataclass(slots=True, kw_only=True)
 class Attachment:
-    """The name and size (bytes) of a file; its content is not kept."""
+    """The name and size in bytes of an attachment. Its content is not stored."""
 
     name: str
     size: int
@@ -143,7 +143,7 @@ class Attachment:
 
 @dataclass(slots=True, kw_only=True)
 class Mail(Message):
-    """An e-mail as one recipient got it."""
+    """An email as delivered to one recipient."""
 
     KIND: ClassVar[Kind] = "email"
 
@@ -152,7 +152,7 @@ class Mail(Message):
     html: str | None = None
     attachments: list[Attachment] = field(default_factory=list)
     stop: str = ""
-    """Where the mail program's own button to unsubscribe posts (RFC 8058)."""
+    """The one-click unsubscribe URL (RFC 8058)."""
     message_id: str = ""
     reply_to: str = ""
 
@@ -162,7 +162,7 @@ class Mail(Message):
 
 
 def read_record(record: dict[str, Any]) -> Message:
-    """The message a ``record()`` was made of."""
+    """Rebuild a message from the output of `record()`."""
     values = dict(record)
     kind = values.pop("kind")
     for name in ("sent_at", "changed_at", "delivered_at", "answered_at", "ended_at"):
@@ -181,7 +181,7 @@ def read_record(record: dict[str, Any]) -> Message:
 
 
 def _plain(value: Any) -> Any:
-    """Like ``dataclasses.asdict`` without its copies, which cost more than all else together."""
+    """Convert a value for JSON. `dataclasses.asdict` is too slow because it deep-copies."""
     if isinstance(value, datetime):
         return value.isoformat()
     if isinstance(value, list):

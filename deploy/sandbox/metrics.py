@@ -1,4 +1,4 @@
-"""What the sandbox counts, for Prometheus."""
+"""The sandbox's Prometheus metrics."""
 
 from prometheus_client import CollectorRegistry, Counter
 

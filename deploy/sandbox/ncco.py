@@ -1,4 +1,4 @@
-"""The part of Vonage's call control objects that a call in the sandbox understands.
+"""A parser for the subset of Vonage's call control objects (NCCO) that the sandbox supports.
 
 https://developer.vonage.com/en/voice/voice-api/ncco-reference
 """
@@ -12,7 +12,7 @@ LONGEST_TALK = 1500
 
 
 def parse(text: str) -> tuple[twiml.Verb, ...]:
-    """The actions in order, as the verbs a conversation follows; raises ``NotTwiml``."""
+    """Parse an NCCO into the equivalent TwiML verbs. Raises `NotTwiml`."""
     if not text.strip():
         return ()
     try:
@@ -23,7 +23,7 @@ def parse(text: str) -> tuple[twiml.Verb, ...]:
 
 
 def _verbs(actions: list[dict[str, Any]]) -> list[twiml.Verb]:
-    """What a key press may interrupt is said while the next ``input`` listens already."""
+    """Convert actions to verbs. A `bargeIn` talk becomes a prompt of the next `input`."""
     found: list[twiml.Verb] = []
     prompts: list[twiml.Verb] = []
     for action in actions:

@@ -1,9 +1,9 @@
-"""A login provider, as a utility's own: OpenID Connect with authorization code and PKCE.
+"""A simulated SSO provider: OpenID Connect with authorization code and PKCE.
 
 Paths, parameters and errors follow OpenID Connect Core 1.0, Discovery 1.0 and RFC 6749, 7636, 9207.
 Where the standards leave a choice, it behaves as Microsoft documents for Entra ID: a refresh token
 needs `offline_access`, and an error carries its AADSTS number in `error_codes`. A page that lists
-the people replaces the provider's login form.
+the accounts replaces the provider's login form.
 """
 
 from __future__ import annotations
@@ -28,7 +28,7 @@ HELD_BACK: frozenset[Mode] = frozenset({"429", "500", "hang"})
 
 
 class ChangePerson(BaseModel):
-    """Somebody is changed at the provider, or loses their account there."""
+    """A request to change or disable an account at the SSO provider."""
 
     sub: str = Field(max_length=100)
     email: str | None = None
@@ -46,7 +46,7 @@ class _GrantError(Exception):
 
 @router.post("/api/people")
 async def change_person(request: ChangePerson, world: TheWorld) -> dict[str, Any]:
-    """For tests: what an administrator at the provider would do."""
+    """Change an account as the provider's administrator would. For tests."""
     changes = request.model_dump(exclude={"sub", "end_session"}, exclude_none=True)
     if request.end_session:
         world.tokens.end_session(request.sub)
@@ -58,7 +58,7 @@ async def change_person(request: ChangePerson, world: TheWorld) -> dict[str, Any
 
 @router.get("/oidc/.well-known/openid-configuration")
 async def discovery(request: Request) -> dict[str, Any]:
-    """Where everything is."""
+    """Return the OpenID Connect discovery document."""
     issuer = _issuer(request)
     return {
         "issuer": issuer,
@@ -77,7 +77,7 @@ async def discovery(request: Request) -> dict[str, Any]:
 
 @router.get("/oidc/jwks")
 async def keys(world: TheWorld) -> dict[str, Any]:
-    """What id tokens are verified with."""
+    """Return the public keys that verify ID tokens."""
     return world.tokens.jwks()
 
 
@@ -105,20 +105,20 @@ class Authorization:
         )
 
     def ensure_known(self, world: World) -> None:
-        """A stranger, or an address nobody registered, is never sent anywhere."""
+        """Respond with 400, without redirecting, if the client or redirect URI is unregistered."""
         own = (world.settings.oidc_client, f"{world.settings.operator_url}/logg-inn/tilbyder/svar")
         if (self.asked.client_id, self.asked.redirect_uri) != own:
             raise HTTPException(400, "unknown client_id or redirect_uri")
 
     def answer(self, request: Request, **said: str) -> RedirectResponse:
-        """Back to the portal."""
+        """Redirect to the portal with these parameters, `state` and `iss`."""
         query = urlencode({**said, "state": self.asked.state, "iss": _issuer(request)})
         return RedirectResponse(f"{self.asked.redirect_uri}?{query}", 303)
 
 
 @router.get("/oidc/authorize", response_class=HTMLResponse)
 async def choose(request: Request, world: TheWorld) -> Any:
-    """The page where one says who one is."""
+    """Show the account picker that replaces the login form."""
     asked = _authorization(request)
     asked.ensure_known(world)
     if not asked.sound:
@@ -135,7 +135,7 @@ async def choose(request: Request, world: TheWorld) -> Any:
 
 @router.get("/oidc/chosen")
 async def chosen(request: Request, world: TheWorld, sub: str = "") -> RedirectResponse:
-    """That is who: back to the portal with a code; nobody: with a refusal."""
+    """Redirect with an authorization code, or with `access_denied` for an unknown account."""
     asked = _authorization(request)
     asked.ensure_known(world)
     if not asked.sound:
@@ -148,7 +148,7 @@ async def chosen(request: Request, world: TheWorld, sub: str = "") -> RedirectRe
 
 @router.post("/oidc/token")
 async def token(request: Request, world: TheWorld) -> JSONResponse:
-    """A code, or a refresh token, for an id token."""
+    """Exchange an authorization code or refresh token for an ID token."""
     fault = world.fault_for("oidc")
     mode = fault.mode if fault else None
     if fault is not None and mode in HELD_BACK:
@@ -183,7 +183,7 @@ def _error(error: str, number: int, description: str, *, status: int = 400) -> J
 
 
 def _issuer(request: Request) -> str:
-    """Whoever reaches us by an address finds the provider of that address."""
+    """Return the issuer URL, derived from the host name of the request."""
     return f"{request.url.scheme}://{request.url.netloc}/oidc"
 
 
@@ -221,7 +221,7 @@ def _granted(fields: dict[str, str], world: World) -> tuple[Person, Asked | None
 
 
 def _client(request: Request) -> tuple[str, str]:
-    """RFC 6749 2.3.1."""
+    """Return the client id and secret from HTTP Basic authentication (RFC 6749, 2.3.1)."""
     scheme, _, value = request.headers.get("authorization", "").partition(" ")
     if scheme.lower() != "basic":
         return "", ""

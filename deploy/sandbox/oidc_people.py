@@ -1,4 +1,4 @@
-"""The people a login provider knows, and what has been changed about them since."""
+"""The user accounts of the simulated SSO provider."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ PEOPLE = Path(__file__).with_name("oidc_people.yaml")
 
 @dataclass(frozen=True)
 class Person:
-    """Somebody with an account at the provider."""
+    """A user account at the SSO provider."""
 
     sub: str
     name: str
@@ -47,7 +47,7 @@ class Person:
 
 
 def load() -> dict[str, Person]:
-    """By `sub`."""
+    """Load the accounts from `oidc_people.yaml`, keyed by `sub`."""
     rows = yaml.safe_load(PEOPLE.read_text("utf-8"))
     people = [
         Person(**{**row, "groups": tuple(row["groups"]), "amr": tuple(row["amr"])}) for row in rows
@@ -57,20 +57,20 @@ def load() -> dict[str, Person]:
 
 @dataclass
 class People:
-    """Those of the file, until somebody changes or removes one."""
+    """The provider's accounts, loaded from the file and changeable in memory."""
 
     known: dict[str, Person] = field(default_factory=load)
 
     def present(self) -> list[Person]:
-        """Those who can log in."""
+        """Return the accounts that have not been removed."""
         return [person for person in self.known.values() if not person.removed]
 
     def find(self, sub: str) -> Person | None:
-        """The person, unless removed."""
+        """Return the account with this `sub`, or None if it is unknown or removed."""
         person = self.known.get(sub)
         return person if person and not person.removed else None
 
     def change(self, sub: str, **changes: Any) -> Person:
-        """Other groups, or no account any more. KeyError for a stranger."""
+        """Update an account's fields. Raises KeyError for an unknown `sub`."""
         self.known[sub] = replace(self.known[sub], **changes)
         return self.known[sub]

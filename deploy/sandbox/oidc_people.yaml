@@ -1,5 +1,5 @@
-# People at the utility's own login provider (as Entra ID or Ansattporten would know them).
-# `groups` is what the portal maps to roles; `amr` says how they proved themselves there.
+# Accounts at the demo utility's SSO provider, modelled on Entra ID and Ansattporten.
+# The portal maps `groups` to roles. `amr` lists the authentication methods used.
 - sub: sub-siri
   name: Siri Saksbehandler
   email: siri@fjordby.example

@@ -1,4 +1,4 @@
-"""Codes and tokens of the login provider: made, redeemed once, and made wrongly on demand."""
+"""Authorization codes and tokens of the simulated SSO provider, including invalid ones."""
 
 from __future__ import annotations
 
@@ -23,7 +23,7 @@ TOKEN_SECONDS = 600
 
 @dataclass(frozen=True)
 class Asked:
-    """What a portal asked for when it sent somebody here."""
+    """The parameters of the portal's authorization request."""
 
     client_id: str
     redirect_uri: str
@@ -46,7 +46,7 @@ def _new_key() -> rsa.RSAPrivateKey:
 
 @dataclass
 class Tokens:
-    """One signing key, codes that are worth something once, and refresh tokens."""
+    """Issues single-use authorization codes, refresh tokens and signed ID tokens."""
 
     key: rsa.RSAPrivateKey = field(default_factory=_new_key)
     kid: str = field(default_factory=secrets.token_urlsafe)
@@ -54,20 +54,20 @@ class Tokens:
     _refresh: dict[str, tuple[str, str]] = field(default_factory=dict)
 
     def jwks(self) -> dict[str, Any]:
-        """The public half."""
+        """Return the public signing key as a JSON Web Key Set."""
         public = RSAAlgorithm.to_jwk(self.key.public_key(), as_dict=True)
         return {
             "keys": [{"use": "sig", "kid": self.kid, **{n: public[n] for n in ("kty", "n", "e")}}]
         }
 
     def code_for(self, asked: Asked, sub: str) -> str:
-        """A code somebody brings back to the portal."""
+        """Issue an authorization code for an account."""
         code = secrets.token_urlsafe(24)
         self._codes[code] = _Issued(asked, sub, time.monotonic() + CODE_SECONDS)
         return code
 
     def redeem(self, code: str, client_id: str, redirect_uri: str, verifier: str) -> _Issued | None:
-        """What the code stands for; None when anything does not fit. It is used up either way."""
+        """Return a code's grant, or None if validation fails. The code is consumed either way."""
         issued = self._codes.pop(code, None)
         if issued is None or time.monotonic() > issued.until:
             return None
@@ -78,7 +78,7 @@ class Tokens:
         return issued if told == asked else None
 
     def refresh_for(self, sub: str, client_id: str) -> str:
-        """A token to ask again with."""
+        """Issue a refresh token for an account and client."""
         token = secrets.token_urlsafe(24)
         self._refresh[token] = (sub, client_id)
         return token
@@ -95,7 +95,10 @@ class Tokens:
     def id_token(
         self, issuer: str, client_id: str, person: Person, nonce: str, wrong: Mode | None
     ) -> str:
-        """Signed with RS256; `wrong` makes it one that no portal may believe."""
+        """Issue an ID token signed with RS256.
+
+        `wrong` selects a defect that clients must reject.
+        """
         now = int(time.time())
         claims = {
             "iss": issuer,
@@ -121,7 +124,7 @@ class Tokens:
 
 
 def _unsigned(claims: dict[str, Any]) -> str:
-    """What a client that believes the header would take."""
+    """Build an unsigned token with `alg: none`."""
     parts = (json.dumps(part).encode() for part in ({"alg": "none"}, claims))
     header, body = (base64.urlsafe_b64encode(part).rstrip(b"=").decode() for part in parts)
     return f"{header}.{body}."

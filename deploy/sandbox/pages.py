@@ -1,4 +1,4 @@
-"""The sandbox as a person sees it: phones and mailboxes, in bokmål, with or without JavaScript."""
+"""HTML pages that show the simulated phones and mailboxes, in bokmål. JavaScript is optional."""
 
 from pathlib import Path
 from typing import Annotated
@@ -18,7 +18,7 @@ from .parties import canonical, is_phone, shown
 from .world import TheWorld
 
 MOST_SHOWN = 100
-"""Messages shown of one phone or mailbox, and phones and mailboxes on the front page."""
+"""The maximum number of messages, phones or mailboxes listed on a page."""
 KEYS = "123456789*0#"
 PROBLEMS = {
     "lytter-ikke": "Samtalen venter ikke på tastetrykk akkurat nå.",
@@ -46,7 +46,7 @@ _templates.filters.update(
 
 
 async def _posted(request: Request) -> dict[str, str]:
-    """The fields of a small form, each once."""
+    """Parse a URL-encoded form, taking the first value of each field."""
     fields = parse_qs((await request.body()).decode("utf-8", errors="replace"))
     return {name: values[0] for name, values in fields.items()}
 
@@ -56,7 +56,7 @@ Posted = Annotated[dict[str, str], Depends(_posted)]
 
 @router.get("/")
 async def front(world: TheWorld) -> str:
-    """All phones and mailboxes, the latest used first."""
+    """List all phones and mailboxes, most recently used first."""
     people = world.ledger.people()
     phones = [person for person in people if "@" not in person][:MOST_SHOWN]
     mailboxes = [person for person in people if "@" in person][:MOST_SHOWN]
@@ -72,7 +72,7 @@ async def front(world: TheWorld) -> str:
 
 @router.get("/telefon")
 async def find_phone(nummer: str = "") -> Response:
-    """Open the phone someone typed the number of."""
+    """Redirect to the page of the phone number that was entered."""
     number = canonical(nummer)
     if not is_phone(number):
         return RedirectResponse("/", 303)
@@ -81,7 +81,7 @@ async def find_phone(nummer: str = "") -> Response:
 
 @router.get("/telefon/{number}")
 async def phone(number: str, world: TheWorld, feil: str = "") -> str:
-    """One phone: texts and calls, newest first."""
+    """Show a phone's SMS and calls, newest first."""
     person = canonical(number)
     if not is_phone(person):
         raise HTTPException(404)
@@ -91,7 +91,7 @@ async def phone(number: str, world: TheWorld, feil: str = "") -> str:
 
 @router.post("/telefon/{number}/svar")
 async def answer(number: str, form: Posted, world: TheWorld) -> Response:
-    """Write to the portal from this phone."""
+    """Send an SMS to the portal from this phone."""
     person, body = canonical(number), form.get("tekst", "").strip()[:1600]
     if not is_phone(person):
         raise HTTPException(404)
@@ -104,7 +104,7 @@ async def answer(number: str, form: Posted, world: TheWorld) -> Response:
 
 @router.post("/telefon/{number}/ring")
 async def ring_duty_centre(number: str, world: TheWorld) -> Response:
-    """Ring the portal's number from this phone."""
+    """Call the portal's number from this phone."""
     await ring(Ring(sender=number), world)
     return RedirectResponse(_phone(canonical(number)), 303)
 
@@ -125,7 +125,7 @@ async def press(number: str, form: Posted, world: TheWorld) -> Response:
 
 @router.post("/telefon/{number}/legg-pa")
 async def hang_up(number: str, form: Posted, world: TheWorld) -> Response:
-    """Hang up, or refuse the call."""
+    """Hang up a call, or reject it if it is still ringing."""
     call = _call(world, canonical(number), form)
     await world.exchange.hang_up(call.id, "completed" if call.answered_at else "busy")
     return RedirectResponse(_phone(canonical(number)), 303)
@@ -133,14 +133,14 @@ async def hang_up(number: str, form: Posted, world: TheWorld) -> Response:
 
 @router.get("/post/{address}")
 async def mailbox(address: str, world: TheWorld) -> str:
-    """One mailbox, newest first."""
+    """List the emails in a mailbox, newest first."""
     mails = world.ledger.of_person(address)
     return render("mailbox.html", address=canonical(address), mails=mails[:MOST_SHOWN])
 
 
 @router.get("/post/{address}/{id}")
 async def mail(address: str, id: str, world: TheWorld, feil: str = "", sendt: str = "") -> str:
-    """One e-mail with its links and the names of its files, and the forms to reply to it."""
+    """Show an email with its links, attachment names and reply forms."""
     found = world.ledger.get(id)
     if not isinstance(found, Mail) or found.to != canonical(address):
         raise HTTPException(404)
@@ -152,7 +152,7 @@ async def mail(address: str, id: str, world: TheWorld, feil: str = "", sendt: st
 
 @router.post("/feil/slutt")
 async def end_faults(world: TheWorld) -> Response:
-    """End every fault."""
+    """Clear all injected faults."""
     for target in MODES:
         world.faults.lift(target)
     return RedirectResponse("/", 303)
@@ -170,5 +170,5 @@ def _phone(number: str) -> str:
 
 
 def render(name: str, **values: object) -> str:
-    """A page of the sandbox."""
+    """Render one of the sandbox's HTML templates."""
     return _templates.get_template(name).render(**values)

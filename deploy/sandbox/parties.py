@@ -1,4 +1,4 @@
-"""Who a message is to or from: a phone number in E.164 form or an e-mail address."""
+"""Validation and formatting of senders and recipients: E.164 numbers and email addresses."""
 
 import re
 
@@ -12,17 +12,20 @@ HIDDEN = "anonymous"
 
 
 def is_phone(text: str) -> bool:
-    """Is this E.164 as Twilio demands it in ``To``?"""
+    """Return whether the text is an E.164 number, as Twilio requires in `To`."""
     return E164.fullmatch(text) is not None
 
 
 def is_sender(text: str) -> bool:
-    """May this stand as the sender of a text message?"""
+    """Return whether the text is a valid SMS sender: a number or an alphanumeric sender ID."""
     return is_phone(text) or ALPHANUMERIC_SENDER.fullmatch(text) is not None
 
 
 def canonical(text: str) -> str:
-    """Make the forms people and URLs use one: ``' 47...'`` (a decoded plus), ``0047``, ``Me@X``."""
+    """Normalise a phone number to E.164 or an email address to lower case.
+
+    A leading space is read as a URL-decoded plus sign, and eight digits as a Norwegian number.
+    """
     stripped = text.strip()
     if "@" in stripped:
         return stripped.lower()
@@ -37,7 +40,7 @@ def canonical(text: str) -> str:
 
 
 def shown(party: str) -> str:
-    """A number as Norwegians group it, with its country code; anything else as it is."""
+    """Format a phone number in international style. Other text is returned unchanged."""
     if not is_phone(party):
         return party
     try:

@@ -1,7 +1,7 @@
-"""A call from dialling to hanging up, and what the portal is told about it.
+"""The life cycle of a simulated call, and its status callbacks to the portal.
 
-Statuses, events and parameters: https://www.twilio.com/docs/voice/api/call-resource. Without
-``StatusCallbackEvent`` only ``completed`` is told, as with the vendor.
+Statuses, events and parameters: https://www.twilio.com/docs/voice/api/call-resource. As at Twilio,
+only `completed` is reported unless `StatusCallbackEvent` is set.
 """
 
 import asyncio
@@ -17,7 +17,7 @@ from .message import Call, Hook
 
 RINGS_AFTER = 0.1
 ANSWERED_AFTER = 0.3
-"""Seconds from creation until the person lifts the phone."""
+"""Seconds from the creation of a call until it is answered."""
 LONGEST_RINGING = 60.0
 UNANSWERED = {"no-answer", "busy", "failed"}
 STATUS_OF = {"initiated": "initiated", "ringing": "ringing", "answered": "in-progress"}
@@ -38,11 +38,13 @@ class PhoneLine:
         connect: Connect | None = None,
         stays: bool = False,
     ) -> None:
-        """`connect` puts the person through to others; one who `stays` is talked with, once
-        they have accepted, until somebody hangs up.
+        """Prepare a call.
+
+        `connect` handles `<Dial>` transfers. With `stays`, an accepted call remains connected after
+        its TwiML ends, until either side hangs up.
         """
         self.accepted: asyncio.Future[bool] = asyncio.get_running_loop().create_future()
-        """False when the call is over and they have not."""
+        """Resolves to True when the callee accepts a transfer, or False if the call ends first."""
         self._stays = stays
         self.call = call
         self._ledger = ledger
@@ -73,7 +75,7 @@ class PhoneLine:
         return self._task
 
     async def press(self, digits: str) -> None:
-        """Press keys on the person's phone; refuses with ``NotListening``."""
+        """Press keys on the person's phone. Raises `NotListening`."""
         await self._conversation.press(digits)
 
     async def end(self, status: str = "completed") -> None:
@@ -84,12 +86,12 @@ class PhoneLine:
             await asyncio.gather(self._task, return_exceptions=True)
 
     async def over(self) -> None:
-        """Wait until somebody has hung up."""
+        """Wait until the call has ended."""
         if self._task is not None:
             await asyncio.wait([self._task])
 
     async def told(self) -> None:
-        """Wait until the portal has been told all there is to tell."""
+        """Wait until all status callbacks have been sent."""
         if self._telling is not None:
             await asyncio.gather(self._telling, return_exceptions=True)
 
@@ -111,7 +113,7 @@ class PhoneLine:
                 self.accepted.set_result(True)
                 await asyncio.Event().wait()
         except asyncio.CancelledError:
-            # Hung up: an ordinary end, but only when `end` asked for it.
+            # `end` cancels this task to hang up, so cancellation is a normal end of the call.
             if self.call.answered_at is None and self._ended_as == "completed":
                 self._ended_as = "canceled"
         finally:
@@ -134,7 +136,7 @@ class PhoneLine:
             self._tell("completed", "completed")
 
     def _tell(self, event: str, status: str) -> None:
-        """Queue the event behind the earlier ones; a slow portal does not slow the call."""
+        """Queue a status callback after the earlier ones, without blocking the call."""
         hook = self.call.callback
         if hook is None or event not in self.call.events:
             return

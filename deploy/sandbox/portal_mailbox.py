@@ -20,7 +20,7 @@ class StoredMail:
 
 
 class PortalMailbox:
-    """Oldest first. UIDs start again after a restart, which `validity` signals to clients."""
+    """The portal's inbox, oldest first. `validity` changes when a restart resets the UIDs."""
 
     def __init__(self) -> None:
         self.mails: list[StoredMail] = []

@@ -1,4 +1,4 @@
-"""Enhetsregisteret's open API as far as a portal needs it.
+"""A simulator of the parts of the business register's API (Enhetsregisteret) in use.
 
 Paths, fields, statuses and limits follow Brønnøysundregistrene's specification (brreg/openAPI,
 enhetsregisteret, and data.brreg.no/enhetsregisteret/api/dokumentasjon).
@@ -15,12 +15,12 @@ from .world import TheWorld
 
 PREFIX = "/enhetsregisteret/api"
 DEEPEST = 10_000
-"""The largest page * size the register answers."""
+"""The register's paging limit: the largest page * size that it accepts."""
 RETRY_AFTER = "1"
 
 
 async def _met(world: TheWorld) -> None:
-    """A fault of the register comes before any answer."""
+    """Fail or delay the request if a fault is injected for the business register."""
     fault = world.fault_for("registry")
     match fault.mode if fault is not None else None:
         case "429":
@@ -33,7 +33,7 @@ async def _met(world: TheWorld) -> None:
 
 
 def routes(register: Register | None = None) -> APIRouter:
-    """The register's routes over its firms."""
+    """Return a router that searches and fetches units and sub-units."""
     known = register or load()
     router = APIRouter(prefix=PREFIX, dependencies=[Depends(_met)], tags=["Enhetsregisteret"])
 
@@ -63,7 +63,7 @@ def routes(register: Register | None = None) -> APIRouter:
 
 
 class Search:
-    """The query of a search: name, numbers, place, form and page."""
+    """The filters and paging parameters of a register search."""
 
     def __init__(
         self,
@@ -87,7 +87,7 @@ class Search:
         self._page = page
 
     def page(self, request: Request, name: str, units: list[Unit]) -> Response:
-        """One page of the hits, with the number of all; 400 outside the limits."""
+        """Return one page of results with the total, or 400 if the paging limits are exceeded."""
         if not (self._size.isdecimal() and self._page.isdecimal()):
             return _bad(request, "size og page må være tall")
         size, number = int(self._size), int(self._page)
@@ -125,7 +125,7 @@ class Search:
 def _one(
     request: Request, name: str, orgnr: str, units: dict[str, Unit], gone: dict[str, str]
 ) -> Response:
-    """200 with the unit (a deleted one only with its date), 410 when removed, else 404."""
+    """Return a unit (abridged if deleted), 410 if it was removed, or 404 if it is unknown."""
     if len(orgnr) != 9 or not orgnr.isdecimal():
         return _bad(request, "Organisasjonsnummer må ha ni siffer")
     if orgnr in gone:

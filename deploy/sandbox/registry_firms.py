@@ -1,4 +1,4 @@
-"""The made-up firms of the register, read once from ``firms.yaml`` and checked."""
+"""The fictional firms of the business register, loaded from `firms.yaml` and validated."""
 
 from dataclasses import dataclass
 from pathlib import Path
@@ -13,7 +13,7 @@ Unit = dict[str, Any]
 
 @dataclass(frozen=True, slots=True)
 class Register:
-    """Units by organisation number; ``gone`` answers 410."""
+    """Units by organisation number. `gone` holds the deletion dates of removed units (410)."""
 
     units: dict[str, Unit]
     subunits: dict[str, Unit]
@@ -21,7 +21,7 @@ class Register:
 
 
 def is_valid(number: str) -> bool:
-    """Nine digits and a right check digit (modulus 11), as Brønnøysund defines it."""
+    """Return whether an organisation number has nine digits and a valid mod 11 check digit."""
     if len(number) != 9 or not number.isdecimal():
         return False
     rest = sum(w * int(d) for w, d in zip(WEIGHTS, number, strict=False)) % 11
@@ -29,7 +29,7 @@ def is_valid(number: str) -> bool:
 
 
 def load(path: Path = FILE) -> Register:
-    """Read the file; a wrong or real-looking organisation number stops the start."""
+    """Load the firms. Raises ValueError for a duplicate, invalid or non-test number."""
     source = yaml.safe_load(path.read_text(encoding="utf-8"))
     forms, industries, places = source["forms"], source["industries"], source["places"]
 

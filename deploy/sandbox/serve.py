@@ -1,4 +1,4 @@
-"""One process, one loop: the web server, the mail servers and the metrics port."""
+"""Runs the sandbox's HTTP, SMTP, IMAP and metrics servers in one event loop."""
 
 import asyncio
 import logging
@@ -21,13 +21,13 @@ from .world import World
 
 BACKLOG = 1024
 GRACE = 3
-"""Seconds an open request may take when the process is told to stop."""
+"""Seconds that requests in progress may take to finish at shutdown."""
 log = logging.getLogger(__name__)
 
 
 @dataclass(frozen=True, slots=True)
 class Running:
-    """The ports in use, also when 0 was asked for."""
+    """A running sandbox's state and its actual ports, which matter when port 0 was requested."""
 
     port: int
     smtp_port: int
@@ -37,7 +37,7 @@ class Running:
 
 
 class _Server(uvicorn.Server):
-    """uvicorn without its own signal handling: the whole process stops in one place."""
+    """A uvicorn server without signal handlers, so that shutdown is handled in one place."""
 
     @contextmanager
     def capture_signals(self) -> Generator[None, None, None]:
@@ -56,7 +56,7 @@ async def run_until_told(settings: Settings) -> None:
 
 @asynccontextmanager
 async def running(settings: Settings) -> AsyncIterator[Running]:
-    """Everything up inside the block, everything down after it."""
+    """Run all the sandbox's servers until the context exits."""
     world = World(settings)
     web = _listen(settings.host, settings.port)
     mail = _listen(settings.smtp_host, settings.smtp_port)

@@ -1,4 +1,4 @@
-"""What the environment decides about the sandbox."""
+"""The sandbox's settings, read from environment variables."""
 
 import json
 from collections.abc import Mapping
@@ -8,12 +8,12 @@ from urllib.parse import urlsplit
 
 
 class SettingsMissing(Exception):
-    """The environment lacks something the sandbox cannot invent, or holds nonsense."""
+    """A required environment variable is missing or invalid."""
 
 
 @dataclass(frozen=True, kw_only=True)
 class Vonage:
-    """The portal's application there. The vendor has the public half of the key only."""
+    """The credentials of the portal's Vonage application. Real Vonage has only the public key."""
 
     application_id: str
     private_key: str
@@ -32,37 +32,37 @@ class Inbox:
 
 @dataclass(frozen=True, kw_only=True)
 class Settings:
-    """Addresses and the one secret shared with the portal. Port 0 means any free port."""
+    """The sandbox's addresses and the credentials shared with the portal. Port 0 means any."""
 
     account_sid: str
     auth_token: str
     host: str = "127.0.0.1"
     port: int = 8025
     names: frozenset[str] = frozenset()
-    """Host names a caller may use besides the loopback ones (``SANDBOX_URL`` in a container)."""
+    """Accepted host names besides loopback, such as that of `SANDBOX_URL` in a container."""
     smtp_host: str = "127.0.0.1"
     smtp_port: int = 1025
     inbox: Inbox | None = None
-    """None: the portal has no mailbox."""
+    """The portal's IMAP account, or None if it has no mailbox."""
     portal_url: str = "http://localhost:8000"
     portal_number: str = "+4759440000"
-    """The number a reply goes to when the phone has never been written to."""
+    """The portal's phone number, which receives replies from phones that have no earlier SMS."""
     utility: str = "fjordby"
     """The utility whose duty number ``portal_number`` is."""
     vonage: Vonage | None = None
-    """None: the portal has one telephone provider."""
+    """The Vonage credentials, or None if the portal uses only Twilio."""
     operator_url: str = "http://operator.localhost:8000"
-    """Where a login at the provider leads back to."""
+    """The base URL to which the SSO provider redirects after login."""
     oidc_client: str = "entreprenorportalen"
     oidc_secret: str = ""
-    """What the portal proves itself with at the login provider."""
+    """The portal's OpenID Connect client secret."""
     folder: Path | None = None
     metrics_host: str = "127.0.0.1"
     metrics_port: int | None = None
 
 
 def from_environment(env: Mapping[str, str]) -> Settings:
-    """Read the settings; raises ``SettingsMissing`` in one line a person can act on."""
+    """Read the settings. Raises `SettingsMissing` with a one-line explanation."""
     url = urlsplit(env.get("SANDBOX_URL", ""))
     metrics_port = env.get("METRICS_PORT")
     folder = env.get("SANDBOX_DIR") or env.get("DATA_SANDBOX")

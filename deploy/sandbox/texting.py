@@ -1,7 +1,8 @@
-"""Text messages on their way: to the phone, with what the portal is told, and back.
+"""Simulated SMS delivery, status callbacks and inbound replies.
 
-Statuses and parameters: https://www.twilio.com/docs/messaging/api/message-resource and the guide
-"Outbound Message Status in Status Callbacks": the first status is in the answer, not in a callback.
+Statuses and parameters follow https://www.twilio.com/docs/messaging/api/message-resource and the
+guide "Outbound Message Status in Status Callbacks". The first status is in the API response, not in
+a callback.
 """
 
 import asyncio
@@ -26,7 +27,7 @@ ERROR_OF = {"undelivered": 30003, "failed": 30008}
 
 
 class Texting:
-    """Delivers texts to phones and carries replies to the portal."""
+    """Delivers SMS to the simulated phones and forwards replies to the portal."""
 
     def __init__(
         self,
@@ -41,14 +42,14 @@ class Texting:
         self._callbacks = callbacks
 
     def send(self, sms: Sms, fault: Fault | None = None) -> None:
-        """Take a text from the portal; the fault decides whether and how it arrives."""
+        """Accept an SMS from the portal. A fault can drop it or change its delivery status."""
         sms.arrived = fault is None or fault.mode != "accept-then-drop"
         self._ledger.add(sms)
         if sms.arrived:
             self._soon(SENT_AFTER, sms, "sent", fault)
 
     def resume(self) -> None:
-        """After a restart, finish what was on its way."""
+        """Resume the delivery of SMS that were in flight before a restart."""
         for message in self._ledger.newest():
             if isinstance(message, Sms) and message.status in {"accepted", "queued"}:
                 self._soon(SENT_AFTER, message, "sent", None)
@@ -56,7 +57,7 @@ class Texting:
                 self._soon(DELIVERED_AFTER, message, "delivered", None)
 
     async def reply(self, person: str, body: str, to: str | None = None) -> Sms:
-        """The person writes to the portal; its TwiML answer may hold texts to send back."""
+        """Send an inbound SMS to the portal, and deliver any replies in its TwiML response."""
         to = to or self._number_that_wrote_to(person)
         second = self._settings.vonage
         sms = Sms(
@@ -138,7 +139,10 @@ class Texting:
         token: str,
         retried: int,
     ) -> None:
-        """Tell the portal once; plan the next try instead of holding a worker."""
+        """Send one status callback.
+
+        A retry is scheduled rather than awaited, to free the worker.
+        """
         answer = await callbacks.try_to_tell(hook, parameters, token)
         if retried < callbacks.retries(hook, answer):
             again = partial(self._tell, callbacks, hook, parameters, token, retried + 1)
@@ -178,7 +182,7 @@ GSM_DOUBLE = frozenset("^{}\\[~]|€\f")
 
 
 def segments(body: str) -> int:
-    """How many messages a text is split into (GSM 03.38 alphabet, else UCS-2; 3GPP TS 23.038)."""
+    """Return the number of SMS segments (GSM 03.38 alphabet, else UCS-2; 3GPP TS 23.038)."""
     if all(letter in GSM or letter in GSM_DOUBLE for letter in body):
         length = sum(2 if letter in GSM_DOUBLE else 1 for letter in body)
         single, several = 160, 153

@@ -51,13 +51,13 @@ def _ensure_active(world: World) -> None:
 
 @router.get(f"{ACCOUNT}.json")
 async def account(account_sid: str, world: TheWorld) -> dict[str, Any]:
-    """The account's status and type."""
+    """Return the account's status and type."""
     return {"sid": account_sid, "status": world.accounts.status, "type": world.accounts.type}
 
 
 @router.get(f"{ACCOUNT}/Balance.json")
 async def balance(account_sid: str, world: TheWorld) -> dict[str, Any]:
-    """The remaining credit."""
+    """Return the account's remaining credit."""
     return {"account_sid": account_sid, "balance": str(world.accounts.balance), "currency": "USD"}
 
 
@@ -65,7 +65,7 @@ async def balance(account_sid: str, world: TheWorld) -> dict[str, Any]:
 async def numbers(
     request: Request, world: TheWorld, number: Annotated[str, Query(alias="PhoneNumber")] = ""
 ) -> dict[str, Any]:
-    """The account's one number, with its webhooks."""
+    """List the account's only phone number, with its webhooks."""
     settings, accounts = world.settings, world.accounts
     home, utility = settings.portal_url, settings.utility
     incoming = f"{home}/hooks/twilio/voice/incoming"
@@ -93,7 +93,7 @@ async def numbers(
 
 @router.get("/v1/DialingPermissions/Countries/NO")
 async def norway(world: TheWorld) -> dict[str, Any]:
-    """Whether Norway may be called. Twilio serves this from voice.twilio.com."""
+    """Return the dialling permissions for Norway. Twilio serves this from voice.twilio.com."""
     return {
         "iso_code": "NO",
         "name": "Norway",

@@ -1,4 +1,4 @@
-"""Twilio's Calls resource: call, fetch, list, hang up; and what was recorded.
+"""Twilio's Calls resource (create, fetch, list, hang up) and call recordings.
 
 https://www.twilio.com/docs/voice/api/call-resource
 """
@@ -30,7 +30,7 @@ router = APIRouter(
 
 @router.post("/Calls.json")
 async def call(form: SentForm, world: TheWorld) -> Response:
-    """Ring someone. Refuses as the vendor does: 21201, 21205, 21211-21213, 20429 when full."""
+    """Create a call. Fails with Twilio's codes 21201, 21205, 21211-21213, or 20429 at capacity."""
     new = _read(form)
     first, inline = form.hook("Url", 21205), form.get("Twiml")
     fallback = form.hook("FallbackUrl", 21205)
@@ -67,7 +67,7 @@ async def listed(
     size: Annotated[int, Query(alias="PageSize", ge=1, le=1000)] = 50,
     index: Annotated[int, Query(alias="Page", ge=0)] = 0,
 ) -> dict[str, Any]:
-    """Calls newest first, to a number or with a status."""
+    """List calls, newest first, optionally filtered by recipient and status."""
     found = [
         view(message, world.settings.account_sid)
         for message in world.ledger.accepted()
@@ -78,7 +78,7 @@ async def listed(
 
 @router.get("/Calls/{sid}.json")
 async def fetched(sid: str, request: Request, world: TheWorld) -> dict[str, Any]:
-    """One call as it stands now."""
+    """Return the current state of a call."""
     return view(_found(sid, request, world), world.settings.account_sid)
 
 
@@ -96,7 +96,7 @@ async def changed(sid: str, request: Request, form: SentForm, world: TheWorld) -
 
 @router.get("/Recordings/RE{name}.wav")
 async def recording(name: str) -> Response:
-    """Nobody speaks into these phones: each recording is a second of a tone."""
+    """Return a one-second tone in place of a real recording."""
     del name
     turn = math.tau * 440 / SAMPLES_A_SECOND
     tone = array("h", (int(8000 * math.sin(turn * at)) for at in range(SAMPLES_A_SECOND)))
@@ -140,7 +140,7 @@ def _seconds(text: str, otherwise: float) -> float:
 
 
 def view(call: Call, account_sid: str) -> dict[str, Any]:
-    """The resource with the vendor's field names."""
+    """Serialise a call as Twilio's Call resource."""
     uri = f"/2010-04-01/Accounts/{account_sid}/Calls/{call.id}"
     return {
         "account_sid": account_sid,

@@ -1,7 +1,7 @@
-"""How Twilio's REST API reads a request and refuses it.
+"""Request parsing, authentication and errors shared by the simulated Twilio endpoints.
 
-Basic authentication with account and token, forms in, JSON out, and errors as
-``{code, message, more_info, status}`` (https://www.twilio.com/docs/usage/twilios-response).
+Requests are forms with Basic authentication, and responses are JSON. Errors have the form `{code,
+message, more_info, status}` (https://www.twilio.com/docs/usage/twilios-response).
 """
 
 import base64
@@ -26,7 +26,7 @@ MORE = "https://www.twilio.com/docs/errors/"
 
 
 class Refused(Exception):
-    """Twilio's no: an HTTP status, a Twilio error code, a sentence."""
+    """A Twilio API error, with its HTTP status, error code and message."""
 
     def __init__(self, status: int, code: int, message: str) -> None:
         super().__init__(message)
@@ -48,7 +48,7 @@ class Refused(Exception):
 
 
 class LostAnswer(Response):
-    """The request was carried out, but the connection breaks before the answer is whole."""
+    """A response that is cut off after its headers, although the request was executed."""
 
     async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
         del scope, receive
@@ -69,7 +69,7 @@ class Form:
         return [value for text in self._fields.get(name, []) for value in text.split()]
 
     def hook(self, name: str, code: int) -> Hook | None:
-        """An address the portal wants to be called at; refused with the code if it is not ours."""
+        """Return the webhook in a form field. Raises error `code` if its URL is not loopback."""
         url = self.get(name)
         if not url:
             return None
@@ -104,7 +104,7 @@ authenticated = Depends(_authenticated)
 
 
 async def meet(fault: Fault | None) -> None:
-    """Let a fault refuse or hold the request before anything is done."""
+    """Fail or delay the request if the fault says so, before it has any effect."""
     match fault.mode if fault is not None else None:
         case "429":
             raise Refused(429, 20429, "Too Many Requests")
@@ -116,7 +116,7 @@ async def meet(fault: Fault | None) -> None:
 
 
 def created(fault: Fault | None, resource: dict[str, Any]) -> Response:
-    """201 with the resource, or the answer that never arrives."""
+    """Return 201 with the resource, or a truncated response for an `answer-lost` fault."""
     if fault is not None and fault.mode == "answer-lost":
         return LostAnswer()
     return JSONResponse(resource, 201)
@@ -128,14 +128,14 @@ def not_found(request: Request) -> Refused:
 
 
 def moment(value: datetime | None) -> str | None:
-    """RFC 2822 in UTC, the form of every date in the 2010-04-01 API."""
+    """Format a time as RFC 2822, which the 2010-04-01 API uses for all dates."""
     return format_datetime(value) if value is not None else None
 
 
 def page(
     request: Request, name: str, resources: Sequence[dict[str, Any]], index: int, size: int
 ) -> dict[str, Any]:
-    """One page of a list, with the addresses of its neighbours."""
+    """Return one page of a list, with links to the neighbouring pages."""
 
     def uri(number: int) -> str:
         others = [(k, v) for k, v in request.query_params.multi_items() if k != "Page"]

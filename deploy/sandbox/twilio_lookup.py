@@ -1,4 +1,4 @@
-"""Twilio's Lookup v2: is this a number, and of which kind?
+"""Twilio's Lookup v2, which validates a phone number and reports its line type.
 
 https://www.twilio.com/docs/lookup/v2-api
 """
@@ -22,7 +22,7 @@ PACKAGES = (
     "phone_number_quality_score",
     "pre_fill",
 )
-"""Data packages the sandbox does not play: always null, as when they are not asked for."""
+"""Lookup data packages that are not simulated. They are always null, as if not requested."""
 LINE_TYPES = {
     PhoneNumberType.MOBILE: "mobile",
     PhoneNumberType.FIXED_LINE: "landline",
@@ -47,7 +47,7 @@ async def look_up(
     fields: Annotated[str, Query(alias="Fields")] = "",
     country: Annotated[str, Query(alias="CountryCode")] = "",
 ) -> dict[str, Any]:
-    """What the numbering plan says; an impossible number is answered too, as not valid."""
+    """Validate a number against the numbering plan. Invalid numbers give `valid: false`."""
     try:
         parsed = phonenumbers.parse(number, country or None)
     except phonenumbers.NumberParseException:

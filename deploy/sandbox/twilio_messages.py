@@ -26,7 +26,7 @@ router = APIRouter(
 
 @router.post("/Messages.json")
 async def send(form: SentForm, world: TheWorld) -> Response:
-    """Send a text. Refuses as the vendor does: 21211, 21212, 21602-21604, 21609, 21617."""
+    """Send an SMS. Fails with Twilio's codes 21211, 21212, 21602-21604, 21609 and 21617."""
     sms = _read(form, world.settings.portal_number)
     ensure_may_text(world, sms.sender, sms.to)
     fault = world.fault_for("sms", sms.to)
@@ -47,7 +47,7 @@ async def listed(
     size: Annotated[int, Query(alias="PageSize", ge=1, le=1000)] = 50,
     index: Annotated[int, Query(alias="Page", ge=0)] = 0,
 ) -> dict[str, Any]:
-    """Texts newest first, to or from a number: how a sender finds out about a lost answer."""
+    """List SMS, newest first. The portal uses this to recover from a lost response."""
     found = [
         view(message, world.settings.account_sid)
         for message in world.ledger.accepted()
@@ -58,7 +58,7 @@ async def listed(
 
 @router.get("/Messages/{sid}.json")
 async def fetched(sid: str, request: Request, world: TheWorld) -> dict[str, Any]:
-    """One text as it stands now."""
+    """Return the current state of an SMS."""
     message = world.ledger.get(sid)
     if not isinstance(message, Sms):
         raise missing(request)
@@ -92,7 +92,7 @@ def _read(form: Form, portal_number: str) -> Sms:
 
 
 def view(sms: Sms, account_sid: str) -> dict[str, Any]:
-    """The resource with the vendor's field names."""
+    """Serialise an SMS as Twilio's Message resource."""
     uri = f"/2010-04-01/Accounts/{account_sid}/Messages/{sms.id}"
     return {
         "account_sid": account_sid,

@@ -1,7 +1,7 @@
-"""The part of TwiML a phone call in the sandbox understands.
+"""A parser for the subset of TwiML that the sandbox supports.
 
-Verbs and defaults follow https://www.twilio.com/docs/voice/twiml. An unknown verb is skipped,
-as Twilio does, and said so.
+Verbs and defaults follow https://www.twilio.com/docs/voice/twiml. As at Twilio, an unknown verb is
+skipped; the transcript notes it.
 """
 
 import re
@@ -33,7 +33,7 @@ class Pause:
 
 @dataclass(frozen=True, slots=True)
 class Gather:
-    """Listen for digits; the prompts are spoken while it listens. ``timeout`` in seconds."""
+    """`<Gather>`: collect key input while playing the prompts. `timeout` is in seconds."""
 
     action: str = ""
     method: str = "POST"
@@ -52,7 +52,7 @@ class Redirect:
 
 @dataclass(frozen=True, slots=True)
 class Number:
-    """Somebody who is dialled; what ``url`` says is theirs alone, before they are connected."""
+    """`<Number>`: a number to dial. `url` is a whisper prompt, played before connecting."""
 
     number: str
     url: str = ""
@@ -61,7 +61,7 @@ class Number:
 
 @dataclass(frozen=True, slots=True)
 class Dial:
-    """Ring these at once for ``timeout`` seconds; ``action`` is asked when it is over."""
+    """`<Dial>`: call the numbers in parallel for `timeout` seconds, then request `action`."""
 
     numbers: tuple[Number, ...]
     action: str = ""
@@ -73,7 +73,7 @@ class Dial:
 
 @dataclass(frozen=True, slots=True)
 class Record:
-    """Keep what is said until a key is pressed or ``longest`` seconds have passed."""
+    """`<Record>`: record until a key is pressed or `longest` seconds have passed."""
 
     callback: str = ""
     longest: float = 3600.0
@@ -84,7 +84,7 @@ class Record:
 
 @dataclass(frozen=True, slots=True)
 class Text:
-    """``<Message>`` of a reply to an inbound text."""
+    """`<Message>`: an SMS sent in reply to an inbound SMS."""
 
     body: str
     to: str | None = None
@@ -104,7 +104,7 @@ Verb = Say | Play | Pause | Gather | Redirect | Dial | Record | Text | Hangup | 
 
 
 def parse(text: str) -> tuple[Verb, ...]:
-    """The verbs of a document in order; raises ``NotTwiml``. Document types are refused."""
+    """Parse a document into verbs. Raises `NotTwiml` if it is invalid or has a DOCTYPE."""
     if not text.strip():
         return ()
     if re.search(r"<!(DOCTYPE|ENTITY)", text, re.IGNORECASE):
@@ -145,7 +145,7 @@ def _verb(element: ET.Element) -> Verb:  # noqa: PLR0911 - one line per verb
 
 
 def _say(element: ET.Element) -> Say:
-    """Twilio's default voice has no Norwegian: https://www.twilio.com/docs/voice/twiml/say."""
+    """Parse `<Say>`. The default voice lacks Norwegian (twilio.com/docs/voice/twiml/say)."""
     if element.get("language") == "nb-NO" and element.get("voice") not in NORWEGIAN_VOICES:
         return Say("[Feil: stemmen kan ikke norsk.]")
     return Say(_words(element), int(_number(element, "loop", 1)) or 1)
@@ -179,7 +179,7 @@ def _dial(element: ET.Element) -> Dial:
 
 
 def _words(element: ET.Element) -> str:
-    """The element's text, also inside SSML and ``<Body>``, with the white space of speech."""
+    """Return the element's text, including SSML and `<Body>`, with white space collapsed."""
     return " ".join("".join(element.itertext()).split())
 
 

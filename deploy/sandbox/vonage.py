@@ -1,4 +1,4 @@
-"""Vonage's Messages and Voice APIs, as far as the portal uses them: text, call, hang up.
+"""A simulator of the parts of Vonage's Messages and Voice APIs that the portal uses.
 
 https://developer.vonage.com/en/api/messages and https://developer.vonage.com/en/api/voice
 """
@@ -22,7 +22,7 @@ from .twilio_http import LostAnswer, Refused, meet
 from .world import TheWorld, World
 
 NUMBER = re.compile(r"[1-9]\d{6,14}")
-"""E.164 without its plus."""
+"""An E.164 number without the leading plus sign."""
 
 
 class Rejected(Refused):
@@ -45,7 +45,7 @@ class Rejected(Refused):
 
 
 async def _admit(world: World, to: str) -> Fault | None:
-    """Raise the error of the account or of a fault; return a fault that applies later."""
+    """Raise Vonage's error for a bad recipient, low balance or fault; return any later fault."""
     if not NUMBER.fullmatch(to):
         raise Rejected(422, "messages-olympus#1430", "Invalid recipient", "to")
     if world.accounts.vonage_balance <= 0:
@@ -60,8 +60,9 @@ async def _admit(world: World, to: str) -> Fault | None:
 
 
 async def _authenticated(request: Request, world: TheWorld) -> None:
-    """Raise 401 unless a token of our application's key proves it. Its times are compared with each
-    other alone: the portal's clock may be moved in a test.
+    """Raise 401 unless the request has a JWT signed with the application's key.
+
+    `exp` is compared only with `iat`, because tests may shift the portal's clock.
     """
     account = world.settings.vonage
     token = request.headers.get("authorization", "").removeprefix("Bearer ")
@@ -71,7 +72,7 @@ async def _authenticated(request: Request, world: TheWorld) -> None:
         private = load_pem_private_key(account.private_key.encode(), None)
         claims = jwt.decode(
             token,
-            private.public_key(),  # type: ignore[arg-type]  # an RSA key, as its maker says
+            private.public_key(),  # type: ignore[arg-type] # always an RSA key
             algorithms=["RS256"],
             options={"verify_exp": False, "verify_iat": False, "require": ["iat", "jti"]},
         )
@@ -86,7 +87,7 @@ router = APIRouter(prefix="/v1", dependencies=[Depends(_authenticated)], tags=["
 
 
 class NewText(BaseModel):
-    """A text message."""
+    """The request body for sending an SMS."""
 
     channel: str = Field(pattern="^sms$")
     message_type: str = Field(pattern="^text$")
@@ -98,14 +99,14 @@ class NewText(BaseModel):
 
 
 class Phone(BaseModel):
-    """Who rings, or is rung."""
+    """A phone endpoint of a call: the caller or the callee."""
 
     type: str = Field(pattern="^phone$")
     number: str
 
 
 class NewCall(BaseModel):
-    """A call; what is said comes with it."""
+    """The request body for creating a call, with an inline NCCO."""
 
     to: list[Phone] = Field(min_length=1, max_length=1)
     sender: Phone = Field(alias="from")
@@ -116,7 +117,7 @@ class NewCall(BaseModel):
 
 @router.post("/messages")
 async def send(new: NewText, world: TheWorld) -> Response:
-    """Send a text."""
+    """Send an SMS."""
     sms = Sms(
         id=str(uuid.uuid4()),
         to=f"+{new.to}",
@@ -137,7 +138,7 @@ async def send(new: NewText, world: TheWorld) -> Response:
 
 @router.post("/calls")
 async def call(new: NewCall, world: TheWorld) -> Response:
-    """Ring somebody."""
+    """Create an outbound call."""
     made = Call(
         id=str(uuid.uuid4()),
         to=f"+{new.to[0].number}",
@@ -171,14 +172,14 @@ async def calls(world: TheWorld, page_size: int = 10) -> dict[str, Any]:
 
 
 class CallMove(BaseModel):
-    """What is done with a call that goes on."""
+    """The request body for modifying a call in progress."""
 
     action: str = Field(pattern="^hangup$")
 
 
 @router.put("/calls/{call_id}")
 async def change(call_id: uuid.UUID, move: CallMove, world: TheWorld) -> Response:
-    """Hang up, whether somebody has answered or not."""
+    """Hang up a call, whether or not it has been answered."""
     del move
     found = world.ledger.get(str(call_id))
     if not isinstance(found, Call):

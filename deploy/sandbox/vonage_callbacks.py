@@ -1,7 +1,7 @@
-"""Vonage's side of a webhook: JSON, signed by a token that holds the hash of the body.
+"""Simulated Vonage webhooks: JSON bodies, signed with a JWT that contains the body's hash.
 
-https://developer.vonage.com/en/getting-started/concepts/webhooks. What a call tells stands in the
-other vendor's words everywhere else in the sandbox; here it is put into this one's.
+See https://developer.vonage.com/en/getting-started/concepts/webhooks. The rest of the sandbox uses
+Twilio's parameter names; this module translates them to Vonage's.
 """
 
 import hashlib
@@ -39,7 +39,7 @@ class VonageCallbacks(Callbacks):
         self._secret = signature_secret
 
     def write(self, hook: Hook, parameters: Parameters, token: str) -> Written:
-        """The body is signed, the address is not."""
+        """Build a request whose signature covers the body but not the URL."""
         body = json.dumps(_told(parameters), ensure_ascii=False, separators=(",", ":"))
         claims = {
             "iss": "Vonage",
@@ -58,13 +58,15 @@ class VonageCallbacks(Callbacks):
         return 0 if answer.status == 200 else len(PAUSES)
 
     def read(self, text: str) -> tuple[twiml.Verb, ...]:
-        """An NCCO, or nothing."""
+        """Parse the portal's response, which is an NCCO or empty."""
         return ncco.parse(text)
 
 
 def _told(parameters: Parameters) -> dict[str, Any]:
-    """The fields of https://developer.vonage.com/en/voice/voice-api/webhook-reference, or of
-    https://developer.vonage.com/en/messages/concepts/messages-status-callbacks.
+    """Translate Twilio's callback parameters to a Vonage webhook body.
+
+    https://developer.vonage.com/en/voice/voice-api/webhook-reference
+    https://developer.vonage.com/en/messages/concepts/messages-status-callbacks
     """
     common = {
         "to": parameters["To"].lstrip("+"),

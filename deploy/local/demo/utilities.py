@@ -1,4 +1,4 @@
-"""The demo's utilities, as the seed sets them up."""
+"""The demo's water utilities, read from `utilities.yaml`."""
 
 from __future__ import annotations
 
@@ -11,23 +11,23 @@ import yaml
 
 FILE = Path(__file__).with_name("utilities.yaml")
 NOT_IDENTITYS = {"on_call", "contacts", "hosts", "opens_at"}
-"""Keys of the file that another service is told."""
+"""Keys of `utilities.yaml` that are not part of the identity service's `UtilityView`."""
 
 
 @lru_cache(maxsize=1)
 def utilities() -> list[dict[str, Any]]:
-    """As the file says, in its order."""
+    """Return the utilities in the order of the file."""
     read: list[dict[str, Any]] = yaml.safe_load(FILE.read_text(encoding="utf-8"))["utilities"]
     return read
 
 
 def urls(item: dict[str, Any], port: int | str) -> dict[str, str]:
-    """The addresses of its two portals on this machine."""
+    """Return the local URLs of a utility's contractor and operator portals."""
     return {portal: f"http://{host}:{port}" for portal, host in item["hosts"].items()}
 
 
 def views(port: int | str) -> Iterator[dict[str, Any]]:
-    """What identity is told of each."""
+    """Yield the `UtilityView` fields of each utility, for the identity service."""
     for item in utilities():
         own = urls(item, port)
         said = {name: value for name, value in item.items() if name not in NOT_IDENTITYS}

@@ -1,15 +1,16 @@
-# The utilities of the demo, made up all of them. A site keeps a file like this one: everything that
-# tells one utility from another stands here, and nothing of it in the code.
+# The demo's utilities, all fictional. Everything that differs between utilities is configured in a file like this one,
+# not in code.
 #
-# hosts: names of the two portals (the port follows from where the instance runs).
-# theme: a class of gateway/ui/static/css/themes.css. languages: those offered, the first is the default.
-# opens_at: the instant from which firms may send in; an administrator may move it afterwards.
-# coordinate_system: what surveys (innmåling) are delivered in, as an EPSG code: 25832, 25833 and 25835 are EUREF89 UTM
-# zones 32, 33 and 35, and 5105 to 5130 the NTM zones. Left out: 25832.
-# private_forms: where private persons find their forms.
-# centre: where maps begin, in degrees.
-# training: where everybody may practise; its duty number is the real one's, and nobody is on call.
-# two_factor: since when everybody logs in with two factors, and why, in the utility's own words.
+# hosts: host names of the two portals; the port is the instance's.
+# theme: a class in gateway/ui/static/css/themes.css.
+# languages: the languages offered; the first is the default.
+# opens_at: when firms may start submitting cases; an administrator can change it later.
+# coordinate_system: the EPSG code for surveys (innmåling), by default 25832. 25832, 25833 and 25835 are EUREF89 UTM
+# zones 32, 33 and 35; 5105 to 5130 are the NTM zones.
+# private_forms: the URL of the forms for private individuals.
+# centre: the initial map centre, in degrees.
+# training: marks the training utility. It shows the real utility's duty number and has no on-call staff.
+# two_factor: the date from which two-factor login is required, and the utility's explanation.
 utilities:
   - utility: fjordby
     name: Fjordby Vann

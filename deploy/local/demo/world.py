@@ -52,7 +52,7 @@ def read_world() -> dict[str, Any]:
 
 
 def system_steps(world: dict[str, Any]) -> Iterator[Step]:
-    """Everything the system itself sets up."""
+    """Yield the set-up requests that are sent as the system actor."""
     yield from utility_steps()
     for item in world["zones"]:
         yield f"zone:{item['utility']}:{item['code']}", ConfigureZone(**item)
@@ -62,7 +62,7 @@ def system_steps(world: dict[str, Any]) -> Iterator[Step]:
 
 
 def account_steps(world: dict[str, Any]) -> Iterator[Step]:
-    """The firms, their people and the staff."""
+    """Yield the requests that import the firms, their users and the staff."""
     for item in world["firms"]:
         for utility in item["at"]:
             yield f"firm:{utility}:{item['orgnr']}", import_firm(utility, item)
@@ -73,7 +73,7 @@ def account_steps(world: dict[str, Any]) -> Iterator[Step]:
 
 
 def utility_steps() -> Iterator[Step]:
-    """The utilities, with their duty phones and contact points."""
+    """Yield the requests that configure the utilities, their duty phones and contact points."""
     for view in views(os.environ["PORT"]):
         yield view["utility"], ConfigureUtility(view=UtilityView(**view))
     for item in utilities():
@@ -90,7 +90,7 @@ def utility_steps() -> Iterator[Step]:
 
 
 def import_firm(utility: str, item: dict[str, Any]) -> ImportFirm:
-    """Import an approved firm at a utility."""
+    """Build the request that imports an approved firm at a utility."""
     return ImportFirm(
         utility=utility,
         orgnr=item["orgnr"],
@@ -105,7 +105,7 @@ def import_firm(utility: str, item: dict[str, Any]) -> ImportFirm:
 
 
 def import_person(item: dict[str, Any], password: str, utility: str) -> ImportPerson:
-    """A person of a firm, or of the utility."""
+    """Build the request that imports a firm's user or a member of staff."""
     return ImportPerson(
         utility=utility,
         name=item["name"],
@@ -119,13 +119,13 @@ def import_person(item: dict[str, Any], password: str, utility: str) -> ImportPe
 
 
 def staff_steps(world: dict[str, Any]) -> Iterator[Step]:
-    """What the staff of the first utility set up."""
+    """Yield the requests that are sent as staff: crews and news articles."""
     yield "crews", SetOrderRules(crews=[Crew(**item) for item in world["crews"]])
     yield from news_steps(world)
 
 
 def roster_steps(world: dict[str, Any], people: dict[str, str]) -> Iterator[Step]:
-    """Who is on call, since yesterday; `people` has the ids by address."""
+    """Yield on-call rotations that began yesterday. `people` maps email addresses to ids."""
     begins_on = clock.today() - timedelta(days=1)
     for line, addresses in world["roster"].items():
         turns = [people[address] for address in addresses]
@@ -136,7 +136,7 @@ def roster_steps(world: dict[str, Any], people: dict[str, str]) -> Iterator[Step
 
 
 def news_steps(world: dict[str, Any]) -> Iterator[Step]:
-    """Posts, oldest first."""
+    """Yield the requests that write and publish the news articles, oldest first."""
     for item in world["news"]:
         slug, published_at = item["slug"], item["published_at"]
         texts = {part: item[part] for part in ("title", "lead", "body")}
@@ -145,7 +145,7 @@ def news_steps(world: dict[str, Any]) -> Iterator[Step]:
 
 
 def seminar_day(month: int, tuesday: int, *, held: bool) -> date:
-    """So many Tuesdays into the month: the next time it comes, or the last time it was."""
+    """Return the nth Tuesday of a month: the latest one if `held`, otherwise an upcoming one."""
     today, tuesdays = clock.today(), []
     for year in (today.year - 1, today.year, today.year + 1):
         first = date(year, month, 1)

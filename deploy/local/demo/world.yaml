@@ -1,5 +1,5 @@
-# The demo world: every name, number and address is made up.
-# Organisation numbers lie in the register's test range and pass mod 11.
+# The demo data. Every name, number and address is fictional.
+# Organisation numbers are in the register's test range and have a valid mod 11 check digit.
 password: vann-og-avlop-2026
 firms:
   - {orgnr: "311153056", name: Fjordby Rør AS, municipality: Fjordby, phone: "+4755500001", post: post@rorlegger.example, professions: [rorlegger], at: [fjordby]}

@@ -1,5 +1,5 @@
-// Keeps the part of the page marked data-live fresh, without touching what the person is writing.
-// A page without such a part, and a hidden tab, cost nothing.
+// Refreshes the element marked data-live without disturbing form input.
+// It makes no requests if the page has no such element or the tab is hidden.
 
 const EVERY = 2000;
 const live = document.querySelector("[data-live]");
@@ -27,7 +27,7 @@ async function loop() {
     try {
       await refresh();
     } catch {
-      // The sandbox is restarting: the next round tries again.
+      // The sandbox is restarting; retry on the next poll.
     }
   }
   setTimeout(loop, EVERY);

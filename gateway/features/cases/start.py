@@ -1,4 +1,4 @@
-"""Where each of the utility's people begins: at the work that their roles give them."""
+"""Selects a staff member's start page by role."""
 
 from __future__ import annotations
 
@@ -15,5 +15,5 @@ _STARTS = (
 
 
 def start_page(actor: Actor) -> str:
-    """The first of the lists that is theirs to work on."""
+    """Return the start page of the actor's first matching role."""
     return next((page for roles, page in _STARTS if actor.has(*roles)), "/")

@@ -1,4 +1,4 @@
-"""The page of versions: what the firm has sent in over time, and what each answer changed."""
+"""The page that lists a case's submissions and what each one changed."""
 
 from __future__ import annotations
 
@@ -22,7 +22,7 @@ from services.documents.contract.types import DocumentView
 
 @dataclass(frozen=True)
 class Change:
-    """A field before and now; None where it was not answered."""
+    """A field's old and new answer. None means unanswered."""
 
     before: Answered | None
     now: Answered | None
@@ -30,14 +30,14 @@ class Change:
 
 @dataclass(frozen=True)
 class Version:
-    """One version and its changes as they are shown."""
+    """A submission and its changes, prepared for display."""
 
     said: SubmissionView
     changes: list[Change]
 
 
 async def versions_page(request: Request, caller: Caller, case_id: str) -> Response:
-    """The same page for firm and utility, newest version first."""
+    """Render a case's submissions, newest first, in either portal."""
     case = await caller.call(GetCase(case_id=case_id))
     case_type, submissions, documents = await asyncio.gather(
         type_of(caller, case),

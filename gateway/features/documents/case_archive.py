@@ -1,4 +1,4 @@
-"""All documents of a case in one ZIP, made while it is being sent."""
+"""Streams a case's documents as a ZIP archive."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ from services.documents.contract.types import CaseFiles, OmittedDocument
 
 
 class _Outlet(io.RawIOBase):
-    """What the archive writes, until it is sent on."""
+    """A buffer that holds the ZIP writer's output until it is streamed."""
 
     def __init__(self) -> None:
         self._written = bytearray()
@@ -27,13 +27,13 @@ class _Outlet(io.RawIOBase):
         return True
 
     def write(self, data: object) -> int:
-        """All of it."""
+        """Append all of `data` to the buffer and return its length."""
         chunk = bytes(data)  # type: ignore[call-overload]  # any buffer
         self._written += chunk
         return len(chunk)
 
     def take(self) -> bytes:
-        """What has been written since the last time."""
+        """Return the buffered bytes and clear the buffer."""
         taken = bytes(self._written)
         self._written.clear()
         return taken
@@ -64,12 +64,15 @@ def archive(objects: ObjectStore, files: CaseFiles, language: Language) -> Itera
 
 
 def _entry(name: str, at: datetime) -> ZipInfo:
-    """ZIP timestamps have no time zone; unzip programs read them as local time."""
+    """Create a ZIP entry dated in Oslo time, because ZIP timestamps have no time zone."""
     return ZipInfo(name, at.astimezone(clock.OSLO).timetuple()[:6])
 
 
 def _unique(name: str, taken: Container[str]) -> str:
-    """Redacted editions share a journal number, and Windows ignores case in file names."""
+    """Number a file name until it is unique, ignoring case as Windows does.
+
+    Names can clash because redacted editions share a journal number.
+    """
     path = PurePath(name)
     numbered = (f"{path.stem} ({number}){path.suffix}" for number in count(2))
     return next(each for each in chain([name], numbered) if each.casefold() not in taken)

@@ -1,4 +1,4 @@
-"""The journals of a utility's cases as a file for a spreadsheet."""
+"""CSV export of the document journals of a utility's cases."""
 
 from __future__ import annotations
 
@@ -21,7 +21,7 @@ COLUMNS = (
 async def journal_lines(
     caller: Caller, asked: ListJournal, page: JournalPage
 ) -> AsyncIterator[bytes]:
-    """The heading, then page after page; a page is fetched when the reader has taken the last."""
+    """Yield the CSV header and rows, fetching each page only when the client has read the last."""
     say = texts().bound(caller.language)
     yield (BOM + lines([[say(f"journals.column.{column}") for column in COLUMNS]])).encode()
     bases = await caller.call(ListLegalBases())

@@ -1,4 +1,4 @@
-"""A firm's letters from the utility and its proofs, page by page; they belong to no case."""
+"""The viewer for firm documents outside any case: decision letters and qualification proofs."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ router = shared_pages()
 
 @router.get(PAPERS)
 async def show_paper(request: Request, caller: SignedIn) -> Response:
-    """By itself, with the way to its firm."""
+    """Show a firm document in the viewer, with a link to its firm."""
     seen = await seen_paper(request, caller)
     firm_id = firm_of(seen.document.case_id)
     return await page(request, caller, "shared/paper.html", seen=seen, case=None, firm_id=firm_id)
@@ -23,6 +23,6 @@ async def show_paper(request: Request, caller: SignedIn) -> Response:
 
 @router.get(f"{PAPERS}/vist")
 async def show_another_page(request: Request, caller: SignedIn) -> Response:
-    """The same paper as it is to be seen next, on the page that is open."""
+    """Render another page of the open firm document as a fragment."""
     seen = await seen_paper(request, caller)
     return fragment(request, caller, "shared/parts/viewer.html", seen=seen, case=None)

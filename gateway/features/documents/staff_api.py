@@ -1,4 +1,4 @@
-"""The utility's side of a journal: shielding documents, and following internal ones up."""
+"""Staff API routes for the document journal, shielding and follow-up of internal documents."""
 
 from __future__ import annotations
 
@@ -30,21 +30,21 @@ Shielder = Annotated[Caller, operator("caseworker", "approver", "archivist")]
 Handler = Annotated[Caller, operator("caseworker", "approver", "zone_operator", "archivist")]
 
 
-@router.get("/operator/journal", summary="The journals of all cases: new, soon open, to follow up")
+@router.get("/operator/journal", summary="List journal entries across all cases")
 async def list_journal(caller: Reader, request: Annotated[ListJournal, Query()]) -> JournalPage:
     return await caller.call(request)
 
 
 @router.get(
     "/operator/journal.csv",
-    summary="The same as a file for a spreadsheet",
+    summary="Export journal entries as CSV",
     response_class=StreamingResponse,
     responses={200: {"content": {MEDIA_TYPE: {}}}},
 )
 async def export_journal(
     caller: Reader, request: Annotated[ListJournal, Query()]
 ) -> StreamingResponse:
-    first = await caller.call(request)  # a refusal is an answer; later ones break the download off
+    first = await caller.call(request)  # fail before streaming; later errors abort the download
     return StreamingResponse(
         journal_lines(caller, request, first),
         media_type=MEDIA_TYPE,
@@ -52,19 +52,19 @@ async def export_journal(
     )
 
 
-@router.get("/operator/legal-bases", summary="The grounds in law a document may be shielded on")
+@router.get("/operator/legal-bases", summary="List the legal bases for shielding a document")
 async def list_legal_bases(caller: Staff) -> LegalBases:
     return await caller.call(ListLegalBases())
 
 
-@router.post("/operator/documents/{document_id}/shield", summary="Keep a document from firms")
+@router.post("/operator/documents/{document_id}/shield", summary="Shield a document from firms")
 async def shield_document(
     caller: Shielder, request: Annotated[ShieldDocument, from_body(ShieldDocument, "document_id")]
 ) -> DocumentView:
     return await caller.call(request)
 
 
-@router.post("/operator/documents/{document_id}/lift", summary="Show a shielded document again")
+@router.post("/operator/documents/{document_id}/lift", summary="Lift a document's shielding")
 async def lift_shielding(
     caller: Shielder, request: Annotated[LiftShielding, from_body(LiftShielding, "document_id")]
 ) -> DocumentView:
@@ -73,7 +73,7 @@ async def lift_shielding(
 
 @router.post(
     "/operator/documents/{document_id}/follow-up",
-    summary="An internal document has been followed up",
+    summary="Mark an internal document as followed up",
 )
 async def settle_follow_up(
     caller: Handler, request: Annotated[SettleFollowUp, from_body(SettleFollowUp, "document_id")]

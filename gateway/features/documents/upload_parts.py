@@ -1,4 +1,4 @@
-"""A part of a file: its signed address, and its way into the object store."""
+"""Signs the URLs of upload parts and streams the parts into the object store."""
 
 from __future__ import annotations
 
@@ -28,17 +28,17 @@ class PartTicket:
     expires: int
 
     def signature(self, key: str) -> str:
-        """HMAC-SHA256 over everything the ticket says."""
+        """Return the HMAC-SHA256 of all the ticket's fields."""
         said = f"{self.upload_id}/{self.number}/{self.size}/{self.expires}"
         return hmac.new(key.encode(), said.encode(), hashlib.sha256).hexdigest()
 
     def path(self, key: str) -> str:
-        """The address the part is PUT to."""
+        """Return the signed path to which the part is uploaded with PUT."""
         query = urlencode({"size": self.size, "exp": self.expires, "sig": self.signature(key)})
         return f"{PREFIX}/uploads/{self.upload_id}/parts/{self.number}?{query}"
 
     def ensure_signed(self, signature: str, key: str) -> None:
-        """Refuses SignatureInvalid for a wrong or old one, BodyTooLarge for a part over 8 MiB."""
+        """Raise SignatureInvalid if the signature is wrong or expired, BodyTooLarge over 8 MiB."""
         if not key or not hmac.compare_digest(signature.encode(), self.signature(key).encode()):
             raise SignatureInvalid
         if self.expires < clock.now().timestamp():
@@ -48,13 +48,13 @@ class PartTicket:
 
 
 class PartStream:
-    """A request's body handed chunk by chunk to a thread that writes it; never all in memory."""
+    """Streams a request body to a writer thread in chunks, without holding it all in memory."""
 
     def __init__(self, chunks: AsyncIterator[bytes]) -> None:
         self._chunks = chunks
 
     async def store(self, objects: ObjectStore, ticket: PartTicket) -> None:
-        """Durable when this returns. Refuses PartIncomplete when other bytes came than promised."""
+        """Store the part durably. Raises PartIncomplete if its size differs from the ticket's."""
         key = part_key(ticket.upload_id, ticket.number)
         try:
             await to_thread.run_sync(objects.put, key, self._pull(), ticket.size)

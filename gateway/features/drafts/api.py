@@ -1,4 +1,4 @@
-"""Drafts that several write in: comparing, earlier versions, taking one back."""
+"""API routes for comparing, restoring and deleting drafts that several users can edit."""
 
 from __future__ import annotations
 
@@ -21,25 +21,27 @@ from services.cases.contract.types.drafts import DraftComparison, DraftVersions
 router = resource("drafts", *WRITES)
 
 
-@router.post("/cases/{case_id}/form/comparison", summary="What others have saved meanwhile")
+@router.post(
+    "/cases/{case_id}/form/comparison", summary="Compare your answers with changes saved by others"
+)
 async def compare_draft(
     caller: Contractor, request: Annotated[CompareDraft, from_body(CompareDraft, "case_id")]
 ) -> DraftComparison:
     return await caller.call(request)
 
 
-@router.get("/cases/{case_id}/form/versions", summary="Versions of a draft, newest first")
+@router.get("/cases/{case_id}/form/versions", summary="List a draft's versions, newest first")
 async def list_draft_versions(caller: Contractor, case_id: PathId) -> DraftVersions:
     return await caller.call(ListDraftVersions(case_id=case_id))
 
 
-@router.delete("/cases/{case_id}/form", status_code=204, summary="Erase a draft and its files")
+@router.delete("/cases/{case_id}/form", status_code=204, summary="Delete a draft and its files")
 async def delete_draft(caller: Contractor, case_id: PathId) -> Response:
     await caller.call(DeleteDraft(case_id=case_id))
     return Response(status_code=204)
 
 
-@router.post("/cases/{case_id}/form/restore", summary="Take a draft back to a version")
+@router.post("/cases/{case_id}/form/restore", summary="Restore an earlier version of a draft")
 async def restore_draft(
     caller: Contractor, request: Annotated[RestoreDraft, from_body(RestoreDraft, "case_id")]
 ) -> LabelledCase:

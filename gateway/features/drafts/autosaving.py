@@ -1,4 +1,4 @@
-"""A page that saves by itself while somebody writes; nothing of others' is overwritten unseen."""
+"""Autosave of a form step, which never silently overwrites another user's changes."""
 
 from __future__ import annotations
 
@@ -20,10 +20,10 @@ CONFLICT = 409
 
 
 async def autosave(caller: Caller, here: Place, written: Written) -> Response:
-    """What the page is to say beside the form; a page behind the draft is told to catch up.
+    """Save a step and return the status message to show beside the form, as JSON.
 
-    Others' changes in other steps are none of this page's: it goes on with the new version. When
-    they are in this step, nothing is saved from here until the person has seen them.
+    Other users' changes to other steps are merged. If they changed this step, nothing is saved and
+    the response is 409 until the user has seen those changes.
     """
     try:
         try:
@@ -42,7 +42,7 @@ async def autosave(caller: Caller, here: Place, written: Written) -> Response:
 
 
 def _tell_saved(caller: Caller, here: Place, case: CaseView) -> Response:
-    """All of it is saved; what is no answer yet is mentioned."""
+    """Return the autosave confirmation, mentioning any answers that are still unfinished."""
     say = texts().bound(caller.language)
     at = show_time(clock.now(), caller.language)
     is_whole = {view.name for view in here.step.fields}.isdisjoint(case.unfinished)

@@ -1,4 +1,4 @@
-"""Two wrote in the same fields: whose answer stays is chosen field by field."""
+"""The page for resolving edit conflicts in a draft, field by field."""
 
 from __future__ import annotations
 
@@ -25,7 +25,7 @@ CONFLICT = 409
 
 @dataclass(frozen=True)
 class Choice:
-    """A field with both answers as people read them, and one's own as it goes on."""
+    """A conflicting field with the user's and the other editor's answers, formatted for display."""
 
     field: str
     mine: AnsweredStep
@@ -34,14 +34,14 @@ class Choice:
 
     @property
     def kept(self) -> str:
-        """One's own answer, carried in the form until it is settled."""
+        """The user's answer as JSON, carried in the form until the conflict is resolved."""
         return json.dumps(self.conflict.mine, ensure_ascii=False)
 
 
 async def conflict_page(
     request: Request, caller: Caller, here: Place, conflicts: Iterable[FieldConflict]
 ) -> Response:
-    """Both answers side by side; nothing one has typed is gone."""
+    """Render the conflicting answers side by side, preserving the user's input."""
     documents = await documents_by_id(caller, here.case.case_id)
     return await page(
         request,
@@ -56,7 +56,7 @@ async def conflict_page(
 
 
 def chosen_answers(form: PostedForm) -> dict[str, Any]:
-    """One's own answers that were chosen; the others stay as they are saved."""
+    """Return the fields for which the user chose their own answer over the saved one."""
     names = [name.removeprefix("keep.") for name in form.names() if name.startswith("keep.")]
     mine = [name for name in names if form.text(f"keep.{name}") == "mine"]
     return {name: _read(form.text(f"mine.{name}")) for name in mine}

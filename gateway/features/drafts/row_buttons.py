@@ -1,4 +1,4 @@
-"""Buttons of repeating groups, for browsers without scripts: a row more, a row less, an address."""
+"""No-JavaScript buttons of repeating field groups: add a row, remove one, look up an address."""
 
 from __future__ import annotations
 
@@ -22,22 +22,22 @@ from services.cases.contract.types.catalogue import FieldView
 
 @dataclass(frozen=True)
 class PressedRows:
-    """The rows of a field as the button leaves them, and what was looked up for one."""
+    """A field's rows after a row button was pressed, and any address lookup result."""
 
     name: str
     rows: list[dict[str, str]]
     lookup: AddressLookup | None = None
     picked: bool = False
-    """An address was chosen: the rows are whole, and can be saved."""
+    """Whether an address was chosen, so that the rows are complete and can be saved."""
     removed: bool = False
 
 
 async def press_row_button(
     request: Request, form: PostedForm, fields: Iterable[FieldView]
 ) -> PressedRows | None:
-    """What `add:field`, `remove:field:row`, `look:field:row` or `pick:field:row:hit` does.
+    """Apply a row button, or return None if another button was pressed.
 
-    None when another button was pressed.
+    The values are `add:field`, `remove:field:row`, `look:field:row` and `pick:field:row:hit`.
     """
     move, _, rest = form.text("go").partition(":")
     name, _, which = rest.partition(":")
@@ -61,7 +61,7 @@ async def press_row_button(
 async def look_up_unchosen(
     request: Request, form: PostedForm, fields: Iterable[FieldView]
 ) -> AddressLookup | None:
-    """For whoever wrote an address and went on without its numbers: the hits to choose from."""
+    """Look up the first property row that has an address but lacks its cadastral numbers."""
     for view in fields:
         rows = property_rows(form, view.name) if view.type == "properties" else []
         for at, row in enumerate(rows):

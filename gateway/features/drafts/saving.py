@@ -1,4 +1,4 @@
-"""Saving a step so that nothing is lost because somebody else has saved meanwhile."""
+"""Saves a form step and merges it with other users' concurrent changes."""
 
 from __future__ import annotations
 
@@ -14,12 +14,12 @@ from services.cases.contract.types.drafts import DraftComparison
 
 Values = dict[str, Any]
 ROUNDS = 3
-"""How often others may save while one's own answers are held against theirs."""
+"""Maximum merge attempts when other users save concurrently."""
 
 
 @dataclass(frozen=True)
 class Written:
-    """What an open page sends: the answers, the version they were written on, and its own name."""
+    """The answers posted by a form page, the draft version they are based on, and the page's id."""
 
     case: CaseView
     version: int
@@ -29,19 +29,19 @@ class Written:
 
 @dataclass(frozen=True)
 class Saved:
-    """The draft after saving; `others` is what others wrote."""
+    """The draft after saving. `others` holds other users' concurrent changes, if any."""
 
     case: CaseView
     others: DraftComparison | None = None
 
     def unseen(self, values: Values) -> Values:
-        """Of what a page sent, what it may show again: not fields that others have changed."""
+        """Return the posted values without the fields that other users have changed."""
         theirs = self.others.theirs if self.others else []
         return {name: value for name, value in values.items() if name not in theirs}
 
 
 async def save(caller: Caller, written: Written, step: str = "all") -> CaseView:
-    """Save what was typed, half and wrong too. Refuses StaleVersion, ActionNotOpen, InvalidForm."""
+    """Save answers, even incomplete ones. Raises StaleVersion, ActionNotOpen or InvalidForm."""
     return await caller.call(
         SaveForm(
             case_id=written.case.case_id,
@@ -54,10 +54,9 @@ async def save(caller: Caller, written: Written, step: str = "all") -> CaseView:
 
 
 async def save_beside_others(caller: Caller, written: Written) -> Saved:
-    """The same; what others have saved since stays, and what both changed is told, not decided.
+    """Save answers, preserving other users' changes and reporting conflicts unresolved.
 
-    Refuses ActionNotOpen, InvalidForm, and StaleVersion when others save faster than one can
-    compare.
+    Raises ActionNotOpen, InvalidForm, or StaleVersion if others save during every merge attempt.
     """
     try:
         return Saved(await save(caller, written))
@@ -77,7 +76,7 @@ async def save_beside_others(caller: Caller, written: Written) -> Saved:
 
 
 async def compare_with_saved(caller: Caller, written: Written) -> DraftComparison:
-    """What was typed against what others have saved since."""
+    """Compare the posted answers with the changes that other users have saved since."""
     return await caller.call(
         CompareDraft(
             case_id=written.case.case_id,

@@ -1,4 +1,4 @@
-"""Files that came in the form of a step itself, from browsers without scripts."""
+"""Handles files posted with a form step by browsers without JavaScript."""
 
 from __future__ import annotations
 
@@ -20,7 +20,7 @@ Values = dict[str, Any]
 async def take_files(
     request: Request, caller: Caller, here: Place, form: PostedForm, values: Values
 ) -> Problem | None:
-    """Add the new documents to the values; gives what to say of a refused file."""
+    """Upload the step's files and add their ids to `values`. Return a rejected file's error."""
     for view in here.step.fields:
         for at, file in enumerate(form.files(f"{view.name}.files")):
             own = replace(caller, key=f"{caller.key}.{view.name}.{at}"[:100])
@@ -37,7 +37,7 @@ async def take_files(
 
 
 def drop_file(values: Values, wanted: str) -> None:
-    """`drop:field:document` takes a file away."""
+    """Remove a file from `values` if the button value is `drop:field:document`."""
     move, _, rest = wanted.partition(":")
     name, _, document_id = rest.partition(":")
     if move == "drop" and isinstance(values.get(name), list):

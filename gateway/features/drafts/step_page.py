@@ -1,4 +1,4 @@
-"""A step of the guided form as a page."""
+"""Renders one step of the case form."""
 
 from __future__ import annotations
 
@@ -29,7 +29,7 @@ STILL_THERE = timedelta(minutes=15)
 
 @dataclass(frozen=True)
 class Place:
-    """Where in which draft somebody is."""
+    """A draft, its case type and the form step being edited."""
 
     case: CaseView
     type: CaseTypeView
@@ -37,12 +37,12 @@ class Place:
 
     @property
     def keys(self) -> list[str]:
-        """The steps in their order."""
+        """The keys of the form's steps, in order."""
         return [each.key for each in self.type.steps]
 
     @property
     def next(self) -> str:
-        """The page after this step: the next one, or the summary."""
+        """The URL of the next step, or of the summary after the last step."""
         at = self.keys.index(self.step.key) + 1
         if at < len(self.keys):
             return f"/saker/{self.case.case_id}/skjema/{self.keys[at]}"
@@ -59,9 +59,9 @@ async def step_page(
     lookup: AddressLookup | None = None,
     asked: bool = False,
 ) -> Response:
-    """The step with what is saved, or with what was typed when that was refused.
+    """Render a step with its saved answers, overlaid with any rejected input.
 
-    `asked`: nothing is wrong, but the page has a question before one goes on.
+    `asked` means that the input is valid but the user must confirm it before continuing.
     """
     case = here.case
     check, documents = await asyncio.gather(
@@ -95,11 +95,11 @@ async def step_page(
 
 
 def is_recent(at: datetime) -> bool:
-    """Whether somebody who saved then may still be writing."""
+    """Return whether a save is recent enough that its author may still be editing."""
     return clock.now() - at < STILL_THERE
 
 
 def _duplicates(here: Place, check: CheckView | None) -> list[Duplicate]:
-    """Open cases like this one, told in the step where the place is written."""
+    """Return possible duplicate cases, but only on the step that has the property field."""
     places = any(view.type == "properties" for view in here.step.fields)
     return check.duplicates if check and places else []

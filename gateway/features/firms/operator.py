@@ -1,4 +1,4 @@
-"""The registrar's desk: firms that ask to be let in, and proofs of competence that wait."""
+"""The firm registrar's pages for reviewing firms and their qualifications."""
 
 from __future__ import annotations
 
@@ -38,21 +38,21 @@ MOVES: dict[str, tuple[type[Command[FirmView]], tuple[str, ...]]] = {
     "opphev": (firms.LiftSuspension, ()),
     "sla-sammen": (firms.MergeFirm, ("into",)),
 }
-"""A page's move -> the request, and the fields of its form."""
+"""Maps each action's URL segment to its request type and form fields."""
 LETTERS: dict[str, FirmDecision] = {
     "godkjenn": "approved",
     "avvis": "rejected",
     "sperr": "suspended",
     "opphev": "lifted",
 }
-"""Moves a letter follows from."""
+"""The actions that send the firm a decision letter."""
 SEVERAL = ("professions",)
-"""Fields with more than one value."""
+"""The form fields that can have several values."""
 
 
 @dataclass(frozen=True)
 class FirmsQuery:
-    """The list as the address says."""
+    """The query parameters of the firm list."""
 
     status: Annotated[str, Query(max_length=20)] = "waiting"
     q: Annotated[str, Query(max_length=100)] = ""
@@ -61,17 +61,17 @@ class FirmsQuery:
 
     @property
     def chosen(self) -> str:
-        """The status shown; none while one searches."""
+        """The status filter. Empty when searching or listing firms with warnings."""
         known = self.status if self.status in STATUSES else "waiting"
         return "" if self.q.strip() or self.warned else known
 
     @property
     def query(self) -> str:
-        """The address of the same list."""
+        """The list's query string without its cursor."""
         return urlencode({"status": self.status, "q": self.q, "warned": int(self.warned)})
 
     def request(self) -> firms.ListFirms:
-        """What is asked of identity."""
+        """Build the `ListFirms` request for this query."""
         return validate(
             firms.ListFirms,
             {
@@ -87,7 +87,7 @@ class FirmsQuery:
 async def show_firms(
     request: Request, caller: Staff, asked: Annotated[FirmsQuery, Depends()]
 ) -> Response:
-    """The queue, oldest waiting first; a search looks through every status."""
+    """List firms by status, longest waiting first. A search covers every status."""
     found = await caller.call(asked.request())
     values: dict[str, Any] = {
         "rows": found.items,
@@ -103,7 +103,7 @@ async def show_firms(
 
 @router.get("/foretak/{firm_id}")
 async def show_firm(request: Request, caller: Staff, firm_id: str) -> Response:
-    """One firm: what it says of itself, what the register says, who its people are."""
+    """Show a firm's profile, Enhetsregisteret data, users and decision letters."""
     firm = await caller.call(firms.GetFirm(firm_id=firm_id))
     letters = await or_none(caller.call(ListFirmLetters(firm_id=firm_id)))
     return await page(request, caller, "operator/firm.html", firm=firm, letters=letters)
@@ -112,7 +112,7 @@ async def show_firm(request: Request, caller: Staff, firm_id: str) -> Response:
 @router.post("/foretak/{firm_id}/forhandsvis/{move}")
 @on_refusal(show_firm)
 async def preview_letter(request: Request, caller: Registrar, firm_id: str, move: str) -> Response:
-    """The letter of a decision as the firm would get it, in a window of its own."""
+    """Return a PDF preview of the decision letter that the firm would receive."""
     if move not in LETTERS:
         raise PageNotFound
     operation, fields = MOVES[move]
@@ -125,7 +125,7 @@ async def preview_letter(request: Request, caller: Registrar, firm_id: str, move
 @router.post("/foretak/{firm_id}/{move}")
 @on_refusal(show_firm)
 async def decide_firm(request: Request, caller: Registrar, firm_id: str, move: str) -> Response:
-    """A button of the firm's page; a fresh factor is asked for where it matters, and back."""
+    """Perform a registrar's action on a firm. Sensitive actions first require a step-up."""
     if move not in MOVES:
         raise PageNotFound
     operation, fields = MOVES[move]
@@ -137,7 +137,7 @@ async def decide_firm(request: Request, caller: Registrar, firm_id: str, move: s
 
 @router.get("/kompetanse")
 async def show_qualifications(request: Request, caller: QualificationReader) -> Response:
-    """What nobody has looked at yet, oldest first."""
+    """List qualifications awaiting review, oldest first."""
     waiting = (await caller.call(qualifications.ListQualifications())).items
     return await page(request, caller, "operator/qualifications.html", waiting=waiting)
 
@@ -147,7 +147,7 @@ async def show_qualifications(request: Request, caller: QualificationReader) -> 
 async def decide_qualification(
     request: Request, caller: Registrar, qualification_id: str
 ) -> Response:
-    """The proof holds, or does not and why."""
+    """Verify a qualification, or reject it with a reason."""
     form = await read_form(request)
     decided = {"qualification_id": qualification_id}
     if form.text("go") == "verify":

@@ -1,4 +1,4 @@
-"""What everybody should know now: running and coming freezes, and whom to turn to."""
+"""Public API routes for current and upcoming freeze windows, and contact points."""
 
 from __future__ import annotations
 
@@ -13,11 +13,11 @@ from services.notify.contract.types.contacts import ContactPoints
 router = resource("notices")
 
 
-@router.get("/notices", summary="Running and coming freeze windows")
+@router.get("/notices", summary="List current and upcoming freeze windows")
 async def get_notices(caller: Public, utility: UtilityQuery = None) -> FreezeWindows:
     return await caller.call(GetNotices(utility=utility or caller.utility))
 
 
-@router.get("/contacts", summary="Contact points by purpose")
+@router.get("/contacts", summary="List contact points by purpose")
 async def list_contacts(caller: Public, utility: UtilityQuery = None) -> ContactPoints:
     return await caller.call(ListContacts(utility=utility or caller.utility))

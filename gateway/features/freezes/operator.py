@@ -1,4 +1,4 @@
-"""Planned downtime (nedetid): plan it, change it, cancel it; every banner and date follows."""
+"""Operator portal pages for freeze windows (nedetid), during which case intake is closed."""
 
 from __future__ import annotations
 
@@ -22,7 +22,7 @@ Administrator = Annotated[Caller, operator("administrator")]
 
 @router.get("/nedetid")
 async def show_freezes(request: Request, caller: Staff) -> Response:
-    """Every window."""
+    """List all freeze windows."""
     found = await caller.call(ListFreezes())
     return await page(
         request,
@@ -34,7 +34,7 @@ async def show_freezes(request: Request, caller: Staff) -> Response:
 
 
 def _refused_form(request: Request) -> str:
-    """The window whose exemption is shown again; only that form has what was typed."""
+    """Return the id of the rejected exemption form, so that only it shows the typed input."""
     freeze_id = request.path_params.get("freeze_id")
     return f"unntak-{freeze_id}" if freeze_id else ""
 
@@ -42,7 +42,7 @@ def _refused_form(request: Request) -> str:
 @router.post("/nedetid")
 @on_refusal(show_freezes)
 async def plan(request: Request, caller: Administrator) -> Response:
-    """A new window."""
+    """Schedule a freeze window."""
     form = await read_form(request)
     announce_at = form.instant("announce_at")
     await submit(request, caller, PlanFreeze, announce_at=announce_at, **_described(form))
@@ -50,7 +50,7 @@ async def plan(request: Request, caller: Administrator) -> Response:
 
 
 def _described(form: PostedForm) -> dict[str, Any]:
-    """When it is, what it stops and why."""
+    """Read a freeze window's times, blocked operations and reason from the form."""
     times = {name: form.instant(name) for name in ("starts_at", "ends_at")}
     return {**times, "blocks": form.all("blocks"), "reason": form.translations("reason")}
 
@@ -58,7 +58,7 @@ def _described(form: PostedForm) -> dict[str, Any]:
 @router.post("/nedetid/{freeze_id}/unntak")
 @on_refusal(show_freezes)
 async def grant_exemption(request: Request, caller: Exempter, freeze_id: str) -> Response:
-    """Let one firm, or one case, through."""
+    """Exempt one firm or one case from a freeze window."""
     form = await read_form(request)
     await submit(
         request,
@@ -76,14 +76,14 @@ async def grant_exemption(request: Request, caller: Exempter, freeze_id: str) ->
 @router.post("/nedetid/unntak/{exemption_id}/avslutt")
 @on_refusal(show_freezes)
 async def revoke_exemption(request: Request, caller: Exempter, exemption_id: str) -> Response:
-    """The freeze stops them again."""
+    """Revoke an exemption from a freeze window."""
     await submit(request, caller, RevokeExemption, exemption_id=exemption_id)
     return redirect("/nedetid")
 
 
 @router.get("/nedetid/{freeze_id}")
 async def show_freeze(request: Request, caller: Administrator, freeze_id: str) -> Response:
-    """One window, to be changed or cancelled."""
+    """Show the form for changing or cancelling a freeze window."""
     found = [
         each for each in (await caller.call(ListFreezes())).items if each.freeze_id == freeze_id
     ]
@@ -95,7 +95,7 @@ async def show_freeze(request: Request, caller: Administrator, freeze_id: str) -
 @router.post("/nedetid/{freeze_id}")
 @on_refusal(show_freeze)
 async def change(request: Request, caller: Administrator, freeze_id: str) -> Response:
-    """Other times, another reason, or none of it at all."""
+    """Change or cancel a freeze window."""
     form = await read_form(request)
     said = {"cancel": True} if form.text("go") == "cancel" else _described(form)
     await submit(request, caller, ChangeFreeze, freeze_id=freeze_id, **said)

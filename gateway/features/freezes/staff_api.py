@@ -1,4 +1,4 @@
-"""Freeze windows (nedetid): planned, changed, cancelled."""
+"""Staff API routes for freeze windows (nedetid) and exemptions from them."""
 
 from __future__ import annotations
 
@@ -20,19 +20,19 @@ Exempter = Annotated[Caller, operator("zone_operator", "approver")]
 Administrator = Annotated[Caller, operator("administrator")]
 
 
-@router.get("/operator/freeze-windows", summary="Every freeze of the utility")
+@router.get("/operator/freeze-windows", summary="List the utility's freeze windows")
 async def list_freezes(caller: Staff) -> FreezeWindows:
     return await caller.call(ListFreezes())
 
 
-@router.post("/operator/freeze-windows", status_code=201, summary="Plan a freeze")
+@router.post("/operator/freeze-windows", status_code=201, summary="Schedule a freeze window")
 async def plan_freeze(
     caller: Administrator, request: Annotated[PlanFreeze, from_body(PlanFreeze)]
 ) -> FreezeView:
     return await caller.call(request)
 
 
-@router.patch("/operator/freeze-windows/{freeze_id}", summary="Change or cancel a freeze")
+@router.patch("/operator/freeze-windows/{freeze_id}", summary="Change or cancel a freeze window")
 async def change_freeze(
     caller: Administrator, request: Annotated[ChangeFreeze, from_body(ChangeFreeze, "freeze_id")]
 ) -> FreezeView:
@@ -42,7 +42,7 @@ async def change_freeze(
 @router.post(
     "/operator/freeze-windows/{freeze_id}/exemptions",
     status_code=201,
-    summary="Let one firm or one case through a freeze",
+    summary="Exempt a firm or a case from a freeze window",
 )
 async def grant_exemption(
     caller: Exempter, request: Annotated[GrantExemption, from_body(GrantExemption, "freeze_id")]
@@ -50,7 +50,9 @@ async def grant_exemption(
     return await caller.call(request)
 
 
-@router.delete("/operator/exemptions/{exemption_id}", status_code=204, summary="Take one back")
+@router.delete(
+    "/operator/exemptions/{exemption_id}", status_code=204, summary="Revoke an exemption"
+)
 async def revoke_exemption(caller: Exempter, exemption_id: PathId) -> Response:
     await caller.call(RevokeExemption(exemption_id=exemption_id))
     return Response(status_code=204)

@@ -1,4 +1,4 @@
-"""What anybody sees first: the front page, the catalogue of case types, news."""
+"""The contractor portal's public front page, case type catalogue and news pages."""
 
 from __future__ import annotations
 
@@ -26,7 +26,7 @@ TOPICS: tuple[Topic, ...] = get_args(Topic)
 
 @router.get("/")
 async def show_front(request: Request, caller: Public) -> Response:
-    """What this is, where to begin, what is new; stands although news or catalogue is away."""
+    """Show the front page. It renders even when news or the catalogue is unavailable."""
     front = await gateway_of(request).part(FrontPageCache).get(caller.utility)
     return await page(
         request,
@@ -43,7 +43,7 @@ async def show_front(request: Request, caller: Public) -> Response:
 async def show_catalogue(
     request: Request, caller: Public, q: Annotated[str, Query(max_length=100)] = ""
 ) -> Response:
-    """All types by what one wants to do, those for one's own profession first; or a search."""
+    """List case types by topic, those for the user's professions first, or search them."""
     catalogue = await caller.call(ListCaseTypes(utility=caller.utility, q=q.strip()))
     own = caller.actor.professions
     types = catalogue.items
@@ -65,7 +65,7 @@ async def show_catalogue(
 async def show_type(
     request: Request, caller: Public, code: str, utskrift: bool = False
 ) -> Response:
-    """One type: what it asks for, before one begins; all of it open when it is to be printed."""
+    """Show a case type's requirements. `utskrift` expands every section for printing."""
     type = await caller.call(GetCaseType(utility=caller.utility, code=code))
     needed = await _qualifications_needed(caller, type) if type.qualifications else []
     return await page(
@@ -74,7 +74,7 @@ async def show_type(
 
 
 async def _qualifications_needed(caller: Caller, type: CaseTypeView) -> list[list[Texts]]:
-    """What the firm must have proven, by name; of an inner list one is enough."""
+    """Return the titles of required qualifications. Each inner list holds alternatives."""
     trades = await or_none(caller.call(ListTrades()))
     titles = {each.code: each.title for each in trades.qualifications} if trades else {}
     return [
@@ -85,7 +85,7 @@ async def _qualifications_needed(caller: Caller, type: CaseTypeView) -> list[lis
 
 @router.get("/skjema/{old}")
 async def follow_old_form(request: Request, caller: Public, old: str) -> Response:
-    """The address of a form that used to be; one nobody knows becomes a search for its name."""
+    """Redirect an old form's URL to its case type, or to a search if it is unknown."""
     del request
     try:
         form = await caller.call(FindOldForm(utility=caller.utility, address=old[:200]))
@@ -100,14 +100,14 @@ async def follow_old_form(request: Request, caller: Public, old: str) -> Respons
 async def show_news(
     request: Request, caller: Public, cursor: Annotated[str, Query(max_length=200)] = ""
 ) -> Response:
-    """All posts (løypemeldinger), newest first."""
+    """List news articles (løypemeldinger), newest first."""
     news = await caller.call(ListNews(utility=caller.utility, cursor=cursor))
     return await page(request, caller, "contractor/news.html", posts=news.items, next=news.next)
 
 
 @router.get("/nyheter/{slug}")
 async def show_post(request: Request, caller: Public, slug: str) -> Response:
-    """One post at its lasting address."""
+    """Show a news article at its permanent URL."""
     post = await caller.call(GetNews(utility=caller.utility, slug=slug))
     text = post.body.get(caller.language) or post.body.get("nb", "")
     return await page(request, caller, "contractor/post.html", post=post, pieces=pieces_of(text))

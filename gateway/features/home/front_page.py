@@ -1,8 +1,7 @@
-"""What the front page says: public notices that hold, the newest posts, coming seminars, what one
-can apply for.
+"""Cached front page data: active public notices, latest news, seminars and case types.
 
-The same for everybody, so that a flood of visitors asks the services no more than one does; and
-shown as last known when a service is away.
+All visitors share the cache, so a traffic spike adds no load on the services. The last known data
+is shown when a service is unavailable.
 """
 
 from __future__ import annotations
@@ -32,7 +31,7 @@ SEMINARS_SHOWN = 2
 
 @dataclass(frozen=True)
 class FrontPage:
-    """Of one utility."""
+    """The content of one utility's front page."""
 
     notices: list[PublicNoticeView]
     news: list[NewsRow]
@@ -41,7 +40,7 @@ class FrontPage:
 
 
 class _Questions:
-    """What one utility's front page asks the services."""
+    """The cached service queries behind one utility's front page."""
 
     def __init__(self, services: Services, utility: str) -> None:
         self.notices = LastKnown(
@@ -67,14 +66,14 @@ class _Questions:
 
 
 class FrontPageCache:
-    """The front page of each utility, for one gateway process."""
+    """A per-process cache of each utility's front page."""
 
     def __init__(self, services: Services) -> None:
         self._services = services
         self._asked: dict[str, _Questions] = {}
 
     def on_event(self, envelope: Envelope) -> None:
-        """What is published or taken down shows at once."""
+        """Expire the cached notices, news or seminars when one is published or withdrawn."""
         asked = self._asked.get(envelope.utility)
         if asked is None:
             return
@@ -86,7 +85,7 @@ class FrontPageCache:
             asked.seminars.expire()
 
     async def get(self, utility: str) -> FrontPage:
-        """Never fails."""
+        """Return a utility's front page, with stale or empty parts if a service is down."""
         utility = utility_shown(utility)
         if utility not in self._asked:
             self._asked[utility] = _Questions(self._services, utility)

@@ -1,4 +1,4 @@
-"""People and firms from a spreadsheet, with what is wrong with a line said in words."""
+"""Imports users and firms from a spreadsheet, with translated error messages per row."""
 
 from __future__ import annotations
 
@@ -30,34 +30,34 @@ Explained = TypeVar("Explained", bound=BaseModel)
 
 
 class ExplainedProblem(LineProblem):
-    """With the words for it, in the caller's language."""
+    """A row's validation error with a message in the caller's language."""
 
     message: str
 
 
 class ExplainedLine(ImportLine):
-    """A line with what is wrong said in words."""
+    """A row of a user import with translated error messages."""
 
     problems: list[ExplainedProblem]  # type: ignore[assignment]  # a list is invariant; this narrows
 
 
 class ExplainedReport(ImportReport):
-    """What became, or would become, of each line."""
+    """The outcome of each row of a user import or its dry run."""
 
-    lines: list[ExplainedLine]  # type: ignore[assignment]  # as above
+    lines: list[ExplainedLine]  # type: ignore[assignment] # narrows an invariant list
     layout: TableLayout | None = None
 
 
 class ExplainedFirmLine(FirmImportLine):
-    """A line with what is wrong said in words."""
+    """A row of a firm import with translated error messages."""
 
-    problems: list[ExplainedProblem]  # type: ignore[assignment]  # as above
+    problems: list[ExplainedProblem]  # type: ignore[assignment] # narrows an invariant list
 
 
 class ExplainedFirmReport(FirmImportReport):
-    """What became, or would become, of each line."""
+    """The outcome of each row of a firm import or its dry run."""
 
-    lines: list[ExplainedFirmLine]  # type: ignore[assignment]  # as above
+    lines: list[ExplainedFirmLine]  # type: ignore[assignment] # narrows an invariant list
     layout: TableLayout | None = None
 
 
@@ -69,15 +69,15 @@ class FileImport(Generic[Report, Explained]):
     explained: type[Explained]
     spec: ColumnSpec
     labels: str
-    """The prefix of the text keys that name its fields."""
+    """The prefix of the text keys that label the import's fields."""
 
     async def run(
         self, caller: Caller, content: bytes, options: TableOptions, *, dry_run: bool
     ) -> Explained:
         """Import the file, or do a dry run.
 
-        Refuses InvalidRequest for an empty file, BodyTooLarge, UnreadableFile, or as the service
-        does.
+        Raises InvalidRequest for an empty file, BodyTooLarge, UnreadableFile, or the service's
+        error.
         """
         if not content:
             raise InvalidRequest(errors=[FieldError(field="file", code="missing")])

@@ -18,13 +18,13 @@ from gateway.ui.forms import PostedForm, validate
 from services.chassis.messages.tables import TableOptions
 
 FIELD_CHARACTERS = 500_000
-"""The form parser refuses a field of more than 1 MiB."""
+"""Characters per hidden field; the form parser rejects fields over 1 MiB."""
 GZIP = b"\x1f\x8b"
 SOURCE = ("sheet", "encoding", "header_line")
 
 
 async def file_of(form: PostedForm) -> bytes:
-    """Return the chosen file, or else the carried one; empty if there is neither."""
+    """Return the uploaded file, else the one in the hidden fields, else empty bytes."""
     return await form.content("file") or await to_thread.run_sync(_unpack, form.all("kept"))
 
 
@@ -47,7 +47,7 @@ async def carried(content: bytes) -> list[str]:
 
 
 def options_of(form: PostedForm) -> TableOptions:
-    """Return the user's choices. Refuses InvalidRequest.
+    """Return the user's table options from the form. Raises InvalidRequest.
 
     A new sheet, encoding or header row resets the choices that depend on it.
     """

@@ -29,7 +29,7 @@ from services.chassis.tables import Columns, NoTable, Table, match_columns, read
 
 BATCH = 500
 LONGEST_CELL = 10_000
-"""What the contract allows. A case stores less, and its row gets a remark about that."""
+"""The contract's cell length limit. A case stores less, and its row then gets a remark."""
 Rows = list[tuple[int, list[str]]]
 
 
@@ -49,10 +49,10 @@ async def stage_file(
     replaces: str = "",
     dry_run: bool = False,
 ) -> StagedFile:
-    """Stage the file's rows. Repeating the call changes nothing.
+    """Stage the file's rows. The call is idempotent.
 
-    What remains of the upload `replaces` is then discarded: with another column for the case
-    number, its rows would otherwise stay. Refuses InvalidRequest, UnreadableLegacyFile.
+    The remaining rows of the upload `replaces` are then discarded; they would otherwise stay if the
+    case number column changed. Raises InvalidRequest or UnreadableLegacyFile.
     """
     if not content:
         raise InvalidRequest(errors=[FieldError(field="file", code="missing")])
@@ -106,5 +106,5 @@ async def _stage(
 
 
 async def _next_batch(table: Table) -> Rows:
-    """Parse in a thread, so that other requests are served meanwhile."""
+    """Parse the next batch of rows in a thread, so that the event loop is not blocked."""
     return await to_thread.run_sync(lambda: list(islice(table.rows, BATCH)))

@@ -1,4 +1,4 @@
-"""Show how an import file is read, and name the fields in a refusal."""
+"""Describes how an import file is parsed, and adds field labels to import errors."""
 
 from __future__ import annotations
 
@@ -29,7 +29,7 @@ class TableColumn(BaseModel):
 
 
 class TableLayout(BaseModel):
-    """How a file is read."""
+    """The sheet, encoding, header row and column mapping with which an import file is parsed."""
 
     sheets: list[str]
     sheet: str

@@ -1,4 +1,8 @@
-"""An emergency: no login, no freeze, no service needed; the answer says whom to ring meanwhile."""
+"""Public API routes for emergency reports.
+
+Reporting needs no login, ignores freeze windows and works when the services are down. The response
+includes the duty number to call.
+"""
 
 from __future__ import annotations
 
@@ -24,12 +28,15 @@ router = resource("emergencies", 409, 413)
 
 
 class Taken(Message):
-    """The report is kept; ring the duty centre as well when lives or values are at stake."""
+    """Confirmation that a report is stored.
+
+    Also call the duty centre if life or property is at risk.
+    """
 
     reference: str
     duty_phone: str
     secret: str
-    """Whoever has it can follow the report."""
+    """The token that gives access to the report's status."""
 
 
 @router.post("/emergencies", status_code=201, summary="Report an emergency")
@@ -46,7 +53,7 @@ async def report_emergency(
     return Taken(reference=report.reference, duty_phone=phone, secret=secret)
 
 
-@router.get("/emergencies/{reference}/{secret}", summary="Whether somebody has taken one's report")
+@router.get("/emergencies/{reference}/{secret}", summary="Get an emergency report's status")
 async def follow_report(
     http: Request, caller: AnyOrigin, reference: PathId, secret: PathId
 ) -> Receipt:
@@ -57,7 +64,7 @@ async def follow_report(
 @router.post(
     "/emergencies/{reference}/{secret}/photos",
     status_code=204,
-    summary="Add a photo to one's report",
+    summary="Add a photo to your emergency report",
     openapi_extra=PHOTO_FORM,
 )
 async def send_photo(
@@ -68,8 +75,9 @@ async def send_photo(
 
 
 async def _existing(gateway: Gateway, stated: str | None, here: str) -> str:
-    """The utility whose duty centre is rung: nobody is on call at one that does not exist, nor at
-    the one for training.
+    """Return the utility whose duty centre to page: the stated one, or else `here`.
+
+    Unknown and training utilities are ignored, because they have no one on call.
     """
     if stated is None or is_practice(here) or gateway.portals.is_for_training(stated):
         return here

@@ -1,4 +1,4 @@
-"""Akutt: a number to ring first, a short report second. Needs no login and no living service."""
+"""The emergency pages ("Akutt"), which work without a login and with the services down."""
 
 from __future__ import annotations
 
@@ -26,7 +26,7 @@ ROLES = ("subscriber", "rorlegger", "entreprenor", "police_fire", "employee", "o
 
 @router.get("/akutt")
 async def show_emergency(request: Request, caller: AnyOrigin) -> Response:
-    """The number and the form."""
+    """Show the duty number and the emergency report form."""
     known = await find_reporter(request, caller)
     return await page(
         request,
@@ -41,7 +41,7 @@ async def show_emergency(request: Request, caller: AnyOrigin) -> Response:
 @router.post("/akutt")
 @on_refusal(show_emergency)
 async def report_emergency(request: Request, caller: AnyOrigin) -> Response:
-    """Kept on disk before anything is answered; then on to the reporter's own page."""
+    """Write the report to disk, then redirect to its status page."""
     form = await read_form(request)
     values = _values(form)
     if form.text("from_device"):
@@ -58,7 +58,7 @@ async def report_emergency(request: Request, caller: AnyOrigin) -> Response:
 async def show_receipt(
     request: Request, caller: AnyOrigin, reference: str, secret: str, vist: str = ""
 ) -> Response:
-    """How far the report has come; a page that shows it already (`vist`) is told of news alone."""
+    """Show a report's status. Polling returns 204 if `vist` matches the current status."""
     found = await gateway_of(request).part(EmergencyLane).receipt(reference, secret)
     shown: dict[str, Any] = {"receipt": found, "address": f"/akutt/{reference}/{secret}"}
     if request.headers.get("hx-request"):
@@ -78,7 +78,7 @@ async def show_receipt(
 @router.post("/akutt/{reference}/{secret}/bilder")
 @on_refusal(show_receipt)
 async def send_photo(request: Request, caller: AnyOrigin, reference: str, secret: str) -> Response:
-    """One at a time, from a browser without scripts; the report itself has long been sent."""
+    """Add one photo to a submitted report, for browsers without JavaScript."""
     report = await own_report(request, caller, reference, secret)
     caller = with_idempotency_key(caller, await read_form(request))
     await take_photo(request, caller, report)
@@ -88,7 +88,7 @@ async def send_photo(request: Request, caller: AnyOrigin, reference: str, secret
 async def _with_who_is_known(
     request: Request, caller: Caller, said: dict[str, str]
 ) -> dict[str, str]:
-    """A page that lay on the device did not know who opened it; what they wrote stands."""
+    """Fill empty reporter fields from the session, which a cached offline form could not do."""
     known = await find_reporter(request, caller)
     return {
         "name": said["name"] or known.name,

@@ -1,4 +1,4 @@
-"""What the duty centre has done, as a file for a spreadsheet."""
+"""CSV export of the duty centre's incident logs."""
 
 from __future__ import annotations
 
@@ -19,7 +19,7 @@ COLUMNS = (
 
 
 def heading(caller: Caller) -> bytes:
-    """The names of the columns."""
+    """Return the CSV header row."""
     say = texts().bound(caller.language)
     return (BOM + lines([[say(f"logbook.column.{column}") for column in COLUMNS]])).encode()
 
@@ -27,9 +27,9 @@ def heading(caller: Caller) -> bytes:
 async def log_lines(
     caller: Caller, portal: str, asked: ReadLogbook, page: Logbook
 ) -> AsyncIterator[bytes]:
-    """Page after page; one is fetched when the reader has taken the last.
+    """Yield the CSV header and rows, fetching each page only when the client has read the last.
 
-    `portal` is the address of the utility's own, where its photos are.
+    `portal` is the operator portal's base URL, used for links to photos.
     """
     yield heading(caller)
     while True:
@@ -40,14 +40,14 @@ async def log_lines(
 
 
 def lines_of(caller: Caller, portal: str, incident: IncidentView) -> bytes:
-    """The log of one incident."""
+    """Return one incident's log as CSV."""
     return heading(caller) + lines(_rows(incident, caller, portal)).encode()
 
 
 def _rows(
     incident: LoggedIncident | IncidentView, caller: Caller, portal: str
 ) -> Iterator[list[str]]:
-    """An entry a row, oldest first."""
+    """Yield one CSV row per log entry, oldest first."""
     say = texts().bound(caller.language)
     cause = say(f"incident.causes.{incident.cause}") if incident.cause else ""
     about = [incident.reference, incident.place, say(f"severity.{incident.severity}"), cause]
@@ -66,7 +66,7 @@ def _yes_or_no(said: bool) -> str:
 
 
 def national(phone: str) -> str:
-    """As people write and say it; without the plus that a spreadsheet takes for a sum."""
+    """Format a phone number nationally, without the plus that spreadsheets read as a formula."""
     try:
         return show_phone(phone)
     except ValueError:

@@ -1,4 +1,4 @@
-"""Photos of an incident: from whoever reported it, without a login, and from the duty centre."""
+"""Incident photo uploads, from anonymous reporters and from the duty centre."""
 
 from __future__ import annotations
 
@@ -30,32 +30,32 @@ class Photographed:
     reference: str
     utility: str = ""
     source: str = ""
-    """Both of a stranger's report alone."""
+    """`utility` and `source` are set only for an anonymous reporter's upload."""
 
 
 async def own_report(request: Request, caller: Caller, reference: str, secret: str) -> Photographed:
-    """The caller's own, by its secret; asked before anything of a photo is read.
+    """Authorise a reporter's photo upload by the report's secret, before reading the body.
 
-    Refuses PageNotFound, TooManyRequests, and OutOfService until the duty centre has the report.
+    Raises PageNotFound, TooManyRequests, or OutOfService until the duty centre has the report.
     """
     gateway_of(request).rates.count_stranger(caller.address, writes=True)
     ensure_own(reference, secret)
     try:
         told = await caller.call(FollowReport(reference=reference))
-    except RemoteRefusal:  # it has not heard of it yet
+    except RemoteRefusal:  # notify has not received the report yet
         raise OutOfService(retry_after=RETRY_SECONDS) from None
     return Photographed(reference, told.utility, told.source)
 
 
 async def incident_on_duty(caller: Caller, reference: str) -> Photographed:
-    """One of the duty officer's own utility. Refuses IncidentNotFound."""
+    """Authorise a duty officer's photo upload to an incident. Raises IncidentNotFound."""
     return Photographed((await caller.call(GetIncident(reference=reference))).reference)
 
 
 async def take_photo(request: Request, caller: Caller, incident: Photographed) -> None:
-    """The `photo` of the posted form; the incident's log has it when it has been inspected.
+    """Upload the form's `photo`. It appears in the incident log after inspection.
 
-    Refuses InvalidRequest without one, and as StartPhoto does.
+    Raises InvalidRequest if there is no photo, and the errors of `StartPhoto`.
     """
     async with request.form() as form:
         file = form.get("photo")
@@ -73,7 +73,7 @@ async def take_photo(request: Request, caller: Caller, incident: Photographed) -
 
 
 def _taken(form: FormData) -> Taken:
-    """As the phone says; no photo is refused because of when or where it was taken."""
+    """Read the photo's time and position from the form, ignoring invalid values."""
     try:
         return Taken.model_validate({name: form.get(name) or None for name in Taken.model_fields})
     except ValidationError:

@@ -1,4 +1,4 @@
-"""What a caller said when nobody answered: Twilio keeps it, and hands it to the account alone."""
+"""Fetches voicemail recordings from Twilio, which requires the account's credentials."""
 
 from __future__ import annotations
 
@@ -17,10 +17,10 @@ TIMEOUT_SECONDS = 10
 
 
 async def fetch_recording(settings: GatewaySettings, incident: IncidentView, name: str) -> bytes:
-    """As WAV; three minutes at most, which are 3 MB.
+    """Download a voicemail as WAV (at most three minutes, 3 MB).
 
-    Only its name is taken from the log, so that the account's password goes to no other address.
-    Refuses PageNotFound unless the incident's log has it and Twilio still does, and OutOfService.
+    Only the recording's name is taken from the log, so the credentials never go to another host.
+    Raises PageNotFound if the log or Twilio lacks the recording, and OutOfService.
     """
     logged = {each.text.rpartition("/")[2] for each in incident.log if each.kind == "recording"}
     if name not in logged or not RECORDING.fullmatch(name):

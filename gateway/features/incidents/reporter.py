@@ -1,4 +1,4 @@
-"""Who reports an emergency, when they are logged in: the form waits for nobody."""
+"""Prefills the emergency form for a logged-in reporter, with a short timeout."""
 
 from __future__ import annotations
 
@@ -20,7 +20,7 @@ LONGEST_WAIT = 1.0
 
 @dataclass(frozen=True)
 class KnownReporter:
-    """What need not be typed again; empty for a stranger."""
+    """A reporter's prefilled details. Empty for an anonymous client."""
 
     caller: Caller
     name: str = ""
@@ -31,7 +31,7 @@ class KnownReporter:
 
 
 async def find_reporter(request: Request, stranger: Caller) -> KnownReporter:
-    """As much as is known within a second; with identity away, that is a stranger."""
+    """Return the reporter details found within one second; anonymous if identity is down."""
     found = KnownReporter(stranger)
     with suppress(CallFailed, Refusal, TimeoutError):
         async with asyncio.timeout(LONGEST_WAIT):
@@ -48,7 +48,7 @@ async def find_reporter(request: Request, stranger: Caller) -> KnownReporter:
 
 
 def _role_of(actor: Actor) -> str:
-    """A consultant is `other`, as the duty centre knows no such reporter."""
+    """Return the reporter role for the actor's professions. Consultants count as `other`."""
     return next(
         (role for role in ("rorlegger", "entreprenor") if role in actor.professions), "other"
     )

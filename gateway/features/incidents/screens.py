@@ -1,4 +1,4 @@
-"""Screens on a wall: identity says whether one may show the board, notify what is on it."""
+"""Wall screens: the identity service verifies the secret and notify supplies the board."""
 
 from __future__ import annotations
 
@@ -16,11 +16,11 @@ from services.notify.contract.types.incidents import IncidentRow
 from services.notify.contract.types.on_call import OnCallNow
 
 SOUND = "#lyd"
-"""With it the board sounds from the start, where the browser lets a page do so."""
+"""The URL fragment that enables the board's alarm sound on load, if the browser allows it."""
 
 
 def screen_url(request: Request, caller: Caller, made: NewScreen) -> str:
-    """What one opens on the screen."""
+    """Return the secret URL to open on a wall screen."""
     home = gateway_of(request).portals.url_of(caller.portal, caller.utility)
     return f"{home}/tavle/{made.secret}{SOUND}"
 
@@ -28,9 +28,10 @@ def screen_url(request: Request, caller: Caller, made: NewScreen) -> str:
 async def read_board(
     request: Request, caller: Caller, secret: str
 ) -> tuple[list[IncidentRow], OnCallNow | None]:
-    """What is open, the worst first, and who is on call. Refuses ScreenNotFound.
+    """Return the open incidents, most severe first, and the on-call staff. Raises ScreenNotFound.
 
-    Wrong secrets are counted as others are. The token asks for this alone, and stays here.
+    Invalid secrets count towards the rate limit. The screen's token allows only these queries and
+    never leaves the gateway.
     """
     wrong = gateway_of(request).rates.wrong_secrets
     wrong.ensure_room(caller.address)

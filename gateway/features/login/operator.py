@@ -1,4 +1,4 @@
-"""Staff log in with their utility's own login, and come back."""
+"""Staff single sign-on through the utility's OpenID Connect provider."""
 
 from __future__ import annotations
 
@@ -34,7 +34,7 @@ PATH = "/logg-inn/tilbyder"
 async def go_to_provider(
     request: Request, caller: Public, til: Annotated[str, Query(max_length=500)] = ""
 ) -> Response:
-    """Off to the provider; a link, since our policy lets no form lead to another site."""
+    """Redirect to the SSO provider. This is a GET, as the CSP forbids cross-site form targets."""
     if caller.session:
         return redirect(local_path(til, HOME[caller.portal]))
     try:
@@ -49,7 +49,7 @@ async def go_to_provider(
 
 @router.get(PATH + "/svar")
 async def come_back(request: Request, caller: Public) -> Response:
-    """In, or on to our own second factor."""
+    """Handle the SSO callback: open the session, or continue to the portal's second factor."""
     login = login_under_way(request)
     asked = request.query_params
     values = {
@@ -65,5 +65,5 @@ async def come_back(request: Request, caller: Public) -> Response:
         return await login_page(request, caller, login["til"], problem=problem_for(caller, failure))
     if back.opened:
         return open_portal(back.opened, caller, login)
-    assert back.step is not None  # noqa: S101 - one of the two, says the contract
+    assert back.step is not None  # noqa: S101 - the contract sets `opened` or `step`
     return to_second_factor(back.step, login["til"])

@@ -22,7 +22,7 @@ router = resource("public files", 409)
     summary="An attachment of something the utility has published",
     responses={
         200: {"content": {"*/*": {}}, "description": "The whole file, with its own media type"},
-        206: {"content": {"*/*": {}}, "description": "The asked-for range of it"},
+        206: {"content": {"*/*": {}}, "description": "The requested byte range"},
     },
 )
 async def read_public_file(http: Request, caller: Public, document_id: PathId) -> Response:

@@ -1,4 +1,4 @@
-"""Deficiency letters nobody answered, and what is asked for and why."""
+"""Staff API routes for unanswered deficiency letters and deficiency statistics."""
 
 from __future__ import annotations
 
@@ -26,26 +26,26 @@ Staff = Annotated[Caller, operator()]
 
 
 class Statistics(Message):
-    """The utility's own figures; a utility for training has none."""
+    """The utility's statistics. Empty for a training utility."""
 
     deficiencies: DeficiencyStatistics
 
 
-@router.get("/operator/unanswered", summary="Deficiency letters whose time is over")
+@router.get("/operator/unanswered", summary="List overdue deficiency letters")
 async def list_unanswered(
     caller: Staff, request: Annotated[ListUnanswered, Query()]
 ) -> UnansweredLetters:
     return await caller.call(request)
 
 
-@router.post("/cases/close-unanswered", summary="Close unanswered cases, or see what would happen")
+@router.post("/cases/close-unanswered", summary="Close unanswered cases, or preview with a dry run")
 async def close_unanswered_cases(
     caller: Staff, request: Annotated[CloseUnansweredCases, from_body(CloseUnansweredCases)]
 ) -> ClosingReport:
     return await caller.call(request)
 
 
-@router.get("/operator/statistics", summary="What is asked for, and why, per type and form step")
+@router.get("/operator/statistics", summary="Get deficiency statistics by case type and form step")
 async def get_statistics(
     caller: Staff, request: Annotated[GetDeficiencyStatistics, Query()]
 ) -> Statistics:

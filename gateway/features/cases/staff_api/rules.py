@@ -1,4 +1,4 @@
-"""What a utility has chosen: when it opens, and how a case changes firm."""
+"""Staff API routes for a utility's rules, such as its go-live time and case transfer policy."""
 
 from __future__ import annotations
 
@@ -15,12 +15,12 @@ Staff = Annotated[Caller, operator()]
 Administrator = Annotated[Caller, operator("administrator")]
 
 
-@router.get("/operator/rules", summary="What the utility has chosen")
+@router.get("/operator/rules", summary="Get the utility's rules")
 async def get_rules(caller: Staff) -> RulesView:
     return await caller.call(GetRules(utility=caller.utility))
 
 
-@router.patch("/operator/rules", summary="Choose; what is not named stays")
+@router.patch("/operator/rules", summary="Update the utility's rules; omitted fields are unchanged")
 async def set_rules(
     caller: Administrator, request: Annotated[SetRules, from_body(SetRules)]
 ) -> RulesView:

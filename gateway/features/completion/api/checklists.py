@@ -1,4 +1,4 @@
-"""The final documentation of a case, part by part."""
+"""API routes for a case's final documentation checklist."""
 
 from __future__ import annotations
 
@@ -28,12 +28,15 @@ Staff = Annotated[Caller, operator()]
 Checker = Annotated[Caller, operator("caseworker", "approver", "zone_operator")]
 
 
-@router.get("/cases/{case_id}/checklist", summary="What must be in order before the case can end")
+@router.get(
+    "/cases/{case_id}/checklist",
+    summary="Get the checklist that a case must complete before closing",
+)
 async def get_checklist(caller: SignedIn, case_id: PathId) -> Checklist:
     return await caller.call(GetChecklist(case_id=case_id))
 
 
-@router.get("/owed-documentation", summary="What is missing of finished work, soonest due first")
+@router.get("/owed-documentation", summary="List missing final documentation, soonest due first")
 async def list_owed_documentation(
     caller: SignedIn, request: Annotated[ListOwedDocumentation, Query()]
 ) -> OwedDocumentations:
@@ -42,7 +45,7 @@ async def list_owed_documentation(
 
 @router.get(
     "/operator/unchecked-documentation",
-    summary="What was delivered and nobody has looked at, longest waiting first",
+    summary="List unreviewed documentation, longest waiting first",
 )
 async def list_unchecked_documentation(
     caller: Staff, request: Annotated[ListUncheckedDocumentation, Query()]
@@ -50,21 +53,25 @@ async def list_unchecked_documentation(
     return await caller.call(request)
 
 
-@router.post("/cases/{case_id}/checklist/{item}", summary="Deliver one part")
+@router.post("/cases/{case_id}/checklist/{item}", summary="Deliver a checklist item")
 async def deliver_item(
     caller: Contractor, request: Annotated[DeliverItem, from_body(DeliverItem, "case_id", "item")]
 ) -> Checklist:
     return await caller.call_with_retry(request, "DocumentNotReady")
 
 
-@router.post("/cases/{case_id}/checklist/{item}/take-back", summary="Take back a wrong file")
+@router.post(
+    "/cases/{case_id}/checklist/{item}/take-back", summary="Withdraw a file from a checklist item"
+)
 async def take_back_file(
     caller: Contractor, request: Annotated[TakeBackFile, from_body(TakeBackFile, "case_id", "item")]
 ) -> Checklist:
     return await caller.call(request)
 
 
-@router.post("/cases/{case_id}/checklist/{item}/check", summary="Approve one part, or return it")
+@router.post(
+    "/cases/{case_id}/checklist/{item}/check", summary="Approve or return a checklist item"
+)
 async def check_item(
     caller: Checker, request: Annotated[CheckItem, from_body(CheckItem, "case_id", "item")]
 ) -> Checklist:

@@ -1,4 +1,4 @@
-"""What permits oblige to afterwards; a case has its own, and an action to answer one."""
+"""API route that lists permit obligations. They are answered through a case action."""
 
 from __future__ import annotations
 
@@ -14,6 +14,6 @@ from services.cases.contract.types.duties import Duties
 router = resource("duties", *SESSION)
 
 
-@router.get("/duties", summary="Open duties that follow permits, the first due first")
+@router.get("/duties", summary="List open permit obligations, soonest due first")
 async def list_duties(caller: SignedIn, request: Annotated[ListDuties, Query()]) -> Duties:
     return await caller.call(request)

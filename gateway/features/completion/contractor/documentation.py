@@ -1,4 +1,4 @@
-"""Completion and final documentation: from the trench, a part at a time."""
+"""Contractor portal pages for reporting completion and delivering final documentation."""
 
 from __future__ import annotations
 
@@ -23,7 +23,7 @@ router = contractor_pages()
 
 @router.get("/saker/{case_id}/dokumentasjon")
 async def show_documentation(request: Request, caller: Contractor, case_id: str) -> Response:
-    """Every part with what has been delivered, and a form for what is missing."""
+    """Show each checklist item with its deliveries, and a form for the missing ones."""
     data = await case_page_data(caller, case_id)
     return await page(request, caller, "contractor/documentation.html", **data.values)
 
@@ -31,7 +31,7 @@ async def show_documentation(request: Request, caller: Contractor, case_id: str)
 @router.post("/saker/{case_id}/dokumentasjon/{item}")
 @on_refusal(show_documentation)
 async def deliver_item(request: Request, caller: Contractor, case_id: str, item: str) -> Response:
-    """Photos, papers or a few words for one part."""
+    """Deliver photos, documents or text for one checklist item."""
     form = await read_form(request)
     caller = with_idempotency_key(caller, form)
     field = f"{item}.documents"
@@ -53,7 +53,7 @@ async def deliver_item(request: Request, caller: Contractor, case_id: str, item:
 @router.post("/saker/{case_id}/dokumentasjon/{item}/ta-tilbake")
 @on_refusal(show_documentation)
 async def take_back_file(request: Request, caller: Contractor, case_id: str, item: str) -> Response:
-    """The wrong photo was delivered."""
+    """Withdraw a file that was delivered by mistake."""
     document_id = (await read_form(request)).text("document_id")
     known = {"case_id": case_id, "item": item, "document_id": document_id}
     await submit(request, caller, TakeBackFile, **known)
@@ -63,7 +63,7 @@ async def take_back_file(request: Request, caller: Contractor, case_id: str, ite
 @router.post("/saker/{case_id}/ferdig")
 @on_refusal(case_page, text="built")
 async def report_done(request: Request, caller: Contractor, case_id: str) -> Response:
-    """The work is done; what is missing of the papers may follow."""
+    """Report the work as complete. Missing documentation can follow later."""
     form = await read_form(request)
     completed_on = form.text("completed_on") or None
     await submit(
@@ -81,6 +81,6 @@ async def report_done(request: Request, caller: Contractor, case_id: str) -> Res
 @router.post("/saker/{case_id}/lever")
 @on_refusal(show_documentation)
 async def send_documentation(request: Request, caller: Contractor, case_id: str) -> Response:
-    """Everything is in; the utility checks it."""
+    """Submit the complete final documentation for the utility's review."""
     await submit(request, caller, DeliverFinalDocumentation, case_id=case_id)
     return redirect(f"/saker/{case_id}#status")

@@ -1,4 +1,4 @@
-"""What permits oblige the firm to afterwards: the list, and a small form for each."""
+"""Contractor portal pages for listing and answering permit obligations."""
 
 from __future__ import annotations
 
@@ -18,14 +18,14 @@ router = contractor_pages()
 
 @router.get("/plikter")
 async def list_duties(request: Request, caller: Contractor, cursor: str = "") -> Response:
-    """Open duties of all the firm's cases, the first due first."""
+    """List the open permit obligations of all the firm's cases, soonest due first."""
     found = await caller.call(ListDuties(cursor=cursor))
     return await page(request, caller, "contractor/duties.html", found=found)
 
 
 @router.get("/saker/{case_id}/plikter/{duty_id}")
 async def show_duty(request: Request, caller: Contractor, case_id: str, duty_id: str) -> Response:
-    """What is to be done, and the form; what was answered once it is done."""
+    """Show a permit obligation with its form, or with its answer if it is fulfilled."""
     data = await case_page_data(caller, case_id)
     duty = next((each for each in data.case.duties if each.duty_id == duty_id), None)
     if duty is None:
@@ -36,7 +36,7 @@ async def show_duty(request: Request, caller: Contractor, case_id: str, duty_id:
 @router.post("/saker/{case_id}/plikter/{duty_id}")
 @on_refusal(show_duty, document_ids="documents")
 async def answer_duty(request: Request, caller: Contractor, case_id: str, duty_id: str) -> Response:
-    """A few words, and a number and files where they are asked for."""
+    """Answer a permit obligation with text, and a number and files where required."""
     form = await read_form(request)
     caller = with_idempotency_key(caller, form)
     files = await upload_files(

@@ -1,4 +1,4 @@
-"""Documentation of what firms build: what waits to be looked at, and what they owe."""
+"""Operator portal page listing final documentation that awaits review or is missing."""
 
 from __future__ import annotations
 
@@ -18,11 +18,11 @@ from services.cases.contract.types.completion import OwedDocumentations, Uncheck
 
 router = operator_pages()
 View = Literal["levert", "mangler"]
-"""The tabs: what waits to be checked, and what is owed."""
+"""The page's tabs: documentation awaiting review, and missing documentation."""
 
 
 class Asked(BaseModel):
-    """A tab, and how far one has come in it."""
+    """The query of the documentation page: tab and pagination cursor."""
 
     vis: View = "levert"
     cursor: str = ""
@@ -34,7 +34,7 @@ async def list_documentation(
     caller: Annotated[Caller, operator()],
     asked: Annotated[Asked, Query()],
 ) -> Response:
-    """What is there to be checked, or what is missing where."""
+    """List documentation that awaits review or is missing, depending on the tab."""
     found: UncheckedDocumentations | OwedDocumentations
     if asked.vis == "levert":
         found = await caller.call(ListUncheckedDocumentation(cursor=asked.cursor))

@@ -1,4 +1,4 @@
-"""Duties that firms should have done by now."""
+"""Operator portal page listing overdue permit obligations."""
 
 from __future__ import annotations
 
@@ -18,6 +18,6 @@ router = operator_pages()
 async def list_overdue(
     request: Request, caller: Annotated[Caller, operator()], cursor: str = ""
 ) -> Response:
-    """The longest overdue first."""
+    """List overdue permit obligations, longest overdue first."""
     found = await caller.call(ListDuties(overdue=True, cursor=cursor))
     return await page(request, caller, "operator/duties.html", found=found)

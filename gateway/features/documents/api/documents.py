@@ -1,4 +1,4 @@
-"""Documents of a case: the journal, one document's state, and its bytes."""
+"""API routes for listing and downloading a case's documents."""
 
 from __future__ import annotations
 
@@ -32,18 +32,18 @@ from services.documents.contract.types import DocumentList, DocumentView
 
 router = resource("documents", *SESSION, 409)
 ForAppeal = Annotated[
-    bool, Query(description="What the appeal body gets: the letter to it first, nothing internal")
+    bool,
+    Query(description="Build the appeal body's bundle: cover letter first, no internal documents"),
 ]
 WithoutShielded = Annotated[
     bool,
     Query(
-        description="Leave shielded documents out and list them with their legal basis. "
-        "By default staff get them, marked"
+        description="Omit shielded documents and list them with their legal basis. By default staff get them, marked"
     ),
 ]
 
 
-@router.get("/cases/{case_id}/documents", summary="The documents of a case")
+@router.get("/cases/{case_id}/documents", summary="List a case's documents")
 async def list_documents(caller: SignedIn, case_id: PathId) -> DocumentList:
     found = await caller.call_with_retry(ListDocuments(case_id=case_id), "CaseUnknown")
     return DocumentList(items=[with_survey_messages(each, caller.language) for each in found.items])
@@ -52,8 +52,10 @@ async def list_documents(caller: SignedIn, case_id: PathId) -> DocumentList:
 @router.get(
     "/cases/{case_id}/documents.zip",
     response_class=Response,
-    summary="All accepted documents of a case in one ZIP",
-    responses={200: {"content": {"application/zip": {}}, "description": "Named by what they are"}},
+    summary="Download a case's accepted documents as a ZIP",
+    responses={
+        200: {"content": {"application/zip": {}}, "description": "Files with descriptive names"}
+    },
 )
 async def read_all_documents(
     http: Request,
@@ -83,8 +85,13 @@ async def read_all_documents(
 @router.get(
     "/cases/{case_id}/documents.pdf",
     response_class=Response,
-    summary="All documents of a case in one PDF with a list of contents",
-    responses={200: {"content": {"application/pdf": {}}, "description": "As they are seen"}},
+    summary="Download a case's documents as one PDF with a table of contents",
+    responses={
+        200: {
+            "content": {"application/pdf": {}},
+            "description": "The documents as the viewer shows them",
+        }
+    },
 )
 async def read_as_one_pdf(
     http: Request,
@@ -117,7 +124,7 @@ async def read_as_one_pdf(
     )
 
 
-@router.get("/documents/{document_id}", summary="One document's state")
+@router.get("/documents/{document_id}", summary="Get a document's metadata and status")
 async def get_document(caller: SignedIn, document_id: PathId) -> DocumentView:
     document = await caller.call(GetDocument(document_id=document_id))
     return with_survey_messages(document, caller.language)
@@ -126,10 +133,10 @@ async def get_document(caller: SignedIn, document_id: PathId) -> DocumentView:
 @router.get(
     "/documents/{document_id}/content",
     response_class=Response,
-    summary="Its bytes, when accepted",
+    summary="Download an accepted document",
     responses={
         200: {"content": {"*/*": {}}, "description": "The whole file, with its own media type"},
-        206: {"content": {"*/*": {}}, "description": "The asked-for range of it"},
+        206: {"content": {"*/*": {}}, "description": "The requested byte range"},
     },
 )
 async def read_document(http: Request, caller: SignedIn, document_id: PathId) -> Response:
@@ -145,9 +152,12 @@ async def read_document(http: Request, caller: SignedIn, document_id: PathId) ->
 @router.get(
     "/documents/{document_id}/page",
     response_class=Response,
-    summary="A page of it as a picture or as text, when it has pages",
+    summary="Get a document page as an image or text",
     responses={
-        200: {"content": {"image/webp": {}, "text/plain": {}}, "description": "What the page shows"}
+        200: {
+            "content": {"image/webp": {}, "text/plain": {}},
+            "description": "The content of the page",
+        }
     },
 )
 async def read_page(

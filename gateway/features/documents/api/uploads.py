@@ -1,4 +1,4 @@
-"""Files on their way in: announced, sent in parts, completed into quarantine."""
+"""API routes for multipart file uploads. Completed files are quarantined until inspected."""
 
 from __future__ import annotations
 
@@ -30,17 +30,17 @@ NOT_THE_CLIENTS: Filled = {"survey_case": lambda _: None}
 
 
 class PartLink(Message):
-    """Where a part that has not arrived is PUT; good until the upload expires."""
+    """The signed URL for uploading one missing part with PUT, valid until the upload expires."""
 
     number: int
     url: str
     size: int
-    """Bytes; exactly so many are taken."""
+    """The exact size of the part in bytes."""
 
 
 @dataclass(frozen=True)
 class _SignedPart:
-    """A part's address as it came."""
+    """The unverified parameters of a part's signed URL."""
 
     upload_id: PathId
     number: Annotated[int, Path(ge=1)]
@@ -66,7 +66,7 @@ class UploadLinks(Message):
     document_id: str | None
 
 
-@router.post("/cases/{case_id}/uploads", status_code=201, summary="Announce a file")
+@router.post("/cases/{case_id}/uploads", status_code=201, summary="Start an upload to a case")
 async def start_upload(
     http: Request,
     caller: SignedIn,
@@ -76,7 +76,7 @@ async def start_upload(
     return with_links(http, caller, await caller.call_with_retry(announced, "CaseUnknown"))
 
 
-@router.post("/firm/uploads", status_code=201, summary="Announce a file of the firm's own")
+@router.post("/firm/uploads", status_code=201, summary="Start an upload of a firm document")
 async def start_firm_upload(
     http: Request,
     caller: Contractor,
@@ -85,7 +85,7 @@ async def start_firm_upload(
     return with_links(http, caller, await caller.call(request))
 
 
-@router.get("/uploads/{upload_id}", summary="Which parts have arrived, to resume")
+@router.get("/uploads/{upload_id}", summary="Get an upload's progress in order to resume it")
 async def get_upload(http: Request, caller: SignedIn, upload_id: PathId) -> UploadLinks:
     return with_links(http, caller, await caller.call(GetUpload(upload_id=upload_id)))
 
@@ -93,7 +93,7 @@ async def get_upload(http: Request, caller: SignedIn, upload_id: PathId) -> Uplo
 @router.put(
     "/uploads/{upload_id}/parts/{number}",
     status_code=204,
-    summary="One part; the signed address is the permission",
+    summary="Upload one part, authorised by its signed URL",
     openapi_extra={"requestBody": {"content": {"application/octet-stream": {}}, "required": True}},
 )
 async def put_part(http: Request, _: AnyOrigin, signed: SignedPart) -> Response:
@@ -104,7 +104,7 @@ async def put_part(http: Request, _: AnyOrigin, signed: SignedPart) -> Response:
     return Response(status_code=204)
 
 
-@router.post("/uploads/{upload_id}/complete", status_code=202, summary="All parts are there")
+@router.post("/uploads/{upload_id}/complete", status_code=202, summary="Complete an upload")
 async def complete_upload(
     caller: SignedIn, request: Annotated[CompleteUpload, from_body(CompleteUpload, "upload_id")]
 ) -> DocumentView:
@@ -114,7 +114,7 @@ async def complete_upload(
 @router.delete(
     "/cases/{case_id}/files/{document_id}",
     status_code=204,
-    summary="Erase a file of one's own that was not sent",
+    summary="Delete a file that you uploaded but have not sent",
 )
 async def remove_file(caller: SignedIn, case_id: PathId, document_id: PathId) -> Response:
     asked = RemoveFile(case_id=case_id, document_id=document_id)
@@ -123,7 +123,7 @@ async def remove_file(caller: SignedIn, case_id: PathId, document_id: PathId) ->
 
 
 def with_links(http: Request, caller: Caller, upload: UploadView) -> UploadLinks:
-    """The upload with signed addresses on the caller's own portal."""
+    """Add signed URLs, on the caller's portal, for the upload's missing parts."""
     gateway = gateway_of(http)
     home = gateway.portals.url_of(caller.portal, caller.default_utility)
     expires = int(upload.expires_at.timestamp())

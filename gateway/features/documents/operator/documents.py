@@ -1,4 +1,4 @@
-"""Documents the utility puts on a case, and what keeps one from firms."""
+"""Operator portal pages for adding documents to a case and shielding them from firms."""
 
 from __future__ import annotations
 
@@ -41,16 +41,16 @@ Shielder = Annotated[Caller, operator("caseworker", "approver", "archivist")]
 
 
 class NewDocument(Message):
-    """The form of a new document, so that all that is wrong with it is said at once."""
+    """The new-document form, validated as a whole so that all errors are reported together."""
 
     entry: Entry
     file: str = Field(min_length=1)
-    """The name of the file chosen."""
+    """The name of the chosen file."""
 
 
 @router.get("/saker/{case_id}/dokumenter/nytt")
 async def show_new(request: Request, caller: Handler, case_id: str) -> Response:
-    """One document: what it is, who may see it, and the file."""
+    """Show the form for adding a document: journal details, shielding and file."""
     case, bases = await asyncio.gather(
         caller.call(GetCase(case_id=case_id)), caller.call(ListLegalBases())
     )
@@ -67,7 +67,7 @@ async def show_new(request: Request, caller: Handler, case_id: str) -> Response:
 @router.post("/saker/{case_id}/dokumenter/nytt")
 @on_refusal(show_new)
 async def add_document(request: Request, caller: Handler, case_id: str) -> Response:
-    """Into quarantine by the way of all files."""
+    """Upload a document to the case. Like every upload, it starts in quarantine."""
     form = await read_form(request)
     files = form.files("file")
     shield = _shield(form, "entry.shield.")
@@ -87,7 +87,7 @@ async def add_document(request: Request, caller: Handler, case_id: str) -> Respo
 async def show_document(
     request: Request, caller: Staff, case_id: str, document_id: str
 ) -> Response:
-    """What it is, and what keeps it from firms."""
+    """Show a document's details, shielding and redacted editions."""
     case, document, bases, listed = await asyncio.gather(
         caller.call(GetCase(case_id=case_id)),
         caller.call(GetDocument(document_id=document_id)),
@@ -117,7 +117,7 @@ async def show_document(
 async def add_redacted(
     request: Request, caller: Shielder, case_id: str, document_id: str
 ) -> Response:
-    """An edition that firms see in place of the shielded document."""
+    """Upload a redacted edition, which firms see instead of the shielded document."""
     form = await read_form(request)
     files = form.files("file")
     said = {"journal_type": "U", "title": form.text("redacted_title"), "redacts": document_id}
@@ -130,7 +130,7 @@ async def add_redacted(
 @router.post("/saker/{case_id}/dokumenter/{document_id}/skjerm")
 @on_refusal(show_document)
 async def shield(request: Request, caller: Shielder, case_id: str, document_id: str) -> Response:
-    """Keep it from firms, or change the ground or the end."""
+    """Shield a document from firms, or change the shielding's legal basis or end date."""
     form = await read_form(request)
     await submit(
         request,
@@ -147,7 +147,7 @@ async def shield(request: Request, caller: Shielder, case_id: str, document_id: 
 @router.post("/saker/{case_id}/dokumenter/{document_id}/vis")
 @on_refusal(show_document, reason="lift_reason")
 async def lift(request: Request, caller: Shielder, case_id: str, document_id: str) -> Response:
-    """Show it to firms again."""
+    """Lift a document's shielding so that firms can see it."""
     reason = (await read_form(request)).text("lift_reason")
     await submit(request, caller, LiftShielding, document_id=document_id, reason=reason)
     return redirect(f"/saker/{case_id}/dokumenter/{document_id}")
@@ -156,12 +156,12 @@ async def lift(request: Request, caller: Shielder, case_id: str, document_id: st
 @router.post("/saker/{case_id}/dokumenter/{document_id}/fulgt-opp")
 @on_refusal(show_document)
 async def settle(request: Request, caller: Handler, case_id: str, document_id: str) -> Response:
-    """It waits for nobody any more."""
+    """Mark an internal document as followed up."""
     await submit(request, caller, SettleFollowUp, document_id=document_id)
     return redirect(f"/saker/{case_id}/dokumenter/{document_id}")
 
 
 def _shield(form: PostedForm, prefix: str = "") -> dict[str, Any]:
-    """Ground, reason, last day and public title."""
+    """Read the shielding fields: legal basis, reason, end date and public title."""
     texts = form.texts("basis", "reason", "ends_on", "public_title", prefix=prefix)
     return {**texts, "basis": texts["basis"] or None, "ends_on": texts["ends_on"] or None}

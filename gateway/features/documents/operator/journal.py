@@ -1,4 +1,4 @@
-"""The journals of all cases: what whoever keeps the archive looks after."""
+"""The archivist's page: the document journal across all cases."""
 
 from __future__ import annotations
 
@@ -24,11 +24,11 @@ VIEWS: dict[str, JournalView] = {
     "skjerming": "ending",
     "oppfolging": "follow_up",
 }
-"""The tabs, by what stands in the address."""
+"""Maps each tab's URL slug to its journal view."""
 
 
 class Asked(BaseModel):
-    """A tab, the days that were chosen in it, and how far one has come."""
+    """The query of the journal page: tab, date range and pagination cursor."""
 
     vis: str = ""
     fra: str = Field(default="", max_length=10)
@@ -42,7 +42,7 @@ async def show_journal(
     caller: Annotated[Caller, operator(*STAFF_READERS)],
     asked: Annotated[Asked, Query()],
 ) -> Response:
-    """One tab of it; the first for an address that names none."""
+    """Show one tab of the journal, by default today's entries."""
     view = VIEWS.get(asked.vis, "today")
     days = {"since": asked.fra or None, "until": asked.til or None}
     wanted = validate(ListJournal, {"view": view, "cursor": asked.cursor, **days})
@@ -61,7 +61,7 @@ async def show_journal(
 
 
 def _file_of(wanted: ListJournal) -> str:
-    """Where the whole tab is as a file."""
+    """Return the URL of the tab's CSV export."""
     whole = wanted.model_copy(update={"cursor": ""})
     asked = whole.model_dump(mode="json", exclude_defaults=True)
     return f"/api/v1/operator/journal.csv?{urlencode({**asked, 'limit': 100})}"

@@ -1,4 +1,4 @@
-"""Answering a deficiency letter (mangelbrev): a text, a file or what is right, some or all."""
+"""Handles a firm's full or partial reply to a deficiency letter (mangelbrev)."""
 
 from __future__ import annotations
 
@@ -37,7 +37,7 @@ router = contractor_pages()
 
 @router.post("/saker/{case_id}/svar")
 async def answer_items(request: Request, caller: Contractor, case_id: str) -> Response:
-    """Items left empty stay open, and the case waits for the firm."""
+    """Submit answers to deficiency items. Empty items stay open, and the case waits for them."""
     form = await read_form(request)
     caller = with_idempotency_key(caller, form)
     case = await caller.call(GetCase(case_id=case_id))
@@ -67,12 +67,12 @@ async def answer_items(request: Request, caller: Contractor, case_id: str) -> Re
 
 
 def _items(case: CaseView) -> list[ItemView]:
-    """Those somebody may have had before them when the page was opened."""
+    """Return the items of all letters, as the page may have shown some that are now closed."""
     return [item for letter in case.deficiencies for item in letter.items]
 
 
 def _first_open(case: CaseView) -> list[FieldError]:
-    """Where to begin when nothing was answered."""
+    """Return a "required" error on the first open item, for a reply with no answers."""
     open_items = [item for item in _items(case) if item.state == "open"]
     return [
         FieldError(field=f"answers.{item.item_id}.text", code="required") for item in open_items[:1]
@@ -80,7 +80,7 @@ def _first_open(case: CaseView) -> list[FieldError]:
 
 
 def _by_item(problem: Problem, answers: list[dict[str, Any]]) -> Problem:
-    """The page's fields are named by the item, the contract's by their place."""
+    """Rewrite error paths from the contract's list positions to the form's item ids."""
     errors = []
     for error in problem.errors:
         start, _, rest = error.field.partition(".")
@@ -100,10 +100,9 @@ async def _show_again(
     form: PostedForm,
     corrections: dict[str, ShownField],
 ) -> Response:
-    """The case as it is by now, with all that was written.
+    """Render the current case page with the rejected reply's input.
 
-    When the letter needs no more answers its form is gone, and the words stand in the one that
-    sends something beside it.
+    If the letter no longer needs answers, the typed text moves to the supplement form.
     """
     case = await caller.call(GetCase(case_id=case_id))
     shown: dict[str, Any] = {

@@ -1,4 +1,4 @@
-"""A draft from its beginning to its receipt: made, taken back to a version, summed up, sent in."""
+"""Contractor portal pages to create, restore, delete, review and submit a draft."""
 
 from __future__ import annotations
 
@@ -44,14 +44,14 @@ router = contractor_pages()
 
 @router.get("/saker/ny")
 async def show_new(caller: Contractor, type: Annotated[str, Query(max_length=40)] = "") -> Response:
-    """The catalogue to choose from, or one type to begin with."""
-    del caller  # whoever begins a case is signed in
+    """Redirect to the catalogue, or to the given case type."""
+    del caller  # only needed to require a login
     return redirect(f"/katalog/{quote(type)}" if type else "/katalog")
 
 
 @router.post("/saker/ny")
 async def create_draft(request: Request, caller: Contractor) -> Response:
-    """The draft, at its first step."""
+    """Create a draft and redirect to its first step."""
     form = await read_form(request)
     case = await submit(
         request,
@@ -66,7 +66,7 @@ async def create_draft(request: Request, caller: Contractor) -> Response:
 
 @router.post("/saker/{case_id}/ny-utgave")
 async def renew_draft(request: Request, caller: Contractor, case_id: str) -> Response:
-    """The draft in the newest version of its type, at its first step."""
+    """Upgrade the draft to the newest version of its case type and open its first step."""
     return await _first_step(caller, await submit(request, caller, RenewDraft, case_id=case_id))
 
 
@@ -77,7 +77,7 @@ async def _first_step(caller: Caller, case: CaseView) -> Response:
 
 @router.get("/saker/{case_id}/utkastversjoner")
 async def show_draft_versions(request: Request, caller: Contractor, case_id: str) -> Response:
-    """Earlier versions, newest first."""
+    """List the draft's earlier versions, newest first."""
     case, versions = await asyncio.gather(
         caller.call(GetCase(case_id=case_id)), caller.call(ListDraftVersions(case_id=case_id))
     )
@@ -96,7 +96,7 @@ async def show_draft_versions(request: Request, caller: Contractor, case_id: str
 @router.post("/saker/{case_id}/utkastversjoner")
 @on_refusal(show_draft_versions)
 async def restore_draft(request: Request, caller: Contractor, case_id: str) -> Response:
-    """The answers of that version stand again; the draft goes on from there."""
+    """Restore the answers of an earlier draft version."""
     numbers = (await read_form(request)).texts("version", "to")
     await submit(request, caller, RestoreDraft, case_id=case_id, **numbers)
     return redirect(f"/saker/{case_id}")
@@ -104,7 +104,7 @@ async def restore_draft(request: Request, caller: Contractor, case_id: str) -> R
 
 @router.post("/saker/{case_id}/slett-utkast")
 async def delete_draft(request: Request, caller: Contractor, case_id: str) -> Response:
-    """Erased for the whole firm; one that was sent in meanwhile stays and is shown."""
+    """Delete the draft for the whole firm. If it was submitted meanwhile, show the case."""
     try:
         await submit(request, caller, DeleteDraft, case_id=case_id)
     except RemoteRefusal as refusal:
@@ -116,7 +116,7 @@ async def delete_draft(request: Request, caller: Contractor, case_id: str) -> Re
 
 @router.get("/saker/{case_id}/oppsummering")
 async def show_summary(request: Request, caller: Contractor, case_id: str) -> Response:
-    """Everything that will be sent, and what is missing."""
+    """Show the draft's answers and anything missing before submission."""
     case = await caller.call(GetCase(case_id=case_id))
     if case.status != "draft":
         return redirect(f"/saker/{case_id}")
@@ -125,7 +125,7 @@ async def show_summary(request: Request, caller: Contractor, case_id: str) -> Re
 
 @router.post("/saker/{case_id}/send-inn")
 async def submit_case(request: Request, caller: Contractor, case_id: str) -> Response:
-    """Send it; what stands in the way is shown where it can be put right."""
+    """Submit the draft. On failure, show the summary with the errors to correct."""
     form = await read_form(request)
     version = form.text("version")
     asked = SubmitCase(case_id=case_id, version=int(version) if version.isdigit() else None)
@@ -140,7 +140,7 @@ async def submit_case(request: Request, caller: Contractor, case_id: str) -> Res
 
 @router.get("/saker/{case_id}/kvittering")
 async def show_receipt(request: Request, caller: Contractor, case_id: str) -> Response:
-    """The case number, and what happens now."""
+    """Show the submission receipt with the case number and next steps."""
     case = await caller.call(GetCase(case_id=case_id))
     if case.status == "draft":
         return redirect(f"/saker/{case_id}")

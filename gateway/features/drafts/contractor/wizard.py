@@ -1,4 +1,4 @@
-"""The guided form: one step at a time, saved as one writes, found again when one comes back."""
+"""The step-by-step case form, with autosave and resumable drafts."""
 
 from __future__ import annotations
 
@@ -29,12 +29,12 @@ from services.chassis.messages import FieldError
 router = contractor_pages()
 PATH = "/saker/{case_id}/skjema/{key}"
 AUTOSAVE, LEFT = "autosave", "left"
-"""Saved by the page itself: while one writes, and when one has gone."""
+"""Button values of automatic saves: while typing, and on leaving the page."""
 
 
 @router.get(PATH)
 async def show_step(request: Request, caller: Contractor, case_id: str, key: str) -> Response:
-    """A step of a draft; a case that has been sent in has its own page."""
+    """Show a step of a draft, or redirect to the case page if it has been submitted."""
     here = await _place(caller, case_id, key)
     if here.case.status != "draft":
         return redirect(f"/saker/{case_id}")
@@ -43,7 +43,7 @@ async def show_step(request: Request, caller: Contractor, case_id: str, key: str
 
 @router.post(PATH)
 async def save_step(request: Request, caller: Contractor, case_id: str, key: str) -> Response:
-    """Save, and do what the button said."""
+    """Save a step and perform the action of the pressed button."""
     form = await read_form(request)
     caller = with_idempotency_key(caller, form)
     here = await _place(caller, case_id, key)
@@ -86,7 +86,7 @@ async def _after(
     problem: Problem | None,
     typed: dict[str, Any],
 ) -> Response:
-    """Next step when this one is in order; else the step again, saying what is not."""
+    """Redirect as the button requested, or show the step again with its errors."""
     if pressed and not pressed.picked and pressed.name in typed:
         typed = {**typed, pressed.name: pressed.rows}
         return await step_page(request, caller, here, typed=typed, lookup=pressed.lookup)
@@ -110,16 +110,16 @@ async def _after(
 
 
 def _asks_where(here: Place, check: CheckView, form: PostedForm) -> bool:
-    """A property is in a municipality the utility does not serve, and nobody was asked about it.
+    """Return whether to ask the user to confirm a property outside the utility's area.
 
-    The page asks at the property; whoever presses on means it.
+    The question is asked once; continuing again confirms it.
     """
     places = any(view.type == "properties" for view in here.step.fields)
     return places and not set(check.elsewhere) <= set(form.all("elsewhere"))
 
 
 def _problem_of_step(caller: Caller, here: Place, check: CheckView) -> Problem | None:
-    """What the step still lacks."""
+    """Return the current step's validation errors, or None."""
     errors = [
         FieldError(field=found.field, code=found.code, facts=found.facts)
         for found in check.problems
@@ -131,7 +131,7 @@ def _problem_of_step(caller: Caller, here: Place, check: CheckView) -> Problem |
 
 
 async def _place(caller: Caller, case_id: str, key: str) -> Place:
-    """Refuses CaseNotFound, and PageNotFound for a step the type does not have."""
+    """Load a draft and one of its steps. Raises CaseNotFound, or PageNotFound for a bad step."""
     case = await caller.call(GetCase(case_id=case_id))
     case_type = await type_of(caller, case)
     for step in case_type.steps:

@@ -1,4 +1,4 @@
-"""The firm one acts for: its profile, and the utilities that let it in."""
+"""API routes for the active firm's profile and its approval status at each utility."""
 
 from __future__ import annotations
 
@@ -26,12 +26,14 @@ from services.identity.contract.types.firm_profile import FirmProfile, FirmStand
 router = resource("firm", *WRITES)
 
 
-@router.get("/firm", summary="The firm's profile, with addresses under way and undeliverable ones")
+@router.get(
+    "/firm", summary="Get the firm's profile, including pending and undeliverable email addresses"
+)
 async def get_firm_profile(caller: Contractor) -> FirmProfile:
     return await caller.call(GetFirmProfile())
 
 
-@router.patch("/firm", summary="Change it; an empty change confirms it")
+@router.patch("/firm", summary="Update the firm's profile; an empty update confirms it")
 async def update_firm(
     http: Request, caller: Contractor, request: Annotated[UpdateFirm, from_body(UpdateFirm)]
 ) -> FirmProfile:
@@ -40,29 +42,38 @@ async def update_firm(
     return profile
 
 
-@router.get("/firm/letters", summary="What the utility has decided about the firm, newest first")
+@router.get(
+    "/firm/letters", summary="List the utility's decision letters to the firm, newest first"
+)
 async def list_firm_letters(caller: Contractor) -> DocumentList:
     return await caller.call(ListFirmLetters())
 
 
-@router.get("/firm/utilities", summary="Where the firm stands with each utility")
+@router.get("/firm/utilities", summary="List the firm's approval status at each utility")
 async def list_firm_standings(caller: Contractor) -> FirmStandings:
     return await caller.call(ListFirmStandings())
 
 
-@router.post("/firm/utilities/{utility_id}", status_code=201, summary="Ask one more to be let in")
+@router.post(
+    "/firm/utilities/{utility_id}", status_code=201, summary="Apply for approval at another utility"
+)
 async def ask_utility(caller: Contractor, utility_id: PathId) -> FirmStandings:
     return await caller.call(AskUtility(utility=utility_id))
 
 
-@router.post("/firm-addresses/{firm_id}", summary="Prove a new address by the link sent to it")
+@router.post(
+    "/firm-addresses/{firm_id}", summary="Verify a new email address with the emailed token"
+)
 async def prove_address(
     caller: Public, request: Annotated[ProveAddress, from_body(ProveAddress, "firm_id")]
 ) -> ProvenAddress:
     return await caller.call(request)
 
 
-@router.post("/firm-confirmations/{firm_id}", summary="All is right: the yearly reminder's link")
+@router.post(
+    "/firm-confirmations/{firm_id}",
+    summary="Confirm the firm's details with the yearly reminder's token",
+)
 async def confirm_firm(
     caller: Public, request: Annotated[ConfirmFirm, from_body(ConfirmFirm, "firm_id")]
 ) -> ProvenAddress:

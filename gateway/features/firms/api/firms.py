@@ -1,4 +1,4 @@
-"""Finn mitt firma, and what Enhetsregisteret knows."""
+"""Public API routes for firm search, Enhetsregisteret lookups, utilities and professions."""
 
 from __future__ import annotations
 
@@ -26,13 +26,13 @@ router = resource("firms")
 
 
 class FirmHitWithPortal(FirmHit):
-    """A firm with the address where its people log in."""
+    """A firm search result with its login URL."""
 
     portal_url: str
 
 
 class FirmsFound(Message):
-    """Best match first."""
+    """Firm search results, best match first."""
 
     items: list[FirmHitWithPortal] = Field(max_length=20)
 
@@ -56,12 +56,12 @@ async def find_firms(
     )
 
 
-@router.get("/registry/{orgnr}", summary="Ask Enhetsregisteret")
+@router.get("/registry/{orgnr}", summary="Look up a firm in Enhetsregisteret")
 async def look_up_firm(caller: Public, orgnr: Annotated[Orgnr, Path()]) -> RegistryAnswer:
     return await caller.call(LookUpFirm(orgnr=orgnr, caller=caller.origin))
 
 
-@router.get("/utilities", summary="Every utility of this installation")
+@router.get("/utilities", summary="List this installation's utilities")
 async def list_utilities(caller: Public) -> Utilities:
     return await caller.call(ListUtilities())
 
@@ -69,8 +69,8 @@ async def list_utilities(caller: Public) -> Utilities:
 @router.get(
     "/logo/{name}",
     response_class=Response,
-    summary="A utility's picture, by the name it gives it",
-    responses={200: {"content": {"image/*": {}}, "description": "The same for ever"}},
+    summary="Get a utility's logo by its file name",
+    responses={200: {"content": {"image/*": {}}, "description": "The logo; immutable"}},
 )
 async def get_logo(caller: Public, name: Annotated[str, Path(max_length=64)]) -> Response:
     logo = await caller.call(GetLogo(utility=caller.utility, name=name))
@@ -78,6 +78,6 @@ async def get_logo(caller: Public, name: Annotated[str, Path(max_length=64)]) ->
     return Response(base64.b64decode(logo.content), media_type=logo.media_type, headers=headers)
 
 
-@router.get("/trades", summary="Professions and qualifications, with their titles")
+@router.get("/trades", summary="List professions and qualification types")
 async def list_trades(caller: Public) -> Trades:
     return await caller.call(ListTrades(utility=caller.utility))

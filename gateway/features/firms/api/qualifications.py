@@ -1,4 +1,4 @@
-"""What the firm one acts for has proven."""
+"""API routes for the active firm's qualifications."""
 
 from __future__ import annotations
 
@@ -19,19 +19,23 @@ from services.identity.contract.types.qualifications import Qualifications, Qual
 router = resource("firm", *WRITES)
 
 
-@router.get("/firm/qualifications", summary="What the firm has proven, newest first")
+@router.get("/firm/qualifications", summary="List the firm's qualifications, newest first")
 async def list_qualifications(caller: Contractor) -> Qualifications:
     return await caller.call(ListQualifications())
 
 
-@router.post("/firm/qualifications", status_code=201, summary="State one; a registrar verifies it")
+@router.post(
+    "/firm/qualifications", status_code=201, summary="Submit a qualification for verification"
+)
 async def state_qualification(
     caller: Contractor, request: Annotated[StateQualification, from_body(StateQualification)]
 ) -> QualificationView:
     return await caller.call(request)
 
 
-@router.delete("/firm/qualifications/{qualification_id}", status_code=204, summary="Take one back")
+@router.delete(
+    "/firm/qualifications/{qualification_id}", status_code=204, summary="Withdraw a qualification"
+)
 async def drop_qualification(caller: Contractor, qualification_id: PathId) -> Response:
     await caller.call(DropQualification(qualification_id=qualification_id))
     return Response(status_code=204)

@@ -1,4 +1,4 @@
-"""A firm registers itself and proves its administrator's phone and e-mail."""
+"""API routes for registering a firm and verifying its administrator's phone and email."""
 
 from __future__ import annotations
 
@@ -32,26 +32,30 @@ async def register_firm(
     return await caller.call(request)
 
 
-@router.get("/registrations/{registration_id}", summary="How far a registration has come")
+@router.get("/registrations/{registration_id}", summary="Get a registration's progress")
 async def get_registration(caller: Public, registration_id: PathId) -> RegistrationReceipt:
     return await caller.call(GetRegistration(registration_id=registration_id))
 
 
-@router.post("/registrations/{registration_id}/mobile", summary="Prove the mobile number")
+@router.post("/registrations/{registration_id}/mobile", summary="Verify the mobile number")
 async def prove_mobile(
     caller: Public, request: Annotated[ProveMobile, from_body(ProveMobile, "registration_id")]
 ) -> RegistrationReceipt:
     return await caller.call(request)
 
 
-@router.post("/registrations/{registration_id}/email", summary="Prove the e-mail address")
+@router.post("/registrations/{registration_id}/email", summary="Verify the email address")
 async def prove_email(
     caller: Public, request: Annotated[ProveEmail, from_body(ProveEmail, "registration_id")]
 ) -> RegistrationReceipt:
     return await caller.call(request)
 
 
-@router.post("/registrations/{registration_id}/resend", status_code=202, summary="A new SMS code")
+@router.post(
+    "/registrations/{registration_id}/resend",
+    status_code=202,
+    summary="Resend the registration's SMS code",
+)
 async def resend_registration_code(caller: Public, registration_id: PathId) -> Response:
     await caller.call(ResendRegistrationCode(registration_id=registration_id, caller=caller.origin))
     return Response(status_code=202)

@@ -1,4 +1,4 @@
-"""Finn mitt firma: is the firm registered here?"""
+"""The public firm search page ("Finn mitt firma")."""
 
 from __future__ import annotations
 
@@ -22,7 +22,7 @@ NATIONAL_ID_DIGITS = 11
 async def find_firm(
     request: Request, caller: Public, q: Annotated[str, Query(max_length=100)] = ""
 ) -> Response:
-    """Hits with a way into the portal; no hit offers registration right there."""
+    """List matching firms with login links, or offer registration if there are none."""
     hits: FirmHits | None = None
     problem = None
     private = is_private(q)
@@ -47,6 +47,6 @@ async def find_firm(
 
 
 def is_private(typed: str) -> bool:
-    """Eleven digits, however they are grouped: a person's number, which is shown to nobody."""
+    """Return whether the input looks like a national identity number, which is never shown."""
     compact = "".join(typed.split())
     return compact.isdigit() and len(compact) == NATIONAL_ID_DIGITS

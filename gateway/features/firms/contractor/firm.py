@@ -1,4 +1,4 @@
-"""Foretaket: its profile, the utilities that let it in, and what it has proven."""
+"""Contractor portal pages for the firm's profile, utility approvals and qualifications."""
 
 from __future__ import annotations
 
@@ -43,7 +43,7 @@ QUALIFICATIONS = "/foretaket/kompetanse"
 
 @router.get("/foretaket")
 async def show_firm(request: Request, caller: Contractor) -> Response:
-    """The profile; its administrator changes it."""
+    """Show the firm's profile, which its administrators can edit."""
     firm = await caller.call(GetFirmProfile())
     trades = await caller.call(ListTrades(utility=caller.utility))
     held = {*firm.professions, *(each.code for each in firm.wanted_trades)}
@@ -62,7 +62,7 @@ async def show_firm(request: Request, caller: Contractor) -> Response:
 @router.post("/foretaket")
 @on_refusal(show_firm)
 async def update_firm(request: Request, caller: Contractor) -> Response:
-    """What was changed counts from now on, a new address when it is proven."""
+    """Update or confirm the firm's profile. New email addresses apply once verified."""
     form = await read_form(request)
     await submit(
         request, caller, UpdateFirm, **({} if form.text("go") == "confirm" else _profile(form))
@@ -72,7 +72,7 @@ async def update_firm(request: Request, caller: Contractor) -> Response:
 
 
 def _profile(form: PostedForm) -> dict[str, Any]:
-    """The form as the contract wants it; an optional address left empty goes."""
+    """Convert the form to `UpdateFirm` fields. An empty optional address is removed."""
     emails = {name: text or None for name, text in form.texts(*ADDRESSES, prefix="emails.").items()}
     if emails["post"] is None:
         emails["post"] = ""
@@ -82,7 +82,7 @@ def _profile(form: PostedForm) -> dict[str, Any]:
 
 @router.get("/foretaket/verk")
 async def show_standings(request: Request, caller: Contractor) -> Response:
-    """Where the firm stands with each utility."""
+    """Show the firm's approval status at each utility."""
     standings = (await caller.call(ListFirmStandings())).items
     return await page(request, caller, "contractor/firm_utilities.html", standings=standings)
 
@@ -90,7 +90,7 @@ async def show_standings(request: Request, caller: Contractor) -> Response:
 @router.post("/foretaket/verk")
 @on_refusal(show_standings)
 async def ask_utility(request: Request, caller: Contractor) -> Response:
-    """One more is asked."""
+    """Apply for approval at another utility."""
     utility = (await read_form(request)).text("utility")
     await submit(request, caller, AskUtility, utility=utility)
     return redirect("/foretaket/verk")
@@ -98,7 +98,7 @@ async def ask_utility(request: Request, caller: Contractor) -> Response:
 
 @router.get(QUALIFICATIONS)
 async def show_qualifications(request: Request, caller: Contractor) -> Response:
-    """What is stated, verified, and about to run out."""
+    """List the firm's pending, verified and expiring qualifications."""
     stated, trades = await caller.call(ListQualifications()), await caller.call(ListTrades())
     return await page(
         request,
@@ -112,9 +112,9 @@ async def show_qualifications(request: Request, caller: Contractor) -> Response:
 @router.post(QUALIFICATIONS)
 @on_refusal(show_qualifications)
 async def state_qualification(request: Request, caller: Contractor) -> Response:
-    """One more, with its proof, or one is taken back.
+    """Submit a qualification with its proof, or withdraw one.
 
-    The form is checked first, so that a wrong date leaves no file behind.
+    The form is validated before the upload, so that an invalid date leaves no orphaned file.
     """
     form = await read_form(request)
     if drop := form.text("drop"):

@@ -1,4 +1,4 @@
-"""Links e-mailed to firms: a button does it, since mail scanners open links too."""
+"""Landing pages for links emailed to firms. They need a click, as mail scanners open links."""
 
 from __future__ import annotations
 
@@ -20,7 +20,7 @@ router = contractor_pages()
 
 @dataclass(frozen=True)
 class Link:
-    """What stands in the address; nothing is done by opening it."""
+    """The query parameters of an emailed link. Opening the link changes nothing."""
 
     foretak: Annotated[str, Query(max_length=100)] = ""
     verk: Annotated[str, Query(max_length=40)] = ""
@@ -29,11 +29,11 @@ class Link:
 
     @classmethod
     def of(cls, form: PostedForm) -> Link:
-        """As the form carries it on."""
+        """Read the link's parameters from the posted form."""
         return cls(*(form.text(name) for name in ("foretak", "verk", "formal", "token")))
 
     def values(self) -> dict[str, Any]:
-        """As the contract wants it."""
+        """Return the link's parameters as service request fields."""
         return {"firm_id": self.foretak, "utility": self.verk, "token": self.token}
 
 
@@ -41,13 +41,13 @@ class Link:
 async def show_address(
     request: Request, caller: Public, link: Annotated[Link, Depends()]
 ) -> Response:
-    """Is this the firm's address?"""
+    """Ask the recipient to confirm the firm's new email address."""
     return await _page(request, caller, "address", link)
 
 
 @router.post("/foretak/epost")
 async def prove_address(request: Request, caller: Public) -> Response:
-    """It is used from now on."""
+    """Verify the firm's new email address and start using it."""
     purpose = (await read_form(request)).text("formal")
     return await _follow(request, caller, "address", ProveAddress, purpose=purpose)
 
@@ -56,13 +56,13 @@ async def prove_address(request: Request, caller: Public) -> Response:
 async def show_confirmation(
     request: Request, caller: Public, link: Annotated[Link, Depends()]
 ) -> Response:
-    """Is all still right?"""
+    """Ask the recipient to confirm that the firm's details are still correct."""
     return await _page(request, caller, "confirmation", link)
 
 
 @router.post("/foretak/bekreft")
 async def confirm_firm(request: Request, caller: Public) -> Response:
-    """Good for a year."""
+    """Confirm the firm's details for another year."""
     return await _follow(request, caller, "confirmation", ConfirmFirm)
 
 
@@ -73,7 +73,7 @@ async def _follow(
     operation: type[Command[ProvenAddress]],
     **values: str,
 ) -> Response:
-    """Do what the link is for, and say how it went."""
+    """Perform the emailed link's operation and show the outcome."""
     link = Link.of(await read_form(request))
     try:
         proven = await submit(request, caller, operation, **link.values(), **values)

@@ -1,4 +1,4 @@
-"""A firm registers itself: who it is, who administers it, and proof of phone and e-mail."""
+"""Firm self-registration: firm details, administrator, and phone and email verification."""
 
 from __future__ import annotations
 
@@ -39,19 +39,19 @@ from services.identity.contract.types.users import AccountWarning
 
 router = contractor_pages()
 PROGRESS = "registration"
-"""How far this browser has come; nothing that is secret."""
+"""The name of the cookie that stores registration progress. It holds no secrets."""
 _A_DAY = 24 * 3600
 _LONGEST_ID = 100
 WARNINGS = get_args(AccountWarning)
 SENT_AGAIN = {"resend": "mobile", "resend-email": "email"}
-"""What a new code or link proves, by the button that asks for it."""
+"""Maps each resend button to the contact detail that it verifies."""
 
 
 @router.get("/registrer")
 async def show_registration(
     request: Request, caller: Public, sok: Annotated[str, Query(max_length=100)] = ""
 ) -> Response:
-    """The form, with what was searched for already in it."""
+    """Show the registration form, prefilled from the firm search."""
     refused = refused_form(request)
     return await _form_page(request, caller, refused.typed if refused else prefill(sok))
 
@@ -59,7 +59,7 @@ async def show_registration(
 @router.post("/registrer")
 @on_refusal(show_registration)
 async def register(request: Request, caller: Public) -> Response:
-    """Looks the firm up, or registers it."""
+    """Register the firm, or look it up in Enhetsregisteret if that button was pressed."""
     form = await read_form(request)
     if form.text("go") == "lookup":
         return await _look_up(request, caller, form)
@@ -69,14 +69,14 @@ async def register(request: Request, caller: Public) -> Response:
 
 @router.get("/registrer/{registration_id}")
 async def show_progress(request: Request, caller: Public, registration_id: str) -> Response:
-    """What is proven and what is left."""
+    """Show which verification steps are done and which remain."""
     return await _progress_page(request, caller, registration_id)
 
 
 @router.post("/registrer/{registration_id}")
 @on_refusal(show_progress)
 async def prove_mobile(request: Request, caller: Public, registration_id: str) -> Response:
-    """The code from the SMS, or a new one, or the e-mail anew."""
+    """Verify the SMS code, or resend the code or the verification email."""
     form = await read_form(request)
     known = {"registration_id": registration_id}
     if proves := SENT_AGAIN.get(form.text("go")):
@@ -94,7 +94,7 @@ async def show_email_proof(
     registration_id: str,
     token: Annotated[str, Query(max_length=200)] = "",
 ) -> Response:
-    """The link in the e-mail; a button proves it, since mail scanners open links too."""
+    """Show the email verification page. It needs a click, as mail scanners open links."""
     return await page(
         request,
         caller,
@@ -107,14 +107,14 @@ async def show_email_proof(
 @router.post("/registrer/{registration_id}/epost")
 @on_refusal(show_email_proof)
 async def prove_email(request: Request, caller: Public, registration_id: str) -> Response:
-    """The address is proven."""
+    """Verify the administrator's email address."""
     token = (await read_form(request)).text("token")
     proof = {"registration_id": registration_id, "token": token}
     return _to_progress(await submit(request, caller, ProveEmail, **proof))
 
 
 def _values(form: PostedForm) -> dict[str, Any]:
-    """The form as the contract wants it; the password as it was typed."""
+    """Convert the form to `RegisterFirm` fields. The password is not trimmed."""
     return {
         "orgnr": form.text("orgnr"),
         "firm": {
@@ -138,7 +138,7 @@ def _values(form: PostedForm) -> dict[str, Any]:
 
 
 async def _look_up(request: Request, caller: Caller, form: PostedForm) -> Response:
-    """Name and municipality from Enhetsregisteret, without scripts."""
+    """Fill in the name and municipality from Enhetsregisteret, without JavaScript."""
     typed = form.typed()
     values: dict[str, Any] = {"status": 200}
     answer = None
@@ -153,7 +153,7 @@ async def _look_up(request: Request, caller: Caller, form: PostedForm) -> Respon
 
 
 def prefill(q: str) -> dict[str, str]:
-    """What was looked for and not found, as the field it belongs to."""
+    """Return a failed search as a prefilled organisation number or firm name."""
     if not q.strip() or is_private(q):
         return {}
     is_number = all(part.isdigit() for part in q.split())
@@ -163,7 +163,7 @@ def prefill(q: str) -> dict[str, str]:
 async def _form_page(
     request: Request, caller: Caller, typed: dict[str, Any], **values: Any
 ) -> Response:
-    """The form; which professions there are is identity's to say."""
+    """Render the registration form with the professions from the identity service."""
     trades = await caller.call(ListTrades(utility=caller.default_utility))
     private = is_private(str(typed.get("orgnr", "")))
     return await page(
@@ -199,7 +199,7 @@ async def _progress_page(
 
 
 def _as_kept(receipt: RegistrationReceipt | None) -> dict[str, str]:
-    """What is known now; a warning that was given stays given."""
+    """Return the progress cookie's values from a receipt, except for its warnings."""
     if receipt is None:
         return {}
     return {
@@ -210,7 +210,7 @@ def _as_kept(receipt: RegistrationReceipt | None) -> dict[str, str]:
 
 
 def _to_progress(receipt: RegistrationReceipt) -> Response:
-    """On to what is left, which the browser remembers."""
+    """Redirect to the progress page and store the progress in a cookie."""
     response = redirect(f"/registrer/{receipt.registration_id}")
     kept = {
         "id": receipt.registration_id,

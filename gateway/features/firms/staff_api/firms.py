@@ -1,4 +1,4 @@
-"""The registrar's desk: firms that wait, and those let in."""
+"""Staff API routes for reviewing, correcting, suspending and merging firms."""
 
 from __future__ import annotations
 
@@ -36,34 +36,39 @@ Reader = Annotated[Caller, operator("firm_registrar", "administrator", "auditor"
 Registrar = Annotated[Caller, operator("firm_registrar")]
 
 
-@router.get("/operator/firms", summary="Firms by status, longest waiting first")
+@router.get("/operator/firms", summary="List firms by status, longest waiting first")
 async def list_firms(caller: Staff, request: Annotated[ListFirms, Query()]) -> FirmPage:
     return await caller.call(request)
 
 
-@router.get("/operator/firms/{firm_id}", summary="One firm")
+@router.get("/operator/firms/{firm_id}", summary="Get a firm")
 async def get_firm(caller: Staff, firm_id: PathId) -> FirmView:
     return await caller.call(GetFirm(firm_id=firm_id))
 
 
-@router.get("/operator/firms/{firm_id}/letters", summary="Decisions about it as letters")
+@router.get("/operator/firms/{firm_id}/letters", summary="List a firm's decision letters")
 async def list_letters(caller: Reader, firm_id: PathId) -> DocumentList:
     return await caller.call(ListFirmLetters(firm_id=firm_id))
 
 
 class FirmLetter(Message):
-    """A decision about a firm that is not made yet."""
+    """A proposed decision about a firm, for previewing its letter."""
 
     decision: FirmDecision
     words: str = Field(default="", max_length=2000)
-    """The reason, or a note."""
+    """The reason for the decision, or a note."""
 
 
 @router.post(
     "/operator/firms/{firm_id}/letter-preview",
-    summary="The letter of a decision as a PDF, before anything is sent",
+    summary="Preview a decision letter as a PDF without sending it",
     response_class=Response,
-    responses={200: {"content": {"application/pdf": {}}, "description": "As the firm gets it"}},
+    responses={
+        200: {
+            "content": {"application/pdf": {}},
+            "description": "The letter as the firm would receive it",
+        }
+    },
 )
 async def preview_letter(
     caller: Registrar, firm_id: PathId, letter: Annotated[FirmLetter, from_body(FirmLetter)]
@@ -71,35 +76,39 @@ async def preview_letter(
     return await preview_firm_letter(caller, firm_id, letter.decision, letter.words)
 
 
-@router.post("/operator/firms/{firm_id}/approve", summary="Let the firm in")
+@router.post("/operator/firms/{firm_id}/approve", summary="Approve a firm")
 async def approve_firm(
     caller: Registrar, request: Annotated[ApproveFirm, from_body(ApproveFirm, "firm_id")]
 ) -> FirmView:
     return await caller.call(request)
 
 
-@router.post("/operator/firms/{firm_id}/reject", summary="Say no, with a reason")
+@router.post("/operator/firms/{firm_id}/reject", summary="Reject a firm with a reason")
 async def reject_firm(
     caller: Registrar, request: Annotated[RejectFirm, from_body(RejectFirm, "firm_id")]
 ) -> FirmView:
     return await caller.call(request)
 
 
-@router.post("/operator/firms/{firm_id}/name/approve", summary="Let it take a new name")
+@router.post("/operator/firms/{firm_id}/name/approve", summary="Approve a firm's new name")
 async def approve_firm_name(
     caller: Registrar, request: Annotated[ApproveFirmName, from_body(ApproveFirmName, "firm_id")]
 ) -> FirmView:
     return await caller.call(request)
 
 
-@router.post("/operator/firms/{firm_id}/name/refuse", summary="It keeps its name, with a reason")
+@router.post(
+    "/operator/firms/{firm_id}/name/refuse", summary="Reject a firm's new name with a reason"
+)
 async def refuse_firm_name(
     caller: Registrar, request: Annotated[RefuseFirmName, from_body(RefuseFirmName, "firm_id")]
 ) -> FirmView:
     return await caller.call(request)
 
 
-@router.post("/operator/firms/{firm_id}/professions/approve", summary="Let it have new professions")
+@router.post(
+    "/operator/firms/{firm_id}/professions/approve", summary="Approve a firm's new professions"
+)
 async def approve_firm_professions(
     caller: Registrar,
     request: Annotated[ApproveFirmProfessions, from_body(ApproveFirmProfessions, "firm_id")],
@@ -108,7 +117,8 @@ async def approve_firm_professions(
 
 
 @router.post(
-    "/operator/firms/{firm_id}/professions/refuse", summary="It keeps those it has, with a reason"
+    "/operator/firms/{firm_id}/professions/refuse",
+    summary="Reject a firm's new professions with a reason",
 )
 async def refuse_firm_professions(
     caller: Registrar,
@@ -117,28 +127,28 @@ async def refuse_firm_professions(
     return await caller.call(request)
 
 
-@router.post("/operator/firms/{firm_id}/suspend", summary="Stop the firm, with a reason")
+@router.post("/operator/firms/{firm_id}/suspend", summary="Suspend a firm with a reason")
 async def suspend_firm(
     caller: Registrar, request: Annotated[SuspendFirm, from_body(SuspendFirm, "firm_id")]
 ) -> FirmView:
     return await caller.call(request)
 
 
-@router.post("/operator/firms/{firm_id}/lift", summary="Let a stopped firm go on")
+@router.post("/operator/firms/{firm_id}/lift", summary="Lift a firm's suspension")
 async def lift_suspension(
     caller: Registrar, request: Annotated[LiftSuspension, from_body(LiftSuspension, "firm_id")]
 ) -> FirmView:
     return await caller.call(request)
 
 
-@router.patch("/operator/firms/{firm_id}", summary="Correct its name or number")
+@router.patch("/operator/firms/{firm_id}", summary="Correct a firm's name or organisation number")
 async def correct_firm(
     caller: Registrar, request: Annotated[CorrectFirm, from_body(CorrectFirm, "firm_id")]
 ) -> FirmView:
     return await caller.call(request)
 
 
-@router.post("/operator/firms/{firm_id}/merge", summary="Make it one with another firm")
+@router.post("/operator/firms/{firm_id}/merge", summary="Merge a firm into another")
 async def merge_firm(
     caller: Registrar, request: Annotated[MergeFirm, from_body(MergeFirm, "firm_id")]
 ) -> FirmView:

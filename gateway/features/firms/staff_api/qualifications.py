@@ -1,4 +1,4 @@
-"""Proofs that wait for a registrar."""
+"""Staff API routes for reviewing firms' qualifications."""
 
 from __future__ import annotations
 
@@ -21,19 +21,24 @@ Staff = Annotated[Caller, operator()]
 Registrar = Annotated[Caller, operator("firm_registrar")]
 
 
-@router.get("/operator/qualifications", summary="What waits, oldest first; or a firm's")
+@router.get(
+    "/operator/qualifications", summary="List pending qualifications, oldest first, or one firm's"
+)
 async def list_firms_qualifications(
     caller: Staff, request: Annotated[ListQualifications, Query()]
 ) -> Qualifications:
     return await caller.call(request)
 
 
-@router.post("/operator/qualifications/{qualification_id}/verify", summary="The proof holds")
+@router.post("/operator/qualifications/{qualification_id}/verify", summary="Verify a qualification")
 async def verify_qualification(caller: Registrar, qualification_id: PathId) -> QualificationView:
     return await caller.call(VerifyQualification(qualification_id=qualification_id))
 
 
-@router.post("/operator/qualifications/{qualification_id}/refuse", summary="It does not, and why")
+@router.post(
+    "/operator/qualifications/{qualification_id}/refuse",
+    summary="Reject a qualification with a reason",
+)
 async def refuse_qualification(
     caller: Registrar,
     request: Annotated[RefuseQualification, from_body(RefuseQualification, "qualification_id")],

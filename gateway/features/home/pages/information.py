@@ -1,4 +1,4 @@
-"""What anybody may read: accessibility, privacy, contact points, notices."""
+"""Public information pages: accessibility, privacy, contact points and freeze banners."""
 
 from __future__ import annotations
 
@@ -16,31 +16,31 @@ router = shared_pages()
 
 @router.get("/uten-nett")
 async def show_offline(request: Request, caller: Public) -> Response:
-    """Kept on phones that work without coverage, and shown for pages that are not."""
+    """Show the offline fallback page, which devices cache for pages that need a connection."""
     return await page(request, caller, "shared/offline.html")
 
 
 @router.get("/tilgjengelighet")
 async def show_accessibility(request: Request, caller: Public) -> Response:
-    """What works for whom, and how to tell us when it does not."""
+    """Show the accessibility statement."""
     return await _text(request, caller, "tilgjengelighet")
 
 
 @router.get("/personvern")
 async def show_privacy(request: Request, caller: Public) -> Response:
-    """What is kept about people, why and how long."""
+    """Show the privacy statement."""
     return await _text(request, caller, "personvern")
 
 
 @router.get("/kontakt")
 async def show_contact_points(request: Request, caller: Public) -> Response:
-    """Whom one turns to for what, the duty centre first; as last known when a service is away."""
+    """Show the contact points, duty centre first, from the cache if a service is down."""
     return await page(request, caller, "shared/contact.html")
 
 
 @router.get("/varsler")
 async def show_notices(request: Request, caller: Public) -> Response:
-    """The banners of freeze windows, fetched anew when one has changed."""
+    """Render the freeze window banners, which open pages reload after a change."""
     site = await gateway_of(request).part(SiteContextCache).get(caller.utility)
     return fragment(request, caller, "shared/parts/notices.html", site=site)
 

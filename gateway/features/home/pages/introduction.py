@@ -1,4 +1,4 @@
-"""The introduction: a few steps for whoever is new to a portal, shown once by itself."""
+"""The onboarding steps that are shown once to a portal's new users."""
 
 from __future__ import annotations
 
@@ -23,13 +23,13 @@ PATH = "/velkommen"
 async def show_introduction(
     request: Request, caller: SignedIn, steg: Annotated[int, Query(ge=1, le=3)] = 1
 ) -> Response:
-    """One step; the first page of a new person has it on top, and fetches the next from here."""
+    """Show an onboarding step. A new user's first page embeds one and loads the next here."""
     return await page(request, caller, "shared/introduction.html", step=steg)
 
 
 @router.post(PATH)
 async def end_introduction(request: Request, caller: SignedIn) -> Response:
-    """Seen, or passed over: on to the work."""
+    """Mark the onboarding as finished or skipped, and redirect to the home page."""
     await submit(request, caller, EndIntroduction)
     gateway_of(request).part(SessionCheck).forget(caller.secret, caller.portal)
     return redirect(HOME[caller.portal])

@@ -1,4 +1,4 @@
-"""«Nytt i portalen», with what is new since one last looked."""
+"""The release notes page ("Nytt i portalen")."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ router = shared_pages()
 
 @router.get("/nytt")
 async def show_releases(request: Request, caller: Public) -> Response:
-    """All releases, the newest first; from now on they are read."""
+    """List the release notes, newest first, and mark them as read in a cookie."""
     every = releases()
     response = await page(request, caller, "shared/releases.html", releases=every)
     cookies.know_release(response, every[0].version)

@@ -1,4 +1,4 @@
-"""Cases of the earlier system: a file is taken in, mended, and brought over."""
+"""Operator portal pages for staging, correcting and importing a legacy system's cases."""
 
 from __future__ import annotations
 
@@ -37,12 +37,12 @@ from services.identity.contract.types.registry import RegistryAnswer
 router = operator_pages()
 Administrator = Annotated[Caller, operator("administrator")]
 LOOKED_UP = 20
-"""Firms the register is asked about for one page."""
+"""Maximum number of firms looked up in Enhetsregisteret per page view."""
 
 
 @router.get("/import")
 async def show_import(request: Request, caller: Administrator) -> Response:
-    """How far it has come, what is to be mended, and which firms are missing."""
+    """Show the import's progress, the rows to correct and the missing firms."""
     found = await caller.call(GetLegacyImport())
     return await page(
         request,
@@ -83,7 +83,7 @@ async def stage_upload(request: Request, caller: Administrator) -> Response:
 @router.post("/import/forklar")
 @on_refusal(show_import)
 async def explain_word(request: Request, caller: Administrator) -> Response:
-    """Every row with the word is read again."""
+    """Map a legacy value to its meaning and re-parse every row that contains it."""
     form = await read_form(request)
     await submit(request, caller, ExplainLegacyWord, **form.texts("column", "written", "means"))
     return redirect("/import")
@@ -92,7 +92,7 @@ async def explain_word(request: Request, caller: Administrator) -> Response:
 @router.post("/import/for-over")
 @on_refusal(show_import)
 async def bring_over(request: Request, caller: Administrator) -> Response:
-    """It goes on by itself, or rests."""
+    """Start or pause the background import of staged rows."""
     go = (await read_form(request)).text("go") == "yes"
     await submit(request, caller, BringOverLegacyCases, go=go)
     return redirect("/import")
@@ -101,7 +101,7 @@ async def bring_over(request: Request, caller: Administrator) -> Response:
 @router.post("/import/forkast")
 @on_refusal(show_import)
 async def discard(request: Request, caller: Administrator) -> Response:
-    """Another file was meant."""
+    """Discard the staged rows, for example after uploading the wrong file."""
     await submit(request, caller, DiscardLegacyRows)
     return redirect("/import")
 
@@ -110,7 +110,7 @@ async def discard(request: Request, caller: Administrator) -> Response:
 async def show_rows(
     request: Request, caller: Administrator, asked: Annotated[ListLegacyRows, Query()]
 ) -> Response:
-    """Those with one problem, or all."""
+    """List the staged rows, optionally filtered by problem."""
     found = await caller.call(asked)
     return await page(request, caller, "operator/legacy_rows.html", found=found, asked=asked)
 
@@ -119,7 +119,7 @@ async def show_rows(
 async def show_row(
     request: Request, caller: Administrator, nr: Annotated[str, Query(max_length=60)]
 ) -> Response:
-    """One row, to be mended."""
+    """Show the form for correcting a staged row."""
     found = await caller.call(ListLegacyRows(q=nr))
     row = next((row for row in found.items if row.number == nr), None)
     if row is None:
@@ -133,7 +133,7 @@ async def show_row(
 async def mend_row(
     request: Request, caller: Administrator, nr: Annotated[str, Query(max_length=60)]
 ) -> Response:
-    """As written; an empty field says nothing."""
+    """Save corrections to a staged row. An empty field means no value."""
     columns = [column for column in get_args(LegacyColumn) if column != "number"]
     cells = (await read_form(request)).texts(*columns)
     await submit(request, caller, MendLegacyRow, number=nr, cells=cells)
@@ -141,7 +141,7 @@ async def mend_row(
 
 
 async def _registered(caller: Caller, found: LegacyImport) -> dict[str, RegistryAnswer]:
-    """What Enhetsregisteret says of the missing firms: some are gone."""
+    """Look up the missing firms in Enhetsregisteret, as some may no longer exist."""
     asked = [firm.orgnr for firm in found.firms[:LOOKED_UP]]
     looked_up = (LookUpFirm(orgnr=orgnr, caller=caller.origin) for orgnr in asked)
     answers = await asyncio.gather(

@@ -1,4 +1,4 @@
-"""People and firms from a file: try it, look at each line, then carry it out."""
+"""Operator portal pages for importing users and firms from a file, with a dry run first."""
 
 from __future__ import annotations
 
@@ -21,25 +21,25 @@ OF_USERS, OF_FIRMS = "operator/user_import.html", "operator/firm_import.html"
 
 @router.get("/brukere/import")
 async def show_user_import(request: Request, caller: Administrator) -> Response:
-    """How the file is to look."""
+    """Show the user import form and the expected file format."""
     return await page(request, caller, OF_USERS, report=None, layout=None, kept=[])
 
 
 @router.post("/brukere/import")
 async def import_users(request: Request, caller: Administrator) -> Response:
-    """Tried first, unless told to go on."""
+    """Import users from a file, as a dry run unless confirmed."""
     return await _bring_in(request, caller, OF_USERS, USERS)
 
 
 @router.get("/foretak/import")
 async def show_firm_import(request: Request, caller: Registrar) -> Response:
-    """How the file is to look."""
+    """Show the firm import form and the expected file format."""
     return await page(request, caller, OF_FIRMS, report=None, layout=None, kept=[])
 
 
 @router.post("/foretak/import")
 async def import_firms(request: Request, caller: Registrar) -> Response:
-    """As people are."""
+    """Import firms from a file, as a dry run unless confirmed."""
     return await _bring_in(request, caller, OF_FIRMS, FIRMS)
 
 

@@ -31,7 +31,7 @@ router = resource("operator: imports", *WRITES)
 Administrator = Annotated[Caller, operator("administrator")]
 
 
-@router.get("/operator/imports", summary="How far it has come, and what is to be mended")
+@router.get("/operator/imports", summary="Get the legacy import's progress and problems")
 async def get_legacy_import(caller: Administrator) -> LegacyImport:
     return await caller.call(GetLegacyImport())
 
@@ -47,34 +47,38 @@ async def stage_legacy_file(
     return await stage_file(caller, await http.body(), options, dry_run=dry_run)
 
 
-@router.post("/operator/imports/rows", summary="Take in up to 1000 rows of a file; makes no case")
+@router.post("/operator/imports/rows", summary="Stage up to 1000 rows without creating cases")
 async def stage_legacy_cases(
     caller: Administrator, request: Annotated[StageLegacyCases, from_body(StageLegacyCases)]
 ) -> StagedRows:
     return await caller.call(request)
 
 
-@router.get("/operator/imports/rows", summary="Rows as they were understood")
+@router.get("/operator/imports/rows", summary="List staged rows as parsed")
 async def list_legacy_rows(
     caller: Administrator, request: Annotated[ListLegacyRows, Query()]
 ) -> LegacyRows:
     return await caller.call(request)
 
 
-@router.patch("/operator/imports/rows", summary="Mend a row; what is not named stays")
+@router.patch("/operator/imports/rows", summary="Correct a staged row; omitted cells are unchanged")
 async def mend_legacy_row(
     caller: Administrator, request: Annotated[MendLegacyRow, from_body(MendLegacyRow)]
 ) -> LegacyRow:
     return await caller.call(request)
 
 
-@router.delete("/operator/imports/rows", status_code=204, summary="Forget rows without a case")
+@router.delete(
+    "/operator/imports/rows", status_code=204, summary="Discard staged rows that have no case"
+)
 async def discard_legacy_rows(caller: Administrator) -> Response:
     await caller.call(DiscardLegacyRows())
     return Response(status_code=204)
 
 
-@router.post("/operator/imports/words", status_code=204, summary="Say what an old word stands for")
+@router.post(
+    "/operator/imports/words", status_code=204, summary="Map a legacy value to its meaning"
+)
 async def explain_legacy_word(
     caller: Administrator, request: Annotated[ExplainLegacyWord, from_body(ExplainLegacyWord)]
 ) -> Response:
@@ -82,7 +86,7 @@ async def explain_legacy_word(
     return Response(status_code=204)
 
 
-@router.post("/operator/imports/run", summary="Make cases of what is ready, or rest")
+@router.post("/operator/imports/run", summary="Start or pause importing the rows that are ready")
 async def bring_over_legacy_cases(
     caller: Administrator,
     request: Annotated[BringOverLegacyCases, from_body(BringOverLegacyCases)],

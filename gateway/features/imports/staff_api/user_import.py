@@ -1,4 +1,4 @@
-"""People and firms from a spreadsheet."""
+"""Staff API routes for importing users and firms from a spreadsheet."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""The board on the duty centre's wall, and the screens that show it without a login."""
+"""The duty centre's incident board, and the wall screens that show it without a login."""
 
 from __future__ import annotations
 
@@ -25,7 +25,7 @@ Wall = Annotated[Caller, public(portal="operator")]
 
 @router.get("/tavle")
 async def show_board(request: Request, caller: Staff) -> Response:
-    """What is open, the worst first; the open page fetches its list anew."""
+    """Show the board of open incidents, most severe first. The page refreshes its own list."""
     rows = (await caller.call(ListIncidents(open_only=True))).items
     return await _board(request, caller, rows, await on_call_now(caller), "/tavle")
 
@@ -34,7 +34,7 @@ async def show_board(request: Request, caller: Staff) -> Response:
 async def show_screen(
     request: Request, caller: Wall, secret: Annotated[str, Path(max_length=200)]
 ) -> Response:
-    """The same for a screen that nobody is logged in on; it leads nowhere else."""
+    """Show the board on a wall screen, authenticated by its secret URL and without navigation."""
     rows, on_call = await read_board(request, caller, secret)
     return await _board(request, caller, rows, on_call, f"/tavle/{secret}", alone=True)
 
@@ -56,21 +56,21 @@ async def _board(
 
 @router.get("/skjermer")
 async def show_screens(request: Request, caller: Keeper) -> Response:
-    """Those in use, and the way to a new one."""
+    """List the wall screens and show the form for a new one."""
     return await _screens(request, caller)
 
 
 @router.post("/skjermer")
 @on_refusal(show_screens)
 async def make_screen(request: Request, caller: Keeper) -> Response:
-    """The answer shows the address, this once; nothing keeps it."""
+    """Register a wall screen and show its URL once. The URL is not stored."""
     made = await submit(request, caller, MakeScreen, name=(await read_form(request)).text("name"))
     return await _screens(request, caller, screen_url(request, caller, made))
 
 
 @router.post("/skjermer/{screen_id}/avslutt")
 async def end_screen(request: Request, caller: Keeper, screen_id: str) -> Response:
-    """It shows nothing new from now on."""
+    """Revoke a wall screen's URL."""
     await submit(request, caller, EndScreen, screen_id=screen_id)
     return redirect("/skjermer")
 

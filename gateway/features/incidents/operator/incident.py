@@ -1,4 +1,4 @@
-"""One incident: where the link in the text to the person on call leads."""
+"""The incident page, to which the SMS to the on-call officer links."""
 
 from __future__ import annotations
 
@@ -40,7 +40,7 @@ PARTS = {
     "logg": "operator/parts/incident_log.html",
     "skjema": "operator/parts/incident_forms.html",
 }
-"""What an open page fetches anew when something has happened."""
+"""The templates of the fragments that an open incident page reloads after a change."""
 
 
 @router.get("/hendelser/{reference}")
@@ -50,10 +50,9 @@ async def show_incident(
     reference: str,
     part: Annotated[str, Query(alias="del", max_length=10)] = "",
 ) -> Response:
-    """The danger, who has it, what to press now, and all that has happened.
+    """Show an incident's severity, owner, available actions and log.
 
-    One that was joined to another shows that other, where all is done: to a page that stands open
-    while a colleague joins them, too.
+    A merged incident shows the one that it was merged into, also on a page that is already open.
     """
     incident = await caller.call(GetIncident(reference=reference))
     if incident.part_of:
@@ -67,7 +66,7 @@ async def show_incident(
 
 
 async def _choices(request: Request, caller: Caller, reference: str) -> dict[str, Any]:
-    """What the forms offer."""
+    """Return the options of the incident forms: other open incidents, firms and causes."""
     listed, firms = await asyncio.gather(
         caller.call(ListIncidents(open_only=True)),
         find_firms(caller, (await read_form(request)).text("orgnr")),
@@ -88,13 +87,13 @@ MOVES: dict[str, tuple[type[Command[IncidentRow]], tuple[str, ...]]] = {
     "fjern-bilde": (RemovePhoto, ("document_id",)),
     "apne": (ReopenIncident, ()),
 }
-"""What a form does, by the end of its address, and the fields it has."""
+"""Maps each action's URL segment to its request type and form fields."""
 
 
 @router.post("/hendelser/{reference}/opplysninger")
 @on_refusal(show_incident)
 async def describe(request: Request, caller: Duty, reference: str) -> Response:
-    """What has been found out."""
+    """Update an incident's severity, streets, crew, firm and case number."""
     form = await read_form(request)
     await submit(
         request,
@@ -110,7 +109,7 @@ async def describe(request: Request, caller: Duty, reference: str) -> Response:
 @router.post("/hendelser/{reference}/lukk")
 @on_refusal(show_incident)
 async def resolve(request: Request, caller: Duty, reference: str) -> Response:
-    """Closed with its cause and what was done; the list offers to undo it."""
+    """Close an incident with its cause and a note. The list then offers to undo this."""
     said = (await read_form(request)).texts("cause", "note", "water")
     water = said.pop("water") or None
     await submit(request, caller, ResolveIncident, reference=reference, water=water, **said)
@@ -120,7 +119,7 @@ async def resolve(request: Request, caller: Duty, reference: str) -> Response:
 @router.post("/hendelser/{reference}/bilder")
 @on_refusal(show_incident)
 async def add_photo(request: Request, caller: Duty, reference: str) -> Response:
-    """One of one's own, from a browser without scripts."""
+    """Add a duty officer's photo to the incident, for browsers without JavaScript."""
     incident = await incident_on_duty(caller, reference)
     caller = with_idempotency_key(caller, await read_form(request))
     await take_photo(request, caller, incident)
@@ -130,7 +129,7 @@ async def add_photo(request: Request, caller: Duty, reference: str) -> Response:
 @router.post("/hendelser/{reference}/{move}")
 @on_refusal(show_incident)
 async def move_incident(request: Request, caller: Duty, reference: str, move: str) -> Response:
-    """Everything else; the page then says how it stands, and who has it."""
+    """Perform one of the incident actions in `MOVES` and return to the incident page."""
     if move not in MOVES:
         raise PageNotFound
     operation, fields = MOVES[move]

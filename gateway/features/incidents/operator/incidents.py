@@ -1,4 +1,4 @@
-"""The duty centre's list: what has been reported, who has taken it, what became of it."""
+"""The duty centre's incident list, statistics and shift notes."""
 
 from __future__ import annotations
 
@@ -30,7 +30,7 @@ Duty = Annotated[Caller, operator("duty_officer")]
 async def show_incidents(
     request: Request, caller: Staff, vis: str = "apne", lukket: str = ""
 ) -> Response:
-    """Open ones first of all; `lukket` was closed just now, which can be undone."""
+    """List incidents, by default the open ones. `lukket` names one just closed, to offer undo."""
     found = await caller.call(ListIncidents(open_only=vis != "alle"))
     values: dict[str, Any] = {
         "rows": found.items,
@@ -47,7 +47,7 @@ async def show_incidents(
 
 
 async def _unreleased(caller: Caller) -> list[PublicNoticeView]:
-    """Notices about the drinking water that wait for a second person."""
+    """Return the draft drinking water notices that await a second person's approval."""
     asked = ListPublicNotices(utility=caller.utility, which="drafts", limit=100)
     drafts = await or_none(caller.call(asked))
     found = drafts.items if drafts else []
@@ -55,7 +55,7 @@ async def _unreleased(caller: Caller) -> list[PublicNoticeView]:
 
 
 async def _still_told(caller: Caller, reference: str) -> list[IncidentNotice]:
-    """What the public reads of an incident that was closed just now, as if it went on."""
+    """Return the public notices that are still active for a just-closed incident."""
     closed = await or_none(caller.call(GetIncident(reference=reference))) if reference else None
     return [each for each in closed.notices if each.holds and each.may_end] if closed else []
 
@@ -64,7 +64,7 @@ async def _still_told(caller: Caller, reference: str) -> list[IncidentNotice]:
 async def show_counts(
     request: Request, caller: Staff, period: Annotated[Period, Query()]
 ) -> Response:
-    """How many there were, and how fast they were handled."""
+    """Show incident counts and response times for a period."""
     counted, problem = await period.count(caller, CountIncidents)
     template = "operator/incident_counts.html"
     return await page(request, caller, template, problem=problem, counted=counted)
@@ -73,7 +73,7 @@ async def show_counts(
 @router.post("/vaktnotat")
 @on_refusal(show_incidents)
 async def write_shift_note(request: Request, caller: Duty) -> Response:
-    """The shift ends; whoever comes next reads it first."""
+    """Save a handover note for the next shift."""
     text = (await read_form(request)).text("text")
     await submit(request, caller, WriteShiftNote, text=text)
     return redirect("/hendelser")
@@ -82,7 +82,7 @@ async def write_shift_note(request: Request, caller: Duty) -> Response:
 @router.post("/hendelser/{reference}/lukk-alle")
 @on_refusal(show_incidents)
 async def resolve_source(request: Request, caller: Duty, reference: str) -> Response:
-    """A flood is closed at once: what was chosen of all that came from the same network."""
+    """Close the selected incidents from the same sender network, to clear a flood of reports."""
     form = await read_form(request)
     chosen = {"only": form.all("only"), "note": form.text("note")}
     await submit(request, caller, ResolveSource, reference=reference, **chosen)

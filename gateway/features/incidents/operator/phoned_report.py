@@ -1,4 +1,4 @@
-"""Somebody rings: the duty officer writes down what they say while they say it."""
+"""The form in which a duty officer records an emergency reported by phone."""
 
 from __future__ import annotations
 
@@ -23,7 +23,7 @@ Duty = Annotated[Caller, operator("duty_officer")]
 async def show_form(
     request: Request, caller: Duty, hendelse: Annotated[str, Query(max_length=60)] = ""
 ) -> Response:
-    """Who rings, where and what; `hendelse` is the incident whose report is written."""
+    """Show the phone report form. `hendelse` selects an existing incident to fill in."""
     reference = (await read_form(request)).text("reference") or hendelse
     incident = await caller.call(GetIncident(reference=reference)) if reference else None
     report = incident.report if incident else None
@@ -50,7 +50,7 @@ def _position(place: Place) -> str:
 @router.post("/ny-hendelse")
 @on_refusal(show_form)
 async def write_down(request: Request, caller: Duty) -> Response:
-    """Then on to the incident, which whoever wrote it has."""
+    """Save the phone report and open its incident, which is assigned to the caller."""
     form = await read_form(request)
     written = await submit(
         request,

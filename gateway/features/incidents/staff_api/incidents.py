@@ -1,4 +1,4 @@
-"""Incidents: the list, each with its log and all that is done about it, and shift notes."""
+"""Staff API routes for incidents, their logs and actions, and shift notes."""
 
 from __future__ import annotations
 
@@ -58,14 +58,14 @@ Duty = Annotated[Caller, operator("duty_officer")]
 
 
 class IncidentPlace(Message):
-    """What the map says of it."""
+    """The GeoJSON properties of an incident on the map."""
 
     kind: Literal["incident"] = "incident"
     label: str
 
 
 class IncidentFeature(Message):
-    """Where an incident is."""
+    """An incident's location as a GeoJSON feature."""
 
     type: Literal["Feature"] = "Feature"
     geometry: Point
@@ -73,23 +73,23 @@ class IncidentFeature(Message):
 
 
 class IncidentMap(Message):
-    """GeoJSON (RFC 7946); nothing when nobody gave a position."""
+    """An incident's location as GeoJSON (RFC 7946). Empty if no position was given."""
 
     type: Literal["FeatureCollection"] = "FeatureCollection"
     features: list[IncidentFeature]
 
 
-@router.get("/operator/incidents", summary="Incidents, the worst first")
+@router.get("/operator/incidents", summary="List incidents, most severe first")
 async def list_incidents(caller: Staff, request: Annotated[ListIncidents, Query()]) -> Incidents:
     return await caller.call(request)
 
 
-@router.get("/operator/incidents/{reference}", summary="An incident with its log")
+@router.get("/operator/incidents/{reference}", summary="Get an incident with its log")
 async def get_incident(caller: Staff, reference: PathId) -> IncidentView:
     return await caller.call(GetIncident(reference=reference))
 
 
-@router.get("/operator/incidents/{reference}/map", summary="Where it is, as GeoJSON")
+@router.get("/operator/incidents/{reference}/map", summary="Get an incident's location as GeoJSON")
 async def get_incident_map(caller: Staff, reference: PathId) -> IncidentMap:
     found = await caller.call(GetIncident(reference=reference))
     if found.lat is None or found.lon is None:
@@ -98,14 +98,16 @@ async def get_incident_map(caller: Staff, reference: PathId) -> IncidentMap:
     return IncidentMap(features=[IncidentFeature(geometry=point, properties=place)])
 
 
-@router.get("/operator/incidents/{reference}/log", summary="What has happened, oldest first")
+@router.get(
+    "/operator/incidents/{reference}/log", summary="List an incident's log entries, oldest first"
+)
 async def get_incident_log(caller: Staff, reference: PathId) -> Log:
     return Log(items=(await caller.call(GetIncident(reference=reference))).log)
 
 
 @router.get(
     "/operator/incidents/{reference}/log.csv",
-    summary="The same as a file for a spreadsheet",
+    summary="Export an incident's log as CSV",
     response_class=Response,
     responses={200: {"content": {MEDIA_TYPE: {}}}},
 )
@@ -118,7 +120,7 @@ async def export_incident_log(http: Request, caller: Staff, reference: PathId) -
 
 @router.get(
     "/operator/incidents/{reference}/recordings/{recording}",
-    summary="What a caller said when nobody answered",
+    summary="Download a caller's voicemail",
     response_class=Response,
     responses={200: {"content": {"audio/wav": {}}}, 206: {"content": {"audio/wav": {}}}},
 )
@@ -132,13 +134,13 @@ async def get_recording(
 
 @router.get(
     "/operator/incident-log.csv",
-    summary="Every incident of a period with its log, as a file for a spreadsheet",
+    summary="Export a period's incidents and their logs as CSV",
     response_class=StreamingResponse,
     responses={200: {"content": {MEDIA_TYPE: {}}}},
 )
 async def export_logbook(http: Request, caller: Staff, since: Day, until: Day) -> StreamingResponse:
     asked = ReadLogbook(since=since, until=until)
-    first = await caller.call(asked)  # a refusal is an answer; later ones break the download off
+    first = await caller.call(asked)  # fail before streaming; later errors abort the download
     return StreamingResponse(
         log_lines(caller, _portal(http, caller), asked, first),
         media_type=MEDIA_TYPE,
@@ -150,21 +152,23 @@ def _portal(http: Request, caller: Caller) -> str:
     return gateway_of(http).portals.url_of(caller.portal, caller.utility)
 
 
-@router.get("/operator/incident-counts", summary="How many, and how fast they were handled")
+@router.get("/operator/incident-counts", summary="Get incident counts and response times")
 async def count_incidents(
     caller: Staff, request: Annotated[CountIncidents, Query()]
 ) -> IncidentCounts:
     return await caller.call(request)
 
 
-@router.post("/operator/incidents", status_code=201, summary="Write down what somebody phones in")
+@router.post(
+    "/operator/incidents", status_code=201, summary="Record an emergency reported by phone"
+)
 async def write_down_report(
     caller: Duty, request: Annotated[WriteDownReport, from_body(WriteDownReport)]
 ) -> IncidentRow:
     return await caller.call(request)
 
 
-@router.post("/operator/incidents/{reference}/log", summary="Write in the log")
+@router.post("/operator/incidents/{reference}/log", summary="Add an entry to an incident's log")
 async def write_incident_log(
     caller: Duty, request: Annotated[WriteIncidentLog, from_body(WriteIncidentLog, "reference")]
 ) -> IncidentRow:
@@ -174,7 +178,7 @@ async def write_incident_log(
 @router.post(
     "/operator/incidents/{reference}/photos",
     status_code=204,
-    summary="Add a photo to the log",
+    summary="Add a photo to an incident's log",
     openapi_extra=PHOTO_FORM,
 )
 async def add_incident_photo(http: Request, caller: Duty, reference: PathId) -> Response:
@@ -183,7 +187,8 @@ async def add_incident_photo(http: Request, caller: Duty, reference: PathId) -> 
 
 
 @router.delete(
-    "/operator/incidents/{reference}/photos/{document_id}", summary="Erase a photo nobody needs"
+    "/operator/incidents/{reference}/photos/{document_id}",
+    summary="Delete a photo from an incident",
 )
 async def remove_incident_photo(
     caller: Duty, reference: PathId, document_id: PathId
@@ -191,32 +196,37 @@ async def remove_incident_photo(
     return await caller.call(RemovePhoto(reference=reference, document_id=document_id))
 
 
-@router.put("/operator/incidents/{reference}/facts", summary="What has been found out")
+@router.put("/operator/incidents/{reference}/facts", summary="Update an incident's details")
 async def describe_incident(
     caller: Duty, request: Annotated[DescribeIncident, from_body(DescribeIncident, "reference")]
 ) -> IncidentRow:
     return await caller.call(request)
 
 
-@router.post("/operator/incidents/{reference}/actions/ack", summary="Take it")
+@router.post("/operator/incidents/{reference}/actions/ack", summary="Acknowledge an incident")
 async def acknowledge_incident(caller: Duty, reference: PathId) -> IncidentRow:
     return await caller.call(AcknowledgeIncident(reference=reference))
 
 
-@router.post("/operator/incidents/{reference}/actions/escalate", summary="Ring the next now")
+@router.post(
+    "/operator/incidents/{reference}/actions/escalate",
+    summary="Escalate an incident to the next person on call",
+)
 async def ring_next(caller: Duty, reference: PathId) -> IncidentRow:
     return await caller.call(RingNext(reference=reference))
 
 
 @router.post(
-    "/operator/incidents/{reference}/actions/take-over", summary="Have it instead of a colleague"
+    "/operator/incidents/{reference}/actions/take-over",
+    summary="Take over an incident from a colleague",
 )
 async def take_over_incident(caller: Duty, reference: PathId) -> IncidentRow:
     return await caller.call(TakeOverIncident(reference=reference))
 
 
 @router.post(
-    "/operator/incidents/{reference}/actions/ask-colleague", summary="Ask one to take over"
+    "/operator/incidents/{reference}/actions/ask-colleague",
+    summary="Ask a colleague to take over an incident",
 )
 async def ask_colleague(
     caller: Duty, request: Annotated[AskColleague, from_body(AskColleague, "reference")]
@@ -224,26 +234,33 @@ async def ask_colleague(
     return await caller.call(request)
 
 
-@router.post("/operator/incidents/{reference}/actions/join", summary="It is the same as another")
+@router.post(
+    "/operator/incidents/{reference}/actions/join", summary="Merge an incident into another"
+)
 async def join_incidents(
     caller: Duty, request: Annotated[JoinIncidents, from_body(JoinIncidents, "reference")]
 ) -> IncidentRow:
     return await caller.call(request)
 
 
-@router.post("/operator/incidents/{reference}/actions/part", summary="It is another after all")
+@router.post("/operator/incidents/{reference}/actions/part", summary="Split off a merged incident")
 async def part_incident(caller: Duty, reference: PathId) -> IncidentRow:
     return await caller.call(PartIncident(reference=reference))
 
 
-@router.post("/operator/incidents/{reference}/actions/step", summary="Say how far the work is")
+@router.post(
+    "/operator/incidents/{reference}/actions/step",
+    summary="Record the progress of work on an incident",
+)
 async def record_step(
     caller: Duty, request: Annotated[RecordStep, from_body(RecordStep, "reference")]
 ) -> IncidentRow:
     return await caller.call(request)
 
 
-@router.post("/operator/incidents/{reference}/actions/resolve", summary="Close it with a note")
+@router.post(
+    "/operator/incidents/{reference}/actions/resolve", summary="Close an incident with a note"
+)
 async def resolve_incident(
     caller: Duty, request: Annotated[ResolveIncident, from_body(ResolveIncident, "reference")]
 ) -> IncidentRow:
@@ -252,7 +269,7 @@ async def resolve_incident(
 
 @router.post(
     "/operator/incidents/{reference}/actions/resolve-source",
-    summary="Close all from the same sender with a note",
+    summary="Close the incidents from the same sender with a note",
 )
 async def resolve_source(
     caller: Duty, request: Annotated[ResolveSource, from_body(ResolveSource, "reference")]
@@ -260,19 +277,19 @@ async def resolve_source(
     return await caller.call(request)
 
 
-@router.post("/operator/incidents/{reference}/actions/reopen", summary="Undo a closing")
+@router.post("/operator/incidents/{reference}/actions/reopen", summary="Reopen an incident")
 async def reopen_incident(caller: Duty, reference: PathId) -> IncidentRow:
     return await caller.call(ReopenIncident(reference=reference))
 
 
-@router.get("/operator/shift-notes", summary="What shifts have told the next, the latest first")
+@router.get("/operator/shift-notes", summary="List shift notes, newest first")
 async def list_shift_notes(
     caller: Staff, request: Annotated[ListShiftNotes, Query()]
 ) -> ShiftNotes:
     return await caller.call(request)
 
 
-@router.post("/operator/shift-notes", status_code=201, summary="Tell the next shift")
+@router.post("/operator/shift-notes", status_code=201, summary="Write a note for the next shift")
 async def write_shift_note(
     caller: Duty, request: Annotated[WriteShiftNote, from_body(WriteShiftNote)]
 ) -> ShiftNote:

@@ -1,4 +1,4 @@
-"""Screens on a wall that show the duty centre's board without a login."""
+"""Staff API routes for the wall screens that show the incident board without a login."""
 
 from __future__ import annotations
 
@@ -18,17 +18,17 @@ Keeper = Annotated[Caller, operator("duty_officer", "administrator")]
 
 
 class OpenScreen(ScreenView):
-    """One just made; `url` is told this once and never again."""
+    """A newly registered wall screen. Its secret `url` is returned only once."""
 
     url: str
 
 
-@router.get("/operator/screens", summary="Screens that show the duty centre's board")
+@router.get("/operator/screens", summary="List the wall screens that show the incident board")
 async def list_screens(caller: Keeper) -> Screens:
     return await caller.call(ListScreens())
 
 
-@router.post("/operator/screens", status_code=201, summary="Let one more show it")
+@router.post("/operator/screens", status_code=201, summary="Register a wall screen")
 async def make_screen(
     http: Request, caller: Keeper, request: Annotated[MakeScreen, from_body(MakeScreen)]
 ) -> OpenScreen:
@@ -36,7 +36,9 @@ async def make_screen(
     return OpenScreen(**made.model_dump(exclude={"secret"}), url=screen_url(http, caller, made))
 
 
-@router.delete("/operator/screens/{screen_id}", status_code=204, summary="End one at once")
+@router.delete(
+    "/operator/screens/{screen_id}", status_code=204, summary="Revoke a wall screen immediately"
+)
 async def end_screen(caller: Keeper, screen_id: PathId) -> Response:
     await caller.call(EndScreen(screen_id=screen_id))
     return Response(status_code=204)

@@ -1,4 +1,4 @@
-"""The factors one has: app, passkeys, recovery codes, mobile. Changes want a fresh step-up."""
+"""API routes for managing second factors. Changes require a recent step-up."""
 
 from __future__ import annotations
 
@@ -35,17 +35,19 @@ router = resource("factors", *WRITES)
 _new_mobile = from_body(BeginMobileChange, fill={"caller": lambda c: c.origin})
 
 
-@router.get("/me/factors", summary="How one gets in, and how fresh the last proof is")
+@router.get("/me/factors", summary="Get your second factors and step-up status")
 async def get_factors(caller: SignedIn) -> FactorsView:
     return await caller.call(GetFactors())
 
 
-@router.post("/me/totp", status_code=201, summary="A key for an authenticator app")
+@router.post("/me/totp", status_code=201, summary="Start setting up an authenticator app")
 async def begin_totp(caller: SignedIn) -> NewTotp:
     return await caller.call(BeginTotp())
 
 
-@router.post("/me/totp/confirm", status_code=204, summary="The app's first code")
+@router.post(
+    "/me/totp/confirm", status_code=204, summary="Confirm the authenticator app with its first code"
+)
 async def confirm_totp(
     caller: SignedIn, request: Annotated[ConfirmTotp, from_body(ConfirmTotp)]
 ) -> Response:
@@ -53,30 +55,32 @@ async def confirm_totp(
     return Response(status_code=204)
 
 
-@router.delete("/me/totp", status_code=204, summary="Use the app no more")
+@router.delete("/me/totp", status_code=204, summary="Remove the authenticator app")
 async def remove_totp(caller: SignedIn) -> Response:
     await caller.call(RemoveTotp())
     return Response(status_code=204)
 
 
-@router.get("/me/passkeys", summary="One's passkeys at both portals")
+@router.get("/me/passkeys", summary="List your passkeys for both portals")
 async def list_passkeys(caller: SignedIn) -> PasskeyRows:
     return await caller.call(ListPasskeys())
 
 
-@router.post("/me/passkeys/options", summary="A challenge for a new passkey at this portal")
+@router.post(
+    "/me/passkeys/options", summary="Get a challenge for registering a passkey at this portal"
+)
 async def begin_passkey(caller: SignedIn) -> PasskeyOptions:
     return await caller.call(BeginPasskey())
 
 
-@router.post("/me/passkeys", status_code=201, summary="Register the passkey that was made")
+@router.post("/me/passkeys", status_code=201, summary="Register a passkey")
 async def add_passkey(
     caller: SignedIn, request: Annotated[AddPasskey, from_body(AddPasskey)]
 ) -> PasskeyRow:
     return await caller.call(request)
 
 
-@router.patch("/me/passkeys/{passkey_id}", summary="Call a passkey something else")
+@router.patch("/me/passkeys/{passkey_id}", summary="Rename a passkey")
 async def rename_passkey(
     caller: SignedIn, request: Annotated[RenamePasskey, from_body(RenamePasskey, "passkey_id")]
 ) -> PasskeyRow:
@@ -89,12 +93,16 @@ async def remove_passkey(caller: SignedIn, passkey_id: PathId) -> Response:
     return Response(status_code=204)
 
 
-@router.post("/me/recovery-codes", status_code=201, summary="Ten new codes, told this once")
+@router.post(
+    "/me/recovery-codes", status_code=201, summary="Generate ten recovery codes, returned only once"
+)
 async def make_recovery_codes(caller: SignedIn) -> NewRecoveryCodes:
     return await caller.call(MakeRecoveryCodes())
 
 
-@router.post("/me/mobile", status_code=202, summary="Send a code to a new number")
+@router.post(
+    "/me/mobile", status_code=202, summary="Send a verification code to a new mobile number"
+)
 async def begin_mobile_change(
     caller: SignedIn, request: Annotated[BeginMobileChange, _new_mobile]
 ) -> Response:
@@ -102,7 +110,9 @@ async def begin_mobile_change(
     return Response(status_code=202)
 
 
-@router.post("/me/mobile/confirm", status_code=204, summary="The code makes it the number")
+@router.post(
+    "/me/mobile/confirm", status_code=204, summary="Confirm the new mobile number with its code"
+)
 async def confirm_mobile_change(
     caller: SignedIn, request: Annotated[ConfirmMobileChange, from_body(ConfirmMobileChange)]
 ) -> Response:

@@ -1,4 +1,4 @@
-"""Passwords: changed by one who knows it, set anew by one who can read the mail."""
+"""API routes for changing a password and resetting it by email."""
 
 from __future__ import annotations
 
@@ -26,7 +26,7 @@ _ask = from_body(
 )
 
 
-@router.post("/me/password", status_code=204, summary="Change one's password")
+@router.post("/me/password", status_code=204, summary="Change your password")
 async def change_password(
     caller: SignedIn, request: Annotated[ChangePassword, from_body(ChangePassword)]
 ) -> Response:
@@ -34,7 +34,11 @@ async def change_password(
     return Response(status_code=204)
 
 
-@router.post("/password-resets", status_code=202, summary="Ask for a link; answered alike always")
+@router.post(
+    "/password-resets",
+    status_code=202,
+    summary="Request a password reset link; the response is the same for any address",
+)
 async def ask_password_reset(
     caller: Public, request: Annotated[AskPasswordReset, _ask]
 ) -> Response:
@@ -42,7 +46,9 @@ async def ask_password_reset(
     return Response(status_code=202)
 
 
-@router.post("/password-resets/{token}", status_code=204, summary="Set a password by the link")
+@router.post(
+    "/password-resets/{token}", status_code=204, summary="Reset a password with the emailed token"
+)
 async def reset_password(
     caller: Public, request: Annotated[ResetPassword, from_body(ResetPassword, "token")]
 ) -> Response:

@@ -1,4 +1,4 @@
-"""Logging in with two factors, and the sessions one has."""
+"""API routes for two-factor login and session management."""
 
 from __future__ import annotations
 
@@ -35,7 +35,7 @@ router = resource("sessions", *WRITES)
 
 
 class NextStep(Message):
-    """What the login wants next; the attempt itself is in a cookie."""
+    """The next step of a login. The login attempt's id is stored in a cookie."""
 
     next: Literal["factor", "enrol_mobile"]
     methods: list[FactorMethod]
@@ -44,9 +44,9 @@ class NextStep(Message):
 
 
 class Factor(Message):
-    """The second factor; for a passkey `code` is the browser's answer as JSON.
+    """A second factor. For a passkey, `code` is the browser's WebAuthn response as JSON.
 
-    `token` asks for a Bearer token in place of a cookie.
+    Set `token` to receive a Bearer token instead of a cookie.
     """
 
     method: FactorMethod = "sms"
@@ -55,20 +55,20 @@ class Factor(Message):
 
 
 class MobileConfirmation(Message):
-    """The code sent to the new number."""
+    """The verification code sent to a newly registered mobile number."""
 
     code: SecretText
     token: bool = False
 
 
 class SignedInPerson(PersonView):
-    """Who is signed in, until when; with a token when one was asked for."""
+    """The signed-in user and the session's expiry, with an access token if one was requested."""
 
     session_id: str
     ends_at: datetime
     access_token: str | None = None
     expires_in: int | None = None
-    """Seconds until the session ends, used or not."""
+    """Seconds until the session expires, regardless of activity."""
 
 
 _begin = from_body(
@@ -82,7 +82,7 @@ _begin = from_body(
 )
 
 
-@router.post("/sessions", status_code=201, summary="Begin a login; sends the code")
+@router.post("/sessions", status_code=201, summary="Start a login and send the SMS code")
 async def begin_login(
     response: Response, caller: Public, request: Annotated[BeginLogin, _begin]
 ) -> NextStep:
@@ -94,7 +94,7 @@ async def begin_login(
 @router.post(
     "/sessions/current/factor",
     response_model_exclude_none=True,
-    summary="The second factor opens the session",
+    summary="Complete a login with a second factor",
 )
 async def complete_factor(
     http: Request, response: Response, caller: Public, factor: Annotated[Factor, TYPES_OF_JSON]
@@ -110,18 +110,22 @@ async def complete_factor(
     return signed_in_person(response, opened, token=factor.token)
 
 
-@router.post("/sessions/current/factor/options", summary="A challenge for one's passkeys")
+@router.post("/sessions/current/factor/options", summary="Get a passkey challenge for the login")
 async def ask_login_passkey(http: Request, caller: Public) -> PasskeyOptions:
     return await caller.call(AskLoginPasskey(attempt=login_attempt(http)))
 
 
-@router.post("/sessions/current/factor/resend", status_code=202, summary="A new SMS code")
+@router.post(
+    "/sessions/current/factor/resend", status_code=202, summary="Resend the login's SMS code"
+)
 async def resend_code(http: Request, caller: Public) -> Response:
     await caller.call(ResendCode(attempt=login_attempt(http), caller=caller.origin))
     return Response(status_code=202)
 
 
-@router.post("/sessions/current/mobile", status_code=202, summary="Register a mobile at login")
+@router.post(
+    "/sessions/current/mobile", status_code=202, summary="Register a mobile number during login"
+)
 async def begin_mobile_enrolment(
     http: Request,
     caller: Public,
@@ -140,7 +144,7 @@ async def begin_mobile_enrolment(
 @router.post(
     "/sessions/current/mobile/confirm",
     response_model_exclude_none=True,
-    summary="Confirm it; opens the session",
+    summary="Confirm the mobile number and complete the login",
 )
 async def confirm_mobile_enrolment(
     http: Request,
@@ -156,12 +160,12 @@ async def confirm_mobile_enrolment(
     return signed_in_person(response, opened, token=confirmation.token)
 
 
-@router.get("/sessions", summary="One's own living sessions")
+@router.get("/sessions", summary="List your active sessions")
 async def list_sessions(caller: SignedIn) -> SessionRows:
     return await caller.call(ListSessions())
 
 
-@router.delete("/sessions", status_code=204, summary="Sign out everywhere")
+@router.delete("/sessions", status_code=204, summary="Log out of all sessions")
 async def end_every_session(http: Request, caller: SignedIn) -> Response:
     await caller.call(EndEverySession())
     gateway_of(http).part(SessionCheck).forget(caller.secret, caller.portal)
@@ -179,14 +183,14 @@ async def end_current_session(http: Request, caller: SignedIn) -> Response:
     return response
 
 
-@router.delete("/sessions/{session_id}", status_code=204, summary="End one of one's sessions")
+@router.delete("/sessions/{session_id}", status_code=204, summary="End one of your sessions")
 async def end_one_session(caller: SignedIn, session_id: PathId) -> Response:
     await caller.call(EndSession(session_id=session_id))
     return Response(status_code=204)
 
 
 def signed_in_person(response: Response, opened: OpenedSession, *, token: bool) -> SignedInPerson:
-    """The session goes into cookies, or to an API client as a token; never both."""
+    """Return the signed-in user, delivering the session as cookies or as a token, never both."""
     if not token:
         cookies.open_session(response, opened.secret, csrf_token(opened.secret))
         cookies.know_device(response, opened.known_as)

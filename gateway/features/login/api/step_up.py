@@ -1,4 +1,4 @@
-"""Proving oneself again inside a session, before something sensitive."""
+"""API routes for step-up: re-authenticating within a session before a sensitive action."""
 
 from __future__ import annotations
 
@@ -21,19 +21,21 @@ router = resource("step-up", *WRITES)
 
 
 class Proof(Message):
-    """Any factor that is set up; for a passkey `code` is the browser's answer as JSON."""
+    """Any configured factor. For a passkey, `code` is the browser's WebAuthn response as JSON."""
 
     method: FactorMethod
     code: FactorAnswer
 
 
-@router.post("/sessions/current/step-up/code", status_code=202, summary="An SMS code to step up")
+@router.post(
+    "/sessions/current/step-up/code", status_code=202, summary="Send an SMS code for a step-up"
+)
 async def send_step_up_code(caller: SignedIn) -> Response:
     await caller.call(SendStepUpCode(caller=caller.origin))
     return Response(status_code=202)
 
 
-@router.post("/sessions/current/step-up/options", summary="A challenge for one's passkeys")
+@router.post("/sessions/current/step-up/options", summary="Get a passkey challenge for a step-up")
 async def ask_step_up_passkey(caller: SignedIn) -> PasskeyOptions:
     return await caller.call(AskStepUpPasskey())
 
@@ -41,7 +43,7 @@ async def ask_step_up_passkey(caller: SignedIn) -> PasskeyOptions:
 @router.post(
     "/sessions/current/step-up",
     response_model_exclude_none=True,
-    summary="A factor again; the session gets a fresh secret",
+    summary="Re-authenticate with a second factor and rotate the session secret",
 )
 async def step_up(
     http: Request, response: Response, caller: SignedIn, proof: Annotated[Proof, TYPES_OF_JSON]

@@ -1,4 +1,4 @@
-"""Registering a mobile at login, for one who was known before two factors were asked of all."""
+"""Mobile number enrolment at login, for accounts that predate mandatory two-factor login."""
 
 from __future__ import annotations
 
@@ -23,11 +23,11 @@ TEMPLATE = "shared/login_mobile.html"
 async def show_enrolment(
     request: Request, caller: Public, bevis: Annotated[str, Query(max_length=200)] = ""
 ) -> Response:
-    """First the link in the e-mail, then the number, then the code."""
+    """Show the current enrolment stage: open the emailed link, or enter the mobile number."""
     if caller.session:
         return redirect("/")
     stage = "number" if bevis else "link"
-    if bevis and cookies.ATTEMPT not in request.cookies:  # the proof is worth nothing without it
+    if bevis and cookies.ATTEMPT not in request.cookies:  # needs the attempt cookie
         stage = "elsewhere"
     return await page(request, caller, TEMPLATE, stage=stage, token=bevis)
 
@@ -41,7 +41,7 @@ async def _show_again(request: Request, caller: Caller) -> Response:
 @router.post(PATH)
 @on_refusal(_show_again)
 async def enrol(request: Request, caller: Public) -> Response:
-    """The number is kept only when its code has come back."""
+    """Send a code to the mobile number, or verify the code, save the number and log in."""
     form = await read_form(request)
     known = {"attempt": login_attempt(request), "caller": caller.origin}
     if form.text("stage") == "code":

@@ -1,4 +1,4 @@
-"""Ways to prove oneself: an authenticator app, passkeys, recovery codes, the mobile number."""
+"""Pages for managing second factors: authenticator app, passkeys, recovery codes and mobile."""
 
 from __future__ import annotations
 
@@ -36,7 +36,7 @@ MOBILE = f"{SECURITY}/mobil"
 
 @router.get(APP)
 async def show_app(request: Request, caller: SignedIn) -> Response:
-    """The code to scan; nothing is a factor before its first code."""
+    """Show the authenticator app's QR code. The app is not active until a code is confirmed."""
     factors = await require_recent_step_up(caller)
     if factors.totp_since:
         return redirect(SECURITY)
@@ -54,21 +54,21 @@ async def show_app(request: Request, caller: SignedIn) -> Response:
 @router.post(APP)
 @on_refusal(show_app)
 async def confirm_app(request: Request, caller: SignedIn) -> Response:
-    """The first code. A wrong one leaves the scanned key as it is."""
+    """Confirm the authenticator app's first code. A wrong code leaves the scanned key valid."""
     await submit(request, caller, ConfirmTotp, code=(await read_form(request)).text("code"))
     return redirect(f"{SECURITY}?gjort=app")
 
 
 @router.post(f"{APP}/fjern")
 async def remove_app(request: Request, caller: SignedIn) -> Response:
-    """Its codes open nothing any more."""
+    """Remove the user's authenticator app."""
     await submit(request, caller, RemoveTotp)
     return redirect(f"{SECURITY}?gjort=app_fjernet")
 
 
 @router.get(PASSKEYS)
 async def show_passkeys(request: Request, caller: SignedIn) -> Response:
-    """Those one has, and a new one."""
+    """List the user's passkeys and show the form for a new one."""
     await require_recent_step_up(caller)
     rows = await caller.call(ListPasskeys())
     return await page(request, caller, "shared/security/passkeys.html", passkeys=rows.items)
@@ -77,7 +77,7 @@ async def show_passkeys(request: Request, caller: SignedIn) -> Response:
 @router.post(PASSKEYS)
 @on_refusal(show_passkeys)
 async def add_passkey(request: Request, caller: SignedIn) -> Response:
-    """The answer of the authenticator; a script put it into the form."""
+    """Register a passkey from the WebAuthn response that a script put in the form."""
     form = await read_form(request)
     await submit(request, caller, AddPasskey, name=form.text("name"), credential=form.text("code"))
     return redirect(f"{SECURITY}?gjort=passnokkel")
@@ -86,7 +86,7 @@ async def add_passkey(request: Request, caller: SignedIn) -> Response:
 @router.post(PASSKEYS + "/{passkey_id}/navn")
 @on_refusal(show_passkeys)
 async def rename_passkey(request: Request, caller: SignedIn, passkey_id: str) -> Response:
-    """Only the name."""
+    """Rename a passkey."""
     name = (await read_form(request)).text("new_name")
     await submit(request, caller, RenamePasskey, passkey_id=passkey_id, name=name)
     return redirect(PASSKEYS)
@@ -94,14 +94,14 @@ async def rename_passkey(request: Request, caller: SignedIn, passkey_id: str) ->
 
 @router.post(PASSKEYS + "/{passkey_id}/fjern")
 async def remove_passkey(request: Request, caller: SignedIn, passkey_id: str) -> Response:
-    """It opens nothing any more."""
+    """Remove a passkey."""
     await submit(request, caller, RemovePasskey, passkey_id=passkey_id)
     return redirect(f"{SECURITY}?gjort=passnokkel_fjernet")
 
 
 @router.get(CODES)
 async def show_codes(request: Request, caller: SignedIn) -> Response:
-    """How many are left; the codes themselves are shown when they are made."""
+    """Show how many recovery codes remain. The codes are shown only when generated."""
     factors = await require_recent_step_up(caller)
     template = "shared/security/codes.html"
     return await page(request, caller, template, left=factors.recovery_left, codes=[], file="")
@@ -109,7 +109,7 @@ async def show_codes(request: Request, caller: SignedIn) -> Response:
 
 @router.post(CODES)
 async def make_codes(request: Request, caller: SignedIn) -> Response:
-    """Ten new ones on the answer itself, which no cache keeps; a reload tells how many."""
+    """Generate ten recovery codes and show them once, uncached. A reload shows only the count."""
     try:
         codes = (await submit(request, caller, MakeRecoveryCodes)).codes
     except RemoteRefusal as refusal:
@@ -123,7 +123,7 @@ async def make_codes(request: Request, caller: SignedIn) -> Response:
 
 @router.get(MOBILE)
 async def show_mobile(request: Request, caller: SignedIn) -> Response:
-    """The number as it is, and a field for another."""
+    """Show the masked current mobile number and the form for changing it."""
     hint = (await require_recent_step_up(caller)).mobile_hint
     return await _mobile_page(request, caller, stage="number", hint=hint)
 
@@ -131,7 +131,7 @@ async def show_mobile(request: Request, caller: SignedIn) -> Response:
 async def _mobile_page(
     request: Request, caller: SignedIn, stage: str = "", hint: str = ""
 ) -> Response:
-    """`stage` is what comes next: a `number`, or the `code` that was sent to it."""
+    """Render the mobile number form at `stage`: `number`, or the `code` sent to it."""
     form = await read_form(request)
     return await page(
         request,
@@ -146,7 +146,7 @@ async def _mobile_page(
 @router.post(MOBILE)
 @on_refusal(_mobile_page)
 async def change_mobile(request: Request, caller: SignedIn) -> Response:
-    """First the number, then the code that was sent to it; both old contacts are told."""
+    """Send a code to the new number, or confirm it. The old number and the email are notified."""
     form = await read_form(request)
     if form.text("stage") == "code":
         await submit(request, caller, ConfirmMobileChange, code=form.text("code"))

@@ -1,1 +1,1 @@
-"""The notify service: what is told to whom: deliveries, news, emergencies."""
+"""The notify service: e-mail, SMS and calls, emergency paging, and published content."""

@@ -1,1 +1,4 @@
-"""Contact points."""
+"""A utility's public contact points, one per purpose.
+
+May import directory, delivery and the other features below it in `.importlinter`.
+"""

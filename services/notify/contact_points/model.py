@@ -10,9 +10,10 @@ from services.notify.directory.base import Base
 
 
 class PublicContact(Base):
-    """A contact point by purpose; `changed_at` is empty while it is as a file configured it.
+    """A utility's public contact point for one purpose.
 
-    One that was taken away in the portal stays as a row, so that no file brings it back.
+    `changed_at` is None until it is edited in the portal. A removed contact point keeps its row, so
+    that a configuration file cannot restore it.
     """
 
     __tablename__ = "public_contact"

@@ -1,4 +1,4 @@
-"""Whom one turns to at a utility: one contact point for each purpose."""
+"""Operations on a utility's public contact points, one per purpose."""
 
 from __future__ import annotations
 
@@ -24,13 +24,15 @@ ORDER: tuple[str, ...] = get_args(ContactPurpose)
 
 
 def list_contacts(request: ListContacts, work: Work) -> ContactPoints:
-    """In the order of the purposes; public. The duty centre is there though nobody has set it."""
+    """List contact points in display order. The duty centre is always included."""
     points = _shown(work, work.session.get(Utility, request.utility), request.utility)
     return ContactPoints(items=sorted(points, key=lambda point: ORDER.index(point.purpose)))
 
 
 def configure_contact(request: ConfigureContact, work: Work) -> Nothing:
-    """As a file says; what was set or taken away in the portal stays as it is."""
+    """Set a contact point from a configuration file, unless it was edited or removed in the
+    portal.
+    """
     point = request.contact
     if store.configure(work.session, utility=request.utility, **point.model_dump()):
         work.record(
@@ -43,14 +45,14 @@ def configure_contact(request: ConfigureContact, work: Work) -> Nothing:
 
 
 def set_contact(request: SetContact, work: Work) -> ContactPoint:
-    """From now on, whatever a file says.
+    """Set a contact point, overriding the configuration file from now on.
 
-    Refuses RoleMissing, ContactUnreachable, EmergencyNumberStays, Overtaken.
+    Raises RoleMissing, ContactUnreachable, EmergencyNumberStays, Overtaken.
     """
     ensure_role(work.actor, *rules.editors_of(request.purpose))
     rules.ensure_reachable(request)
     utility, facts = work.actor.utility, request.model_dump(exclude={"seen"})
-    known = work.session.get(Utility, utility, with_for_update=True)  # one editor after the other
+    known = work.session.get(Utility, utility, with_for_update=True)  # serialises edits
     stands = {point.purpose: point.version for point in _shown(work, known, utility)}
     request.ensure_newest(stands.get(request.purpose))
     store.put(work.session, utility=utility, **facts, changed_at=work.now, removed=False)
@@ -59,9 +61,9 @@ def set_contact(request: SetContact, work: Work) -> ContactPoint:
 
 
 def remove_contact(request: RemoveContact, work: Work) -> Nothing:
-    """It is shown nowhere any more; the duty centre's stays.
+    """Remove a contact point other than the duty centre's.
 
-    Refuses RoleMissing, EmergencyNumberStays, ContactNotFound.
+    Raises RoleMissing, EmergencyNumberStays, ContactNotFound.
     """
     ensure_role(work.actor, *rules.EDITORS)
     rules.ensure_removable(request.purpose)
@@ -80,7 +82,7 @@ def _shown(work: Work, known: Utility | None, utility: str) -> list[ContactPoint
 
 
 def _with_duty_centre(points: list[ContactPoint], utility: Utility) -> list[ContactPoint]:
-    """Its number is the utility's own, until somebody sets another in the portal."""
+    """Add the duty centre, with the utility's duty number unless another was set in the portal."""
     emergency = rules.EMERGENCY
     own = next((point for point in points if point.purpose == emergency), None)
     if own is not None and own.changed_at is not None:

@@ -1,4 +1,4 @@
-"""What a contact point must have, and who answers for it."""
+"""Validation and edit permissions for contact points."""
 
 from __future__ import annotations
 
@@ -11,12 +11,12 @@ EDITORS = ("editor", "administrator")
 
 
 def editors_of(purpose: str) -> tuple[str, ...]:
-    """The roles that set the contact point; the first is the one asked for."""
+    """Return the roles that may edit the contact point. A permission error names the first."""
     return DUTY if purpose == EMERGENCY else EDITORS
 
 
 def ensure_reachable(point: NewContactPoint) -> None:
-    """By telephone or e-mail; the duty centre by telephone.
+    """Require a phone number or e-mail address; the duty centre must have a phone number.
 
     Raises ContactUnreachable, EmergencyNumberStays.
     """
@@ -27,6 +27,6 @@ def ensure_reachable(point: NewContactPoint) -> None:
 
 
 def ensure_removable(purpose: str) -> None:
-    """Everything but the duty centre. Raises EmergencyNumberStays."""
+    """Raise EmergencyNumberStays for the duty centre, which cannot be removed."""
     if purpose == EMERGENCY:
         raise EmergencyNumberStays

@@ -1,4 +1,4 @@
-"""The public contact points of a utility."""
+"""Queries for a utility's public contact points."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ CHANGEABLE = ("name", "phone", "email", "hours", "changed_at", "removed")
 
 
 def for_utility(session: Session, utility: str) -> Sequence[PublicContact]:
-    """Those that are shown."""
+    """Return the utility's contact points, excluding removed ones."""
     return session.scalars(
         select(PublicContact).where(
             PublicContact.utility == utility, PublicContact.removed.is_(False)
@@ -24,7 +24,7 @@ def for_utility(session: Session, utility: str) -> Sequence[PublicContact]:
 
 
 def lock(session: Session, utility: str, purpose: str) -> PublicContact | None:
-    """The one for a purpose, locked to be changed; None when there is none, or no longer."""
+    """Lock and return the contact point for a purpose, or None if it is missing or removed."""
     return session.scalars(
         select(PublicContact)
         .where(
@@ -37,7 +37,7 @@ def lock(session: Session, utility: str, purpose: str) -> PublicContact | None:
 
 
 def put(session: Session, **point: Any) -> None:
-    """Set it, whether or not it was set before."""
+    """Insert or update a contact point."""
     fresh = insert(PublicContact).values(point)
     session.execute(
         fresh.on_conflict_do_update(
@@ -48,7 +48,9 @@ def put(session: Session, **point: Any) -> None:
 
 
 def configure(session: Session, **point: Any) -> bool:
-    """As a file says, unless somebody has set it in the portal; True when it counts."""
+    """Upsert a configured contact point unless it was edited in the portal; return True if
+    stored.
+    """
     fresh = insert(PublicContact).values({**point, "changed_at": None, "removed": False})
     stored = session.execute(
         fresh.on_conflict_do_update(

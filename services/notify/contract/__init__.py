@@ -1,1 +1,1 @@
-"""PUBLIC: what notify can be asked, what it tells, and how it refuses."""
+"""The public contract of notify: requests, events, types and errors."""

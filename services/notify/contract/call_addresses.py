@@ -1,7 +1,7 @@
-"""Addresses Vonage is given about a call.
+"""Signed webhook URLs for Vonage calls.
 
-It signs what it sends, but not where to. So the address bears a proof of our own: nobody can turn
-a key that was pressed in one call into an answer to another.
+Vonage signs the request body but not the URL, so the URL carries our own HMAC. This prevents a key
+press from one call from being replayed against another.
 """
 
 from __future__ import annotations
@@ -14,13 +14,13 @@ PATH = "/hooks/vonage/voice/"
 
 
 def call_address(home: str, step: str, secret: str, **about: object) -> str:
-    """Where a step of a call is served, with what it is about; empty facts are left out."""
+    """Return the signed webhook URL for a step of a call. Empty parameters are omitted."""
     query = urlencode({name: value for name, value in about.items() if value})
     return f"{home}{PATH}{step}?{query}&proof={_proof(step, query, secret)}"
 
 
 def is_ours(step: str, query: str, secret: str) -> bool:
-    """True for the query of an address that was made with this secret for this step."""
+    """Return whether a webhook query string has a valid signature for this step."""
     about, _, proof = query.rpartition("&proof=")
     return hmac.compare_digest(proof.encode(), _proof(step, about, secret).encode())
 

@@ -1,4 +1,4 @@
-"""How notify refuses."""
+"""The domain errors of notify."""
 
 from __future__ import annotations
 
@@ -12,13 +12,13 @@ class IncidentNotFound(Refusal):
 
 
 class NewsNotFound(Refusal):
-    """No such post, or not published."""
+    """The news article does not exist or is not published."""
 
     kind = "not_found"
 
 
 class ManualChapterNotFound(Refusal):
-    """The utility has no text of its own there."""
+    """The utility has not written its own version of this manual chapter."""
 
     kind = "not_found"
 
@@ -30,75 +30,75 @@ class PublicFileNotFound(Refusal):
 
 
 class NewsReaderNotFound(Refusal):
-    """The link belongs to no address that has or wants news by mail."""
+    """The link matches no pending or confirmed news subscription."""
 
     kind = "not_found"
 
 
 class IssueNotFound(Refusal):
-    """No such report of the portal itself at this utility."""
+    """No such problem report at this utility."""
 
     kind = "not_found"
 
 
 class IssueJoined(Refusal):
-    """It says the same as another report, which is answered for both; facts: `into`."""
+    """The problem report was merged into another as a duplicate. Facts: `into`."""
 
 
 class DeliveryNotFound(Refusal):
-    """No such message at this utility."""
+    """No such delivery at this utility."""
 
     kind = "not_found"
 
 
 class NotSentAgain(Refusal):
-    """It arrived, was sent again, or holds a code or a link that is over."""
+    """The delivery cannot be resent: it has not failed, was already resent, or held a secret."""
 
 
 class MessageNotFound(Refusal):
-    """The portal sends no such message."""
+    """No message template has this key."""
 
     kind = "not_found"
 
 
 class SlugTaken(Refusal):
-    """Another post has this address."""
+    """Another news article already uses this slug."""
 
 
 class TextMissing(Refusal):
-    """Bokmål is always written; facts: `field`."""
+    """The required bokmål text is missing. Facts: `field`."""
 
     kind = "invalid"
 
 
 class ContactUnreachable(Refusal):
-    """A contact point without a way to reach it; facts: `purpose`."""
+    """The contact point has neither a phone number nor an e-mail address. Facts: `purpose`."""
 
     kind = "invalid"
 
 
 class EmergencyNumberStays(Refusal):
-    """The duty centre's number is never taken away."""
+    """The duty centre's phone number cannot be removed."""
 
 
 class ContactNotFound(Refusal):
-    """The utility has no contact point for that."""
+    """The utility has no contact point for this purpose."""
 
     kind = "not_found"
 
 
 class IncidentMovedOn(Refusal):
-    """The incident has come too far for that, or is closed; facts: `state`."""
+    """The incident's current state does not allow this action. Facts: `state`."""
 
 
 class ColleagueNotFound(Refusal):
-    """Nobody of the duty centre with a known mobile."""
+    """The person is not a duty officer with a known mobile number."""
 
     kind = "not_found"
 
 
 class NotToBeJoined(Refusal):
-    """Only two open incidents can be joined."""
+    """The incidents cannot be merged, because both must be open."""
 
 
 class PublicNoticeNotFound(Refusal):
@@ -108,73 +108,73 @@ class PublicNoticeNotFound(Refusal):
 
 
 class PublicNoticeMisplaced(Refusal):
-    """It does not follow from what was told last of the matter."""
+    """This kind of notice cannot follow the latest notice on the same matter."""
 
 
 class PublicNoticeOvertaken(Refusal):
-    """Somebody has changed it, or told something else of the matter, since it was read."""
+    """The draft was changed, or another notice on the matter was published, since it was read."""
 
 
 class SecondPersonNeeded(Refusal):
-    """Whoever wrote it cannot release it: people's health depends on it."""
+    """A health-related notice must be released by someone other than its author."""
 
     kind = "forbidden"
 
 
 class BadInterval(Refusal):
-    """It must end after it starts, and end in the future."""
+    """The interval does not end after it starts, or does not end in the future."""
 
     kind = "invalid"
 
 
 class NotADutyOfficer(Refusal):
-    """Somebody is no duty officer at this utility, or has no mobile."""
+    """The person is not a duty officer at this utility, or has no mobile number."""
 
     kind = "invalid"
 
 
 class RosterEntryNotFound(Refusal):
-    """No such rotation, override or swap at this utility, or it is over."""
+    """The rotation, override or swap does not exist at this utility, or has ended."""
 
     kind = "not_found"
 
 
 class ShiftNotHeld(Refusal):
-    """The shift is somebody else's, all of it or a part."""
+    """All or part of the shift belongs to another person."""
 
 
 class CriticalIsCalled(Refusal):
-    """A critical incident is called about at every step, never only texted."""
+    """An escalation plan for critical incidents has an SMS-only step; every step must call."""
 
     kind = "invalid"
 
 
 class NoMobileKnown(Refusal):
-    """There is no mobile to ring."""
+    """The user has no mobile number to call."""
 
 
 class SeminarNotFound(Refusal):
-    """No such seminar at this utility, or not published; or it has no such slot."""
+    """The seminar or slot does not exist at this utility, or the seminar is not published."""
 
     kind = "not_found"
 
 
 class SeminarOver(Refusal):
-    """What has been held, or called off, is not called off."""
+    """The seminar cannot be cancelled because it has been held or is already cancelled."""
 
 
 class SeminarNotHeld(Refusal):
-    """It is thanked for, and talked about, when it is over, with those who were there."""
+    """Thanks and feedback are only possible after the seminar, and only for its attendees."""
 
 
 class RemarkNotFound(Refusal):
-    """Nobody has said that at this seminar, or it is settled."""
+    """The seminar has no such question or feedback, or it has already been handled."""
 
     kind = "not_found"
 
 
 class SlotInUse(Refusal):
-    """Firms have signed up for the slot that is to be taken away; facts: `slot`."""
+    """The slot cannot be removed because firms have signed up for it. Facts: `slot`."""
 
 
 class ApprovedFirmsOnly(Refusal):
@@ -182,28 +182,28 @@ class ApprovedFirmsOnly(Refusal):
 
 
 class SlotForOthers(Refusal):
-    """The slot is for other professions; facts: `professions`."""
+    """The slot is reserved for other professions. Facts: `professions`."""
 
 
 class InvitationLinkUnknown(Refusal):
-    """Nobody was sent a link like that to end invitations with."""
+    """The unsubscribe link for seminar invitations is invalid."""
 
     kind = "not_found"
 
 
 class SignUpClosed(Refusal):
-    """The day to answer has passed, or the slot has begun."""
+    """The sign-up deadline has passed, or the slot has started."""
 
 
 class SlotFull(Refusal):
-    """A firm with seats wants more than there are; it keeps those it has. Facts: `free`."""
+    """A firm asked for more seats than are free; it retains its current seats. Facts: `free`."""
 
 
 class NotPractising(Refusal):
-    """Only what a practice would have sent is shown."""
+    """The request is only available in practice mode."""
 
     kind = "forbidden"
 
 
 NotYourTask = RoleMissing
-"""Deprecated name."""
+"""Deprecated alias of `RoleMissing`."""

@@ -1,4 +1,4 @@
-"""The reference a reporter is told, and reads out on the phone."""
+"""Short incident and problem report references that can be read out on the phone."""
 
 from __future__ import annotations
 
@@ -7,23 +7,25 @@ import re
 import secrets
 
 ALPHABET = "23456789ABCDEFGHJKMNPQRSTVWXYZ"
-"""No 0/O, 1/I/L, U: what is misheard or misread on the phone."""
+"""The characters of a reference. Omits 0, O, 1, I, L and U, which are easily confused."""
 LENGTH = 6
 TEST = "test"
-"""Stands where a reference would, in a call that only tries the alarm."""
+"""The placeholder reference of a test call."""
 NOTICE = "notice"
-"""Stands there in a call about a public notice that waits to be released."""
+"""The placeholder reference of a call about a public notice that awaits release."""
 REFERENCE = re.compile(rf"[AT]-[{ALPHABET}]{{{LENGTH}}}")
-"""`A-`: an emergency; `T-`: a test alarm, which is handled like one."""
+"""The format of an incident reference: `A-` for an emergency, `T-` for a test alarm."""
 
 
 def new_reference() -> str:
-    """One of 700 million; the spool refuses one that is taken."""
+    """Return a random incident reference (one of 700 million). The spool rejects a duplicate."""
     return "A-" + "".join(secrets.choice(ALPHABET) for _ in range(LENGTH))
 
 
 def reference_for(key: str) -> str:
-    """The same for the same Idempotency-Key, so that a repeated report is found again."""
+    """Derive an incident reference from an Idempotency-Key, so that a retry finds the same
+    report.
+    """
     number = int.from_bytes(hashlib.sha256(f"emergency\0{key}".encode()).digest())
     letters = []
     for _ in range(LENGTH):
@@ -33,20 +35,20 @@ def reference_for(key: str) -> str:
 
 
 def test_reference_for(key: str) -> str:
-    """Of a test alarm; the same for the same key."""
+    """Derive a test alarm's reference from a key."""
     return f"T{reference_for(key)[1:]}"
 
 
 def new_issue_reference() -> str:
-    """`F-`: of what somebody reports of the portal itself."""
+    """Return a random problem report reference, prefixed `F-`."""
     return f"F{new_reference()[1:]}"
 
 
 def is_test(reference: str) -> bool:
-    """True for a call or an incident that only tries the alarm."""
+    """Return whether the reference belongs to a test call or test alarm."""
     return reference == TEST or reference.startswith("T-")
 
 
 def is_reference(text: str) -> bool:
-    """True for the form we give out; anything else never reaches the file system."""
+    """Return whether `text` is a well-formed incident reference, and so safe as a file name."""
     return REFERENCE.fullmatch(text) is not None

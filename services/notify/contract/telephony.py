@@ -17,7 +17,7 @@ By default it retries once, and only a failed connection. The fragment is neithe
 https://www.twilio.com/docs/usage/webhooks/webhooks-connection-overrides
 """
 LONGEST_TALK = 1500
-"""Characters in one `talk` action, from Vonage's NCCO reference."""
+"""The maximum number of characters in one `talk` action, from Vonage's NCCO reference."""
 
 
 def talk_actions(text: str) -> list[dict[str, Any]]:

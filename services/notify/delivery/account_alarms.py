@@ -22,7 +22,7 @@ REMIND_EVERY = timedelta(days=1)
 
 
 def report_account_faults(work: Work) -> int:
-    """Update the metric, and send the SMS that are due; returns how many."""
+    """Update the account fault metric and send the alerts that are due; return the number sent."""
     sender = account_faults.find(work.session, "sender")
     if sender and work.now - sender.tried_at > SENDER_FAULT_LASTS:
         account_faults.clear(work.session, "sender")
@@ -38,12 +38,12 @@ def report_account_faults(work: Work) -> int:
 
 
 def probe_accounts(work: Work) -> int:
-    """Probe at once after a start, because a changed setting takes a restart."""
+    """Retry rejected accounts at startup, because changing a setting requires a restart."""
     return account_faults.probe_now(work.session, work.now)
 
 
 def _text_administrators(work: Work, fault: RejectedAccount) -> int:
-    """Alertmanager may use the same mail account, in which case its alarm does not arrive."""
+    """Alert administrators by SMS, because Alertmanager may use the same rejected mail account."""
     day = (work.now - fault.since) // REMIND_EVERY
     values = {"setting": fault.setting, "link": links.operator("/drift")}
     return sum(

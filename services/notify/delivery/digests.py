@@ -1,4 +1,4 @@
-"""Several messages as one e-mail: what each is about, and where to go."""
+"""Digest e-mails, which list the subject and link of several notifications."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ from services.notify.directory.model import Utility
 
 
 def send(work: Work, gathered: Sequence[Gathered]) -> int:
-    """To the one they are all for, at the address of today; returns how many there are."""
+    """Queue one digest to the recipient's current address; return the number of items in it."""
     if not gathered:
         return 0
     first = gathered[0]

@@ -1,4 +1,4 @@
-"""Write messages to people: one delivery per recipient and channel, sent by the lanes."""
+"""Queue messages as deliveries, one per recipient and channel, for the lanes to send."""
 
 from __future__ import annotations
 
@@ -25,7 +25,7 @@ LANES = {
 
 
 class NotHeardOfYet(Exception):
-    """Nobody to tell is known yet; the event is tried again and, in the end, parked."""
+    """The recipient is not in the directory yet. The event is retried and eventually parked."""
 
 
 def tell(
@@ -42,13 +42,12 @@ def tell(
     case_id: str = "",
     while_status: str | None = None,
 ) -> int:
-    """Write a message to each recipient in their own language; returns how many are new.
+    """Queue a message to each recipient in their language; return the number of new deliveries.
 
-    Told once: a repetition changes nothing, although others may be known by then. `about` says
-    which news it is when it may come in another event; by default the event itself is the news.
-    With `others_follow` a repetition reaches those who have not been told.
-    `utility` is who writes, when it is not the actor's. `case_id` is the case it tells of, which
-    must still have the status `while_status`, if given, when the message is sent.
+    Idempotent: a repeated call adds nothing, even for new recipients, unless `others_follow` is
+    set. `about` is the deduplication key and defaults to the current event's id. `utility` is the
+    sender if it is not the actor's utility. With `while_status`, the message is sent only if the
+    case `case_id` still has that status.
     """
     kind = message(key)
     cause = f"{key}:{about or event_id(work)}"
@@ -81,12 +80,12 @@ def tell(
 
 
 def event_id(work: Work) -> str:
-    """The event that is reacted to; the trace where there is none."""
+    """Return the id of the event being handled, or the trace id if there is none."""
     return work.cause.id if work.cause else work.trace
 
 
 def send(work: Work, new: Sequence[NewDelivery], *, unless_told: str = "") -> int:
-    """Store deliveries and wake their lane when the transaction commits; how many are new."""
+    """Store deliveries and wake their lane after commit; return the number of new ones."""
     added = deliveries.add(work.session, new, work.now, unless_told=unless_told)
     if added:
         work.after_commit.append(lambda: wake(LANES[new[0].urgency], added))
@@ -94,7 +93,7 @@ def send(work: Work, new: Sequence[NewDelivery], *, unless_told: str = "") -> in
 
 
 def _check(key: str, values: Mapping[str, str]) -> Mapping[str, str]:
-    """Exactly what the message names; KeyError otherwise, so that a slip shows in a test."""
+    """Raise KeyError unless `values` has exactly the keys that the message template declares."""
     wanted = set(message(key).values)
     if wanted != values.keys():
         raise KeyError(f"{key} wants {sorted(wanted)}")
@@ -102,24 +101,30 @@ def _check(key: str, values: Mapping[str, str]) -> Mapping[str, str]:
 
 
 def known_firm(work: Work, firm_id: str) -> Sequence[Recipient]:
-    """A firm at its post address. Raises NotHeardOfYet."""
+    """Return the firm as a recipient at its e-mail address. Raises RecipientUnknown."""
     return _known(contacts.find(work.session, firms=[firm_id]))
 
 
 def contact_or_firm(work: Work, contact_id: str | None, firm_id: str) -> Sequence[Recipient]:
-    """Who acts for the firm, else the firm itself. Raises NotHeardOfYet."""
+    """Return the firm's contact person, or else the firm itself. Raises RecipientUnknown."""
     return contact_and_firm(work, contact_id, firm_id)[:1]
 
 
 def contact_and_firm(work: Work, contact_id: str | None, firm_id: str) -> Sequence[Recipient]:
-    """Who acts for the firm, and the firm; each address once. Raises NotHeardOfYet."""
+    """Return the contact person and the firm, without duplicate addresses.
+
+    Raises RecipientUnknown.
+    """
     found = contacts.find(work.session, person=contact_id, firms=[firm_id])
     first, *others = _known([each for each in found if each.active])
     return [first, *(each for each in others if each.email.lower() != first.email.lower())]
 
 
 def active_person(work: Work, person_id: str | None) -> Sequence[Recipient]:
-    """The person; nobody when none is named or they have left. Raises NotHeardOfYet."""
+    """Return the person as a recipient, or nothing if absent or inactive.
+
+    Raises RecipientUnknown.
+    """
     if person_id is None:
         return []
     return [each for each in _known(contacts.find(work.session, person=person_id)) if each.active]

@@ -1,6 +1,6 @@
-"""Send what is due: one lane an urgency, so that codes and emergencies never wait for news.
+"""Send due deliveries, with one lane (worker loop) per urgency so that bulk mail delays nothing.
 
-Each delivery is claimed in one transaction, sent outside any, and finished in another. For a mail
+Each delivery is claimed in one transaction, sent outside any, and finished in another. For e-mail,
 each of the two is a single statement.
 """
 
@@ -37,18 +37,18 @@ log = logger(__name__)
 ACTOR = Actor.system("notify")
 MAILS_AT_ONCE = 25
 MOST_SECONDS = 45
-"""From claiming several mails to sending the last: shorter than their lease (`LEASE`)."""
+"""The time limit for sending a claimed batch of mails. Must be shorter than `LEASE`."""
 
 
 @lru_cache(maxsize=1)
 def telephone() -> Telephone:
-    """The telephone of this process."""
+    """Return this process's telephony provider."""
     return open_telephone(pooled=True)
 
 
 @lru_cache(maxsize=1)
 def post_office() -> PostOffice:
-    """The mail server of this process."""
+    """Return this process's SMTP client."""
     return PostOffice(mail_settings())
 
 
@@ -58,31 +58,31 @@ def deliver_codes() -> int:
 
 
 def deliver_emergencies() -> int:
-    """Ring or text the person on call."""
+    """Send the next emergency call or SMS."""
     return _deliver_next("emergency")
 
 
 def deliver_ordinary() -> int:
-    """Send one of all other messages."""
+    """Send the next delivery of ordinary urgency."""
     return _deliver_next("ordinary") or _rest()
 
 
 def deliver_bulk() -> int:
-    """Send some of what goes to many.
+    """Send a batch of bulk messages.
 
-    Two transactions serve all of them; a process that dies in between has them sent once more.
+    The batch shares two transactions, so a crash between them sends its messages again.
     """
     return _deliver_next("bulk", at_once=MAILS_AT_ONCE) or _rest()
 
 
 def _rest() -> int:
-    """Nothing was due."""
+    """Close idle SMTP connections when nothing is due."""
     post_office().close_idle()
     return 0
 
 
 def _deliver_next(urgency: Urgency, *, at_once: int = 1) -> int:
-    """Returns how many were due."""
+    """Claim and send the lane's next deliveries; return the number claimed."""
     tasks = claim(urgency, at_once)
     claimed_at, mailed, untried = clock.monotonic(), [], list(tasks)
     while untried and clock.monotonic() <= claimed_at + MOST_SECONDS:
@@ -114,7 +114,9 @@ def _deliver_next(urgency: Urgency, *, at_once: int = 1) -> int:
 
 
 def claim(urgency: Urgency, at_once: int = 1) -> list[Task]:
-    """The next tasks of a lane. What is worthless, unwanted or used up is ended on the way."""
+    """Claim a lane's next tasks, ending any that have expired, are unwanted or have no attempts
+    left.
+    """
     paging.hooks()  # without the hooks, fail before anything is sent
     while found := deliveries.take_next(urgency, clock.now(), at_once):
         tasks = [task for each in found if (task := _decide(each))]
@@ -124,7 +126,7 @@ def claim(urgency: Urgency, at_once: int = 1) -> list[Task]:
 
 
 def _decide(found: Task | str) -> Task | None:
-    """What the rules say of one that is due and was not taken yet."""
+    """Apply the claim rules to a due delivery, unless the query has already claimed it."""
     if isinstance(found, Task):
         return found
     with begin(ACTOR) as work:
@@ -133,7 +135,7 @@ def _decide(found: Task | str) -> Task | None:
 
 
 def finish(task: Task, outcome: Outcome | NeverSeen) -> None:
-    """Write down what came of it. A callback that came in the meantime is never undone."""
+    """Record a task's outcome without undoing a callback that arrived in the meantime."""
     with begin(ACTOR, trace=task.trace) as work:
         if isinstance(outcome, Accepted):
             callbacks.lock_name(work.session, outcome.provider_id)
@@ -145,7 +147,7 @@ def finish(task: Task, outcome: Outcome | NeverSeen) -> None:
 
 
 def carry_out(task: Task) -> Outcome | NeverSeen:
-    """One step. A message that cannot be made is refused, never a crash of the lane."""
+    """Perform a task's provider request. Rendering errors return `Refused` instead of raising."""
     if task.expires_at is not None and task.expires_at <= clock.now():
         return Refused("too late")
     try:
@@ -164,7 +166,7 @@ def carry_out(task: Task) -> Outcome | NeverSeen:
 
 
 def _fill_in(task: Task) -> dict[str, str]:
-    """The values with the secret in its place; for this moment only."""
+    """Return the template values with the secret decrypted. The result must not be stored."""
     values = {**links.at_utility(task.values, task.portals), "utility": task.sender}
     placeholder = message(task.message).secret
     if placeholder is None or task.step == "look_up":

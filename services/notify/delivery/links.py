@@ -1,4 +1,4 @@
-"""Addresses of pages in the portals."""
+"""URLs of portal pages."""
 
 from __future__ import annotations
 
@@ -8,22 +8,22 @@ from services.notify.settings import addresses
 
 
 def contractor(path: str = "/") -> str:
-    """A page of the contractor portal."""
+    """Return the URL of a page in the contractor portal."""
     return addresses().public_url.rstrip("/") + path
 
 
 def operator(path: str = "/") -> str:
-    """A page of the operator portal."""
+    """Return the URL of a page in the operator portal."""
     return addresses().operator_url.rstrip("/") + path
 
 
 def incident(reference: str) -> str:
-    """An incident in the duty centre's list."""
+    """Return the URL of an incident in the operator portal."""
     return operator(f"/hendelser/{reference}")
 
 
 def at_utility(values: Mapping[str, str], portals: Sequence[str]) -> dict[str, str]:
-    """The same values, with links to the utility's own portals where it has them."""
+    """Rewrite links in `values` to the utility's own portal URLs, if it has any."""
     moved = dict(values)
     for ours, theirs in zip((contractor(""), operator("")), portals, strict=True):
         if theirs:

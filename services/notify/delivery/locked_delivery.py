@@ -1,4 +1,4 @@
-"""A delivery and what may happen to it: its time comes, an answer arrives, a callback arrives."""
+"""The state transitions of a delivery: claiming, provider responses, callbacks and bounces."""
 
 from __future__ import annotations
 
@@ -50,7 +50,7 @@ from services.notify.settings import text_hours, text_pace
 
 
 class LockedDelivery:
-    """Nobody else changes it until the transaction ends."""
+    """A delivery row, locked until the transaction ends."""
 
     def __init__(self, work: Work, row: Delivery) -> None:
         self.work = work
@@ -59,16 +59,16 @@ class LockedDelivery:
 
     @classmethod
     def load(cls, work: Work, delivery_id: str) -> LockedDelivery | None:
-        """Lock it; None when there is none of that id."""
+        """Lock and return the delivery, or None if it does not exist."""
         row = deliveries.lock(work.session, delivery_id)
         return cls(work, row) if row else None
 
     @classmethod
     def load_named(cls, work: Work, provider_id: str, delivery_id: str) -> LockedDelivery | None:
-        """The one the provider calls so.
+        """Lock and return the delivery with this provider id.
 
-        When the answer that would have named it was lost, `delivery_id` says which one it is, and
-        it has that name from now on.
+        If the provider's response was lost, find the delivery by `delivery_id` and store the
+        provider id on it.
         """
         row = callbacks.lock_named(work.session, provider_id)
         if row is not None:
@@ -82,12 +82,14 @@ class LockedDelivery:
 
     @property
     def is_due(self) -> bool:
-        """Nobody else has taken it, or put it off, since it was found."""
+        """Whether the delivery is still due, and not claimed or postponed by another worker."""
         due_at = self.row.execute_after
         return due_at is not None and due_at <= self.work.now
 
     def claim(self) -> Task | None:
-        """Its time has come: what a worker is to do with it now, if anything."""
+        """Return the task to perform for this due delivery, or None if it was ended or
+        postponed.
+        """
         row, work = self.row, self.work
         if is_practice(row.utility):
             self._keep_inside()
@@ -118,7 +120,7 @@ class LockedDelivery:
         return None
 
     def _pause(self) -> RejectedAccount | None:
-        """Return the fault that this delivery waits for. Emergencies never wait."""
+        """Return the account fault that pauses this delivery. Emergencies are never paused."""
         if self.row.urgency == "emergency" or self.row.state != "waiting":
             return None
         return account_faults.find(self.work.session, self.row.channel)
@@ -131,14 +133,16 @@ class LockedDelivery:
         return replace(deliveries.take(work.session, row.id, "send", work.now), is_probe=True)
 
     def _keep_inside(self) -> None:
-        """No provider hears of it; whoever practises reads it there."""
+        """Mark a practice delivery as delivered without contacting a provider."""
         row, now = self.row, self.work.now
         self._paging.simulated(self.work, row)
         row.sent_at = now
         self._end("delivered", None)
 
     def _next_step(self) -> Step:
-        """The rule's answer, unless nobody wants it any more."""
+        """Return the next step by the retry rules, or "expire" if the delivery is no longer
+        needed.
+        """
         row = self.row
         if self._is_unwanted():
             return "expire"
@@ -146,7 +150,9 @@ class LockedDelivery:
         return next_step(due, self.work.now)
 
     def _is_unwanted(self) -> bool:
-        """Somebody took the incident, or the case a reminder is about has gone on."""
+        """Return whether the incident was acknowledged, or the reminder's case has changed
+        status.
+        """
         row, session = self.row, self.work.session
         if not self._paging.is_wanted(self.work, row):
             return True
@@ -154,7 +160,9 @@ class LockedDelivery:
         return case is not None and case.status != row.while_status
 
     def _morning(self) -> datetime | None:
-        """When daytime begins, for a text nobody should be woken up by; None: it may go now."""
+        """Return the end of the recipient's quiet hours, or None if the delivery can be sent
+        now.
+        """
         kind = messages().get(self.row.message)
         is_text = self.row.channel == "sms" and self.row.urgency == "ordinary"
         if not is_text or kind is None or kind.at_night:
@@ -165,12 +173,12 @@ class LockedDelivery:
         return (own or everybodys).begins_after(self.work.now)
 
     def _text_slot(self) -> datetime | None:
-        """Return when a non-urgent SMS has its turn; None if that is now."""
+        """Return the rate-limited send time of a non-urgent SMS, or None if it can be sent now."""
         is_paced = self.row.channel == "sms" and self.row.urgency in {"ordinary", "bulk"}
         return text_pace().slot(self.row.id, self.work.now) if is_paced else None
 
     def _phone_free_at(self) -> datetime | None:
-        """When a phone that was called often may be called again; None when it may be now."""
+        """Return when a rate-limited phone may be called again, or None if it may be called now."""
         if self.row.channel != "call":
             return None
         session, phone = self.work.session, self.row.recipient
@@ -178,9 +186,9 @@ class LockedDelivery:
         return free_at(1, phone_use.calls(session, phone, self.work.now - A_MINUTE))
 
     def finish(self, task: Task, outcome: Outcome | NeverSeen) -> None:
-        """Write down what came of a task, and what is to be done next.
+        """Record a task's outcome and schedule the next step.
 
-        What came in the meantime is never undone: neither a callback nor a later attempt.
+        Never undoes a callback or a later attempt that happened in the meantime.
         """
         if task.step == "end_ringing":
             self._fall_silent(outcome)
@@ -212,11 +220,11 @@ class LockedDelivery:
                 self.row.execute_after = None
 
     def _hold(self, task: Task, fault: AccountFault) -> None:
-        """Pause the channel, and return the attempt.
+        """Pause the channel after an account fault, without counting the attempt.
 
         The attempt does count for an emergency, which must fail in order to escalate, and for a
         message that is rejected again after the provider has accepted another one. Otherwise such a
-        message would pause the channel again and again.
+        message would pause the channel repeatedly.
         """
         row, session = self.row, self.work.session
         is_singled_out = row.problem == fault.problem and self._pause_has_ended(task)
@@ -243,7 +251,10 @@ class LockedDelivery:
             account_faults.requeue_probes(session, channel)
 
     def _fall_silent(self, outcome: Outcome | NeverSeen) -> None:
-        """Tried once: whoever answers a phone that rings on hears who has the incident."""
+        """Record an attempt to cancel a call.
+
+        No retry: the call then says who took the incident.
+        """
         if self.row.state == "sent":
             self.row.execute_after = None
             if isinstance(outcome, Accepted):
@@ -279,12 +290,12 @@ class LockedDelivery:
             self.advance(early.state, early.error)
 
     def _name_attempt(self, number: int, provider_id: str) -> None:
-        """What the provider calls it from now on, in callbacks too."""
+        """Store the provider's id on the delivery and on the attempt."""
         self.row.provider_id = provider_id
         deliveries.note_attempt(self.work.session, self.row.id, number, provider_id=provider_id)
 
     def _try_again(self, problem: str, pause: timedelta) -> None:
-        """Later, as long as attempts are left."""
+        """Schedule a retry, or fail the delivery if it has no attempts left."""
         if self.row.attempts >= MOST_ATTEMPTS[self.row.urgency]:
             self._fail(problem)
             return
@@ -295,7 +306,10 @@ class LockedDelivery:
         self._look_again_after(pause)
 
     def _look_again_after(self, pause: timedelta) -> None:
-        """To the second, where somebody stands and waits; else when its lane next looks."""
+        """Reschedule the delivery.
+
+        Codes and emergencies also wake their lane at that exact time.
+        """
         row, seconds = self.row, pause.total_seconds()
         row.execute_after = self.work.now + pause
         if row.urgency in {"code", "emergency"}:
@@ -336,9 +350,9 @@ class LockedDelivery:
         return True
 
     def advance(self, state: State | None, error: str) -> None:
-        """What the provider says moves it forward, never back; an unknown word changes nothing.
+        """Apply a provider status. The state only moves forward, and None changes nothing.
 
-        Any callback proves that the provider has it, so one that was sent is not sent again.
+        Any callback proves that the provider has the message, so a sent delivery is not resent.
         """
         row = self.row
         if state is None:
@@ -360,7 +374,7 @@ class LockedDelivery:
         self._paging.failed(self.work, self.row)
 
     def _end(self, state: State, problem: str | None) -> None:
-        """Nothing more is done with it; a secret it still holds is erased."""
+        """Set the delivery's state, unschedule it, and erase its secret."""
         row = self.row
         row.state, row.problem, row.updated_at = state, problem, self.work.now
         row.execute_after, row.sealed = None, None

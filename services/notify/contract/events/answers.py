@@ -1,4 +1,4 @@
-"""Answers to mails about a case."""
+"""Events for e-mail replies to case notifications."""
 
 from __future__ import annotations
 
@@ -19,20 +19,20 @@ class FileMailed(Event):
 
     case_id: str
     document_id: str
-    """What it is called from now on."""
+    """The id under which the file is stored as a document."""
     sender_id: str
     sender_name: str
     filename: str
     content: str
-    """In base64; at most `PART_SIZE` bytes."""
+    """The part's content in base64; at most `PART_SIZE` bytes."""
     part: int = 1
-    """Counted from 1, as in an upload."""
+    """The part number, starting at 1 as in an upload."""
     size: int | None = None
-    """Of the whole file, in bytes; None when `content` is all of it."""
+    """The size of the whole file in bytes; None when `content` is the whole file."""
 
 
 class MailAnswered(Event):
-    """Somebody answered a mail about a case at the address it gave; cases says whether they may."""
+    """A reply to a case notification arrived by e-mail. Cases checks the sender's permission."""
 
     aggregate_kind: ClassVar[str] = "case"
     aggregate_field: ClassVar[str] = "case_id"
@@ -40,13 +40,16 @@ class MailAnswered(Event):
 
     case_id: str
     answer_id: str
-    """The same when the mail is read twice."""
+    """The reply's id, which is stable if the same mail is processed twice."""
     delivery_id: str
-    """The mail that was answered."""
+    """The delivery that was replied to."""
     person_id: str
     text: str
     document_ids: list[str]
-    """Each was published as `FileMailed` before. The last is the original mail."""
+    """The attached documents, each already published as `FileMailed`.
+
+    The last is the original mail.
+    """
     files_left_out: list[str] = []
     """Names of the files that are only in the original mail."""
     text_shortened: bool = False

@@ -1,4 +1,4 @@
-"""Whom one turns to, and whom no mail reaches."""
+"""Events for contact points and bounced e-mail addresses."""
 
 from __future__ import annotations
 
@@ -10,7 +10,7 @@ from services.notify.contract.types.contacts import ContactPurpose
 
 
 class ContactPointChanged(Event):
-    """Whom one turns to for something, as set in the portal from now on."""
+    """A contact point was edited or removed in the portal."""
 
     aggregate_kind: ClassVar[str] = "contacts"
     aggregate_field: ClassVar[str] = "utility_id"
@@ -25,7 +25,7 @@ class ContactPointChanged(Event):
 
 
 class AddressBounced(Event):
-    """A mail server refuses an address for good; whoever owns it must give another."""
+    """A mail server permanently rejected an address, so its owner must provide another."""
 
     aggregate_kind: ClassVar[str] = "delivery"
     aggregate_field: ClassVar[str] = "delivery_id"

@@ -1,4 +1,4 @@
-"""What happens to an incident."""
+"""Incident events."""
 
 from __future__ import annotations
 
@@ -10,7 +10,7 @@ from services.notify.contract.types.incidents import IncidentState, LogKind
 
 
 class IncidentEvent(Event):
-    """Something happened to one."""
+    """Base class of the events about one incident."""
 
     aggregate_kind: ClassVar[str] = "incident"
     aggregate_field: ClassVar[str] = "reference"
@@ -19,33 +19,34 @@ class IncidentEvent(Event):
 
 
 class IncidentReported(IncidentEvent):
-    """The duty centre has it."""
+    """An incident was reported to the duty centre."""
 
     severity: int
 
 
 class PageAccepted(IncidentEvent):
-    """The provider has accepted the first ring, or, while the phone may not be called more often,
-    the text: the lifeline stands down.
+    """The provider accepted the first page for an incident, so the lifeline cancels its own call.
+
+    The page is a call, or an SMS while calls to the phone are rate-limited.
     """
 
     channel: str
     at: datetime
     also: list[str] = []
-    """Further incidents the same call tells of."""
+    """References of other incidents covered by the same call."""
 
 
 class IncidentAcknowledged(IncidentEvent):
-    """Somebody took it."""
+    """A person acknowledged the incident and is now responsible for it."""
 
     by: str
     at: datetime
     also: list[str] = []
-    """Further incidents taken with the same key press: those the call told of."""
+    """Other incidents covered by the call, acknowledged by the same key press."""
 
 
 class IncidentChanged(IncidentEvent):
-    """The duty centre has done something about it, or found something out."""
+    """The duty centre recorded an action or a finding on the incident."""
 
     what: LogKind
     state: IncidentState
@@ -54,21 +55,21 @@ class IncidentChanged(IncidentEvent):
 
 
 class IncidentPhotoRemoved(IncidentEvent):
-    """The duty centre does not want to keep a photo."""
+    """The duty centre removed a photo from the incident."""
 
     document_id: str
     by: str
 
 
 class IncidentResolved(IncidentEvent):
-    """The duty officer closed it."""
+    """A duty officer closed the incident."""
 
     by: str
     at: datetime
 
 
 class FirmHandledIncident(IncidentEvent):
-    """It is closed, and a firm did the work, which it has not applied for."""
+    """An incident was closed after a firm did work for which it has not yet applied."""
 
     unaudited: ClassVar[frozenset[str]] = frozenset({"description"})
 
@@ -78,7 +79,7 @@ class FirmHandledIncident(IncidentEvent):
 
 
 class SourceResolved(IncidentEvent):
-    """The duty officer closed every open incident of the source that sent this one."""
+    """A duty officer closed the open incidents reported from the same network as this one."""
 
     unaudited: ClassVar[frozenset[str]] = frozenset({"closed"})
 
@@ -87,11 +88,11 @@ class SourceResolved(IncidentEvent):
     source: str
     count: int
     closed: list[str] = []
-    """Their references."""
+    """The references of the closed incidents."""
 
 
 class IncidentReopened(IncidentEvent):
-    """The duty officer undid a closing; `count` incidents are open again."""
+    """A duty officer reopened `count` incidents that had been closed together."""
 
     by: str
     at: datetime

@@ -1,4 +1,4 @@
-"""Of what people report of the portal itself."""
+"""Events for problem reports about the portal."""
 
 from __future__ import annotations
 
@@ -8,7 +8,7 @@ from services.chassis.messages import Event
 
 
 class IssueForgotten(Event):
-    """It was settled long ago: nobody needs what was written and shown of it any more."""
+    """A closed problem report passed its retention period; its text and files must be erased."""
 
     aggregate_kind: ClassVar[str] = "issue"
     aggregate_field: ClassVar[str] = "reference"

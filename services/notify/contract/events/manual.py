@@ -1,4 +1,4 @@
-"""The user manual."""
+"""User manual events."""
 
 from __future__ import annotations
 
@@ -8,12 +8,12 @@ from services.chassis.messages import Event
 
 
 class ManualChanged(Event):
-    """A utility has written a chapter anew, or gone back to the portal's own text."""
+    """A utility rewrote a manual chapter or reverted it to the built-in text."""
 
     aggregate_kind: ClassVar[str] = "manual"
     aggregate_field: ClassVar[str] = "slug"
 
     slug: str
     number: int
-    """Of the version."""
+    """The chapter's version number."""
     dropped: bool

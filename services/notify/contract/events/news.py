@@ -1,4 +1,4 @@
-"""News posts."""
+"""News article events."""
 
 from __future__ import annotations
 
@@ -9,7 +9,7 @@ from services.chassis.messages import Event
 
 
 class NewsPublished(Event):
-    """A post is public."""
+    """A news article was published."""
 
     aggregate_kind: ClassVar[str] = "news"
     aggregate_field: ClassVar[str] = "slug"
@@ -19,11 +19,11 @@ class NewsPublished(Event):
 
 
 class NewsWithdrawn(Event):
-    """A post that was public is a draft again."""
+    """A published news article was reverted to a draft."""
 
     aggregate_kind: ClassVar[str] = "news"
     aggregate_field: ClassVar[str] = "slug"
 
     slug: str
     published_at: datetime
-    """Since when it was public."""
+    """When the article had been published."""

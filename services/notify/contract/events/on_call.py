@@ -1,4 +1,4 @@
-"""Who is on call."""
+"""Events for on-call phone numbers."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ from services.chassis.messages import Event
 
 
 class PhonesFrom(BaseModel):
-    """The phones of those on call from an instant on, until the next one of the list."""
+    """The on-call phone numbers from `starts_at` until the next entry in the list."""
 
     model_config = ConfigDict(frozen=True, extra="ignore")
 
@@ -21,9 +21,9 @@ class PhonesFrom(BaseModel):
 
 
 class OnCallChanged(Event):
-    """Who is rung from now on, weeks ahead; the lifeline keeps it beside the spool.
+    """A utility's on-call schedule for the coming weeks changed. The lifeline stores a copy.
 
-    First whoever the roster has on call then, after them `phones`.
+    The phones in the current entry of `shifts` are called first, then `phones`.
     """
 
     aggregate_kind: ClassVar[str] = "on_call"
@@ -36,13 +36,13 @@ class OnCallChanged(Event):
     shifts: list[PhonesFrom] = []
 
     def phones_at(self, now: datetime) -> tuple[str, ...]:
-        """In the order they are rung then."""
+        """Return the phone numbers to call at `now`, in order."""
         begun = [shift.phones for shift in self.shifts if shift.starts_at <= now]
         return tuple(dict.fromkeys([*(begun[-1] if begun else ()), *self.phones]))
 
 
 def read_on_call(content: bytes) -> dict[str, OnCallChanged]:
-    """What the lifeline keeps, by utility. Raises ValueError."""
+    """Parse the lifeline's on-call file into schedules by utility. Raises ValueError."""
     return {
         utility: OnCallChanged.model_validate({**entry, "utility_id": utility})
         for utility, entry in json.loads(content).items()

@@ -1,4 +1,4 @@
-"""Files of what staff publish."""
+"""Events for the files of published pages."""
 
 from __future__ import annotations
 
@@ -9,14 +9,14 @@ from services.chassis.messages import Event
 
 
 class PublicFilesChanged(Event):
-    """The files of a page and who may read them, after either has changed."""
+    """A page's files or its visibility changed. Carries the complete current state."""
 
     aggregate_kind: ClassVar[str] = "public_files"
     aggregate_field: ClassVar[str] = "shown_on"
 
     shown_on: str
     document_ids: list[str]
-    """All that stand there now."""
+    """All documents that are now on the page."""
     removed: list[str] = []
     public_since: datetime | None
-    """Since when anybody may read the page; None: nobody but editors."""
+    """When the page became public; None while only editors can read it."""

@@ -1,4 +1,4 @@
-"""Public notices."""
+"""Public notice events."""
 
 from __future__ import annotations
 
@@ -11,14 +11,14 @@ from services.notify.contract.types.texts import Texts
 
 
 class PublicNoticePublished(Event):
-    """The public is told: all that another channel, such as a list of subscribers, needs."""
+    """A public notice was published. Carries all the content that another channel would need."""
 
     aggregate_kind: ClassVar[str] = "public_notice"
     aggregate_field: ClassVar[str] = "notice_id"
 
     notice_id: str
     matter: str
-    """The first notice of the same matter."""
+    """The id of the first notice on the same matter."""
     kind: str
     correction: bool
     area: str

@@ -1,4 +1,4 @@
-"""Seminars."""
+"""Seminar events."""
 
 from __future__ import annotations
 
@@ -10,7 +10,7 @@ from services.notify.contract.types.texts import Texts
 
 
 class SeminarPublished(Event):
-    """Firms can sign up."""
+    """A seminar was published and is open for sign-up."""
 
     aggregate_kind: ClassVar[str] = "seminar"
     aggregate_field: ClassVar[str] = "slug"
@@ -21,7 +21,7 @@ class SeminarPublished(Event):
 
 
 class SeminarCalledOff(Event):
-    """A published one will not be held."""
+    """A published seminar was cancelled."""
 
     aggregate_kind: ClassVar[str] = "seminar"
     aggregate_field: ClassVar[str] = "slug"

@@ -1,4 +1,4 @@
-"""What one shift tells the next."""
+"""Events for shift handover notes."""
 
 from __future__ import annotations
 
@@ -8,7 +8,7 @@ from services.chassis.messages import Event
 
 
 class ShiftNoteWritten(Event):
-    """A shift has told the next how things stand."""
+    """A duty officer wrote a handover note for the next shift."""
 
     aggregate_kind: ClassVar[str] = "on_call"
     aggregate_field: ClassVar[str] = "utility_id"

@@ -1,4 +1,4 @@
-"""Close incidents, and undo it."""
+"""Requests to close and reopen incidents."""
 
 from __future__ import annotations
 
@@ -11,9 +11,9 @@ from services.notify.contract.types.incidents import ClosedIncidents, IncidentCa
 
 
 class ResolveIncident(Command[IncidentRow]):
-    """The duty officer closes it, with what had happened and what was done.
+    """Close an incident, recording its cause and what was done (duty officer).
 
-    Where the water was shut off and not turned on since, `water` must say how it is now.
+    `water` is required if the water was shut off and has not been turned on again.
     """
 
     reference: str
@@ -23,19 +23,22 @@ class ResolveIncident(Command[IncidentRow]):
 
 
 class ResolveSource(Command[ClosedIncidents]):
-    """The duty officer closes the open incidents of the source that sent this one, with a note.
+    """Close the open incidents reported from the same network as this one (duty officer).
 
-    A source is a network, which strangers may share.
+    Unrelated reporters may share a network.
     """
 
     reference: str
     only: list[str] | None = Field(default=None, min_length=1, max_length=200)
-    """These of them; None: all, also those that came since one looked."""
+    """The incidents to close.
+
+    None closes all, including any that arrived after the list was read.
+    """
     cause: IncidentCause = "false_report"
     note: Annotated[str, Field(min_length=3, max_length=4000), Lines]
 
 
 class ReopenIncident(Command[IncidentRow]):
-    """The duty officer undoes a closing: everything closed in the same move is open again."""
+    """Reopen an incident and all others that were closed with it (duty officer)."""
 
     reference: str

@@ -1,4 +1,4 @@
-"""Whom one turns to."""
+"""Requests for contact points."""
 
 from __future__ import annotations
 
@@ -12,29 +12,29 @@ from services.notify.contract.types.contacts import (
 
 
 class ListContacts(Query[ContactPoints]):
-    """Contact points by purpose (public)."""
+    """List a utility's contact points (public)."""
 
     utility: str
 
 
 class ConfigureContact(Command[Nothing]):
-    """Set a contact point as a file says (system); one that was set in the portal stays."""
+    """Set a contact point from a configuration file, unless it was set in the portal (system)."""
 
     utility: str
     contact: NewContactPoint
 
 
 class SetContact(NewContactPoint, Edit[ContactPoint]):
-    """An editor says whom one turns to; for the duty centre a duty officer or administrator does.
+    """Set a contact point (editor; duty officer or administrator for the duty centre's).
 
-    Refuses RoleMissing, ContactUnreachable, EmergencyNumberStays, Overtaken.
+    Raises RoleMissing, ContactUnreachable, EmergencyNumberStays, Overtaken.
     """
 
 
 class RemoveContact(Command[Nothing]):
-    """An editor takes a contact point away.
+    """Remove a contact point (editor).
 
-    Refuses RoleMissing, EmergencyNumberStays, ContactNotFound.
+    Raises RoleMissing, EmergencyNumberStays, ContactNotFound.
     """
 
     purpose: ContactPurpose

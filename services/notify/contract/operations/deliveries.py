@@ -1,4 +1,4 @@
-"""What was sent, and what became of it."""
+"""Requests for deliveries and message templates."""
 
 from __future__ import annotations
 
@@ -14,10 +14,10 @@ from services.notify.contract.types.deliveries import (
 
 
 class RecordDeliveryStatus(Command[Nothing]):
-    """The provider's callback about one message (public; signature checked by the gateway).
+    """Record a provider's status callback (public; the gateway has checked the signature).
 
-    `delivery_id` is the `delivery` in the callback's address: with it a callback finds its message
-    although the provider's own answer was lost.
+    `delivery_id` is the `delivery` parameter of the callback URL. It identifies the delivery when
+    the provider's response to the send request was lost.
     """
 
     provider_id: str = Field(max_length=64)
@@ -27,38 +27,38 @@ class RecordDeliveryStatus(Command[Nothing]):
 
 
 class ListFailedDeliveries(Query[Deliveries]):
-    """What was told of a case and did not arrive (whoever handles cases; empty for others)."""
+    """List a case's failed notifications. Empty for staff who do not handle cases."""
 
     case_id: str = Field(max_length=100)
 
 
 class ResendDelivery(Command[Nothing]):
-    """Send one that failed again, to the address of today.
+    """Resend a failed delivery to the recipient's current address.
 
-    Refuses RoleMissing, DeliveryNotFound, NotSentAgain.
+    Raises RoleMissing, DeliveryNotFound, NotSentAgain.
     """
 
     delivery_id: str = Field(max_length=64)
 
 
 class ListMessages(Query[MessageKeys]):
-    """Every message the portal sends (staff)."""
+    """List the keys of the message templates (staff)."""
 
 
 class PreviewMessage(Query[MessagePreview]):
-    """A message as people get it, with made-up facts (staff). Refuses MessageNotFound."""
+    """Render a message template with example values (staff). Raises MessageNotFound."""
 
     key: str = Field(max_length=100)
 
 
 class ListDeliveries(Query[Deliveries]):
-    """Messages sent and waiting (administrator)."""
+    """List sent and queued deliveries (administrator)."""
 
     failed: bool = False
-    """Only those that did not arrive and were not sent again."""
+    """Whether to list only failed deliveries that have not been resent."""
     cursor: str = ""
     limit: int = Field(default=50, ge=1, le=100)
 
 
 class CheckChannels(Query[Channels]):
-    """Whether the utility's text messages and mail get through (administrator)."""
+    """Check whether the utility's SMS and e-mail are being delivered (administrator)."""

@@ -1,4 +1,4 @@
-"""How an incident rings on until somebody takes it (duty officer, administrator)."""
+"""Requests for escalation plans (duty officer, administrator)."""
 
 from __future__ import annotations
 
@@ -11,9 +11,12 @@ from services.notify.contract.types.escalation import (
 
 
 class ListEscalationPlans(Query[EscalationPlans]):
-    """The plan of each severity. Refuses RoleMissing."""
+    """List the escalation plan of each severity. Raises RoleMissing."""
 
 
 class SetEscalationPlan(NewEscalationPlan, Edit[EscalationPlanView]):
-    """Ring so from now on. Refuses RoleMissing, Overtaken, and for severity 1 CriticalIsCalled and
-    InvalidRequest for a step that waits too long."""
+    """Set the escalation plan of a severity.
+
+    Raises RoleMissing and Overtaken. For severity 1, also CriticalIsCalled, and InvalidRequest if a
+    step waits too long.
+    """

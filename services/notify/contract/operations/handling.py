@@ -1,4 +1,4 @@
-"""What is done about an incident between taking and closing it."""
+"""Requests that record the handling of an incident."""
 
 from __future__ import annotations
 
@@ -11,9 +11,10 @@ from services.notify.contract.types.incidents import IncidentRow, IncidentStep
 
 
 class RecordStep(Command[IncidentRow]):
-    """A crew is on its way, water is off, and so on; whoever says so first takes the incident.
+    """Record a step such as "crew sent" or "water off". The first step also acknowledges the
+    incident.
 
-    Refuses RoleMissing, IncidentNotFound, IncidentMovedOn.
+    Raises RoleMissing, IncidentNotFound, IncidentMovedOn.
     """
 
     reference: str
@@ -21,16 +22,16 @@ class RecordStep(Command[IncidentRow]):
 
 
 class WriteIncidentLog(Command[IncidentRow]):
-    """Add to the log; nothing of it is ever changed. Refuses RoleMissing, IncidentNotFound."""
+    """Add a note to the incident's append-only log. Raises RoleMissing, IncidentNotFound."""
 
     reference: str
     text: Annotated[str, Field(min_length=1, max_length=4000), Lines]
 
 
 class RemovePhoto(Command[IncidentRow]):
-    """Erase a photo that the duty centre does not want to keep; the log says who removed one.
+    """Erase a photo from an incident and log who removed it.
 
-    Changes nothing when it is gone, or was never there. Refuses RoleMissing, IncidentNotFound.
+    Does nothing if the photo does not exist. Raises RoleMissing, IncidentNotFound.
     """
 
     reference: str
@@ -38,16 +39,16 @@ class RemovePhoto(Command[IncidentRow]):
 
 
 class DescribeIncident(Edit[IncidentRow]):
-    """What has been found out; every field is set anew.
+    """Replace an incident's severity and findings; every field is overwritten.
 
-    Refuses RoleMissing, IncidentNotFound, Overtaken, and a firm that the utility has not approved.
+    Raises RoleMissing, IncidentNotFound, Overtaken, and rejects a firm that is not approved.
     """
 
     reference: str
     severity: int = Field(ge=1, le=4)
     streets: Annotated[str, Field(max_length=1000), Lines] = ""
-    """Who is without water, or has it brown."""
+    """The streets that have no water or discoloured water."""
     crew: Annotated[str, Field(max_length=200), OneLine] = ""
     orgnr: str = Field(default="", pattern=r"^(\d{9})?$")
-    """Of the firm that works there."""
+    """The organisation number of the firm doing the work."""
     case_number: Annotated[str, Field(max_length=40), OneLine] = ""

@@ -1,4 +1,4 @@
-"""What every service can be asked."""
+"""Housekeeping requests that every service supports."""
 
 from __future__ import annotations
 
@@ -12,23 +12,23 @@ from services.chassis.messages.trail import ListActivityRequest, ListTrailReques
 
 
 class Canary(CanaryRequest):
-    """Prove that notify consumes and works."""
+    """Check that notify consumes and handles requests."""
 
 
 class ListParked(ListParkedRequest):
-    """Parked events of notify."""
+    """List notify's parked events, which failed after all retries."""
 
 
 class ReplayParked(ReplayParkedRequest):
-    """Replay one of them."""
+    """Replay one parked event."""
 
 
 class ExportMine(ExportMineRequest):
-    """How oneself is reached, what was sent there, and what one has said of seminars."""
+    """Export the caller's contact details, deliveries and seminar feedback."""
 
 
 class ListActivity(ListActivityRequest):
-    """What oneself has done, newest first."""
+    """List the caller's own actions, newest first."""
 
 
 class ListDeeds(ListActivityRequest):
@@ -36,4 +36,4 @@ class ListDeeds(ListActivityRequest):
 
 
 class ListTrail(ListTrailRequest):
-    """Notify's own trail. Refuses RoleMissing."""
+    """List notify's audit log. Raises RoleMissing."""

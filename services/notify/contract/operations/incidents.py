@@ -1,4 +1,4 @@
-"""The duty centre's list, and one incident of it."""
+"""Requests that read incidents."""
 
 from __future__ import annotations
 
@@ -7,12 +7,12 @@ from services.notify.contract.types.incidents import Incidents, IncidentView
 
 
 class ListIncidents(Query[Incidents]):
-    """The duty centre's list (staff)."""
+    """List the duty centre's incidents (staff)."""
 
     open_only: bool = False
 
 
 class GetIncident(Query[IncidentView]):
-    """One incident with its log (staff). Refuses RoleMissing, IncidentNotFound."""
+    """Get an incident with its log (staff). Raises RoleMissing, IncidentNotFound."""
 
     reference: str

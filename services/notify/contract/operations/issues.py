@@ -1,4 +1,4 @@
-"""Report that something in the portal does not work, and see to it."""
+"""Requests for problem reports about the portal ("issues")."""
 
 from __future__ import annotations
 
@@ -22,27 +22,30 @@ from services.notify.contract.types.public_files import Caption
 
 
 class ReportIssue(Command[IssueProgress]):
-    """Tell what does not work (public). Whoever is logged in is answered at their own address."""
+    """Report a problem with the portal (public).
+
+    Logged-in users get the answer at their own address.
+    """
 
     utility: str
     text: Annotated[str, Field(min_length=3, max_length=4000), NoNationalId, Lines]
     email: Email | None = None
-    """Where a stranger wants the answer."""
+    """The reply address of an anonymous reporter."""
     seen: Circumstances = Circumstances()
     language: Literal["nb", "nn", "en"] = "nb"
 
 
 class FollowIssue(Query[IssueProgress]):
-    """How far a report has come (public: the gateway has checked that it is the caller's).
+    """Get a problem report's status (public; the gateway has checked that it is the caller's).
 
-    Refuses IssueNotFound.
+    Raises IssueNotFound.
     """
 
     reference: str
 
 
 class ListIssues(Query[IssueList]):
-    """What waits, or what is settled (administrator). Refuses RoleMissing."""
+    """List open or closed problem reports (administrator). Raises RoleMissing."""
 
     which: WhichIssues = "open"
     cursor: str = Field(default="", max_length=20)
@@ -50,38 +53,38 @@ class ListIssues(Query[IssueList]):
 
 
 class GetIssue(Query[IssueView]):
-    """One of them (administrator). Refuses RoleMissing, IssueNotFound."""
+    """Get a problem report (administrator). Raises RoleMissing, IssueNotFound."""
 
     reference: str
 
 
 class SettleIssue(Edit[IssueView]):
-    """Say how it stands, and answer whoever reported it (administrator).
+    """Set a problem report's state and answer its reporter (administrator).
 
-    Refuses RoleMissing, IssueNotFound, IssueJoined, Overtaken.
+    Raises RoleMissing, IssueNotFound, IssueJoined, Overtaken.
     """
 
     reference: str
     state: IssueState
     answer: Words = ""
-    """Empty: nothing is written; that it is mended is told all the same."""
+    """An optional answer. The reporter is notified of a fix even without one."""
 
 
 class JoinIssues(Command[IssueView]):
-    """Two reports say the same, or do not after all (administrator).
+    """Mark a problem report as a duplicate of another, or undo that (administrator).
 
-    Refuses RoleMissing, IssueNotFound, and IssueJoined when the other is part of a third.
+    Raises RoleMissing, IssueNotFound, and IssueJoined if the target is itself a duplicate.
     """
 
     reference: str
     into: str = ""
-    """The one that is answered for both; empty: this one stands alone again."""
+    """The report to merge into; empty to unmerge."""
 
 
 class PublishIssue(Edit[IssueView]):
-    """Tell everybody of it, with what one can do meanwhile (administrator).
+    """Publish a problem report as a known issue, with a workaround (administrator).
 
-    Refuses RoleMissing, IssueNotFound, IssueJoined, Overtaken.
+    Raises RoleMissing, IssueNotFound, IssueJoined, Overtaken.
     """
 
     reference: str
@@ -90,6 +93,6 @@ class PublishIssue(Edit[IssueView]):
 
 
 class ListKnownIssues(Query[KnownIssues]):
-    """What the utility tells everybody of (public)."""
+    """List the utility's published known issues (public)."""
 
     utility: str

@@ -1,4 +1,4 @@
-"""Several reports of one incident."""
+"""Requests to merge and split reports of the same incident."""
 
 from __future__ import annotations
 
@@ -7,9 +7,9 @@ from services.notify.contract.types.incidents import IncidentRow
 
 
 class JoinIncidents(Command[IncidentRow]):
-    """It is the same as another, where all is done from now on; answers with that other.
+    """Merge an incident into another, and return the other.
 
-    Refuses RoleMissing, IncidentNotFound, NotToBeJoined.
+    Raises RoleMissing, IncidentNotFound, NotToBeJoined.
     """
 
     reference: str
@@ -17,6 +17,6 @@ class JoinIncidents(Command[IncidentRow]):
 
 
 class PartIncident(Command[IncidentRow]):
-    """It was another incident after all. Refuses RoleMissing, IncidentNotFound."""
+    """Split a merged report off as its own incident. Raises RoleMissing, IncidentNotFound."""
 
     reference: str

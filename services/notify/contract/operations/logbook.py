@@ -1,4 +1,4 @@
-"""What the duty centre has done, afterwards."""
+"""Requests for the duty centre's logbook and statistics."""
 
 from __future__ import annotations
 
@@ -10,7 +10,10 @@ from services.notify.contract.types.logbook import IncidentCounts, Logbook
 
 
 class ReadLogbook(Query[Logbook]):
-    """Incidents reported in a period, both days included, with their logs. Refuses RoleMissing."""
+    """List the incidents reported in an inclusive date range, with their logs.
+
+    Raises RoleMissing.
+    """
 
     since: Day
     until: Day
@@ -18,8 +21,8 @@ class ReadLogbook(Query[Logbook]):
 
 
 class CountIncidents(Query[IncidentCounts]):
-    """How many, and how fast they were handled. Refuses RoleMissing, and an impossible period."""
+    """Get incident counts and response times. Raises RoleMissing, and rejects an invalid period."""
 
     since: Day | None = None
-    """None: a year back."""
+    """The first day of the period; None for one year back."""
     until: Day | None = None

@@ -1,4 +1,4 @@
-"""The user manual: what a utility writes in it, and what its readers do not find."""
+"""Requests for a utility's manual chapters and for searches that found nothing."""
 
 from __future__ import annotations
 
@@ -20,21 +20,21 @@ Words = Annotated[str, Field(max_length=200), OneLine]
 
 
 class ListManualChapters(Query[ManualChapters]):
-    """The chapters a utility has written itself (public)."""
+    """List the manual chapters that a utility has written itself (public)."""
 
     utility: str
 
 
 class ListManualVersions(Query[ManualVersions]):
-    """All versions of one of them (editor). Refuses RoleMissing."""
+    """List all versions of a manual chapter (editor). Raises RoleMissing."""
 
     slug: str
 
 
 class WriteManualChapter(Edit[ManualChapter]):
-    """Another text for a chapter of the portal's, or a further chapter; readers have it at once.
+    """Override a built-in manual chapter or add a new one; published immediately.
 
-    Refuses RoleMissing, TextMissing without bokmål, InvalidRequest for pictures of others, and
+    Raises RoleMissing, TextMissing without bokmål, InvalidRequest for another page's pictures, and
     Overtaken.
     """
 
@@ -48,16 +48,16 @@ class WriteManualChapter(Edit[ManualChapter]):
 
 
 class DropManualChapter(Command[Nothing]):
-    """Back to the portal's own text; a further chapter is gone. Its versions are kept.
+    """Revert a chapter to the built-in text, or remove an added chapter. Versions are retained.
 
-    Refuses RoleMissing, ManualChapterNotFound.
+    Raises RoleMissing, ManualChapterNotFound.
     """
 
     slug: str
 
 
 class NoteManualQuestion(Command[Nothing]):
-    """Somebody did not find this in the manual; who it was is not told (public)."""
+    """Record, anonymously, a manual search that found nothing (public)."""
 
     utility: str
     portal: ManualPortal
@@ -65,11 +65,11 @@ class NoteManualQuestion(Command[Nothing]):
 
 
 class ListManualQuestions(Query[ManualQuestions]):
-    """What was not found (editor). Refuses RoleMissing."""
+    """List the manual searches that found nothing (editor). Raises RoleMissing."""
 
 
 class SettleManualQuestion(Command[Nothing]):
-    """It is answered, or needs no answer: off the list (editor). Refuses RoleMissing."""
+    """Remove an unanswered search from the list (editor). Raises RoleMissing."""
 
     portal: ManualPortal
     words: Words

@@ -1,4 +1,4 @@
-"""News posts."""
+"""Requests for news articles."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ from services.notify.contract.types.news import NewsList, NewsView
 
 
 class ListNews(Query[NewsList]):
-    """Published posts (public); drafts too for an editor."""
+    """List published news articles (public), or also drafts (editor)."""
 
     utility: str
     drafts: bool = False
@@ -22,35 +22,38 @@ class ListNews(Query[NewsList]):
 
 
 class GetNews(Query[NewsView]):
-    """One post (public when published)."""
+    """Get a news article (public once published)."""
 
     utility: str
     slug: str
 
 
 class WriteNews(Edit[NewsView]):
-    """An editor writes or changes a post. Refuses SlugTaken, TextMissing, Overtaken."""
+    """Create or update a news article (editor). Raises SlugTaken, TextMissing, Overtaken."""
 
     slug: str = Field(default="", pattern="^([a-z0-9-]{3,80})?$")
-    """Its lasting address; a new post without one gets it from its title."""
+    """The permanent slug; derived from the title if a new article has none."""
     title: dict[Literal["nb", "nn", "en"], Annotated[str, OneLine]]
     lead: dict[Literal["nb", "nn", "en"], Annotated[str, Lines]]
     body: dict[Literal["nb", "nn", "en"], Annotated[str, Markdown]]
     new: bool = True
     correction: dict[Literal["nb", "nn", "en"], Annotated[str, Lines]] = {}
-    """What is put right, if readers shall be told; of a post nobody has read there is nothing."""
+    """An optional correction note for readers; ignored if the article was never published."""
 
 
 class PublishNews(Command[NewsView]):
-    """Make it public, dated now or as given, and mail it to each once."""
+    """Publish a news article, dated now or as given, and mail it once to each recipient."""
 
     slug: str
     published_at: Annotated[datetime, PossibleYear] | None = None
     professions: list[str] = []
-    """Approved firms of these have it by mail as well, of others later; subscribers always do."""
+    """Professions whose approved firms are mailed too; more can be added later.
+
+    Subscribers are always mailed.
+    """
 
 
 class WithdrawNews(Command[NewsView]):
-    """Take a post down; it stays as a draft. Refuses NewsNotFound."""
+    """Revert a news article to a draft. Raises NewsNotFound."""
 
     slug: str

@@ -1,4 +1,4 @@
-"""News by mail: asked for, confirmed from the mailbox, and ended with one press."""
+"""Requests for news subscriptions, with double opt-in and one-click unsubscribe."""
 
 from __future__ import annotations
 
@@ -10,12 +10,13 @@ from services.chassis.messages import Command, Email, Nothing, Query
 from services.notify.contract.types.news import NewsReaders
 
 Secret = Annotated[str, Field(min_length=20, max_length=100)]
-"""From a link in a mail to the address."""
+"""The token from a confirmation or unsubscribe link."""
 
 
 class AskForNews(Command[Nothing]):
-    """Somebody wants news by mail (public): a link goes to the address, and nothing before it is
-    used. The answer is the same for every address.
+    """Subscribe to news by e-mail (public).
+
+    Only a confirmation link is sent until it is used. The response is the same for every address.
     """
 
     utility: str
@@ -24,18 +25,21 @@ class AskForNews(Command[Nothing]):
 
 
 class ConfirmNews(Command[Nothing]):
-    """The address is one's own (public). Refuses NewsReaderNotFound."""
+    """Confirm a news subscription (public). Raises NewsReaderNotFound."""
 
     secret: Secret
 
 
 class EndNews(Command[Nothing]):
-    """No more news to the address, also as a firm's (public). Refuses NewsReaderNotFound."""
+    """Unsubscribe an address from news, also a firm's address (public).
+
+    Raises NewsReaderNotFound.
+    """
 
     secret: Secret
 
 
 class CountNewsReaders(Query[NewsReaders]):
-    """Whom a post would be mailed to, before it is (editor). Refuses RoleMissing."""
+    """Count the recipients that a news article would be mailed to (editor). Raises RoleMissing."""
 
     professions: list[str] = []

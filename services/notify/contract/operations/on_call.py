@@ -1,4 +1,4 @@
-"""Who is on call."""
+"""Requests for on-call phone numbers."""
 
 from __future__ import annotations
 
@@ -7,15 +7,18 @@ from services.notify.contract.types.on_call import OnCall, OnCallNow
 
 
 class SetOnCall(Edit[OnCall]):
-    """Who is rung when nobody on the roster takes it (system, duty officer). Refuses Overtaken."""
+    """Set the fallback phones that are called after the roster (system, duty officer).
+
+    Raises Overtaken.
+    """
 
     utility: str
     on_call: OnCall
 
 
 class GetOnCall(Query[OnCallNow]):
-    """Who is on call now, until when, and who is next (duty officer, administrator)."""
+    """Get who is on call now, until when, and who is next (duty officer, administrator)."""
 
 
 class AskTestCall(Command[Nothing]):
-    """Ring and text one's own mobile as an emergency would. Refuses RoleMissing, NoMobileKnown."""
+    """Send a test call and SMS to the caller's mobile. Raises RoleMissing, NoMobileKnown."""

@@ -1,4 +1,4 @@
-"""Practice, from which no message leaves."""
+"""Requests for practice mode, in which no message is actually sent."""
 
 from __future__ import annotations
 
@@ -9,6 +9,6 @@ from services.notify.contract.types.practice import PracticeMessages
 
 
 class ListPracticeMessages(Query[PracticeMessages]):
-    """What would have been sent from the practice one is in. Refuses NotPractising."""
+    """List the messages that the caller's practice would have sent. Raises NotPractising."""
 
     limit: int = Field(default=30, ge=1, le=100)

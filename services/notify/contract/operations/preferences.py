@@ -1,4 +1,4 @@
-"""How oneself wants to hear of what happens."""
+"""Requests for a user's notification preferences."""
 
 from __future__ import annotations
 
@@ -11,15 +11,15 @@ from services.notify.contract.types.preferences import Preferences, Wishes
 
 
 class GetPreferences(Query[Preferences]):
-    """One's own, and what they do not change."""
+    """Get the caller's notification preferences and the messages that cannot be muted."""
 
 
 class SetPreferences(Wishes, Command[Preferences]):
-    """From now on."""
+    """Replace the caller's notification preferences."""
 
 
 class MuteCase(Command[Preferences]):
-    """Hear of a case only what must be told, or of everything again."""
+    """Mute or unmute a case's optional notifications for the caller."""
 
     case_id: Annotated[str, Field(min_length=1, max_length=64)]
     muted: bool = True

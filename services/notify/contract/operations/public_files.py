@@ -1,4 +1,4 @@
-"""Pictures and attachments of what staff publish: on a page, described, taken off it."""
+"""Requests for the pictures and attachments of published pages."""
 
 from __future__ import annotations
 
@@ -13,15 +13,18 @@ DocumentId = Annotated[str, Field(min_length=1, max_length=64)]
 
 
 class GetPublicFile(Query[PublicFile]):
-    """One of them with its words (editor). Refuses RoleMissing, PublicFileNotFound."""
+    """Get a picture or attachment with its captions (editor).
+
+    Raises RoleMissing, PublicFileNotFound.
+    """
 
     document_id: DocumentId
 
 
 class PutPicture(Command[PublicFile]):
-    """An uploaded picture onto a page, or other words to one that stands there.
+    """Add an uploaded picture to a page, or update its captions.
 
-    Refuses RoleMissing, PublicFileNotFound, and as the page does when there is none.
+    Raises RoleMissing, PublicFileNotFound, or the page's own not-found error.
     """
 
     shown_on: ShownOn
@@ -32,7 +35,7 @@ class PutPicture(Command[PublicFile]):
 
 
 class PutAttachment(Command[PublicFile]):
-    """The same for a file to download; `caption` is what it is called."""
+    """Add an uploaded attachment to a page, or update it. `caption` is its display name."""
 
     shown_on: ShownOn
     document_id: DocumentId
@@ -40,6 +43,6 @@ class PutAttachment(Command[PublicFile]):
 
 
 class RemovePublicFile(Command[Nothing]):
-    """Off its page, and erased. Refuses RoleMissing, PublicFileNotFound."""
+    """Remove a file from its page and erase it. Raises RoleMissing, PublicFileNotFound."""
 
     document_id: DocumentId

@@ -1,4 +1,4 @@
-"""Tell the public of closures, boil-water notices and floods."""
+"""Requests for public notices: water shut-offs, boil-water notices and floods."""
 
 from __future__ import annotations
 
@@ -21,7 +21,7 @@ Note = Annotated[str, Field(max_length=600), NoNationalId, Lines]
 
 
 class ListPublicNotices(Query[PublicNotices]):
-    """Published ones (public); drafts for those who write them."""
+    """List published notices (public), or drafts (staff who write notices)."""
 
     utility: str
     which: WhichNotices = "latest"
@@ -30,9 +30,9 @@ class ListPublicNotices(Query[PublicNotices]):
 
 
 class GetPublicNotice(Query[PublicNotices]):
-    """Everything told of the matter a notice belongs to (public), or the draft itself.
+    """Get all published notices on the same matter as this one (public), or a single draft.
 
-    Refuses PublicNoticeNotFound.
+    Raises PublicNoticeNotFound.
     """
 
     utility: str
@@ -40,16 +40,16 @@ class GetPublicNotice(Query[PublicNotices]):
 
 
 class WritePublicNotice(Edit[PublicNoticeView]):
-    """Write a draft from the template of its kind, or write one anew.
+    """Create or update a draft notice from the template of its kind.
 
-    `seen` is the draft's `revision`. Refuses RoleMissing, PublicNoticeNotFound,
+    `seen` is the draft's `revision`. Raises RoleMissing, PublicNoticeNotFound,
     PublicNoticeMisplaced, IncidentNotFound, Overtaken.
     """
 
     notice_id: str = ""
-    """The draft to write anew; empty for a new one."""
+    """The draft to update; empty for a new draft."""
     follows: str = ""
-    """The published notice that this one follows up or puts right; a draft keeps its own."""
+    """The published notice that this one follows up or corrects; ignored for an existing draft."""
     correction: bool = False
     incident: str = Field(default="", max_length=20)
     """The incident that a new matter is about."""
@@ -62,18 +62,18 @@ class WritePublicNotice(Edit[PublicNoticeView]):
 
 
 class PublishPublicNotice(Command[PublicNoticeView]):
-    """Make a draft public as it was read.
+    """Publish a draft notice, provided that it still has the given revision.
 
-    Refuses RoleMissing, PublicNoticeNotFound, PublicNoticeOvertaken, SecondPersonNeeded.
+    Raises RoleMissing, PublicNoticeNotFound, PublicNoticeOvertaken, SecondPersonNeeded.
     """
 
     notice_id: str
     revision: int
     to_firms: bool = True
-    """By e-mail to every approved firm as well."""
+    """Whether to also e-mail the notice to every approved firm."""
 
 
 class DiscardPublicNotice(Command[Nothing]):
-    """Throw a draft away. Refuses RoleMissing, PublicNoticeNotFound."""
+    """Delete a draft notice. Raises RoleMissing, PublicNoticeNotFound."""
 
     notice_id: str

@@ -1,4 +1,4 @@
-"""Report an emergency."""
+"""Requests that report an emergency."""
 
 from __future__ import annotations
 
@@ -20,25 +20,28 @@ from services.notify.contract.types.incidents import IncidentRow
 
 
 class ReportEmergency(Command[IncidentRow]):
-    """Keep an emergency report and page the person on call (public; idempotent by reference).
+    """Store an emergency report and page the person on call (public; idempotent by reference).
 
-    `paged_by_lifeline` when the lifeline has rung already: it is kept, and nobody is rung again.
+    If `paged_by_lifeline` is set, the lifeline has already called, and the page is not repeated.
     """
 
     report: EmergencyReport
     paged_by_lifeline: datetime | None = None
     taken: bool = False
-    """Somebody has taken it already, which is told next: nobody is rung."""
+    """Whether the incident is already acknowledged.
+
+    If so no page is sent; the acknowledgement follows.
+    """
 
 
 class WriteDownReport(Edit[IncidentRow]):
-    """What somebody said on the phone; whoever writes it has the incident, and is not rung.
+    """Record a report taken by phone. Its author becomes responsible and is not paged.
 
-    Refuses RoleMissing, IncidentNotFound, Overtaken.
+    Raises RoleMissing, IncidentNotFound, Overtaken.
     """
 
     reference: str = ""
-    """Of the call it was said in, where that is an incident already; empty: a new one."""
+    """The incident already created for the phone call; empty to create a new one."""
     place: FoundPlace
     description: Annotated[str, Field(min_length=3, max_length=2000), Lines]
     severity: int = Field(ge=1, le=4)
@@ -48,15 +51,17 @@ class WriteDownReport(Edit[IncidentRow]):
 
 
 class FollowReport(Query[ReportProgress]):
-    """How far a report has come (public: the gateway has checked that it is the reporter's)."""
+    """Get an emergency report's status (public; the gateway has checked that it is the
+    caller's).
+    """
 
     reference: str
 
 
 class KeepRecording(Command[Nothing]):
-    """What somebody said whose call nobody answered can be heard there (public).
+    """Attach the voicemail of an unanswered call to its incident (public).
 
-    The gateway has checked the provider's signature. Refuses IncidentNotFound.
+    The gateway has checked the provider's signature. Raises IncidentNotFound.
     """
 
     reference: str

@@ -1,4 +1,4 @@
-"""The roster of the duty centre (duty officer, administrator). All refuse RoleMissing."""
+"""Requests for the on-call roster (duty officer, administrator). All raise RoleMissing."""
 
 from __future__ import annotations
 
@@ -19,32 +19,32 @@ from services.notify.contract.types.roster import (
 
 
 class ListRosters(Query[Rosters]):
-    """Every line for some weeks ahead, with the gaps and double bookings in it."""
+    """Get the roster of each on-call tier for the coming weeks, with gaps and double bookings."""
 
     weeks: int = Field(default=8, ge=1, le=26)
 
 
 class ListOwnShifts(Query[Watches]):
-    """When oneself is on call: shifts that end after one instant and begin before another."""
+    """List the caller's on-call shifts that overlap the period from `after` to `before`."""
 
     after: AwareDatetime
     before: AwareDatetime
 
 
 class SetRotation(NewRotation, Edit[RotationView]):
-    """Who takes turns on the line from a day on; takes the place of one that begins that day.
+    """Set an on-call tier's rotation from a date, replacing any that starts on that date.
 
-    Who has the line soon, or no more, is told. `seen` is the `rotations_version` of the rosters.
-    Refuses NotADutyOfficer, Overtaken.
+    People whose upcoming shifts change are notified. `seen` is `Rosters.rotations_version`. Raises
+    NotADutyOfficer, Overtaken.
     """
 
     line: DutyLine
 
 
 class RemoveRotation(Edit[Nothing]):
-    """The rotation before it goes on instead; told and `seen` as when one is set.
+    """Remove a rotation, so that the previous one continues.
 
-    Refuses RosterEntryNotFound, Overtaken.
+    Notifications and `seen` work as in `SetRotation`. Raises RosterEntryNotFound, Overtaken.
     """
 
     line: DutyLine
@@ -52,7 +52,7 @@ class RemoveRotation(Edit[Nothing]):
 
 
 class MakeOverride(Command[OverrideView]):
-    """Somebody takes the line over for a while. Refuses BadInterval, NotADutyOfficer."""
+    """Assign an on-call tier to a person for a period. Raises BadInterval, NotADutyOfficer."""
 
     line: DutyLine
     starts_at: Instant
@@ -61,6 +61,6 @@ class MakeOverride(Command[OverrideView]):
 
 
 class RemoveOverride(Command[Nothing]):
-    """It counts no more from now on. Refuses RosterEntryNotFound."""
+    """End a roster override now. Raises RosterEntryNotFound."""
 
     override_id: str

@@ -1,4 +1,4 @@
-"""Invite firms to a seminar; a firm may say no to all invitations."""
+"""Requests for seminar invitations and for opting out of them."""
 
 from __future__ import annotations
 
@@ -11,28 +11,28 @@ from services.notify.contract.types.seminars import SeminarMail, SeminarView
 
 
 class InviteToSeminar(Command[SeminarView]):
-    """By e-mail to every approved firm it is for that has not had one.
+    """E-mail an invitation to each eligible approved firm that has not been invited yet.
 
-    Refuses RoleMissing, SeminarNotFound, SignUpClosed.
+    Raises RoleMissing, SeminarNotFound, SignUpClosed.
     """
 
     slug: str
 
 
 class GetSeminarMail(Query[SeminarMail]):
-    """Whether the caller's firm is invited to the utility's seminars."""
+    """Get whether the caller's firm receives the utility's seminar invitations."""
 
 
 class ChooseSeminarMail(Command[SeminarMail]):
-    """The firm wants invitations, or none. Refuses RoleMissing."""
+    """Opt the caller's firm in to or out of seminar invitations. Raises RoleMissing."""
 
     wanted: bool
 
 
 class EndSeminarMail(Command[Nothing]):
-    """No more invitations to a firm (public: the link in one is the proof).
+    """Unsubscribe a firm from seminar invitations (public; authorised by the link's token).
 
-    Refuses InvitationLinkUnknown.
+    Raises InvitationLinkUnknown.
     """
 
     secret: Annotated[str, Field(max_length=200)]

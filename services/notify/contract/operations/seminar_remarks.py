@@ -1,4 +1,4 @@
-"""What firms ask before a seminar and say of it afterwards, until each has its answer."""
+"""Requests for seminar remarks: questions asked beforehand and feedback given afterwards."""
 
 from __future__ import annotations
 
@@ -13,9 +13,9 @@ from services.notify.contract.types.seminars import (
 
 
 class GiveFeedback(Command[SeminarView]):
-    """What one thought of a seminar one's firm was at; said anew, it is changed.
+    """Give or update feedback on a seminar that the caller's firm attended.
 
-    Refuses SeminarNotFound, SeminarNotHeld.
+    Raises SeminarNotFound, SeminarNotHeld.
     """
 
     slug: str
@@ -23,19 +23,19 @@ class GiveFeedback(Command[SeminarView]):
 
 
 class ListRemarks(Query[Remarks]):
-    """The follow-up list. Refuses RoleMissing, SeminarNotFound."""
+    """List a seminar's questions and feedback. Raises RoleMissing, SeminarNotFound."""
 
     slug: str
 
 
 class AnswerRemark(Command[RemarkView]):
-    """Answer by mail, or close it: without an answer nobody is told.
+    """Answer a remark by e-mail, or close it silently if `answer` is empty.
 
-    Refuses RoleMissing, SeminarNotFound, RemarkNotFound.
+    Raises RoleMissing, SeminarNotFound, RemarkNotFound.
     """
 
     slug: str
     remark_id: str
     answer: LongText = ""
     is_public: bool = False
-    """Question and answer stand on the seminar's page, without who asked."""
+    """Whether the question and answer are shown, anonymously, on the seminar's page."""

@@ -1,4 +1,4 @@
-"""Plan a seminar, publish it, call it off."""
+"""Requests to plan, publish and cancel seminars."""
 
 from __future__ import annotations
 
@@ -24,7 +24,7 @@ About = Annotated[str, Field(max_length=4000), NoNationalId, Lines]
 
 
 class ListSeminars(Query[SeminarList]):
-    """Those to come, or held (public); drafts for an editor."""
+    """List upcoming or past seminars (public), or drafts (editor)."""
 
     utility: str
     which: WhichSeminars = "coming"
@@ -33,9 +33,9 @@ class ListSeminars(Query[SeminarList]):
 
 
 class GetSeminar(Query[SeminarView]):
-    """One seminar (public when published), with what the reader's firm has signed up for.
+    """Get a seminar (public once published), with the sign-ups of the caller's firm.
 
-    Refuses SeminarNotFound.
+    Raises SeminarNotFound.
     """
 
     utility: str
@@ -43,13 +43,13 @@ class GetSeminar(Query[SeminarView]):
 
 
 class WriteSeminar(Edit[SeminarView]):
-    """Plan a seminar, or change one; those who have signed up hear of another time or place.
+    """Create or update a seminar. Firms that signed up are notified of a new time or venue.
 
-    `seen` is its `revision`. Refuses RoleMissing, SeminarNotFound, Overtaken, SlotInUse.
+    `seen` is the seminar's `revision`. Raises RoleMissing, SeminarNotFound, Overtaken, SlotInUse.
     """
 
     slug: str = ""
-    """The seminar to change; a new one is given an address."""
+    """The seminar to update; empty to create one with a generated slug."""
     title: dict[Literal["nb", "nn", "en"], Title]
     about: dict[Literal["nb", "nn", "en"], About]
     venue: Venue
@@ -61,22 +61,23 @@ class WriteSeminar(Edit[SeminarView]):
     @field_validator("answer_by")
     @classmethod
     def _is_not_after_the_day(cls, answer_by: date, info: ValidationInfo) -> date:
-        """Said along with all else that is wrong."""
+        """Validate the deadline per field, so that it is reported with the other field errors."""
         if "day" in info.data and answer_by > info.data["day"]:
             raise PydanticCustomError("after_the_day", "The last day comes after the seminar")
         return answer_by
 
 
 class PublishSeminar(Command[SeminarView]):
-    """Anybody reads it, and firms sign up. Refuses RoleMissing, SeminarNotFound."""
+    """Publish a seminar and open it for sign-up. Raises RoleMissing, SeminarNotFound."""
 
     slug: str
 
 
 class ThankForSeminar(Edit[SeminarView]):
-    """Words to those who came, on its page and once by mail.
+    """Publish a thank-you note on the seminar's page, and mail it once to the attendees.
 
-    `seen` is its `revision`. Refuses RoleMissing, SeminarNotFound, SeminarNotHeld, Overtaken.
+    `seen` is the seminar's `revision`. Raises RoleMissing, SeminarNotFound, SeminarNotHeld,
+    Overtaken.
     """
 
     slug: str
@@ -84,9 +85,9 @@ class ThankForSeminar(Edit[SeminarView]):
 
 
 class CallOffSeminar(Command[Nothing]):
-    """It will not be held, which those who have signed up are told; a draft is thrown away.
+    """Cancel a seminar and notify the firms that signed up. A draft is deleted.
 
-    Refuses RoleMissing, SeminarNotFound, SeminarOver.
+    Raises RoleMissing, SeminarNotFound, SeminarOver.
     """
 
     slug: str

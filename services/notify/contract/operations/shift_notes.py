@@ -1,4 +1,4 @@
-"""What one shift tells the next."""
+"""Requests for shift handover notes."""
 
 from __future__ import annotations
 
@@ -11,12 +11,12 @@ from services.notify.contract.types.shift_notes import ShiftNote, ShiftNotes
 
 
 class WriteShiftNote(Command[ShiftNote]):
-    """For whoever comes next. Refuses RoleMissing."""
+    """Write a handover note for the next shift. Raises RoleMissing."""
 
     text: Annotated[str, Field(min_length=3, max_length=4000), Lines]
 
 
 class ListShiftNotes(Query[ShiftNotes]):
-    """The latest ones. Refuses RoleMissing."""
+    """List the latest handover notes. Raises RoleMissing."""
 
     limit: int = Field(default=10, ge=1, le=100)

@@ -1,4 +1,4 @@
-"""Firms sign up for a seminar."""
+"""Requests for seminar sign-ups and attendance."""
 
 from __future__ import annotations
 
@@ -20,9 +20,9 @@ from services.notify.contract.types.seminars import (
 
 
 class SignUpForSeminar(Command[SeminarView]):
-    """Seats for a firm's people in a slot, or places on its waiting list; said anew, it is changed.
+    """Create or update a firm's sign-up for a slot, with seats or on the waiting list.
 
-    Refuses RoleMissing, SeminarNotFound, ApprovedFirmsOnly, SlotForOthers, SignUpClosed, SlotFull.
+    Raises RoleMissing, SeminarNotFound, ApprovedFirmsOnly, SlotForOthers, SignUpClosed, SlotFull.
     """
 
     slug: str
@@ -31,13 +31,13 @@ class SignUpForSeminar(Command[SeminarView]):
     names: list[PersonName] = Field(default=[], max_length=500)
     needs: Annotated[str, Field(max_length=500), NoNationalId, Lines] = ""
     questions: LongText = ""
-    """Asked beforehand."""
+    """Questions for the organiser, submitted in advance."""
 
 
 class WithdrawSignUp(Command[SeminarView]):
-    """The firm does not come to a slot; until it begins.
+    """Withdraw a firm's sign-up before the slot starts.
 
-    Refuses RoleMissing, SeminarNotFound, SignUpClosed.
+    Raises RoleMissing, SeminarNotFound, SignUpClosed.
     """
 
     slug: str
@@ -45,23 +45,23 @@ class WithdrawSignUp(Command[SeminarView]):
 
 
 class ListOwnSeminars(Query[OwnSeminars]):
-    """Seminars between two days in which the caller's firm has seats."""
+    """List the seminars between two dates in which the caller's firm has seats."""
 
     after: date
     before: date
 
 
 class RecordAttendance(Command[SeminarView]):
-    """How many of a firm were there. Refuses RoleMissing, SeminarNotFound."""
+    """Record how many people from a firm attended. Raises RoleMissing, SeminarNotFound."""
 
     slug: str
     slot: int
     sign_up_id: str = ""
-    """Empty: those whom nobody had signed up."""
+    """The firm's sign-up; empty for attendees who had not signed up."""
     came: int = Field(ge=0, le=5000)
 
 
 class ListSignUps(Query[SignUpList]):
-    """Who comes, for the organiser. Refuses RoleMissing, SeminarNotFound."""
+    """List a seminar's sign-ups for the organiser. Raises RoleMissing, SeminarNotFound."""
 
     slug: str

@@ -1,4 +1,4 @@
-"""Colleagues swap shifts (duty officer, administrator). All refuse RoleMissing."""
+"""Requests for shift swaps (duty officer, administrator). All raise RoleMissing."""
 
 from __future__ import annotations
 
@@ -11,9 +11,9 @@ from services.notify.contract.types.roster import Person, SwapView
 
 
 class AskSwap(Command[SwapView]):
-    """Ask a colleague to take one's shift, or a part of it, perhaps for one of theirs.
+    """Ask a colleague to take all or part of a shift, optionally in exchange for one of theirs.
 
-    Refuses BadInterval, NotADutyOfficer, ShiftNotHeld.
+    Raises BadInterval, NotADutyOfficer, ShiftNotHeld.
     """
 
     line: DutyLine
@@ -26,9 +26,9 @@ class AskSwap(Command[SwapView]):
 
 
 class AnswerSwap(Command[Nothing]):
-    """Who was asked says yes or no; who asked takes it back.
+    """Accept or decline a swap as the colleague asked, or withdraw it as the requester.
 
-    Refuses RosterEntryNotFound (also when it is answered or over), ShiftNotHeld, NotADutyOfficer.
+    Raises RosterEntryNotFound (also if it is answered or expired), ShiftNotHeld, NotADutyOfficer.
     """
 
     swap_id: str

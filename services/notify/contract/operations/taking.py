@@ -1,4 +1,4 @@
-"""Take an incident."""
+"""Requests to acknowledge and hand over incidents."""
 
 from __future__ import annotations
 
@@ -9,10 +9,10 @@ from services.notify.contract.types.incidents import Alarm, IncidentRow, TextAns
 
 
 class AcknowledgeIncident(Command[IncidentRow]):
-    """Somebody takes it: as duty officer, or by a key press, which takes all the call told of.
+    """Acknowledge an incident in the portal, or all incidents of a call by a key press.
 
-    A key press is answered with who has it, and nothing of the report. Public: the gateway has
-    checked the provider's signature.
+    The response to a key press names the responsible person but omits the report. Public: the
+    gateway has checked the provider's signature.
     """
 
     reference: str
@@ -21,9 +21,10 @@ class AcknowledgeIncident(Command[IncidentRow]):
 
 
 class AcknowledgeByText(Command[TextAnswer]):
-    """Somebody on call has texted; a `1` takes the worst that they were told of and nobody has.
+    """Handle an SMS from an on-call phone: `1` acknowledges the most severe open incident paged to
+    it.
 
-    `answer`: notify texts back what came of it, as the gateway cannot. Public: the gateway has
+    With `answer`, notify sends the reply SMS because the gateway cannot. Public: the gateway has
     checked the provider's signature.
     """
 
@@ -34,9 +35,9 @@ class AcknowledgeByText(Command[TextAnswer]):
 
 
 class HearIncident(Query[Alarm]):
-    """What the owner of a phone is told in the call about it.
+    """Get the content to read out in an alarm call to this phone.
 
-    Public: the gateway has checked the provider's signature. Refuses IncidentNotFound.
+    Public: the gateway has checked the provider's signature. Raises IncidentNotFound.
     """
 
     reference: str
@@ -44,9 +45,9 @@ class HearIncident(Query[Alarm]):
 
 
 class PassOnIncident(Command[IncidentRow]):
-    """Whoever was called cannot take it: the next on call is rung at once.
+    """Decline an alarm call, so that the next person on call is paged immediately.
 
-    Public: the gateway has checked the provider's signature. Refuses IncidentNotFound.
+    Public: the gateway has checked the provider's signature. Raises IncidentNotFound.
     """
 
     reference: str
@@ -54,17 +55,18 @@ class PassOnIncident(Command[IncidentRow]):
 
 
 class TakeOverIncident(Command[IncidentRow]):
-    """Have it instead of a colleague, who is told. Refuses RoleMissing, IncidentNotFound,
-    IncidentMovedOn.
+    """Take over an incident from a colleague, who is notified.
+
+    Raises RoleMissing, IncidentNotFound, IncidentMovedOn.
     """
 
     reference: str
 
 
 class AskColleague(Command[IncidentRow]):
-    """Ring and text a colleague to take over; whoever has it keeps it until then.
+    """Ask a colleague, by call and SMS, to take over. Responsibility moves only when they accept.
 
-    Refuses RoleMissing, IncidentNotFound, IncidentMovedOn, ColleagueNotFound.
+    Raises RoleMissing, IncidentNotFound, IncidentMovedOn, ColleagueNotFound.
     """
 
     reference: str
@@ -72,6 +74,6 @@ class AskColleague(Command[IncidentRow]):
 
 
 class RingNext(Command[IncidentRow]):
-    """Ring the next on call at once. Refuses RoleMissing, IncidentNotFound, IncidentMovedOn."""
+    """Page the next person on call now. Raises RoleMissing, IncidentNotFound, IncidentMovedOn."""
 
     reference: str

@@ -1,4 +1,4 @@
-"""Watch the watch."""
+"""Health check of emergency paging."""
 
 from __future__ import annotations
 
@@ -6,10 +6,10 @@ from services.chassis.messages import Message, Query
 
 
 class WatchState(Message):
-    """What is a minute late on an emergency's way to whoever is on call; empty: nothing is."""
+    """The stages of emergency paging that are over a minute late; empty when healthy."""
 
     late: list[str]
 
 
 class CheckWatch(Query[WatchState]):
-    """Do emergencies ring in time? (public; the gateway asks, and shows it to nobody)"""
+    """Check that emergencies are paged on time (public; for the gateway's internal use)."""

@@ -1,4 +1,4 @@
-"""Whom one turns to."""
+"""Contact point types."""
 
 from __future__ import annotations
 
@@ -13,11 +13,11 @@ from services.chassis.norway import NoNationalId, ShownPhoneIfAny
 ContactPurpose = Literal[
     "emergency", "portal_help", "case_help", "firm_registration", "invoice", "project"
 ]
-"""What one turns to a contact point for, in the order they are shown. Zones have their own."""
+"""The purposes of contact points, in display order. Zones have their own contacts."""
 
 
 class ContactPoint(Message):
-    """A contact point by purpose; configuration, never a hard-coded person."""
+    """A utility's public contact details for one purpose."""
 
     purpose: ContactPurpose
     name: str
@@ -25,12 +25,12 @@ class ContactPoint(Message):
     email: str = ""
     hours: str = ""
     changed_at: datetime | None = None
-    """When somebody set it in the portal; empty while it is as it was configured."""
+    """When the contact point was last edited in the portal; None if it comes from configuration."""
     version: str = Field(default_factory=version_of)
 
 
 class NewContactPoint(Message):
-    """What a contact point is to say."""
+    """The editable fields of a contact point."""
 
     purpose: ContactPurpose
     name: Annotated[str, Field(min_length=2, max_length=120), NoNationalId, OneLine]
@@ -45,6 +45,6 @@ class NewContactPoint(Message):
 
 
 class ContactPoints(Message):
-    """In the order they are shown."""
+    """A utility's contact points, in display order."""
 
     items: list[ContactPoint]

@@ -1,4 +1,4 @@
-"""What was sent."""
+"""Types for deliveries and message previews."""
 
 from __future__ import annotations
 
@@ -24,26 +24,26 @@ class DeliveryRow(Message):
 
 
 class MessageKeys(Message):
-    """By name."""
+    """The keys of the message templates, sorted by name."""
 
     items: list[str]
 
 
 class PreviewedText(Message):
-    """A message over one channel in one language."""
+    """A message rendered for one channel and language."""
 
     language: Literal["nb", "nn", "en"]
     channel: Literal["sms", "email"]
     subject: str = ""
     body: str
     parts: int = 0
-    """As many texts as it is paid for."""
+    """The number of billed SMS segments."""
     cost_ore: int = 0
-    """What one costs to send, in øre; 0 when no price is set."""
+    """The cost of sending the SMS, in øre; 0 when no price is set."""
 
 
 class MessagePreview(Message):
-    """A message as people get it."""
+    """A message template rendered with example values."""
 
     key: str
     can_wait: bool
@@ -51,17 +51,17 @@ class MessagePreview(Message):
 
 
 class ChannelView(Message):
-    """How it went with the latest messages of one sort."""
+    """The health of one channel, judged by its latest deliveries."""
 
     channel: Literal["sms", "email"]
     arrived_at: datetime | None
-    """When the last one got through; None while none has."""
+    """When a message was last delivered; None if none has been."""
     problem: str | None
-    """Why a later one did not."""
+    """The error of a more recent delivery, if any."""
 
 
 class Channels(Message):
-    """Text messages, then mail."""
+    """The health of the SMS and e-mail channels, in that order."""
 
     items: list[ChannelView]
 
@@ -70,17 +70,19 @@ class AccountFaultView(Message):
     """A provider rejects the installation's account."""
 
     account: Literal["sms", "email", "call", "inbox", "sender"]
-    """A paused channel; the IMAP mailbox; or the sender address, as bounces report it."""
+    """The affected account: a paused channel, the IMAP mailbox, or the sender address (from
+    bounces).
+    """
     setting: str
     """The setting that the operator should check."""
     problem: str
     since: datetime
     waiting: int
-    """The utility's messages in the paused queue."""
+    """The number of the utility's messages in the paused queue."""
 
 
 class Deliveries(Message):
-    """Newest first."""
+    """A page of deliveries, newest first."""
 
     items: list[DeliveryRow]
     next: str | None = None

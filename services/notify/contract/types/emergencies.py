@@ -1,4 +1,4 @@
-"""What is reported to the duty centre."""
+"""Emergency report types."""
 
 from __future__ import annotations
 
@@ -13,12 +13,12 @@ from services.chassis.norway import parse_shown_phone
 
 ReporterRole = Literal["subscriber", "rorlegger", "entreprenor", "police_fire", "employee", "other"]
 WaterState = Literal["no", "partly", "yes"]
-"""Whether it is shut off, as the reporter says."""
+"""Whether the water is shut off, according to the reporter."""
 Hazard = Literal["ice", "undermining", "traffic", "electricity", "landslide", "other"]
 
 
 class Place(Message):
-    """Where it is: at least one of them."""
+    """The location of an emergency: an address, property number, coordinates or free text."""
 
     address: Annotated[str, Field(max_length=200), OneLine] = ""
     gnr: int | None = Field(default=None, ge=1)
@@ -27,15 +27,15 @@ class Place(Message):
     lon: float | None = Field(default=None, ge=-180, le=180)
     text: Annotated[str, Field(max_length=500), Lines] = ""
     near: Annotated[str, Field(max_length=200), OneLine] = ""
-    """The address nearest to a position that came without words; the portal looks it up."""
+    """The nearest address, looked up by the portal when only coordinates were given."""
 
 
 class FoundPlace(Place):
-    """A place somebody can go to."""
+    """A location with at least one usable field."""
 
     @model_validator(mode="after")
     def says_something(self) -> Self:
-        """Refuses `place_missing`."""
+        """Reject an empty location with the error `place_missing`."""
         point = self.lat is not None and self.lon is not None
         if not (self.address or self.text or self.gnr or point):
             raise PydanticCustomError("place_missing", "No place is given")
@@ -50,7 +50,7 @@ def _shortened(text: str) -> str:
 
 
 def _dialled(text: str) -> str:
-    """A number as it is dialled, short ones too; what is none as it was written."""
+    """Normalise a phone number, including short numbers. Other input is only truncated."""
     try:
         return parse_shown_phone(text)
     except ValueError:
@@ -58,7 +58,7 @@ def _dialled(text: str) -> str:
 
 
 class Reporter(Message):
-    """Who reports, as far as they say: no emergency is refused over a name or a number."""
+    """The reporter's details. Lenient, so that a bad name or number never blocks a report."""
 
     name: Annotated[str, AfterValidator(_shortened), OneLine] = ""
     phone: Annotated[str, AfterValidator(_dialled), OneLine] = ""
@@ -68,7 +68,7 @@ class Reporter(Message):
 
 
 class EmergencyReport(Message):
-    """What the gateway spools, the lifeline reads and notify keeps."""
+    """An emergency report, as spooled by the gateway, read by the lifeline and stored by notify."""
 
     reference: str
     utility: str
@@ -80,26 +80,28 @@ class EmergencyReport(Message):
     hazards: list[Hazard] = []
     reporter: Reporter
     language: Literal["nb", "nn", "en"] = "nb"
-    """The reporter's."""
+    """The reporter's language."""
     written_at: datetime | None = None
-    """When it was sent off, if it lay with its sender for want of a line."""
+    """When the report was submitted, if it was queued on the reporter's device while offline."""
     unwritten: bool = False
-    """Somebody rang, and nobody has written down yet what they said."""
+    """Whether this is a phone call whose content has not been recorded yet."""
     source: str = ""
-    """A keyed hash of the network it came from; empty when that is not known."""
+    """A keyed hash of the reporter's network; empty if unknown."""
     source_count: int = Field(default=1, ge=1)
     """How many reports the source had sent within ten minutes, this one included."""
 
 
 class ReportProgress(Message):
-    """How far a report has come, as its reporter may know; where it came from, for the gateway."""
+    """The status of an emergency report for its reporter, plus its source for the gateway."""
 
     reported_at: datetime
     acknowledged_at: datetime | None
     resolved_at: datetime | None
     utility: str = ""
-    """Whose duty centre has it."""
+    """The utility whose duty centre received the report."""
     source: str = ""
-    """As in the report."""
+    """The hash of the reporter's network, as in `EmergencyReport.source`."""
     photos_refused: int = 0
-    """How many of the reporter's own did not pass inspection: the duty centre never sees them."""
+    """The number of the reporter's photos that failed inspection and are hidden from the duty
+    centre.
+    """

@@ -1,4 +1,4 @@
-"""How an incident rings on until somebody takes it."""
+"""Escalation plan types."""
 
 from __future__ import annotations
 
@@ -9,16 +9,20 @@ from services.notify.contract.types.on_call import DutyLine
 
 
 class EscalationStep(Message):
-    """Tell whoever has the line, and wait so long for an answer."""
+    """One escalation step: page an on-call tier (`line`) and wait `minutes` for an
+    acknowledgement.
+    """
 
     line: DutyLine
     calls: bool = True
-    """Called and texted; otherwise only texted."""
+    """True to call and send an SMS; False for SMS only."""
     minutes: int = Field(ge=1, le=240)
 
 
 class NewEscalationPlan(Message):
-    """How incidents of a severity ring: the steps, so many times, then the phones set besides."""
+    """The escalation plan of a severity: `steps`, repeated `times`, and then the fallback
+    phones.
+    """
 
     severity: int = Field(ge=1, le=4)
     steps: list[EscalationStep] = Field(min_length=1, max_length=10)
@@ -26,12 +30,12 @@ class NewEscalationPlan(Message):
 
 
 class EscalationPlanView(NewEscalationPlan):
-    """The plan that counts now."""
+    """The current escalation plan of a severity, with its version."""
 
     version: str = Field(default_factory=version_of)
 
 
 class EscalationPlans(Message):
-    """One for each severity, the gravest first."""
+    """One escalation plan per severity, most severe first."""
 
     items: list[EscalationPlanView]

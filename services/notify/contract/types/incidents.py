@@ -28,9 +28,9 @@ IncidentState = Literal[
     "flushing",
     "resolved",
 ]
-"""`acknowledged`: somebody has taken it; `flushing`: until the samples are in order."""
+"""The states of an incident. `flushing` lasts until the water samples are clean."""
 IncidentStep = Literal["send_crew", "arrive", "shut_off", "start_repair", "turn_on", "flush"]
-"""What is done about it, in the usual order."""
+"""The steps of handling an incident, in their usual order."""
 LogKind = (
     IncidentStep
     | Literal[
@@ -100,14 +100,14 @@ class IncidentRow(Message):
     acknowledged_at: datetime | None
     acknowledged_by: str | None
     acknowledged_phone: str | None = None
-    """Where to ring whoever took it."""
+    """The phone number of the person who acknowledged the incident."""
     acknowledged_by_id: str | None = None
-    """The person, where the portal knows who it was."""
+    """The id of the person who acknowledged the incident, if known."""
     called_at: datetime | None = None
     calls: int = 0
-    """How many calls have told of it, the latest at `called_at`."""
+    """The number of calls made about the incident, the latest at `called_at`."""
     hazards: list[Hazard] = []
-    """What any of its reports says."""
+    """The hazards named in any of the incident's reports."""
     water_off: WaterState = "no"
     resolved_at: datetime | None = None
     resolved_by: str | None = None
@@ -115,38 +115,38 @@ class IncidentRow(Message):
     """What was done, as the duty officer wrote when closing it."""
     cause: IncidentCause | None = None
     joined: list[JoinedReport] = []
-    """Further reports of the same."""
+    """The other reports that were merged into this incident."""
     source: str = ""
-    """The network it came from, by a name that tells nothing else; empty when that is not known."""
+    """An opaque hash of the reporter's network; empty if unknown."""
     same_source: int = 0
-    """How many incidents from there are not resolved, this one included."""
+    """The number of unresolved incidents from the same network, including this one."""
 
 
 class Incidents(Message):
-    """The worst first."""
+    """A list of incidents, most severe first."""
 
     items: list[IncidentRow]
 
 
 class IncidentFacts(Message):
-    """What the duty centre has found out, and whom it sent."""
+    """The duty centre's findings on an incident, and the crew or firm that it sent."""
 
     streets: Annotated[str, Field(max_length=1000), Lines] = ""
-    """Who is without water, or has it brown."""
+    """The streets that have no water or discoloured water."""
     crew: Annotated[str, Field(max_length=200), OneLine] = ""
     orgnr: str = ""
-    """Of the firm that works there; empty when that is the utility itself."""
+    """The organisation number of the firm doing the work; empty if the utility does it."""
     firm: str = ""
     case_number: Annotated[str, Field(max_length=40), OneLine] = ""
     case_id: str = ""
-    """Empty for a number that somebody wrote."""
+    """The id of the linked case; empty if the case number was typed in."""
     order_id: str = ""
     asked_firm: str = ""
-    """The number of the firm that was asked to send in what it did."""
+    """The organisation number of the firm that was asked to document its work."""
 
 
 class Colleague(Message):
-    """Somebody else of the duty centre."""
+    """Another duty officer at the same utility."""
 
     person_id: str
     name: str
@@ -154,93 +154,93 @@ class Colleague(Message):
 
 
 class IncidentPhoto(Taken):
-    """A photo that was inspected; documents has it."""
+    """An inspected incident photo, stored by the documents service."""
 
     document_id: str
 
 
 class LogEntry(Message):
-    """Something that happened to an incident."""
+    """An entry in an incident's log."""
 
     at: datetime
     kind: LogKind
     by: str = ""
-    """Who did it; of a ring, who was rung."""
+    """The person who acted or, for a call, who was called."""
     phone: str = ""
     text: str = ""
     report: str = ""
-    """Which of several joined reports it is about; empty for the one where all is done."""
+    """The merged report that the entry belongs to; empty for the main incident."""
     answered: bool | None = None
-    """Of a ring; empty while nobody knows."""
+    """Whether the call was answered; None while unknown."""
     photo: IncidentPhoto | None = None
-    """None for one that the duty centre has removed, too."""
+    """The entry's photo; None if it has none or the photo was removed."""
 
 
 class Log(Message):
-    """Oldest first."""
+    """An incident's log entries, oldest first."""
 
     items: list[LogEntry]
 
 
 class IncidentNotice(Message):
-    """What the public was told of an incident last, or is to be told."""
+    """The latest published notice, or a draft, about an incident."""
 
     notice_id: str
     title: Texts
     is_published: bool
     holds: bool
-    """Anybody reads it as true now."""
+    """Whether the notice is currently in effect."""
     may_end: bool
-    """That the water is back can be told next."""
+    """Whether a "water is back" notice can follow this one."""
 
 
 class IncidentView(IncidentRow):
-    """An incident with all that is known of it."""
+    """An incident with all its details and its log."""
 
     version: str = ""
-    """Of what people write anew: the report, how grave it is, and what has been found out."""
+    """The version of the editable fields: the report, the severity and the findings."""
     report: EmergencyReport
-    """As it was written, to be written anew."""
+    """The report as submitted, for prefilling the edit form."""
     lat: float | None = None
     lon: float | None = None
     reporter_role: ReporterRole = "other"
     facts: IncidentFacts = IncidentFacts()
     part_of: str | None = None
-    """The incident it was joined to, where all is done."""
+    """The incident that this one was merged into."""
     asked: str = ""
     """A colleague who was asked to take over, and has not yet."""
     asked_id: str = ""
     asked_phone: str = ""
     colleagues: list[Colleague] = []
-    """Who may be asked."""
+    """The duty officers who can be asked to take over."""
     is_water_off: bool = False
-    """The crew shut it off, and has not turned it on since."""
+    """Whether the crew has shut off the water and not yet turned it on again."""
     steps: list[IncidentStep] = []
-    """What may be done next, in the usual order."""
+    """The steps that can be recorded next, in their usual order."""
     next_step: IncidentStep | None = None
-    """What usually comes now."""
+    """The suggested next step."""
     log: list[LogEntry] = []
     notices: list[IncidentNotice] = []
 
 
 class Alarm(Message):
-    """What a call about an incident tells."""
+    """The content of an alarm call about an incident."""
 
     report: EmergencyReport
     asked_by: str = ""
-    """Who has it, and asks the phone that is called to take it over."""
+    """The responsible officer, if this call asks the recipient to take over."""
     taken_by: str = ""
-    """Who has it by now; empty while the phone that is called may take it."""
+    """The person who has acknowledged the incident; empty while the recipient still can."""
 
 
 class TextAnswer(Message):
-    """What came of what somebody texted, and what they are texted back, if anything."""
+    """The outcome of an incoming SMS, and the reply to send, if any."""
 
     outcome: Literal["taken", "not_understood", "nothing_open", "not_on_call"]
     said: str = ""
 
 
 class ClosedIncidents(Message):
-    """What was closed at once."""
+    """The number of incidents that were closed together."""
 
     count: int

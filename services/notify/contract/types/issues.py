@@ -1,4 +1,4 @@
-"""What does not work in the portal itself: as people report it, and as everybody is told of it."""
+"""Types for problem reports about the portal and for published known issues."""
 
 from __future__ import annotations
 
@@ -16,19 +16,19 @@ Words = Annotated[str, Field(max_length=4000), Lines]
 
 
 class Circumstances(Message):
-    """What a report says by itself; its reporter was shown it before it was sent."""
+    """The technical context attached to a problem report, shown to the reporter before sending."""
 
     page: Annotated[str, Field(max_length=300), OneLine] = ""
-    """The address it is about, without anything that opens it."""
+    """The URL of the affected page, without any secret token."""
     request_id: str = Field(default="", pattern="^[0-9a-f]{0,32}$")
     browser: Annotated[str, Field(max_length=400), OneLine] = ""
-    """As it names itself."""
+    """The browser's User-Agent string."""
     build: Annotated[str, Field(max_length=80), OneLine] = ""
     """The release that was running."""
 
 
 class IssueProgress(Message):
-    """How far a report has come, for whoever made it."""
+    """The status of a problem report, as shown to its reporter."""
 
     reference: str
     reported_at: datetime
@@ -38,35 +38,35 @@ class IssueProgress(Message):
 
 
 class IssueRow(Message):
-    """One in the list of those who see to it."""
+    """A problem report in the administrator's list."""
 
     reference: str
     reported_at: datetime
     state: IssueState
     text: str
     reporter: str
-    """Name and firm, or a stranger's address; empty when they gave none."""
+    """The reporter's name and firm, or an anonymous reporter's e-mail address; may be empty."""
     page: str
     doubles: int
-    """How many others say the same."""
+    """The number of duplicates merged into this report."""
     published_at: datetime | None
 
 
 class IssueList(Message):
-    """A page of them, newest first."""
+    """A page of problem reports, newest first."""
 
     items: list[IssueRow]
     next: str | None = None
 
 
 class IssueView(IssueRow):
-    """One with all that is known of it."""
+    """A problem report with all its details."""
 
     seen: Circumstances
     answer: str
     answered_by: str
     part_of: str
-    """The report it says the same as; that one is answered. Empty: it stands alone."""
+    """The report that this one duplicates; empty if it is not merged."""
     joined: list[IssueRow]
     title: Texts
     workaround: Texts
@@ -74,16 +74,16 @@ class IssueView(IssueRow):
 
 
 class KnownIssue(Message):
-    """What everybody is told of."""
+    """A problem with the portal that is published for all users."""
 
     title: Texts
     workaround: Texts
-    """What one can do meanwhile."""
+    """What users can do until the problem is fixed."""
     published_at: datetime
     mended_at: datetime | None
 
 
 class KnownIssues(Message):
-    """Those that hold, and those mended not long ago."""
+    """The known issues that are open or were recently fixed."""
 
     items: list[KnownIssue]

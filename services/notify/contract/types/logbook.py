@@ -1,4 +1,4 @@
-"""What the duty centre has done, afterwards."""
+"""Types for the duty centre's logbook and statistics."""
 
 from __future__ import annotations
 
@@ -19,16 +19,16 @@ class LoggedIncident(Message):
 
 
 class Logbook(Message):
-    """By when they were reported, oldest first."""
+    """A page of incidents with their logs, oldest report first."""
 
     items: list[LoggedIncident]
     next: str | None = None
 
 
 class IncidentCount(Message):
-    """The incidents of a month with one severity; half of them took no longer than so many minutes.
+    """The incident count and median response times for one month and severity.
 
-    Counted from the report, over those that came so far.
+    Times are minutes from the report, over the incidents that reached each stage.
     """
 
     month: date
@@ -40,7 +40,7 @@ class IncidentCount(Message):
 
 
 class IncidentCounts(Message):
-    """The latest month first; false reports, and further reports of the same, are left out."""
+    """Incident statistics, latest month first, excluding false and merged reports."""
 
     since: date
     until: date

@@ -1,4 +1,4 @@
-"""What a utility has written in the user manual, and what its readers did not find there."""
+"""Types for a utility's manual chapters and for searches that found nothing."""
 
 from __future__ import annotations
 
@@ -13,60 +13,60 @@ from services.notify.contract.types.texts import Texts
 
 ManualPortal = Literal["contractor", "operator"]
 ChapterSlug = Annotated[str, Field(pattern="^[a-z0-9-]{3,80}$")]
-"""The end of a chapter's address."""
+"""The last segment of a manual chapter's URL."""
 
 
 class ManualVersion(Message):
-    """A chapter as the utility's editor has written it, once."""
+    """One version of a manual chapter written by the utility's editor."""
 
     slug: str
     version: int
-    """From 1; earlier ones are kept."""
+    """The version number, starting at 1. Earlier versions are retained."""
     portal: ManualPortal
     part: str
-    """Among which chapters one stands that the portal does not have itself."""
+    """The part of the manual in which an added chapter is listed."""
     title: Texts
     text: Texts
-    """Markdown without HTML, as in news."""
+    """The chapter's text in Markdown without HTML, as in news articles."""
     asked_as: Texts
-    """Further words people search for it with."""
+    """Additional search keywords."""
     shipped: str
-    """Which text of the portal's own it replaced, by its hash; empty for a further chapter."""
+    """The hash of the built-in text that this version replaced; empty for an added chapter."""
     dropped: bool
-    """From then on the portal's own text counts again, or the chapter is gone."""
+    """Whether this version reverts to the built-in text or removes an added chapter."""
     written_at: datetime
     written_by: str
 
 
 class ManualChapter(ManualVersion):
-    """The version that counts, with its pictures and attachments."""
+    """The current version of a manual chapter, with its pictures and attachments."""
 
     files: list[PublicFile] = []
 
 
 class ManualChapters(Message):
-    """All that the utility has written itself."""
+    """All manual chapters that the utility has written itself."""
 
     items: list[ManualChapter]
 
 
 class ManualVersions(Message):
-    """Newest first."""
+    """The versions of a manual chapter, newest first."""
 
     items: list[ManualVersion]
 
 
 class ManualQuestion(Message):
-    """What readers searched for and did not find; nobody knows who."""
+    """An anonymous manual search that found nothing."""
 
     portal: ManualPortal
     words: str
     times: int
     asked_at: datetime
-    """The last time."""
+    """When the search was last made."""
 
 
 class ManualQuestions(Message):
-    """Most often asked first."""
+    """The manual searches that found nothing, most frequent first."""
 
     items: list[ManualQuestion]

@@ -1,4 +1,4 @@
-"""News posts."""
+"""News article types."""
 
 from __future__ import annotations
 
@@ -10,7 +10,7 @@ from services.notify.contract.types.texts import Texts
 
 
 class NewsRow(Message):
-    """A news post (løypemelding) in a list."""
+    """A news article (løypemelding) in a list."""
 
     slug: str
     title: Texts
@@ -20,46 +20,46 @@ class NewsRow(Message):
 
 
 class Correction(Message):
-    """What was put right in a post that people had read."""
+    """A correction note on a published news article."""
 
     at: datetime
     words: Texts
 
 
 class NewsView(NewsRow):
-    """A news post; `body` is Markdown without HTML.
+    """A news article; `body` is Markdown without HTML.
 
-    On a line of its own `{{freeze}}` stands for the live freeze window, and `![](bilde:<id>)` for
-    one of the post's pictures; those without such a place follow the text.
+    On a line of its own, `{{freeze}}` renders the current freeze window and `![](bilde:<id>)` one
+    of the article's pictures. Pictures that are not placed this way follow the text.
     """
 
     body: Texts
     version: str = ""
-    """Of its texts."""
+    """The version of the article's texts, for detecting concurrent edits."""
     author: str
     files: list[PublicFile] = []
     corrections: list[Correction] = []
-    """Oldest first."""
+    """The article's correction notes, oldest first."""
     mailed_at: datetime | None = None
-    """When it was last sent to those who have news by mail; each has it once."""
+    """When the article was last mailed. Each recipient gets it only once."""
     mailed_to: int = 0
-    """How many it has been sent to by mail, for an editor."""
+    """The number of recipients that the article was mailed to (editors only)."""
     professions: list[str] = []
-    """Whose firms have it by mail, for an editor."""
+    """The professions whose firms are mailed the article (editors only)."""
 
 
 class NewsReaders(Message):
-    """How many have a post by mail."""
+    """The number of recipients that a news article would be mailed to."""
 
     subscribers: int
     firms: int
-    """Approved firms of the professions asked about that have not said no."""
+    """The number of approved firms in the given professions that have not unsubscribed."""
     by_profession: dict[str, int]
-    """Such firms of each profession; one of several counts in each."""
+    """The number of such firms per profession. A firm counts once in each of its professions."""
 
 
 class NewsList(Message):
-    """Newest first."""
+    """A page of news articles, newest first."""
 
     items: list[NewsRow]
     next: str | None = None

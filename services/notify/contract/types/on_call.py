@@ -1,4 +1,4 @@
-"""Who is on call."""
+"""On-call types."""
 
 from __future__ import annotations
 
@@ -11,52 +11,56 @@ from services.chassis.messages import Message
 from services.chassis.norway import Phone
 
 VOUCHED = "vouched"
-"""A file beside the lifeline's list of who is on call: touched while nobody waits for its ring."""
+"""The name of the lifeline's heartbeat file, touched while no report is waiting for its call."""
 DutyLine = Literal["first", "second", "leader"]
-"""Whose turn it is: the person on call, the one behind (bakvakt), the leader (vaktleder)."""
+"""The on-call tiers: first responder, backup (bakvakt) and duty leader (vaktleder)."""
 
 
 RING_SECONDS = 20
-"""How long one phone rings for a caller to the duty centre, before the next does: less than most
-phones take to let their voicemail answer."""
+"""How long an incoming call to the duty centre rings each phone before the next is tried.
+
+Shorter than the usual voicemail delay.
+"""
 MOST_AT_ONCE = 10
-"""Numbers the telephone provider dials in one go."""
+"""The maximum number of phones that the provider dials simultaneously."""
 
 
 class OnCall(Message):
-    """Who is rung when nobody on the roster takes it, in order; their own mobiles, never the number
-    shown to the public."""
+    """The fallback phones, called in order if no one on the roster acknowledges.
+
+    These are personal mobile numbers, never the public duty number.
+    """
 
     phones: list[Phone] = Field(min_length=1, max_length=10)
 
 
 class PersonOnCall(Message):
-    """A colleague on call, and how to ring them."""
+    """A person on the roster, with their phone number."""
 
     person_id: str
     name: str
     phone: str | None
-    """Empty when they cannot be rung: no mobile, no longer a duty officer, or gone."""
+    """The mobile number; None if the person has none, is no longer a duty officer, or has left."""
 
 
 class Watch(Message):
-    """Who has a line for some time; nobody in a gap."""
+    """A shift on one on-call tier. `person` is None for a gap."""
 
     line: DutyLine
     starts_at: datetime
     ends_at: datetime | None
-    """Empty when nobody else is planned for as far ahead as one looks."""
+    """The end of the shift; None if no change is planned within the period examined."""
     person: PersonOnCall | None
 
 
 class Watches(Message):
-    """In order of time."""
+    """On-call shifts in chronological order."""
 
     items: list[Watch]
 
 
 class OnCallNow(Message):
-    """Who has each line now, until when, and who has it next. Empty: there is no roster."""
+    """The current and next shift of each on-call tier; empty if there is no roster."""
 
     now: list[Watch]
     next: list[Watch]

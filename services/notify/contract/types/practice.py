@@ -1,4 +1,4 @@
-"""What would have been sent from a practice."""
+"""Types for the messages that practice mode would have sent."""
 
 from __future__ import annotations
 
@@ -9,17 +9,17 @@ from services.chassis.messages import Message
 
 
 class PracticeMessage(Message):
-    """A message as it would have been read or heard."""
+    """A rendered message that practice mode did not send."""
 
     channel: Literal["sms", "email", "call"]
     to: str
-    """Who it is to: a name, or the made-up address."""
+    """The recipient's name, or the fictional address."""
     subject: str = ""
     body: str
     at: datetime
 
 
 class PracticeMessages(Message):
-    """Newest first."""
+    """The messages of a practice, newest first."""
 
     items: list[PracticeMessage]

@@ -1,4 +1,4 @@
-"""How somebody wants to hear of what happens."""
+"""Notification preference types."""
 
 from __future__ import annotations
 
@@ -8,33 +8,33 @@ from services.chassis.messages import Message
 
 
 class Wishes(Message):
-    """What can wait is told as one wishes; what law or safety demands always comes, at once.
+    """A user's notification preferences. Messages required by law or for safety ignore them.
 
-    Quiet hours hold back every text that is not urgent. Hours are full ones on Oslo's clocks.
+    Quiet hours delay every non-urgent SMS. Hours are whole hours in Oslo time.
     """
 
     texts: bool = True
-    """By text message too, where there is one."""
+    """Whether to also receive SMS, for messages that have an SMS version."""
     gathered: bool = False
-    """In one e-mail, at seven on working days."""
+    """Whether to receive one digest e-mail at 07:00 on working days instead."""
     quiet_until: int = Field(default=7, ge=0, le=12)
     quiet_from: int = Field(default=21, ge=13, le=24)
     quiet_days_off: bool = False
-    """All of weekends and public holidays."""
+    """Whether weekends and public holidays are quiet all day."""
 
 
 class MutedCase(Message):
-    """A case of which one hears only what must be told."""
+    """A case whose optional notifications the user has muted."""
 
     case_id: str
     number: str
-    """Empty when it is not one's own any more."""
+    """The case number; empty if the user no longer has access to the case."""
 
 
 class Preferences(Message):
-    """Of oneself, at all utilities."""
+    """A user's notification preferences, shared by all utilities."""
 
     wishes: Wishes
     muted: list[MutedCase]
     always: list[str]
-    """Messages that come whatever one wishes."""
+    """The keys of the messages that are sent regardless of preferences."""

@@ -1,4 +1,4 @@
-"""Pictures and attachments of what staff publish."""
+"""Types for the pictures and attachments of published pages."""
 
 from __future__ import annotations
 
@@ -12,21 +12,21 @@ from services.notify.contract.types.texts import Texts
 
 PublicFileKind = Literal["picture", "attachment"]
 FileState = Literal["waiting", "accepted", "rejected"]
-"""Readers are shown what inspection has accepted."""
+"""The inspection state of a file. Readers see only accepted files."""
 ShownOn = Annotated[str, Field(pattern="^(news|seminar|manual):[a-z0-9-]{3,80}$")]
-"""The page a file stands on: what it is, and its address."""
+"""The page that a file belongs to, as `kind:slug`."""
 Line = Annotated[str, Field(max_length=400), NoNationalId, OneLine]
 
 
 class Caption(Message):
-    """Words in one line that always have bokmål."""
+    """A single-line text in several languages, of which bokmål is required."""
 
     nb: Annotated[Line, Field(min_length=1)]
     nn: Line = ""
     en: Line = ""
 
     def written(self) -> dict[str, str]:
-        """Those languages that have a text."""
+        """Return the non-empty translations by language."""
         return {language: text for language, text in self.model_dump().items() if text}
 
 
@@ -37,13 +37,13 @@ class PublicFile(Message):
     shown_on: str
     kind: PublicFileKind
     caption: Texts
-    """Under a picture; what an attachment is called."""
+    """A picture's caption, or an attachment's display name."""
     alt: Texts
-    """What a picture shows, for those who do not see it."""
+    """A picture's alternative text."""
     credit: str
-    """Who made the picture."""
+    """The picture's photographer or creator."""
     state: FileState
     reason: str = ""
-    """Why inspection refused it, in a word of documents."""
+    """The documents service's reason code for rejecting the file."""
     filename: str = ""
     size: int = 0

@@ -1,4 +1,4 @@
-"""What a utility tells the public about its water (driftsmeldinger)."""
+"""Types for public notices about the water supply (driftsmeldinger)."""
 
 from __future__ import annotations
 
@@ -23,11 +23,11 @@ PublicNoticeKind = Literal[
     "flood",
 ]
 WhichNotices = Literal["holding", "latest", "published", "drafts"]
-"""What is true now; the latest of each matter; every published one; those not published yet."""
+"""Notice filters: in effect now; the latest on each matter; all published; drafts."""
 
 
 class Corner(Message):
-    """A corner of an area, in degrees."""
+    """A vertex of an area's polygon, in degrees."""
 
     lat: Latitude
     lon: Longitude
@@ -37,52 +37,54 @@ Shape = Annotated[list[Corner], Field(min_length=3, max_length=200)]
 
 
 class NoticeDesk(Message):
-    """What only those who write public notices see of one."""
+    """The fields of a public notice that only its authors and releasers see."""
 
     revision: int
-    """Goes with the publishing, so that what is published is what was read."""
+    """The draft's revision. Required to publish, so that only reviewed content is published."""
     written_by: str
     released_by: str | None
     two_persons: bool
-    """Nobody releases what they wrote last."""
+    """Whether the notice must be released by someone other than its last author."""
     needs_another: bool
-    """Somebody else than its writer must release it, and the reader wrote it."""
+    """Whether the caller wrote the notice and therefore needs a colleague to release it."""
     may_be_followed: bool
-    """It is the last of its matter: what comes next, and corrections, follow it."""
+    """Whether this is the latest notice on its matter, so that a follow-up or correction can be
+    added.
+    """
     follow_ups: list[PublicNoticeKind]
-    """What can be told next of the matter."""
+    """The kinds of notice that can follow this one."""
     may_release: list[Colleague] = []
-    """Of a draft that needs another: who has been asked."""
+    """The colleagues who were asked to release a draft that needs a second person."""
 
 
 class PublicNoticeView(Message):
-    """One notice, in the words that are published."""
+    """A public notice with its published wording."""
 
     notice_id: str
     matter: str
-    """The first notice of the same matter; its own id when it is the first."""
+    """The id of the first notice on the same matter; its own id if it is the first."""
     kind: PublicNoticeKind
     correction: bool
-    """It puts right what the notice before it said."""
+    """Whether this notice corrects the previous one."""
     area: str
     shapes: list[Shape]
-    """The area as it is drawn, if it is."""
+    """The polygons of the affected area, if it was drawn on the map."""
     starts_at: datetime | None
     ends_at: datetime | None
     title: Texts
     lead: Texts
     note: Texts
-    """What its writer added."""
+    """The author's additional text."""
     advice: Texts
-    """What to do, a line each."""
+    """Advice to the public, one item per line."""
     published_at: datetime | None
     holds: bool
-    """True while nothing has followed it and its time is not out."""
+    """Whether the notice is in effect: neither superseded nor expired."""
     desk: NoticeDesk | None = None
 
 
 class PublicNotices(Message):
-    """Newest first."""
+    """A page of public notices, newest first."""
 
     items: list[PublicNoticeView]
     next: str | None = None

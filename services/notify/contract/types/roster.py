@@ -1,4 +1,4 @@
-"""The roster: who is on call when, weeks ahead."""
+"""On-call roster types."""
 
 from __future__ import annotations
 
@@ -15,19 +15,19 @@ Person = Annotated[str, Field(min_length=1, max_length=64)]
 
 
 class NewRotation(Message):
-    """People who take turns from a day on, until the line's next rotation begins."""
+    """A rotation: people who take turns from a date until the tier's next rotation starts."""
 
     begins_on: Day
     hand_over: ClockTime
-    """Of every turn, as clocks in Norway show it."""
+    """The time of day at which shifts change, in Norwegian local time."""
     days: Literal[1, 7]
-    """How long a turn lasts."""
+    """The length of a shift in days."""
     people: list[Person] = Field(max_length=50)
-    """Their ids, in the order of their turns; nobody: the line is not manned from then on."""
+    """Person ids in shift order. An empty list leaves the tier unstaffed."""
 
 
 class RotationView(Message):
-    """The same, with names."""
+    """A rotation with the names of its people."""
 
     begins_on: date
     hand_over: ClockTime
@@ -36,7 +36,7 @@ class RotationView(Message):
 
 
 class OverrideView(Message):
-    """Somebody takes the line over for a while."""
+    """A temporary assignment of an on-call tier to one person."""
 
     override_id: str
     starts_at: datetime
@@ -46,7 +46,7 @@ class OverrideView(Message):
 
 
 class RosterView(Message):
-    """One line of the duty centre: how it is planned, and what comes of it."""
+    """The rotations, overrides and resulting shifts of one on-call tier."""
 
     roster_id: DutyLine
     rotations: list[RotationView]
@@ -55,7 +55,7 @@ class RosterView(Message):
 
 
 class SwapView(Message):
-    """Somebody asks a colleague to take a shift, perhaps for one of theirs."""
+    """A request that a colleague take a shift, optionally in exchange for one of theirs."""
 
     swap_id: str
     line: DutyLine
@@ -67,11 +67,11 @@ class SwapView(Message):
     return_starts_at: datetime | None
     return_ends_at: datetime | None
     double_booked: list[PersonOnCall] = []
-    """Who would have two lines at once after it."""
+    """The people who would hold two tiers at once after the swap."""
 
 
 class FlawView(Message):
-    """A time in which nobody can be rung, or somebody has two lines."""
+    """A period in which a tier is unstaffed or unreachable, or a person holds two tiers."""
 
     fault: Literal["nobody", "unreachable", "twice"]
     line: DutyLine
@@ -81,14 +81,14 @@ class FlawView(Message):
 
 
 class Rosters(Message):
-    """Every line, what is wrong with the plan, and who may be on it."""
+    """The rosters of all on-call tiers, their gaps and conflicts, and the eligible people."""
 
     items: list[RosterView]
     flaws: list[FlawView]
     swaps: list[SwapView]
-    """Those that wait for an answer."""
+    """The swaps that await an answer."""
     people: list[PersonOnCall]
     rotations_version: str = ""
     phones: list[str]
-    """Rung when nobody on the roster takes it."""
+    """The fallback phones, called if no one on the roster acknowledges."""
     phones_version: str = ""

@@ -1,4 +1,4 @@
-"""Seminars (fagdager): a day in slots that firms sign up for."""
+"""Types for seminars (fagdager): one-day events divided into slots that firms sign up for."""
 
 from __future__ import annotations
 
@@ -13,13 +13,13 @@ from services.notify.contract.types.public_files import PublicFile
 from services.notify.contract.types.texts import Texts
 
 SeminarState = Literal["draft", "open", "closed", "held", "called_off"]
-"""Not published; takes sign-ups; takes none any more; over; will not be held."""
+"""The states of a seminar. `open` and `closed` refer to sign-up."""
 WhichSeminars = Literal["coming", "held", "drafts"]
 ProfessionCode = Annotated[str, Field(pattern=r"^[a-z][a-z0-9_]{1,39}$")]
 
 
 class Venue(Message):
-    """Where it is held; the point is for the map."""
+    """A seminar's venue, with optional coordinates for the map."""
 
     name: Annotated[str, Field(min_length=2, max_length=120), NoNationalId, OneLine]
     address: Annotated[str, Field(max_length=200), NoNationalId, OneLine] = ""
@@ -28,7 +28,7 @@ class Venue(Message):
 
 
 class ProgrammeItem(Message):
-    """A line of the programme."""
+    """An item in a slot's programme."""
 
     at: ClockTime
     title: Annotated[str, Field(min_length=1, max_length=200), NoNationalId, OneLine]
@@ -36,7 +36,7 @@ class ProgrammeItem(Message):
 
 
 class NewSlot(Message):
-    """A part of the day, by Oslo's clocks; without professions it is for every firm."""
+    """A session of a seminar, in Oslo time. Without `professions` it is open to every firm."""
 
     starts: ClockTime
     ends: ClockTime
@@ -46,7 +46,7 @@ class NewSlot(Message):
 
 
 class SlotView(Message):
-    """A slot as anybody sees it; seats and people are counted, firms are not told of."""
+    """The public view of a slot: counts of seats and people, but no firm names."""
 
     number: int
     starts_at: datetime
@@ -56,13 +56,13 @@ class SlotView(Message):
     waiting: int
     """People on the waiting list."""
     came: int
-    """How many were there."""
+    """The number of people who attended."""
     professions: list[str]
     programme: list[ProgrammeItem]
 
 
 class OwnSignUp(Message):
-    """What a firm has said of a slot."""
+    """A firm's own sign-up for a slot."""
 
     slot: int
     headcount: int
@@ -70,29 +70,29 @@ class OwnSignUp(Message):
     needs: str
     questions: str
     waits_as: int | None
-    """Its number on the waiting list; None: it has seats."""
+    """The firm's position on the waiting list; None if it has seats."""
 
 
 class SeminarDesk(Message):
-    """What only the editor sees of a seminar."""
+    """The fields of a seminar that only editors see."""
 
     day: date
     answer_by: date
     invited: int
-    """Firms that have had an invitation."""
+    """The number of firms that have been invited."""
     to_invite: int
-    """Approved firms of the right professions that would get one now."""
+    """The number of eligible approved firms that have not been invited yet."""
 
 
 class OwnFeedback(Message):
-    """What somebody thought of it: 1 is of no use, 5 very useful."""
+    """A user's feedback on a seminar, rated from 1 (useless) to 5 (very useful)."""
 
     useful: int = Field(ge=1, le=5)
     text: Annotated[str, Field(max_length=2000), NoNationalId, Lines] = ""
 
 
 class AnsweredQuestion(Message):
-    """For everybody to read; who asked is not told."""
+    """A question and its answer, published anonymously on the seminar's page."""
 
     question: str
     answer: str
@@ -106,45 +106,45 @@ class SeminarRow(Message):
     state: SeminarState
     venue: Venue
     closes_at: datetime
-    """Sign-ups are taken until then: the midnight after the last day to answer."""
+    """The sign-up deadline: midnight at the end of the last day to answer."""
     slots: list[SlotView]
 
 
 class SeminarView(SeminarRow):
-    """A seminar on its page."""
+    """A seminar with all the details shown on its page."""
 
     revision: int
-    """Goes with a change, so that no editor overwrites a colleague's."""
+    """The revision to send with an edit, for detecting concurrent changes."""
     changed_at: datetime
     about: Texts
     called_off_why: str
     own: list[OwnSignUp]
-    """The reader's firm's."""
+    """The sign-ups of the caller's firm."""
     thanks: Texts
-    """Afterwards; empty until then."""
+    """The thank-you note; empty until it is written after the seminar."""
     files: list[PublicFile]
     """Presentations and photos."""
     answers: list[AnsweredQuestion]
     feedback: OwnFeedback | None
-    """The reader's own."""
+    """The caller's own feedback."""
     desk: SeminarDesk | None
 
 
 class SeminarList(Message):
-    """Those to come by day, those that were held the latest first."""
+    """A page of seminars: upcoming ones by date, or past ones latest first."""
 
     items: list[SeminarRow]
     next: str | None = None
 
 
 class OwnSeminars(Message):
-    """Where a firm has seats, by day."""
+    """The seminars in which a firm has seats, by date."""
 
     items: list[SeminarView]
 
 
 class SignUpRow(OwnSignUp):
-    """A firm on the organiser's list."""
+    """A firm's sign-up in the organiser's list."""
 
     sign_up_id: str
     firm: str
@@ -153,11 +153,11 @@ class SignUpRow(OwnSignUp):
     email: str
     phone: str
     came: int | None
-    """How many were there; None: not counted."""
+    """The number of people who attended; None if not recorded."""
 
 
 class SignUpList(Message):
-    """Slot by slot: those with seats by firm, then those who wait, in their order."""
+    """Sign-ups by slot: seated firms by name, then the waiting list in order."""
 
     items: list[SignUpRow]
 
@@ -174,16 +174,16 @@ class RemarkView(Message):
     remark_id: str
     firm: str
     useful: int | None
-    """None: it was asked beforehand."""
+    """The feedback rating; None for a question asked in advance."""
     text: str
     answer: str
     settled_by: str
-    """Empty while it waits."""
+    """The person who answered or closed the remark; empty while it is open."""
     is_public: bool
 
 
 class Remarks(Message):
-    """Those that wait first; in the order they came."""
+    """A seminar's remarks: open ones first, then in order of arrival."""
 
     items: list[RemarkView]
 

@@ -1,4 +1,4 @@
-"""What one shift tells the next."""
+"""Types for shift handover notes."""
 
 from __future__ import annotations
 
@@ -8,7 +8,7 @@ from services.chassis.messages import Message
 
 
 class ShiftNote(Message):
-    """Written at the end of a shift."""
+    """A handover note written at the end of a shift."""
 
     at: datetime
     by: str
@@ -16,6 +16,6 @@ class ShiftNote(Message):
 
 
 class ShiftNotes(Message):
-    """The latest first."""
+    """Handover notes, newest first."""
 
     items: list[ShiftNote]

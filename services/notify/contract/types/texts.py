@@ -1,8 +1,8 @@
-"""Words in several languages."""
+"""The type for multilingual text."""
 
 from __future__ import annotations
 
 from typing import Literal
 
 Texts = dict[Literal["nb", "nn", "en"], str]
-"""By language; whoever reads another than those written is given bokmål."""
+"""A text by language. Missing languages fall back to bokmål."""

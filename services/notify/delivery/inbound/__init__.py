@@ -1,1 +1,1 @@
-"""Inbound."""
+"""Inbound mail: bounces and replies."""

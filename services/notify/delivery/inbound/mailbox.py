@@ -1,4 +1,4 @@
-"""Process the portal's mailbox: record bounces, pass replies on, and set aside what fails."""
+"""Process the portal's mailbox: record bounces, publish replies, and flag mails that fail."""
 
 from __future__ import annotations
 
@@ -22,7 +22,7 @@ from services.notify.settings import Mailbox, mail_settings, mailbox
 ACTOR = Actor.system("notify")
 MOST_AT_ONCE = 20
 MAX_BYTES = 36 * 1024 * 1024
-"""Of a whole mail: 25 MiB of attachments in base64, the limit of the common mail providers."""
+"""The size limit of a whole mail: 25 MiB of attachments in base64, as at the common providers."""
 
 MAILS = Counter("inbound_mails", "Mails taken from the mailbox, by outcome", ["outcome"])
 SET_ASIDE = Gauge("inbound_mails_set_aside", "Flagged mails that an operator must look at")
@@ -30,7 +30,7 @@ log = logger(__name__)
 
 
 def poll_seconds() -> float:
-    """Return the pause between two rounds that find the mailbox empty."""
+    """Return the polling interval for an empty mailbox, in seconds."""
     return Mailbox().inbox.poll_seconds
 
 
@@ -63,8 +63,10 @@ def read_inbox() -> int:
 
 
 def _process_oldest(inbox: Inbox) -> int:
-    """A mail that fails because the database is unavailable stays for the next round, and the error
-    is raised after the other mails have been tried. Any other failure sets that mail aside.
+    """Process a batch of the oldest mails and return its size.
+
+    If the database is unavailable, the mail stays for the next poll and the error is raised after
+    the other mails have been tried. Any other failure flags the mail for an operator.
     """
     outage = None
     waiting = inbox.waiting()[:MOST_AT_ONCE]

@@ -11,20 +11,23 @@ from services.notify.delivery.model.deliveries import Delivery
 from services.notify.directory.store import Recipient
 
 OURS = ("reply_unread", "reply_taken", "reply_partly_taken")
-"""A reply to one of these is never answered, which prevents a loop with an auto-responder."""
+"""The keys of the receipt messages.
+
+Replies to them get no receipt, to avoid auto-responder loops.
+"""
 
 
 def tell_unread(work: Work, mail: Delivery) -> None:
-    """Say where to write instead; once per mail."""
+    """Notify the sender, once per mail, that the reply was not read and where to write instead."""
     is_open = message(mail.message).secret is None
     link = mail.values.get("link", "") if is_open else ""
     _tell(work, "reply_unread", mail, mail.id, link=link or links.contractor())
 
 
 def tell_taken(work: Work, mail: Delivery, reply: MailAnswerSettled) -> None:
-    """Confirm that the reply is on the case, and name what is only in the original mail.
+    """Confirm that the reply was added to the case, and list what is only in the original mail.
 
-    This also alerts a person in whose name somebody else wrote.
+    This also alerts a person whose address was used by someone else.
     """
     link = links.contractor(f"/saker/{mail.case_id}")
     ending = [word("reply.end_of_text", mail.language)] if reply.text_shortened else []

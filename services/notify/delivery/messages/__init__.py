@@ -1,1 +1,1 @@
-"""Every message notify sends: one folder each, with its texts in three languages."""
+"""Message templates: one folder each, with texts in three languages."""

@@ -1,4 +1,4 @@
-"""What the messages about a case say of what happened to it."""
+"""Template values for notifications about case events."""
 
 from __future__ import annotations
 
@@ -33,23 +33,23 @@ class _WithDueDate(Protocol):
 
 
 def reason(event: _WithReason, _: Language) -> Words:
-    """Why, in the words of whoever did it."""
+    """Return the reason exactly as its author wrote it."""
     return {"reason": event.reason}
 
 
 def reopened(event: endings.CaseReopened, language: Language) -> Words:
-    """Why, and whether it is decided anew."""
+    """Return the reason for reopening, and whether the case will be decided again."""
     now = "reopened.anew" if event.status == "in_progress" else "reopened.as_before"
     return {"now": word(now, language), **reason(event, language)}
 
 
 def due(event: _WithDueDate, language: Language) -> Words:
-    """The last day to answer."""
+    """Return the deadline for answering."""
     return {"due": show_deadline(event.due_at, language)}
 
 
 def received_and_expected(event: life.CaseReceived, language: Language) -> Words:
-    """When it came, and when an answer is to be expected."""
+    """Return when the case was received and when an answer is expected."""
     received = show_datetime(event.received_at, language)
     if event.expected_by is None:
         return {"received": received, "expected": word("expected.open", language)}
@@ -58,7 +58,7 @@ def received_and_expected(event: life.CaseReceived, language: Language) -> Words
 
 
 def interim_answer(event: waiting.InterimAnswerGiven, language: Language) -> Words:
-    """When an answer is to be expected."""
+    """Return the date on which an answer is expected."""
     if event.expected_by is None:
         return {"expected": word("expected.open", language)}
     day = show_date(last_day(event.expected_by), language)
@@ -66,12 +66,12 @@ def interim_answer(event: waiting.InterimAnswerGiven, language: Language) -> Wor
 
 
 def deficiency_letter(event: deficiencies.InformationRequested, language: Language) -> Words:
-    """Each item on a line of its own, and the last day to answer."""
+    """Return the requested items, one per line, and the deadline for answering."""
     return {"items": _listed(event.items), **due(event, language)}
 
 
 def waived(event: deficiencies.ItemsWaived, language: Language) -> Words:
-    """What is not needed any more, why, and whether there is something left to answer."""
+    """Return the waived items, the reason, and whether anything remains to be answered."""
     left = word(f"after_waiving.{event.status}", language, **due(event, language))
     return {"items": _listed(event.items), "reason": event.reason, "left": left}
 
@@ -81,19 +81,19 @@ def _listed(items: Sequence[ItemView]) -> str:
 
 
 def supplement(event: deficiencies.SupplementSent, language: Language) -> Words:
-    """How much of the letter is answered."""
+    """Return how completely the supplement answers the deficiency letter."""
     answered = "complete" if event.complete else "partial" if event.letter else "free"
     return {"completeness": word(f"completeness.{answered}", language)}
 
 
 def following(event: life.CaseFollowed, language: Language) -> Words:
-    """What kind of case it came as."""
+    """Return the type and number of the follow-up case."""
     kind, number = in_language(event.following_title, language), event.following.number or ""
     return {"completeness": word("completeness.own_case", language, kind=kind, number=number)}
 
 
 def decision(event: decisions.DecisionEvent, language: Language) -> Words:
-    """The outcome, and until when it can be appealed."""
+    """Return the decision's outcome and the appeal deadline."""
     until = event.appeal_until and show_deadline(event.appeal_until, language)
     return {
         "outcome": word(f"outcome.{event.outcome}", language),
@@ -102,23 +102,23 @@ def decision(event: decisions.DecisionEvent, language: Language) -> Words:
 
 
 def correction(event: decisions.DecisionCorrected, language: Language) -> Words:
-    """What was mended, and until when the decision can be appealed."""
+    """Return the reason for the correction and the appeal deadline."""
     return {"reason": event.reason, "appeal": decision(event, language)["appeal"]}
 
 
 def appeal(event: appeals.CaseAppealed, language: Language) -> Words:
-    """Whether it came too late."""
+    """Return a remark if the appeal was late."""
     return {"late": word("appeal_late", language) if event.late else ""}
 
 
 def party_answer(event: firms_on_case.PartyAnswered, language: Language) -> Words:
-    """Which firm said yes or no."""
+    """Return the firm's name and whether it accepted or declined."""
     answer = "accepted" if event.accepted else "declined"
     return {"firm": event.party.name, "answer": word(f"party_answer.{answer}", language)}
 
 
 def new_caseworker(event: life.CaseAssigned, language: Language) -> Words:
-    """Who has the case now, and by whose hand."""
+    """Return a sentence that says who reassigned the case, and to whom."""
     by, to = event.assigned_by, event.caseworker
     name = by.name if by else ""
     if to is None:

@@ -1,4 +1,4 @@
-"""Read and check every message at start: languages, channels, placeholders."""
+"""Load and validate the message templates at startup: languages, channels, placeholders."""
 
 from __future__ import annotations
 
@@ -18,24 +18,27 @@ FOLDER = Path(__file__).parent
 WORDS = FOLDER / "texts"
 NO_NUMBER = "–"
 ALWAYS = frozenset({"utility"})
-"""Values every message may use without naming them."""
+"""Placeholders that every template may use without declaring them."""
 OURS = frozenset(
     {"utility", "number", "type", "outcome", "title", "starts", "day", "order", "kind", "window"}
 )
-"""Values that only the utility and the portal fill in. A subject uses no other: it speaks as the
-utility, and what a firm or a person calls itself must not stand there."""
+"""Placeholders that only the utility and the portal fill in.
+
+A subject may use no others, because it speaks for the utility and must not contain text chosen by a
+firm or user.
+"""
 _NEEDED: dict[Channel, frozenset[str]] = {
     "sms": frozenset({"sms"}),
     "email": frozenset({"email.subject", "email.body"}),
     "call": frozenset(),
 }
 FRAMED = frozenset({"link", "stop_link"})
-"""Values the frame of an e-mail shows."""
+"""Placeholders that the e-mail layout renders itself."""
 _MAY_HAVE = {"sms", "email.subject", "email.body", "email.action", "email.stop"}
 
 
 class Message(BaseModel):
-    """What `message.yaml` says of a message, and its texts by language."""
+    """A message template: the settings in `message.yaml` and the texts by language."""
 
     model_config = ConfigDict(frozen=True, extra="forbid")
 
@@ -44,17 +47,19 @@ class Message(BaseModel):
     urgency: Urgency
     channels: tuple[Channel, ...]
     at_night: bool = False
-    """A text of it is sent at any hour: it is about an account just taken over, or the watch."""
+    """Whether the SMS ignores quiet hours, as for account takeovers and on-call matters."""
     can_wait: bool = False
-    """It only informs: its reader may have it gathered, without a text, or not at all of a case."""
+    """Whether the message is optional, so that recipients may digest or mute it, or decline its
+    SMS.
+    """
     values: tuple[str, ...]
-    """What its texts may use; a sender must give exactly these."""
+    """The template's placeholders. A sender must supply exactly these."""
     secret: str | None = None
-    """The placeholder that is filled in at the moment of sending and never kept."""
+    """The placeholder that is filled in at send time and never stored."""
     texts: Mapping[Language, Mapping[str, str]]
 
     def problems(self) -> list[str]:
-        """What is wrong with it, one line each."""
+        """Return the template's validation errors, one line each."""
         found = list(problems(self.texts))
         texts = self.texts["nb"]
         needed = frozenset().union(*(_NEEDED[channel] for channel in self.channels))
@@ -75,11 +80,11 @@ class Message(BaseModel):
 
 
 class FaultyMessages(ValueError):
-    """A message cannot be sent as it stands; the process must not start."""
+    """A message template is invalid, so the process must not start."""
 
 
 def load(folder: Path) -> dict[str, Message]:
-    """Every message in the folder. Raises FaultyMessages, naming each fault."""
+    """Load every template in the folder. Raises FaultyMessages, listing all errors."""
     loaded = {file.parent.name: _read(file) for file in sorted(folder.glob("*/message.yaml"))}
     faults = [line for each in loaded.values() for line in each.problems()]
     if faults or not loaded:
@@ -96,20 +101,20 @@ def _read(file: Path) -> Message:
 
 @lru_cache(maxsize=1)
 def messages() -> Mapping[str, Message]:
-    """The messages of this installation, read once."""
+    """Return all message templates by key (cached)."""
     return load(FOLDER)
 
 
 def message(key: str) -> Message:
-    """One message; KeyError when there is none."""
+    """Return a message template. Raises KeyError for an unknown key."""
     return messages()[key]
 
 
 @lru_cache(maxsize=1)
 def words() -> Catalogue:
-    """What is put into messages, and the frame of every e-mail; read once.
+    """Return the catalogue of shared phrases and e-mail layout texts (cached).
 
-    Raises ValueError when a language says something else than the others.
+    Raises ValueError if the languages are inconsistent.
     """
     loaded = Catalogue.load([WORDS])
     if loaded.problems():
@@ -118,10 +123,10 @@ def words() -> Catalogue:
 
 
 def word(key: str, language: str, /, **values: object) -> str:
-    """The word in that language; KeyError when there is none."""
+    """Return a shared phrase in the given language. Raises KeyError for an unknown key."""
     return words().text(key, as_language(language), **values)
 
 
 def in_language(texts: Mapping[Any, str], language: Language) -> str:
-    """The text in the reader's language, else in bokmål, which is always written."""
+    """Return the text in the given language, falling back to bokmål."""
     return texts.get(language) or texts["nb"]

@@ -1,4 +1,4 @@
-# What stands in a message when staff look at it: made up, as long as the real thing. One for all languages, or one for each.
+# Fictional values of realistic length for message previews: one for all languages, or one per language.
 absent: Grete Godkjenner
 advice: {nb: Tapp kaldt vann til det er klart., nn: Tapp kaldt vatn til det er klart., en: Let cold water run until it is clear.}
 answer: {nb: takket ja, nn: takka ja, en: said yes}

@@ -1,4 +1,4 @@
-"""Messages with made-up facts, for those who want to see what people are sent."""
+"""Render message templates with example values for staff to preview."""
 
 from __future__ import annotations
 
@@ -19,7 +19,7 @@ from services.notify.delivery.rules.text_length import parts
 def texts_of(
     kind: Message, language: Language, utility: str, price_ore: int
 ) -> Iterator[PreviewedText]:
-    """One for each channel that is read; the price is that of a text."""
+    """Yield a preview for each of SMS and e-mail. `price_ore` is the price of one SMS segment."""
     named = {*kind.values, *([kind.secret] if kind.secret else [])}
     values = {name: _example(name, language) for name in named} | {"utility": utility}
     if "sms" in kind.channels:
@@ -35,13 +35,13 @@ def texts_of(
 
 
 def _example(name: str, language: Language) -> str:
-    """The same in all languages, or one for each."""
+    """Return a placeholder's example value in the given language."""
     example = examples()[name]
     return str(example[language] if isinstance(example, dict) else example)
 
 
 @lru_cache(maxsize=1)
 def examples() -> Mapping[str, Any]:
-    """By the name of the value."""
+    """Return the example values by placeholder name."""
     source = Path(__file__).with_name("examples.yaml").read_text(encoding="utf-8")
     return dict(yaml.safe_load(source))

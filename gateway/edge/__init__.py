@@ -1,1 +1,1 @@
-"""What happens to every request before and after its route: trace, host, size, headers."""
+"""ASGI middleware and error handling for every request: tracing, hosts, body limits, headers."""

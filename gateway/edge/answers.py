@@ -1,4 +1,4 @@
-"""A refusal as an answer: a problem document for machines, a page for people."""
+"""Error responses: a problem document for API clients, an HTML page for browsers."""
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ _MACHINES = ("/api/", "/hooks/", "/healthz", "/readyz")
 
 
 async def answer(request: Request, failure: Exception) -> Response:
-    """The answer to anything that went wrong; never repeats what was sent."""
+    """Convert an exception to an error response. Submitted values are never echoed."""
     known = request.scope.get("caller")
     language = known[1].language if known else language_of(request)
     problem = problem_of(failure, language, request.scope.get("trace", ""))
@@ -31,19 +31,19 @@ async def answer(request: Request, failure: Exception) -> Response:
 
 
 def _methods_of(request: Request) -> set[str]:
-    """What the address takes; each method is a route of its own."""
+    """Return the HTTP methods allowed at the request's path, collected from all matching routes."""
     fitting = (each for each in request.app.routes if each.matches(request.scope)[0] != Match.NONE)
     return {method for each in fitting for method in getattr(each, "methods", None) or ()}
 
 
 def as_json(problem: Problem) -> Response:
-    """RFC 9457."""
+    """Return a problem as an `application/problem+json` response (RFC 9457)."""
     return JSONResponse(
         problem.document(), problem.status, headers=problem.headers, media_type=MEDIA_TYPE
     )
 
 
 async def refuse(refusal: Refusal, scope: Scope, receive: Receive, send: Send) -> None:
-    """Answer from a layer outside the routes."""
+    """Send an error response from middleware, where FastAPI's exception handlers do not apply."""
     response = await answer(Request(scope, receive), refusal)
     await response(scope, receive, send)

@@ -1,4 +1,4 @@
-"""How much of a body is taken in, and how slowly: counted as it streams, the rest is not read."""
+"""Middleware that enforces size and time limits on a request body while it streams in."""
 
 from __future__ import annotations
 
@@ -14,17 +14,17 @@ from services.chassis.messages import Refusal
 
 
 class _Interrupted(Exception):
-    """Ends the route that was reading; the refusal is the answer."""
+    """Aborts the route that is reading the body, so that the limit error becomes the response."""
 
 
 class BodyLimit:
-    """A stated length over the limit is refused at once, an unstated one when it gets there."""
+    """Middleware that rejects an oversized body, by its `Content-Length` or while reading it."""
 
     def __init__(self, app: ASGIApp) -> None:
         self._app = app
 
     async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
-        """Refuses BodyTooLarge (413), BodyTooSlow (408), and a NUL in the address (400)."""
+        """Respond 413 to a body that is too large, 408 if too slow, and 400 to a NUL in the URL."""
         if scope["type"] != "http":
             await self._app(scope, receive, send)
             return
@@ -59,12 +59,12 @@ class BodyLimit:
 
         with suppress(_Interrupted):
             await self._app(scope, counting, sending)
-        if refusal is not None and not started:  # whatever a route made of the interruption
+        if refusal is not None and not started:  # overrides the route's own error response
             await refuse(refusal, scope, receive, send)
 
 
 async def _next_piece(receive: Receive, allowed: Allowed) -> Message:
-    """Refuses BodyTooLarge, BodyTooSlow."""
+    """Receive and count the next body chunk. Raises BodyTooLarge, BodyTooSlow."""
     try:
         async with asyncio.timeout(allowed.seconds):
             message = await receive()

@@ -1,4 +1,4 @@
-"""Error pages: the same look, the emergency number, and what to do now."""
+"""HTML error pages, with the portal's layout, the emergency number and advice on what to do."""
 
 from __future__ import annotations
 
@@ -31,7 +31,7 @@ from services.chassis.messages import Refusal
 
 
 async def render_error(request: Request, problem: Problem) -> Response:
-    """The page of a problem; one who must sign in is brought to the login and back."""
+    """Render a problem as a page, or redirect to the login if the user must sign in."""
     if problem.code in ("SignInNeeded", "SessionEnded", "SignInRequired"):
         if not gateway_of(request).portals.is_for_training(request.scope["utility"]):
             return redirect(_login_path(request))
@@ -53,19 +53,19 @@ async def render_error(request: Request, problem: Problem) -> Response:
 
 
 def _is_followed_link(request: Request) -> bool:
-    """Not a form, nor what a page fetches by itself: neither may lead to another site."""
+    """Return whether this is a GET navigation. Forms and fetches cannot be redirected off-site."""
     asked_by = request.headers.get("sec-fetch-mode", "navigate")
     return request.method in SAFE_METHODS and asked_by == "navigate"
 
 
 def _from_training(request: Request) -> Response:
-    """Nobody logs in there: the way in leads through the installation's own portal."""
+    """Redirect from the training portal, which has no login, to the main portal's practice page."""
     home = gateway_of(request).portals.url_of(request.scope["portal"])
     return RedirectResponse(f"{home}/oving", SEE_OTHER)
 
 
 async def _ask_to_step_up(request: Request, problem: Problem) -> Response:
-    """A form that was sent is sent on afterwards; to a page one is led back."""
+    """Ask for step-up authentication, then resubmit the form or return to the page."""
     afterwards = None if request.method in SAFE_METHODS else await Afterwards.of(request)
     if afterwards is None:
         return redirect(step_up_path(request))
@@ -74,7 +74,7 @@ async def _ask_to_step_up(request: Request, problem: Problem) -> Response:
 
 
 def _wait_page(request: Request, problem: Problem) -> Response:
-    """To one who asks too often: it costs no call and next to no work, however many come."""
+    """Return the rate limit page from a cache, so that a flood causes no service calls."""
     utility = gateway_of(request).part(SiteContextCache).last_known(request.scope["utility"])
     portal = request.scope["portal"]
     body = _small_page(portal, problem.language, problem.title, utility.duty_phone, utility.theme)
@@ -83,13 +83,13 @@ def _wait_page(request: Request, problem: Problem) -> Response:
 
 @lru_cache(maxsize=200)
 def _small_page(portal: Portal, language: Language, title: str, phone: str, theme: str) -> bytes:
-    """Made once for each portal and language; again when the utility has another number."""
+    """Render the rate limit page, cached by portal, language, title, duty number and theme."""
     values = {"portal": portal, "title": title, "phone": phone, "theme": theme}
     return render("shared/too_many_requests.html", language, values).encode()
 
 
 def _login_path(request: Request) -> str:
-    """The login, which leads back here; one that was left half-way begins anew, and does not."""
+    """Return the login path with a link back to this page. An expired login attempt starts over."""
     path = request.url.path
     if path.startswith("/logg-inn/"):
         return f"/logg-inn?utlogget={LATE}"
@@ -100,7 +100,9 @@ def _login_path(request: Request) -> str:
 
 
 def _page_before(request: Request) -> str:
-    """Where the form stood that was sent: a page of this portal, else the front page."""
+    """Return the path of the submitted form's page (`Referer`), or `/` if it is not on this
+    host.
+    """
     came_from = urlsplit(request.headers.get("referer", ""))
     if not came_from.path or came_from.netloc != request.headers.get("host"):
         return "/"
@@ -108,7 +110,7 @@ def _page_before(request: Request) -> str:
 
 
 def _page_above(request: Request) -> str:
-    """The nearest page above an address that only takes forms: somebody opened a tab anew."""
+    """Return the nearest parent page of a POST-only path, for a GET from a reopened browser tab."""
     path = request.url.path
     while path != "/":
         path = path.rpartition("/")[0] or "/"
@@ -119,10 +121,7 @@ def _page_above(request: Request) -> str:
 
 
 async def _reader(request: Request, problem: Problem) -> Caller:
-    """Who asked, for the menu around the page.
-
-    Nobody has said so yet where an address leads nowhere, or to what the reader's role may not see.
-    """
+    """Return the caller for an error page's menu, authenticating if a 404 or 403 preempted that."""
     if problem.code in ("PageNotFound", "RoleMissing") and "caller" not in request.scope:
         with suppress(Refusal, CallFailed):
             gateway = gateway_of(request)

@@ -1,4 +1,4 @@
-"""HEAD: what GET would answer, without its body."""
+"""Support for HEAD requests on every GET route."""
 
 from __future__ import annotations
 
@@ -7,13 +7,15 @@ from starlette.types import ASGIApp, Message, Receive, Scope, Send
 
 
 class HeadOfGet:
-    """Watchers of uptime and checkers of links ask so; every page and resource answers."""
+    """Middleware that handles HEAD as GET without the body, for uptime monitors and link
+    checkers.
+    """
 
     def __init__(self, app: ASGIApp) -> None:
         self._app = app
 
     async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
-        """The same status and headers; a long file or an endless stream is left where it begins."""
+        """Send GET's status and headers, and cancel the handler at its first body chunk."""
         if scope["type"] != "http" or scope["method"] != "HEAD":
             await self._app(scope, receive, send)
             return

@@ -1,4 +1,4 @@
-"""Security headers on every answer."""
+"""Security headers for every response."""
 
 from __future__ import annotations
 
@@ -29,7 +29,7 @@ STRICT_TRANSPORT = "max-age=63072000; includeSubDomains"
 
 
 def policy(map_tiles_from: str) -> str:
-    """Only pictures may come from elsewhere, and only from the maps' tile service."""
+    """Return the Content Security Policy. Only map tile images may come from another origin."""
     return "; ".join(
         f"{each} {map_tiles_from}" if each.startswith("img-src") and map_tiles_from else each
         for each in CONTENT_SECURITY_POLICY
@@ -37,7 +37,9 @@ def policy(map_tiles_from: str) -> str:
 
 
 class SecurityHeaders:
-    """Set where the route has not set a stricter one itself (downloads are sandboxed)."""
+    """Middleware that adds the security headers that a route has not set itself, as downloads
+    do.
+    """
 
     def __init__(self, app: ASGIApp, *, production: bool, map_tiles_from: str = "") -> None:
         self._app = app
@@ -46,7 +48,10 @@ class SecurityHeaders:
             self._headers["Strict-Transport-Security"] = STRICT_TRANSPORT
 
     async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
-        """Answers of the API are not kept by any cache unless they say so."""
+        """Add the headers.
+
+        Responses other than static files default to `Cache-Control: no-store`.
+        """
         if scope["type"] != "http":
             await self._app(scope, receive, send)
             return

@@ -1,4 +1,4 @@
-"""The host name decides the portal and the utility; a stranger's is refused."""
+"""Selection of portal and utility by the `Host` header. Unknown hosts are rejected."""
 
 from __future__ import annotations
 
@@ -19,10 +19,10 @@ ANY_HOST = ("/healthz", "/readyz", "/hooks/")
 
 
 class Hosts:
-    """Sets `portal` and `utility` in the scope.
+    """Middleware that sets `portal` and `utility` in the ASGI scope.
 
-    Probes and providers reach their paths under any name. Pages asked for at an address of this
-    machine are at the portal's own.
+    Probes and webhooks accept any host name. Page requests to a loopback address are redirected to
+    the public URL.
     """
 
     def __init__(self, app: ASGIApp, settings: GatewaySettings) -> None:
@@ -30,7 +30,7 @@ class Hosts:
         self._settings = settings
 
     async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
-        """Refuses UnknownHost (421)."""
+        """Resolve the request's host, or respond with UnknownHost (421)."""
         if scope["type"] != "http":
             await self._app(scope, receive, send)
             return
@@ -51,9 +51,9 @@ class Hosts:
             await refuse(UnknownHost(), scope, receive, send)
 
     def _is_this_machine(self, host: str) -> bool:
-        """Whether somebody trying the portal typed a loopback address with the portal's port.
+        """Return whether the host is a loopback address with the portal's port.
 
-        Never in production, where a proxy stands in front and only names lead to a portal.
+        Always False in production, where requests arrive through a proxy and by host name only.
         """
         if self._settings.environment == "production":
             return False

@@ -1,4 +1,4 @@
-"""A stranger who is refused again and again waits for the answer."""
+"""Delayed error responses for anonymous clients that are refused repeatedly."""
 
 from __future__ import annotations
 
@@ -14,13 +14,16 @@ _REFUSED = range(HTTPStatus.BAD_REQUEST, HTTPStatus.INTERNAL_SERVER_ERROR)
 
 
 class LateRefusals:
-    """Whoever has a session is refused at once; it costs them requests of their own."""
+    """Middleware that delays repeated 4xx responses to anonymous clients.
+
+    Signed-in users are not delayed, since their own rate limit applies.
+    """
 
     def __init__(self, app: ASGIApp) -> None:
         self._app = app
 
     async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
-        """The answer, sooner or later."""
+        """Pass the request on, and delay a 4xx response if the client is over its limit."""
         if scope["type"] != "http":
             await self._app(scope, receive, send)
             return

@@ -1,4 +1,4 @@
-"""Each request gets an id, a log line and its numbers; a fault becomes an honest answer."""
+"""Request IDs, access logging and HTTP metrics. Unhandled exceptions become a 500 response."""
 
 from __future__ import annotations
 
@@ -19,13 +19,16 @@ _QUIET = ("/healthz", "/readyz", "/static/")
 
 
 class Observe:
-    """The outermost layer: nothing a route does goes unseen."""
+    """The outermost middleware: traces, logs and measures every request."""
 
     def __init__(self, app: ASGIApp) -> None:
         self._app = app
 
     async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
-        """Log lines carry the route, never the query or a body: those may hold personal data."""
+        """Handle a request and log its route.
+
+        Queries and bodies may be personal, so are not logged.
+        """
         if scope["type"] != "http":
             await self._app(scope, receive, send)
             return
@@ -70,5 +73,5 @@ class Observe:
 
 
 def _route(scope: Scope) -> str:
-    """The route's pattern; addresses nobody serves count as one."""
+    """Return the route's path pattern, or `unknown` for all unmatched paths."""
     return str(getattr(scope.get("route"), "path", "")) or "unknown"

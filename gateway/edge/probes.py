@@ -14,10 +14,10 @@ router = APIRouter(include_in_schema=False)
 
 @router.get("/healthz")
 async def alive(request: Request, domain: str = "") -> JSONResponse:
-    """The process runs its event loop.
+    """Report that the process is alive.
 
-    Asked with a `domain`: 404 unless a portal is there. A TLS proxy asks so before it fetches a
-    certificate.
+    With `domain`, return 404 unless a portal is served there. A TLS proxy checks this before it
+    requests a certificate.
     """
     if domain and await gateway_of(request).part(SiteContextCache).find_place(domain) is None:
         return JSONResponse({"status": "no portal"}, 404)
@@ -26,6 +26,6 @@ async def alive(request: Request, domain: str = "") -> JSONResponse:
 
 @router.get("/readyz")
 async def ready(request: Request) -> JSONResponse:
-    """Each part by name. With a part away emergencies are still taken in."""
+    """Report each dependency's status; 503 if one is down. Emergencies are accepted even then."""
     parts = await Health.of(request).parts(gateway_of(request))
     return JSONResponse(parts, 200 if is_whole(parts) else 503)

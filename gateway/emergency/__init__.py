@@ -1,5 +1,5 @@
-"""The emergency lane: taken in and kept on disk first, handed on afterwards.
+"""Emergency intake: reports are written to disk first and forwarded to notify afterwards.
 
-It leans on nothing but this process and its disk. `notify` rings the person on call as soon as it
-has the report; the `lifeline` process, which reads the same spool, rings when notify does not.
+Intake depends only on this process and its disk. `notify` calls the person on call as soon as it
+has the report; the `lifeline` process reads the same spool and calls if notify does not.
 """

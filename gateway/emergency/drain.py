@@ -1,4 +1,4 @@
-"""Handing reports on in the background until notify has them."""
+"""The background task that forwards spooled emergency reports to notify."""
 
 from __future__ import annotations
 
@@ -22,15 +22,17 @@ log = logger(__name__)
 EVERY_SECONDS = 1.0
 _LONG_AGO = datetime(1970, 1, 1, tzinfo=UTC)
 AT_ONCE = 8
-"""Reports on their way to notify at a time."""
+"""Maximum reports forwarded to notify concurrently."""
 MOST_IN_A_ROUND = 400
 LOOK_EVERY = timedelta(seconds=10)
-"""How often the folder is read for what another process left there."""
+"""Interval between scans of the spool folder for reports left by another process."""
 TIDY_EVERY = timedelta(hours=1)
 
 
 class Drain:
-    """Empties the spool towards notify, a few reports at a time, fairly between sources."""
+    """The worker that forwards spooled reports to notify, a few at a time, fairly across
+    sources.
+    """
 
     def __init__(self, spool: Spool, services: Services) -> None:
         self._spool = spool
@@ -39,25 +41,25 @@ class Drain:
         self._wake = asyncio.Event()
         self._looked_at = self._tidied_at = _LONG_AGO
         self._late: set[str] = set()
-        """Those whose first failure has been logged."""
+        """References of reports whose first forwarding failure has been logged."""
 
     def add(self, report: EmergencyReport) -> None:
-        """There is something to hand on about it."""
+        """Queue a report, or an update to it, for forwarding."""
         self._waiting.add(report.reference, report.source_count, report.reported_at)
         self._wake.set()
 
     def look_soon(self) -> None:
-        """The folder has changed in more than one place."""
+        """Rescan the spool folder in the next round, after several reports have changed."""
         self._looked_at = _LONG_AGO
         self._wake.set()
 
     @property
     def oldest(self) -> datetime | None:
-        """When the report that waits longest for notify was made."""
+        """The time of the oldest report that is still waiting to be forwarded."""
         return self._waiting.oldest
 
     async def run(self) -> None:
-        """Until cancelled."""
+        """Forward reports until cancelled."""
         while True:
             with contextlib.suppress(TimeoutError):
                 async with asyncio.timeout(EVERY_SECONDS):
@@ -69,7 +71,10 @@ class Drain:
                 log.exception("spool_round_failed")
 
     async def round(self) -> None:
-        """Hand on some of what waits. With notify away it ends early, to begin with the same."""
+        """Forward a batch of waiting reports.
+
+        Stop early if notify is down; they retain their order.
+        """
         await self._look()
         failed: list[str] = []
         await asyncio.gather(*(self._hand_on_some(failed) for _ in range(AT_ONCE)))
@@ -82,13 +87,13 @@ class Drain:
         SPOOL_OLDEST_SECONDS.set((clock.now() - oldest).total_seconds() if oldest else 0)
 
     async def _look(self) -> None:
-        """Find what is in the folder and not known here, and now and then forget what is old."""
+        """Periodically queue unknown reports from the spool folder and purge old settled ones."""
         now = clock.now()
         if abs(now - self._looked_at) >= LOOK_EVERY:
             self._looked_at = now
             self._waiting.retry_resting()
             for reference, report in await asyncio.to_thread(self._unknown):
-                if report is None:  # behind the others
+                if report is None:  # unreadable: queue it last
                     self._waiting.add(reference, MOST_COUNTED, now)
                 else:
                     self.add(report)
@@ -116,7 +121,7 @@ class Drain:
                 failed.append(reference)
 
     async def _hand_on(self, reference: str) -> bool:
-        """True when notify has all there is."""
+        """Forward a report with its acknowledgement and recordings. Return True on success."""
         report = self._spool.report(reference)
         if report is None:
             if reference not in self._late:
@@ -128,7 +133,7 @@ class Drain:
                 await self._report(report)
             while not self._spool.is_settled(reference):
                 await self._tell_acknowledgement(reference)
-            if report.unwritten:  # only a call has recordings, and listing the folder is slow
+            if report.unwritten:  # only calls have recordings, and listing the folder is slow
                 await self._forward_recordings(reference)
         except CallFailed as problem:
             if reference not in self._late:
@@ -152,7 +157,7 @@ class Drain:
 
     async def _forward_recordings(self, reference: str) -> None:
         for name, url in (await asyncio.to_thread(self._spool.recordings, reference)).items():
-            # The key follows the URL: an earlier release may have used `name` for another one.
+            # The key is derived from the URL: an earlier release may have used `name` for another.
             key = f"{reference}.recorded.{hashlib.sha256(url.encode()).hexdigest()[:16]}"
             request = KeepRecording(reference=reference, recording=url)
             await self._services.call(request, key=key, trace=reference)

@@ -1,4 +1,4 @@
-"""Whose duty centre hears of a report."""
+"""Selection of the utility whose duty centre receives an emergency report."""
 
 from __future__ import annotations
 
@@ -10,10 +10,10 @@ from gateway.platform.state import gateway_of
 
 
 async def duty_centre_of(request: Request, reporter: Caller) -> str:
-    """The utility of the portal, whoever is logged in there.
+    """Return the utility that receives a report: the portal's, regardless of who is signed in.
 
-    The one for training has no duty centre: there it is the practice of whoever practises. Refuses
-    SignInNeeded to others.
+    On the training portal it is the user's own practice utility; raises SignInNeeded if there is no
+    session.
     """
     gateway = gateway_of(request)
     if not gateway.portals.is_for_training(reporter.default_utility):

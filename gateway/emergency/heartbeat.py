@@ -1,7 +1,7 @@
-"""The watch is watched from outside: a sign of life that stops when an emergency is late.
+"""A heartbeat to an external monitor, withheld when emergency handling is overdue.
 
-The address is that of a dead man's switch (as healthchecks.io and Dead Man's Snitch sell), which
-alarms somebody when it hears nothing for some minutes: whichever part fails, this process included.
+The URL is a dead man's switch (such as healthchecks.io or Dead Man's Snitch), which raises an alarm
+after some minutes without a request. It thus detects any failure, including of this process.
 """
 
 from __future__ import annotations
@@ -29,7 +29,7 @@ LATE = timedelta(seconds=60)
 
 
 class Heartbeat:
-    """Asks every part of an emergency's way whether it is in time."""
+    """The heartbeat task. It first checks that the spool, the lifeline and notify are on time."""
 
     def __init__(self, url: str, drain: Drain, services: Services, lifeline: Path) -> None:
         self._url = url
@@ -38,7 +38,7 @@ class Heartbeat:
         self._vouched = lifeline / VOUCHED
 
     async def run(self) -> None:
-        """Until cancelled; without an address there is nobody to tell."""
+        """Send heartbeats until cancelled. Return at once if no URL is configured."""
         while self._url:
             await asyncio.sleep(EVERY_SECONDS)
             try:
@@ -47,7 +47,7 @@ class Heartbeat:
                 log.exception("heartbeat_failed")
 
     async def beat(self) -> None:
-        """Tell the watcher, unless something is late."""
+        """Send one heartbeat, unless a component is overdue."""
         if late := await self.late():
             HEARTBEATS.labels("held_back").inc()
             log.error("emergencies_late", parts=late)
@@ -61,7 +61,9 @@ class Heartbeat:
         HEARTBEATS.labels(outcome).inc()
 
     async def late(self) -> list[str]:
-        """What is a minute late: reports that wait here, the lifeline's rings, or notify's."""
+        """Return the names of the components (spool, lifeline, notify) that are a minute
+        overdue.
+        """
         late = []
         now, oldest = clock.now(), self._drain.oldest
         if oldest is not None and now - oldest > LATE:

@@ -1,4 +1,4 @@
-"""Names and secrets made of something with the gateway's own key: nobody else can work them out."""
+"""Keyed hashes (HMAC) for identifiers and secrets that only the gateway can compute."""
 
 from __future__ import annotations
 
@@ -9,6 +9,6 @@ from services.chassis.settings import settings
 
 
 def keyed(purpose: str, value: str, digits: int) -> str:
-    """So many hexadecimal digits, the same each time."""
+    """Return the first `digits` hex digits of the HMAC of a purpose and a value."""
     told = f"{purpose}\0{value}".encode()
     return hmac.new(settings().hash_key.encode(), told, hashlib.sha256).hexdigest()[:digits]

@@ -1,4 +1,4 @@
-"""Taking in a report, whoever sends it and however many: it is never refused for being one more."""
+"""Intake of emergency reports. Reports are never rejected because of a rate limit."""
 
 from __future__ import annotations
 
@@ -31,7 +31,7 @@ TRIES_FOR_A_NAME = 20
 
 
 class EmergencyLane:
-    """Owns the spool and the task that empties it towards notify."""
+    """The entry point for emergency reports. It owns the spool and the forwarding task."""
 
     def __init__(
         self, spool: Spool, services: Services, late: LateAnswers, addresses: Kartverket
@@ -45,32 +45,33 @@ class EmergencyLane:
         self._draining: asyncio.Task[None] | None = None
 
     async def start(self) -> None:
-        """Begin handing on what an earlier process left."""
+        """Start forwarding reports, including any left by an earlier process."""
         self._draining = asyncio.create_task(self.drain.run())
 
     async def stop(self) -> None:
-        """What is not handed on stays in the spool."""
+        """Stop forwarding. Reports not yet forwarded remain in the spool."""
         if self._draining:
             self._draining.cancel()
             with contextlib.suppress(asyncio.CancelledError):
                 await self._draining
 
     async def take_in(self, facts: dict[str, Any], key: str, network: str) -> EmergencyReport:
-        """On disk when this returns. Refuses ReportNotKept when nothing can be kept.
+        """Write a report durably to the spool and return it. Raises ReportNotKept if the write
+        fails.
 
-        The same key and report give the same reference. The same key with another report is a
-        new report: an emergency is never refused for a key. Of the caller's network only
-        a hash is kept. Whoever sends report after report waits for the answer, not for the call.
+        The same key and content return the same reference. The same key with other content creates
+        a new report, so a key conflict never rejects an emergency. The client's network is stored
+        only as a hash. A client that floods gets a delayed response, but the alarm is not delayed.
 
-        What is reported in a practice goes to notify alone: the lifeline, which rings real phones,
-        never sees it. Raises CallFailed.
+        Practice reports go directly to notify, so the lifeline, which calls real phones, never sees
+        them. That path raises CallFailed.
         """
         if is_practice(facts["utility"]):
             return await self._practise(facts, key)
         source = source_of(network)
         count = self._sources.count(source)
         sent = {"source": source, "source_count": count}
-        if count < MOST_COUNTED:  # a flood is not passed on to the address register
+        if count < MOST_COUNTED:  # do not pass a flood on to the address register
             facts = await with_nearest_address(self._addresses, facts)
         try:
             report = await asyncio.to_thread(self._keep, {**facts, **sent}, key)
@@ -90,15 +91,16 @@ class EmergencyLane:
         return report
 
     async def receipt(self, reference: str, secret: str) -> Receipt:
-        """How far a report has come, for whoever has its secret. Refuses PageNotFound."""
+        """Return a report's progress, given its receipt secret. Raises PageNotFound."""
         return await read_receipt(self.spool, self._services, reference, secret)
 
     async def take_call(
         self, facts: dict[str, Any], call_id: str, caller: str, answered_by: str = ""
     ) -> EmergencyReport:
-        """Somebody rang the duty centre: one report a call, whatever is told of it afterwards.
+        """Spool a report for a call to the duty centre, or return the call's existing report.
 
-        Whoever answered has it, which stands on disk before notify hears of it. Raises OSError.
+        If the call was answered, the acknowledgement is written before the report is forwarded.
+        Raises OSError.
         """
         kept = await asyncio.to_thread(self.spool.report, reference_for(call_id))
         if kept is not None and kept.utility == facts["utility"]:
@@ -123,14 +125,15 @@ class EmergencyLane:
         self.drain.add(report)
 
     async def acknowledge(self, reference: str, phone: str, at: datetime) -> IncidentRow | None:
-        """The person on call pressed 1; kept here first, so it counts with notify away.
+        """Record that the person on call pressed 1. It is spooled first, in case notify is down.
 
-        Returns who has it as notify knows, for another may have been first; None with it away.
+        Returns notify's view of the incident, which shows if another person was first, or None if
+        notify is unavailable or lacks the report. The acknowledgement covers every report in the
+        same lifeline call; notify tracks its own calls.
 
-        It counts for every report the lifeline's call told of; of its own calls notify knows.
-        What came another way than over this gateway (a firm's urgent order) only notify has, and it
-        alone knows who may take over what somebody has taken: it is told at once. Raises CallFailed
-        and OSError when it was not taken.
+        Notify is called directly for an incident that is not in the spool (a firm's urgent order)
+        and for a takeover, which only it can authorise. Raises CallFailed or OSError if nothing was
+        recorded.
         """
         if self.spool.report(reference) is None or self.spool.marked(reference, "told") is not None:
             return await self._tell_taken(reference, phone, at)
@@ -167,7 +170,7 @@ class EmergencyLane:
 
 
 def _says_the_same(one: EmergencyReport, other: EmergencyReport) -> bool:
-    """Apart from when, from where and in which language it was sent, and what was looked up."""
+    """Compare two reports, ignoring timestamps, source, language and the looked-up address."""
     sending = ("reported_at", "written_at", "source", "source_count", "language")
     ignored: dict[str, Any] = {**dict.fromkeys(sending, True), "place": {"near"}}
     return one.model_dump(exclude=ignored) == other.model_dump(exclude=ignored)

@@ -1,4 +1,4 @@
-"""An address for a report that has a position alone: nobody drives to coordinates read aloud."""
+"""Reverse geocoding of reports that have only coordinates, which are useless when read aloud."""
 
 from __future__ import annotations
 
@@ -13,15 +13,15 @@ from gateway.platform.addresses.kartverket import Kartverket
 from services.notify.contract.types.emergencies import Place
 
 LONGEST_WAIT = 0.5
-"""Seconds; after them the report goes on as it is."""
+"""Timeout of the address lookup in seconds; after it the report proceeds without an address."""
 
 
 async def with_nearest_address(addresses: Kartverket, facts: dict[str, Any]) -> dict[str, Any]:
-    """The facts of a report; unchanged when it has words, or no address within 100 m is known."""
+    """Add the nearest address within 100 m to a report that has no address or location text."""
     place = Place.model_validate(facts["place"])
     if place.address or place.text:
         return facts
-    with suppress(TimeoutError, ValidationError):  # a point outside Norway is no valid query
+    with suppress(TimeoutError, ValidationError):  # a point outside Norway fails validation
         async with asyncio.timeout(LONGEST_WAIT):
             found = await addresses.find(AddressQuery(lat=place.lat, lon=place.lon))
         if nearest := min(found.items, key=lambda hit: hit.metres or 0, default=None):

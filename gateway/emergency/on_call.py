@@ -1,4 +1,4 @@
-"""Whom a caller is put through to, as the lifeline keeps it on disk: no service is asked."""
+"""The on-call phone numbers, read from the lifeline's file without calling any service."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ log = logger(__name__)
 
 
 def phones_on_call(settings: GatewaySettings, utility: str, now: datetime) -> tuple[str, ...]:
-    """In the order they are rung; the configured ones when the file says nothing of the utility."""
+    """Return the on-call numbers in calling order, falling back to `lifeline_phones`."""
     configured = tuple(settings.lifeline_phones.replace(",", " ").split())
     try:
         known = read_on_call((Path(settings.lifeline_dir) / "on_call.json").read_bytes())

@@ -1,4 +1,4 @@
-"""The reporter's own page: whoever has its address sees how far the report has come."""
+"""The receipt of an emergency report: its progress, shown to anyone with the secret URL."""
 
 from __future__ import annotations
 
@@ -21,21 +21,23 @@ SECRET_DIGITS = 32
 
 
 class Receipt(Message):
-    """What a reporter may know; never who took it."""
+    """The status of a report as shown to the reporter. It never names who took the incident."""
 
     reference: str
     reported_at: datetime | None
-    """None when neither this gateway nor notify can say now."""
+    """Time of the report; None if it is not in this gateway's spool and notify is unavailable."""
     acknowledged_at: datetime | None
     resolved_at: datetime | None = None
     up_to_date: bool
-    """False while notify does not answer."""
+    """False while notify is unavailable."""
     photos_refused: int = 0
-    """How many of the reporter's photos could not be used."""
+    """Number of the reporter's photos that were rejected."""
 
     @property
     def state(self) -> ReceiptState:
-        """The furthest it is known to have come; `unsure` when only this gateway can be asked."""
+        """The report's latest known state; `unsure` if unacknowledged while notify is
+        unavailable.
+        """
         if self.resolved_at:
             return "closed"
         if self.acknowledged_at:
@@ -44,24 +46,24 @@ class Receipt(Message):
 
     @property
     def news(self) -> str:
-        """Another one when a page that shows this has more to tell."""
+        """A version string that changes whenever the receipt page needs to be refreshed."""
         return f"{self.state}{self.photos_refused or ''}"
 
 
 def secret_of(reference: str) -> str:
-    """What the reporter's address ends with; nobody can work it out from the reference."""
+    """Return the secret in a receipt's URL. It cannot be derived without the gateway's key."""
     return keyed("emergency-receipt", reference, SECRET_DIGITS)
 
 
 def ensure_own(reference: str, secret: str) -> None:
-    """Refuses PageNotFound unless the secret is the report's."""
+    """Raise PageNotFound unless the secret belongs to the report."""
     is_right = hmac.compare_digest(secret.encode(), secret_of(reference).encode())
     if not (is_reference(reference) and is_right):
         raise PageNotFound
 
 
 async def read_receipt(spool: Spool, services: Services, reference: str, secret: str) -> Receipt:
-    """What notify says, and with it away what lies here. Refuses PageNotFound."""
+    """Return the receipt from notify, or from the spool if notify is down. Raises PageNotFound."""
     ensure_own(reference, secret)
     report = spool.report(reference)
     here = Receipt(
@@ -73,7 +75,7 @@ async def read_receipt(spool: Spool, services: Services, reference: str, secret:
     try:
         async with asyncio.timeout(LONGEST_WAIT):
             told = await services.call(FollowReport(reference=reference), trace=reference)
-    except RemoteRefusal:  # it has not heard of it yet
+    except RemoteRefusal:  # notify has not received the report yet
         return here.model_copy(update={"up_to_date": True})
     except (CallFailed, TimeoutError):
         return here

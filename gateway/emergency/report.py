@@ -1,4 +1,4 @@
-"""A report as somebody writes it, before it has a reference."""
+"""An emergency report as submitted, before it is assigned a reference."""
 
 from __future__ import annotations
 
@@ -16,12 +16,12 @@ LONGEST_SECONDS = 30 * 86400
 
 
 def _within_reason(seconds: int) -> int:
-    """No emergency is refused over it."""
+    """Clamp the waiting time to between 0 and 30 days, rather than reject an emergency over it."""
     return min(max(seconds, 0), LONGEST_SECONDS)
 
 
 class EmergencyBody(Message):
-    """What is wrong, where, how bad, and who says so."""
+    """An emergency report: location, description, severity and reporter."""
 
     place: FoundPlace
     description: Annotated[str, Field(min_length=3, max_length=2000), Lines]
@@ -31,10 +31,12 @@ class EmergencyBody(Message):
     reporter: Reporter = Reporter()
     utility: Annotated[str | None, Field(pattern="^[a-z0-9-]{1,40}$")] = None
     waited: Annotated[int, AfterValidator(_within_reason)] = 0
-    """Seconds from when it was sent off until there was a line."""
+    """Seconds that the report waited on the device for a connection."""
 
     def facts(self) -> dict[str, Any]:
-        """As the report tells them; when it was written, if that is some time ago."""
+        """Return the `EmergencyReport` fields; `written_at` is set if sending took 2 minutes or
+        more.
+        """
         waited = timedelta(seconds=self.waited)
         written_at = clock.now() - waited if waited >= SOME_TIME else None
         return {**self.model_dump(exclude={"utility", "waited"}), "written_at": written_at}

@@ -1,4 +1,4 @@
-"""How many emergency reports each source has sent lately, so that one does not hide another's."""
+"""Counts of recent emergency reports per source, so that a flood cannot bury other reports."""
 
 from __future__ import annotations
 
@@ -13,13 +13,18 @@ MOST_REMEMBERED = 20_000
 
 
 class Sources:
-    """Counts in memory. With too many to remember the longest silent one starts afresh."""
+    """In-memory report counts per source.
+
+    When full, the least recently active source is evicted.
+    """
 
     def __init__(self) -> None:
         self._sent: OrderedDict[str, deque[float]] = OrderedDict()
 
     def count(self, source: str) -> int:
-        """One more; how many it has sent within ten minutes, at most `MOST_COUNTED`."""
+        """Count a report; return the source's total for the last ten minutes, up to
+        `MOST_COUNTED`.
+        """
         now = clock.monotonic()
         sent = self._sent.setdefault(source, deque(maxlen=MOST_COUNTED))
         self._sent.move_to_end(source)
@@ -30,5 +35,5 @@ class Sources:
 
 
 def source_of(network: str) -> str:
-    """A name for the caller's network that does not tell the address."""
+    """Return a pseudonymous identifier for a client's network or phone number."""
     return keyed("emergency-source", network, 16)

@@ -1,10 +1,13 @@
-"""Emergency reports as files, durable before anybody is told that they were taken in.
+"""The spool: emergency reports stored as files, synced to disk before receipt is confirmed.
 
-For a report `A-7K3M9Q`: `A-7K3M9Q.json` is the report, `.rung` (written by the lifeline:
-`{"at"}`) says that somebody was rung without notify, `.handed` that notify has it, `.acked`
-(`{"at", "phone"}`) that the person on call took it by key press, `.told` that notify knows so.
-`.<digest>.recorded` (`{"url"}`) is one recording of the caller, until notify has it. Earlier
-releases wrote a single `.recorded`, which is still read.
+For a report `A-7K3M9Q`, `A-7K3M9Q.json` holds the report, and marker files record its progress:
+
+- `.rung` (`{"at"}`, written by the lifeline): the person on call was called without notify.
+- `.handed`: notify has the report.
+- `.acked` (`{"at", "phone"}`): the person on call acknowledged it by key press.
+- `.told`: notify has the acknowledgement.
+- `.<digest>.recorded` (`{"url"}`): a recording of the caller that notify does not have yet. Earlier
+  releases wrote a single `.recorded`, which is still read.
 """
 
 from __future__ import annotations
@@ -24,18 +27,21 @@ from services.notify.contract.types.emergencies import EmergencyReport
 Mark = Literal["rung", "handed", "acked", "told"]
 _DECISIVE: tuple[Mark, ...] = ("handed", "acked", "told")
 KEPT = timedelta(days=7)
-"""How long a report stays here after notify has all there is to have."""
+"""Retention of spooled reports that have been fully forwarded to notify."""
 
 
 class Spool:
-    """A folder of reports; every write is complete and on disk, or not there."""
+    """A folder of emergency reports. Every write is atomic and durable."""
 
     def __init__(self, folder: Path) -> None:
         self._folder = folder
         folder.mkdir(parents=True, exist_ok=True, mode=0o700)
 
     def keep(self, report: EmergencyReport) -> None:
-        """Durable when this returns. FileExistsError: the reference is taken; OSError."""
+        """Write a new report durably.
+
+        Raises FileExistsError if the reference is in use, or OSError.
+        """
         target = self._folder / f"{report.reference}.json"
         arriving = self._write(report.model_dump_json())
         try:
@@ -45,19 +51,19 @@ class Spool:
         self._sync_folder()
 
     def report(self, reference: str) -> EmergencyReport | None:
-        """The report, or None when it is not here."""
+        """Return a spooled report; None if it is missing or unreadable."""
         try:
             return EmergencyReport.model_validate_json(self._file(reference, "json").read_bytes())
         except (FileNotFoundError, ValueError):
             return None
 
     def references(self) -> Iterator[str]:
-        """Every report that is here, in order of name."""
+        """Yield the references of all spooled reports, sorted."""
         for file in sorted(self._folder.glob("A-*.json")):
             yield file.stem
 
     def unsettled(self) -> list[str]:
-        """Those notify does not have all of, by one look at the folder."""
+        """Return the references of reports not yet fully forwarded, using one directory scan."""
         names = {entry.name for entry in os.scandir(self._folder)}
         recorded = {name.partition(".")[0] for name in names if name.endswith(".recorded")}
         found = (name.removesuffix(".json") for name in names if name.endswith(".json"))
@@ -72,12 +78,15 @@ class Spool:
         )
 
     def mark(self, reference: str, mark: Mark, **facts: Any) -> None:
-        """Note how far it has come; durable when this returns."""
+        """Durably write a progress marker for a report."""
         self._write(json.dumps(facts)).replace(self._file(reference, mark))
         self._sync_folder()
 
     def mark_all(self, references: Sequence[str], mark: Mark, **facts: Any) -> None:
-        """The same mark for many at the cost of one; one that is set stays."""
+        """Write one marker for many reports with a single sync.
+
+        Existing markers are not replaced.
+        """
         arriving = self._write(json.dumps(facts))
         for reference in references:
             with contextlib.suppress(FileExistsError):
@@ -92,16 +101,16 @@ class Spool:
         self._sync_folder()
 
     def recordings(self, reference: str) -> dict[str, str]:
-        """Return the URLs that notify does not have yet, by file name, oldest first."""
+        """Return a report's unforwarded recording URLs, by file name, oldest first."""
         files = sorted(self._folder.glob(f"{reference}.*recorded"), key=os.path.getmtime)
         return {file.name: str(json.loads(file.read_bytes())["url"]) for file in files}
 
     def remove_recording(self, name: str) -> None:
-        """Delete one of `recordings`."""
+        """Delete a recording file, by the name that `recordings` returned."""
         (self._folder / name).unlink(missing_ok=True)
 
     def marked(self, reference: str, mark: Mark) -> dict[str, Any] | None:
-        """The facts of a mark, or None when it is not set."""
+        """Return the contents of a report's marker; None if the marker is not set."""
         try:
             facts: dict[str, Any] = json.loads(self._file(reference, mark).read_bytes() or b"{}")
         except FileNotFoundError:
@@ -111,11 +120,11 @@ class Spool:
         return facts
 
     def is_settled(self, reference: str) -> bool:
-        """Notify has the report, and the acknowledgement if there is one."""
+        """Return whether notify has the report and its acknowledgement, if any."""
         return _settled(*(self._file(reference, mark).exists() for mark in _DECISIVE))
 
     def reports_of_same_call(self, reference: str) -> list[str]:
-        """The report and all others that the lifeline's same call told of."""
+        """Return the references of this report and all others covered by the same lifeline call."""
         rung = self.marked(reference, "rung")
         if not rung:
             return [reference]
@@ -124,8 +133,10 @@ class Spool:
         return [reference, *(each for each in same if each != reference)]
 
     def forget_settled(self, before: datetime) -> None:
-        """Remove settled reports that old, and their marks: they hold personal data, and notify
-        keeps them."""
+        """Delete fully forwarded reports older than `before`, with their markers.
+
+        They contain personal data, and notify retains its own copy.
+        """
         unsettled = set(self.unsettled())
         for file in self._folder.glob("A-*.json"):
             if file.stem not in unsettled and file.stat().st_mtime < before.timestamp():
@@ -133,7 +144,7 @@ class Spool:
                     self._file(file.stem, suffix).unlink(missing_ok=True)
 
     def ensure_writable(self) -> None:
-        """Raises OSError when nothing can be kept here."""
+        """Raise OSError if the spool folder is not writable."""
         self._write("").unlink()
 
     def _file(self, reference: str, suffix: str) -> Path:
@@ -148,7 +159,7 @@ class Spool:
         return arriving
 
     def _sync_folder(self) -> None:
-        """Make what the folder lists survive a power cut."""
+        """Sync the directory, so that its entries survive a power cut."""
         descriptor = os.open(self._folder, os.O_RDONLY | os.O_DIRECTORY)
         try:
             os.fsync(descriptor)
@@ -161,7 +172,7 @@ def _settled(handed: bool, acked: bool, told: bool) -> bool:
 
 
 def instant_of(facts: dict[str, Any] | None) -> datetime | None:
-    """The `at` of a mark."""
+    """Return a marker's `at` timestamp; None if it is missing or invalid."""
     try:
         return datetime.fromisoformat(str((facts or {})["at"]))
     except (KeyError, ValueError):

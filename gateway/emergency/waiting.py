@@ -1,4 +1,4 @@
-"""Reports that notify does not have yet, in the order they are handed on."""
+"""The priority queue of emergency reports waiting to be forwarded to notify."""
 
 from __future__ import annotations
 
@@ -10,11 +10,13 @@ TRIES_IN_A_ROW = 3
 
 
 class Waiting:
-    """Sources that sent the fewest reports come first: a flood from one holds up no other."""
+    """A queue in which sources with the fewest reports go first, so that a flood delays no
+    others.
+    """
 
     def __init__(self) -> None:
         self._known: dict[str, tuple[int, datetime, str]] = {}
-        """By reference; also those that are being handed on or rest."""
+        """Sort keys by reference, including reports that are being forwarded or are deferred."""
         self._order: list[tuple[int, datetime, str]] = []
         self._failures: Counter[str] = Counter()
 
@@ -26,37 +28,40 @@ class Waiting:
 
     @property
     def oldest(self) -> datetime | None:
-        """When the one that waits longest was reported."""
+        """The time of the oldest waiting report."""
         return min((reported_at for _, reported_at, _ in self._known.values()), default=None)
 
     @property
     def has_next(self) -> bool:
-        """There is one to hand on now."""
+        """Whether a report is ready to be forwarded."""
         return bool(self._order)
 
     def add(self, reference: str, source_count: int, reported_at: datetime) -> None:
-        """It waits from now on; one that does already keeps its place."""
+        """Queue a report. A report that is already queued retains its position."""
         if reference not in self._known:
             self._known[reference] = (source_count, reported_at, reference)
             heapq.heappush(self._order, self._known[reference])
 
     def next(self) -> str | None:
-        """The next to hand on; then it is `done` or `failed`."""
+        """Pop the next reference to forward. The caller must then call `done` or `failed`."""
         return heapq.heappop(self._order)[2] if self._order else None
 
     def done(self, reference: str) -> None:
-        """Notify has it."""
+        """Remove a report that notify has received."""
         self._known.pop(reference, None)
         self._failures.pop(reference, None)
 
     def failed(self, reference: str) -> None:
-        """It keeps its place, but after some failures rests, so that it holds up no other."""
+        """Requeue a report after a failure.
+
+        Every third failure defers it, so that others proceed.
+        """
         self._failures[reference] += 1
         if self._failures[reference] % TRIES_IN_A_ROW:
             heapq.heappush(self._order, self._known[reference])
 
     def retry_resting(self) -> None:
-        """Those that rest are tried again."""
+        """Requeue the reports that were deferred after repeated failures."""
         for reference, failures in self._failures.items():
             if failures and not failures % TRIES_IN_A_ROW:
                 self._failures[reference] = 0

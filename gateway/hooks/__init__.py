@@ -1,1 +1,1 @@
-"""Webhooks: what the telephone provider tells us, signed."""
+"""Signed webhooks from the telephony providers, Twilio and Vonage."""

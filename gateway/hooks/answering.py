@@ -19,14 +19,15 @@ LONGEST_RECORDING = 180
 LONGEST_SILENCE = 15
 """Seconds of silence that end a recording. Twilio's default of 5 cuts off a caller who pauses."""
 EMPTY = str(VoiceResponse())
-"""In reply to the whisper prompt, it connects the two parties."""
+"""Empty TwiML. In response to the whisper prompt, it connects the two parties."""
 
 
 def dial(phones: Sequence[str], home: str, *, caller_id: str, step: int, **about: str) -> str:
-    """Ring `phones` at once. `about` (utility, call, caller) is the whisper prompt's query.
+    """Return TwiML that calls all `phones` at once, with a whisper prompt for the one answering.
 
-    `caller_id` must be a number of the account: a carrier may reject a forwarded call that shows
-    the caller's own number, or none (Twilio error 13214).
+    `about` (utility, call, caller) is the prompt's query string. `caller_id` must be a number of
+    the account: a carrier may reject a forwarded call that shows the caller's own number, or none
+    (Twilio error 13214).
     """
     response = VoiceResponse()
     after = urlencode({"utility": about["utility"], "step": step + 1})
@@ -43,7 +44,7 @@ def dial(phones: Sequence[str], home: str, *, caller_id: str, step: int, **about
 
 
 def ask_to_answer(home: str, **about: str) -> str:
-    """Whisper prompt, played only to the person who answered."""
+    """Return the TwiML of the whisper prompt, played only to the person who answered."""
     action = f"{home}{PATH}/answered?{urlencode(about)}"
     response = VoiceResponse()
     gather = response.gather(num_digits=1, action=action, method="POST", timeout=SECONDS_TO_ANSWER)
@@ -53,7 +54,7 @@ def ask_to_answer(home: str, **about: str) -> str:
 
 
 def record(home: str, reference: str) -> str:
-    """Record a message from a caller whom nobody answered.
+    """Return TwiML that records a message after an unanswered call.
 
     Without an `action`, Twilio would request this document again after the recording. It continues
     with the next verb only if the caller said nothing.
@@ -75,7 +76,7 @@ def record(home: str, reference: str) -> str:
 
 
 def thank() -> str:
-    """Thank the caller for the message and hang up."""
+    """Return TwiML that thanks the caller for the message and hangs up."""
     response = VoiceResponse()
     response.say(texts().text("incoming.thanks", "nb"), **TWILIO_VOICE)
     response.hangup()
@@ -83,14 +84,14 @@ def thank() -> str:
 
 
 def hang_up() -> str:
-    """The call is over."""
+    """Return TwiML that ends the call."""
     response = VoiceResponse()
     response.hangup()
     return str(response)
 
 
 def is_number(caller: str) -> bool:
-    """False for one who hides their number: the provider then says so in other words."""
+    """Return whether the caller ID is a phone number, not a placeholder for a withheld one."""
     try:
         return bool(parse_phone(caller))
     except ValueError:

@@ -1,4 +1,4 @@
-"""How a message or call fares, told by whichever provider carries it."""
+"""Delivery status callbacks for SMS and calls, common to both providers."""
 
 from __future__ import annotations
 

@@ -1,9 +1,11 @@
-"""Somebody rings the duty centre's own number: put through to whoever is on call, then to the next,
-then to everybody; the call becomes an incident.
+"""Webhooks for incoming calls to the duty number. Each call becomes an incident.
 
-At the provider the number has three addresses: `/hooks/twilio/voice/incoming?utility=` for a call
-that comes in, `/hooks/twilio/voice/incoming/ended?utility=` for changes of its status, and as
-fallback the file that the lifeline writes. Nothing here waits for a service.
+The call is forwarded to the person on call, then to the next, then to everyone. No handler waits
+for a backend service.
+
+Configure three URLs for the number at Twilio: `/hooks/twilio/voice/incoming?utility=` for incoming
+calls, `/hooks/twilio/voice/incoming/ended?utility=` for status changes, and the file that the
+lifeline writes as the fallback.
 """
 
 from __future__ import annotations
@@ -29,18 +31,21 @@ router = APIRouter(prefix=answering.PATH, include_in_schema=False)
 Utility = Annotated[str, Query(pattern="^[a-z0-9-]{1,40}$")]
 CallId = Annotated[str, Query(pattern="^CA[0-9a-zA-Z]{1,62}$")]
 Caller = Annotated[str, Query(max_length=256)]
-"""The caller's number, since `From` of a dialled leg is ours. Earlier releases' URLs lack it."""
+"""The caller's number, as `From` on a forwarded leg is the portal's.
+
+Older releases' URLs lack it.
+"""
 SEVERITY = {"answered": 3, "given_up": 2, "unanswered": 1}
-"""By what came of the call: one that nobody answered may be about anything."""
+"""Incident severity by call outcome (1 is highest). An unanswered call could be about anything."""
 
 
 @router.post("")
 async def put_through(
     http: Request, told: Signed, utility: Utility, step: Annotated[int, Query(ge=0, le=9)] = 0
 ) -> Response:
-    """Ring one step of those on call; after the last, ask the caller to say what has happened.
+    """Call the on-call phones of one escalation step. After the last step, record a message.
 
-    The provider comes back here when the phones of a step have rung long enough.
+    Twilio requests this URL again, with the next `step`, when a step times out.
     """
     if told.get("DialBridged") == "true":
         return _twiml(answering.hang_up())
@@ -66,7 +71,7 @@ async def put_through(
 async def screen(
     http: Request, told: Signed, utility: Utility, call: CallId, caller: Caller = ""
 ) -> Response:
-    """Play the whisper prompt: a person presses 1, a voicemail does not."""
+    """Play the whisper prompt, which asks for a key press to rule out voicemail."""
     del told
     home = gateway_of(http).settings.public_url.rstrip("/")
     return _twiml(answering.ask_to_answer(home, utility=utility, call=call, caller=caller))
@@ -76,7 +81,7 @@ async def screen(
 async def answered(
     http: Request, told: Signed, utility: Utility, call: CallId, caller: Caller = ""
 ) -> Response:
-    """On 1, connect the officer to the caller and assign them the incident."""
+    """If the duty officer pressed 1, connect the caller and assign the incident to the officer."""
     if told.get("Digits") != answering.ANSWER:
         return _twiml(answering.hang_up())
     leg = {**told, "From": caller} if caller else told
@@ -86,7 +91,10 @@ async def answered(
 
 @router.post("/ended")
 async def ended(http: Request, told: Signed, utility: Utility) -> Response:
-    """The caller hung up: somebody has to ring back when nobody had answered yet."""
+    """Handle the end of a call.
+
+    If it was never answered, create a report so that staff call back.
+    """
     await _keep(http, told, utility, told.get("CallSid", ""), "given_up")
     return Response(status_code=204)
 
@@ -109,7 +117,7 @@ async def thanks(told: Signed) -> Response:
 
 
 def _steps(phones: Sequence[str]) -> list[Sequence[str]]:
-    """Return the first phone, the second, all at once, and then all but those two.
+    """Return the escalation steps: first phone, second phone, all phones, all but the first two.
 
     Twilio cancels the other phones of a step when one is picked up, even by its voicemail. The last
     step therefore leaves out the two that have already failed.
@@ -127,9 +135,9 @@ async def _keep(
     *,
     answered_by: str = "",
 ) -> str:
-    """The reference of the call's report: the one there is, whatever is told of it later.
+    """Spool a report for the call, unless one exists, and return its reference.
 
-    Empty when the disk takes nothing: the caller is put through all the same.
+    Returns an empty string if the disk write fails, so that the call is still connected.
     """
     gateway, caller = gateway_of(http), told.get("From", "")
     known = answering.is_number(caller)

@@ -1,4 +1,4 @@
-"""Only the telephone provider may call a webhook: it signs address and parameters.
+"""Verification of Twilio's webhook signature, which covers the URL and the parameters.
 
 https://www.twilio.com/docs/usage/security
 """
@@ -18,10 +18,9 @@ Parameters = dict[str, str]
 
 
 async def signed(request: Request) -> Parameters:
-    """The parameters of a webhook that bears the provider's signature.
+    """Verify a Twilio webhook and return its parameters. Raises SignatureInvalid.
 
-    The provider signs the public address, whatever address a proxy forwards it to. Refuses
-    SignatureInvalid.
+    The signature is checked against the public URL, not the one that a proxy forwards to.
     """
     settings = gateway_of(request).settings
     form = await request.form()
@@ -38,4 +37,4 @@ async def signed(request: Request) -> Parameters:
 
 
 Signed = Annotated[Parameters, Depends(signed)]
-"""A webhook's parameters, proven to come from the provider."""
+"""The parameters of a webhook whose Twilio signature has been verified."""

@@ -1,5 +1,6 @@
-"""What the person on call hears, whoever carries the call; bokmål, as alarms are read out in the
-utility's main language.
+"""The spoken script and key menu of alarm calls, for both providers.
+
+It is always in bokmål, the utility's main language.
 """
 
 from __future__ import annotations
@@ -26,12 +27,12 @@ TAKE, HEAR_MORE, PASS_ON = "1", "2", "3"
 SECONDS_TO_ANSWER = 10
 TIMES = 3
 LARGEST_SPOKEN = 12
-"""Beyond it the exact number is left to the portal."""
+"""Largest count of further reports that is read out; above it, the call says "many"."""
 
 
 @dataclass(frozen=True)
 class Said:
-    """What the called person hears next, and whether a key is listened for then."""
+    """The next prompt in a call, and whether to wait for a key press after it."""
 
     words: str
     listens: bool = False
@@ -39,14 +40,16 @@ class Said:
 
 @dataclass(frozen=True)
 class AlarmCall:
-    """A call about an incident; `more` is how many further ones it tells of."""
+    """An alarm call about an incident. `more` is the number of further reports that it covers."""
 
     gateway: Gateway
     reference: str
     more: int = 0
 
     async def announcement(self, phone: str) -> Said:
-        """What it is about, and what each key does; or who has taken it while the phone rang."""
+        """Return the opening prompt: summary and key menu, or who has already taken the
+        incident.
+        """
         if is_test(self.reference):
             return Said(_say("voice.test"), listens=True)
         if self.reference == NOTICE:
@@ -59,7 +62,10 @@ class AlarmCall:
         return Said(f"{asked} {said}".strip(), listens=True)
 
     async def answer(self, key: str, phone: str) -> Said:
-        """Do what the key says: it is done, and kept, when this returns."""
+        """Perform the action for a key press and return the next prompt.
+
+        The result is stored first.
+        """
         if key == TAKE and self.reference == TEST:
             return Said(_say("voice.test_heard"))
         if key == TAKE and is_reference(self.reference):
@@ -81,7 +87,7 @@ class AlarmCall:
             return Said(_say("voice.test_heard"))
         spool = self.gateway.part(EmergencyLane).spool
         first = (spool.marked(self.reference, "acked") or {}).get("phone", phone)
-        if told is None and first != phone:  # with notify away the name is not known
+        if told is None and first != phone:  # the name is unknown while notify is down
             return Said(_say("voice.taken_by", name=_say("voice.colleague")))
         return Said(_had_by_another(told, phone) or _say("voice.acknowledged"))
 
@@ -95,12 +101,12 @@ class AlarmCall:
         return Said(_had_by_another(told, phone) or _say("voice.passed_on"))
 
     async def _again(self, problem: str, phone: str) -> Said:
-        """Why the key did nothing, and everything once more."""
+        """Return a prompt that explains why the key press failed, then repeats the announcement."""
         said = await self.announcement(phone)
         return replace(said, words=f"{_say(problem)} {said.words}")
 
     async def _alarm(self, phone: str) -> Alarm | None:
-        """As notify has it; with it away, as it lies in the spool."""
+        """Fetch the alarm from notify, or from the spool if notify is unavailable."""
         if not is_reference(self.reference):
             return None
         asked = HearIncident(reference=self.reference, phone=phone)
@@ -112,7 +118,9 @@ class AlarmCall:
 
 
 def alarm(report: EmergencyReport | None, more: int = 0) -> str:
-    """The report in a few sentences, how many more there are, and what each key does."""
+    """Return the spoken alarm: the report's summary, the number of further reports, and the
+    menu.
+    """
     return f"{_summary(report)} {_keys(more)}"
 
 
@@ -121,7 +129,7 @@ def _say(text: str, **facts: object) -> str:
 
 
 def _had_by_another(told: IncidentRow | None, phone: str) -> str:
-    """Who was first, or that it is closed; empty when it is the caller's, as far as is known."""
+    """Return a sentence if another person took the incident or it is closed; otherwise empty."""
     if told is None or told.acknowledged_by is None or told.acknowledged_phone == phone:
         return ""
     if told.state == "resolved":
@@ -130,7 +138,7 @@ def _had_by_another(told: IncidentRow | None, phone: str) -> str:
 
 
 def _summary(report: EmergencyReport | None) -> str:
-    """The danger first, then where, who says so, and what."""
+    """Summarise a report for speech: severity, hazards, water, location, reporter, description."""
     if report is None:
         return _say("voice.unknown")
     parts = [
@@ -145,7 +153,7 @@ def _summary(report: EmergencyReport | None) -> str:
 
 
 def _details(report: EmergencyReport) -> str:
-    """All that was said, and whom to ring."""
+    """Return the spoken details: location, full description, and the reporter's name and number."""
     name = report.reporter.name or texts().text("incoming.caller", "nb")
     phone = national(report.reporter.phone)
     ring = _say("voice.reporter", name=name, phone=phone) if phone else name
@@ -153,13 +161,13 @@ def _details(report: EmergencyReport) -> str:
 
 
 def _sentences(parts: Iterable[str]) -> str:
-    """Each with one mark at its end."""
+    """Join the parts as sentences, each ending in exactly one punctuation mark."""
     said = filter(None, (part.strip().rstrip(". ") for part in parts))
     return " ".join(part if part.endswith(("!", "?")) else f"{part}." for part in said)
 
 
 def _dangers(report: EmergencyReport) -> str:
-    """Before what happened: whoever goes there must know."""
+    """Return the hazard warning, which responders need before the description; empty if none."""
     if not report.hazards:
         return ""
     named = ", ".join(texts().text(f"hazard.{each}", "nb").lower() for each in report.hazards)
@@ -173,7 +181,7 @@ def _water(report: EmergencyReport) -> str:
 
 
 def _role(report: EmergencyReport) -> str:
-    """Of whoever reports, where it tells something."""
+    """Return a sentence naming the reporter's role; empty for the role `other`."""
     if report.reporter.role == "other":
         return ""
     role = texts().text(f"reporter.{report.reporter.role}", "nb").lower()
@@ -181,7 +189,7 @@ def _role(report: EmergencyReport) -> str:
 
 
 def _keys(more: int) -> str:
-    """What each key does; a 1 takes everything the call tells of."""
+    """Return the spoken key menu. Pressing 1 acknowledges every report that the call covers."""
     if not more:
         return _say("voice.press")
     spoken = f"voice.number.{more}" if more <= LARGEST_SPOKEN else "voice.number.many"
@@ -189,7 +197,7 @@ def _keys(more: int) -> str:
 
 
 def where(place: Place) -> str:
-    """The place as one would say it."""
+    """Describe a location for speech: address, nearby address, cadastral number or coordinates."""
     if place.address or place.text:
         return " ".join(part.strip(". ") for part in (place.address, place.text) if part)
     if place.near:
@@ -200,5 +208,5 @@ def where(place: Place) -> str:
 
 
 def is_a_one(text: str) -> bool:
-    """True for a text message that takes what its sender was told of."""
+    """Return whether an SMS is the reply `1`, which acknowledges the sender's alarm."""
     return text.strip(" .!\r\n\t") == TAKE

@@ -47,7 +47,7 @@ async def status(
 
 @router.post("/sms")
 async def incoming_sms(http: Request, told: Signed) -> Response:
-    """A `1` from somebody on call takes what they were told of; strangers get no answer."""
+    """Acknowledge an alarm when on-call staff reply `1` by SMS. Unknown senders get no reply."""
     is_one = is_a_one(told.get("Body", ""))
     request = AcknowledgeByText(phone=told.get("From", ""), at=clock.now(), is_one=is_one)
     try:
@@ -65,14 +65,14 @@ async def incoming_sms(http: Request, told: Signed) -> Response:
 
 @router.post("/voice/announce")
 async def announce(http: Request, told: Signed, ref: Reference = "", more: More = 0) -> Response:
-    """What the called person hears; `more` is how many reports the call tells of besides."""
+    """Return the alarm call's opening TwiML. `more` is the number of further reports it covers."""
     call = AlarmCall(gateway_of(http), ref, more)
     return _speaking(call, await call.announcement(_called(told)))
 
 
 @router.post("/voice/ack")
 async def acknowledge(http: Request, told: Signed, ref: Reference = "", more: More = 0) -> Response:
-    """The called person pressed a key."""
+    """Handle a key press during an alarm call."""
     call = AlarmCall(gateway_of(http), ref, more)
     return _speaking(call, await call.answer(told.get("Digits", ""), _called(told)))
 
@@ -82,7 +82,7 @@ def _called(told: Parameters) -> str:
 
 
 def _speaking(call: AlarmCall, said: Said) -> Response:
-    """Say it; where a key is listened for, a few times."""
+    """Return TwiML that speaks a prompt, repeating it if a key press is expected."""
     response = VoiceResponse()
     if not said.listens:
         response.say(said.words, **TWILIO_VOICE)

@@ -1,7 +1,7 @@
-"""Vonage's webhooks, the same as Twilio's: delivery status, incoming SMS, and the alarm call.
+"""Vonage's webhooks: delivery status, incoming SMS, and the alarm call.
 
-Where texts that come in are told is entered at the provider (the application's inbound URL):
-`/hooks/vonage/sms`. All other addresses it is given with each message and call.
+Set the Vonage application's inbound URL to `/hooks/vonage/sms`. The other URLs are sent with each
+message or call.
 """
 
 from __future__ import annotations
@@ -31,7 +31,10 @@ router = APIRouter(prefix="/hooks/vonage", include_in_schema=False)
 Reference = Annotated[str, Query(max_length=20)]
 More = Annotated[int, Query(ge=0)]
 STALE_REPLY = timedelta(minutes=15)
-"""Vonage retries an inbound SMS for a day. A `1` this old could take the wrong incident."""
+"""Maximum age of an SMS reply.
+
+Vonage retries for a day; a late `1` could take the wrong incident.
+"""
 
 
 @router.post("/status")
@@ -50,10 +53,10 @@ async def status(http: Request, told: Signed) -> Response:
 
 @router.post("/sms")
 async def incoming_sms(http: Request, told: Signed) -> Response:
-    """A `1` from somebody on call takes what they were told of.
+    """Acknowledge an alarm when on-call staff reply `1` by SMS.
 
-    Notify texts the answer, as there is none to a webhook here. With it away the provider tries
-    again.
+    Notify sends the confirmation, since a Vonage webhook cannot return one. If notify is down,
+    Vonage retries.
     """
     if _age(told) > STALE_REPLY:
         return Response(status_code=200)
@@ -86,18 +89,15 @@ async def call_event(
 
 @router.post("/voice/announce")
 async def announce(http: Request, told: Signed, ref: Reference = "", more: More = 0) -> Response:
-    """What the called person hears; `more` is how many reports the call tells of besides."""
-    called = (told.get("payload") or told).get("to")  # the call brings it back to us so
+    """Return the alarm call's opening NCCO. `more` is the number of further reports it covers."""
+    called = (told.get("payload") or told).get("to")  # the call echoes the number in `payload`
     call = AlarmCall(gateway_of(http), ref, more)
     return _speaking(call, await call.announcement(_e164(called)))
 
 
 @router.post("/voice/ack")
 async def acknowledge(http: Request, told: Signed, ref: Reference = "", more: More = 0) -> Response:
-    """The called person pressed a key.
-
-    Nobody who says nothing is spoken to for ever: then the call ends.
-    """
+    """Handle a key press during an alarm call. If no key was pressed, let the call end."""
     key = str((told.get("dtmf") or {}).get("digits") or "")
     if not key:
         return Response(status_code=204)
@@ -106,7 +106,7 @@ async def acknowledge(http: Request, told: Signed, ref: Reference = "", more: Mo
 
 
 def _speaking(call: AlarmCall, said: Said) -> Response:
-    """Say it; where a key is listened for, a few times. An NCCO:
+    """Return an NCCO that speaks a prompt, repeating it if a key press is expected.
 
     https://developer.vonage.com/en/voice/voice-api/ncco-reference
     """
@@ -139,5 +139,5 @@ def _age(message: dict[str, Any]) -> timedelta:
 
 
 def _e164(number: object) -> str:
-    """Vonage writes numbers without their plus."""
+    """Convert a Vonage phone number, which lacks the leading plus, to E.164."""
     return f"+{str(number or '').lstrip('+')}"

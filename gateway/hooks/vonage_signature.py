@@ -1,4 +1,4 @@
-"""Only Vonage may call its webhooks: it signs the body of each.
+"""Verification of Vonage's webhook signature, a JWT that covers the request body.
 
 https://developer.vonage.com/en/getting-started/concepts/webhooks#decoding-signed-webhooks
 """
@@ -22,14 +22,16 @@ from services.notify.contract.call_addresses import PATH, is_ours
 FRESH_SECONDS = 300
 """Maximum age of a token for a step in a call, where a replay would be a key press."""
 RETRIED_SECONDS = 25 * 3600
-"""Maximum age for a status or an inbound SMS, which are idempotent. Vonage retries them for a day,
-and does not document whether each retry gets a new token."""
+"""Maximum token age for a status or an inbound SMS, which are idempotent.
+
+Vonage retries them for a day, and does not document whether each retry gets a new token.
+"""
 
 
 async def signed(request: Request) -> dict[str, Any]:
-    """The body of a webhook that Vonage has signed lately.
+    """Verify a Vonage webhook's token and age, and return its body. Raises SignatureInvalid.
 
-    The address of a call's step must be one we made. Refuses SignatureInvalid.
+    For call webhooks, the URL must also carry the portal's own signature.
     """
     secret = gateway_of(request).settings.vonage.signature_secret
     body, path = await request.body(), request.url.path
@@ -66,4 +68,4 @@ def _covers(token: str, secret: str, body: bytes, max_age: int) -> bool:
 
 
 Signed = Annotated[dict[str, Any], Depends(signed)]
-"""What a webhook tells, proven to come from Vonage."""
+"""The body of a webhook whose Vonage signature has been verified."""

@@ -20,7 +20,7 @@ Part = TypeVar("Part")
 
 @dataclass
 class Gateway:
-    """Clients that every layer uses, and a registry of the higher layers' own objects.
+    """The gateway's shared clients, plus a registry of the components of higher layers.
 
     The registry is keyed by class, so that this module need not import those layers.
     """
@@ -35,11 +35,11 @@ class Gateway:
     _parts: dict[type, object] = field(default_factory=dict, init=False)
 
     def register(self, *parts: object) -> None:
-        """Add one object of each class; `app.build_gateway` is the only caller."""
+        """Register components, one per class. Called only by `app.build_gateway`."""
         self._parts.update((type(part), part) for part in parts)
 
     def part(self, kind: type[Part]) -> Part:
-        """Return the registered object of that class. Raises KeyError."""
+        """Return the registered component of the given class. Raises KeyError."""
         return cast(Part, self._parts[kind])
 
 

@@ -1,4 +1,4 @@
-"""Every text the gateway shows, read once."""
+"""The gateway's translation catalogue, loaded once."""
 
 from __future__ import annotations
 
@@ -10,5 +10,5 @@ from services.chassis.i18n import Catalogue
 
 @lru_cache(maxsize=1)
 def texts() -> Catalogue:
-    """The gateway's catalogue in all three languages."""
+    """Return the translation catalogue for all three languages."""
     return Catalogue.load(resource_folders("locales"))

@@ -1,4 +1,4 @@
-"""Files that came in one form: stored as documents takes them, and put in quarantine."""
+"""Upload of files posted in a single form: stored in parts, then submitted for inspection."""
 
 from __future__ import annotations
 
@@ -21,7 +21,7 @@ _CHUNK = 256 * 1024
 async def send_whole(
     request: Request, caller: Caller, file: UploadFile, upload: UploadView
 ) -> DocumentView:
-    """All parts of an announced file, by the same way a script would have sent them."""
+    """Store a posted file as the parts of a started upload, and complete the upload."""
     objects = gateway_of(request).objects
     for number in range(1, upload.parts + 1):
         size = size_of_part(number, upload.size, upload.part_size)

@@ -1,4 +1,4 @@
-"""Every route of the gateway."""
+"""Registration of all the gateway's routes."""
 
 from __future__ import annotations
 
@@ -133,16 +133,16 @@ API: tuple[APIRouter, ...] = (
 
 
 def add_routes(app: FastAPI) -> None:
-    """The API, the webhooks, the probes, and the pages of both portals."""
+    """Register the API, the webhooks, the probes and the pages of both portals."""
     pages = (*routes_contractor.ROUTERS, *routes_operator.ROUTERS, *shared.ROUTERS)
     for router in (*API, twilio.router, vonage.router, incoming.router, probes.router, *pages):
-        app.router.routes.extend(router.routes)  # flat: one list to match, to describe, to test
+        app.router.routes.extend(router.routes)  # one flat list, for dispatch and OpenAPI
 
 
 class RoutesByWord:
-    """Tries only the routes that begin with the same word as the request's path.
+    """A dispatcher that tries only the routes sharing the request's first path segment.
 
-    FastAPI tries one after the other: with some 800 of them that took longer than most answers.
+    FastAPI tries routes in sequence, which with some 800 routes took longer than most handlers.
     """
 
     def __init__(self, everything: APIRouter) -> None:
@@ -156,7 +156,7 @@ class RoutesByWord:
         }
 
     async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
-        """Start and end of the application concern all of them."""
+        """Dispatch a request by its first path segment. Lifespan events go to the main router."""
         router = self._everything
         if scope["type"] != "lifespan":
             router = self._routers.get(_first_word(scope["path"]), self._nothing)
@@ -164,5 +164,5 @@ class RoutesByWord:
 
 
 def _first_word(path: str) -> str:
-    """Of the API's paths the one after the version."""
+    """Return a path's first segment, ignoring the `/api/v1` prefix."""
     return path.removeprefix(PREFIX).removeprefix("/").partition("/")[0]

@@ -1,4 +1,4 @@
-"""The contractor portal: firms apply, answer and follow their cases; the public part for all."""
+"""The page routers of the contractor portal (firms and the public), in matching order."""
 
 from __future__ import annotations
 

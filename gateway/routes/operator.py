@@ -1,4 +1,4 @@
-"""The operator portal: caseworkers, approvers, registrars, editors and the duty centre."""
+"""The page routers of the operator portal (the utility's staff), in matching order."""
 
 from __future__ import annotations
 
@@ -49,7 +49,7 @@ ROUTERS: tuple[APIRouter, ...] = (
     case.router,
     corrections.router,
     case_actions.router,
-    user_import.router,  # `/foretak/import` is no firm
+    user_import.router,  # first, so that `/foretak/import` is not read as a firm ID
     firms_operator.router,
     freezes_operator.router,
     news_operator.router,

@@ -1,4 +1,4 @@
-"""What both portals share: frame, forms, login, manual, static files."""
+"""The routers common to both portals, such as login, the manual and static files."""
 
 from __future__ import annotations
 

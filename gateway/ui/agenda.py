@@ -1,4 +1,4 @@
-"""A week as pages show it."""
+"""Week views for calendar pages."""
 
 from __future__ import annotations
 
@@ -16,44 +16,44 @@ _WEEK = timedelta(days=7)
 
 @dataclass(frozen=True)
 class Week:
-    """From Monday to Sunday."""
+    """A calendar week, Monday to Sunday."""
 
     monday: date
 
     @classmethod
     def of(cls, day: date | None) -> Self:
-        """The one with that day in it, or this one."""
+        """Return the week that contains `day`, or the current week if `day` is None."""
         day = day or clock.today()
         return cls(day - timedelta(days=day.weekday()))
 
     @property
     def days(self) -> list[date]:
-        """All seven."""
+        """The seven dates of the week."""
         return [self.monday + timedelta(days=count) for count in range(7)]
 
     @property
     def sunday(self) -> date:
-        """The last."""
+        """The last day of the week."""
         return self.days[-1]
 
     @property
     def number(self) -> int:
-        """As ISO 8601 counts."""
+        """The ISO 8601 week number."""
         return self.monday.isocalendar().week
 
     @property
     def before(self) -> date:
-        """Where the week before begins."""
+        """The Monday of the previous week."""
         return self.monday - _WEEK
 
     @property
     def after(self) -> date:
-        """Where the next one begins."""
+        """The Monday of the next week."""
         return self.monday + _WEEK
 
 
 def by_day(week: Week, entries: Iterable[CalendarEntry]) -> list[tuple[date, list[CalendarEntry]]]:
-    """Each working day, and the weekend when something happens."""
+    """Group entries by day: every working day, plus weekend days that have entries."""
     days: dict[date, list[CalendarEntry]] = {day: [] for day in week.days}
     for entry in entries:
         days[entry.day].append(entry)

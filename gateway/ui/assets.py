@@ -1,4 +1,4 @@
-"""What browsers fetch once and keep: styles, scripts and fonts under names that hold their hash."""
+"""Static assets (styles, scripts, fonts), served under content-hashed names for caching."""
 
 from __future__ import annotations
 
@@ -22,7 +22,7 @@ _COMPRESSED = ("text/", "application/javascript", "image/svg")
 
 @dataclass(frozen=True)
 class Asset:
-    """A file as it is served."""
+    """A static file with its hashed name and media type."""
 
     name: str
     body: bytes
@@ -30,12 +30,12 @@ class Asset:
 
     @cached_property
     def gzipped(self) -> bytes | None:
-        """Squeezed once, for what gains by it."""
+        """The gzipped body, computed once; None for media types that do not compress."""
         return gzip.compress(self.body, 9) if self.media_type.startswith(_COMPRESSED) else None
 
 
 class Assets:
-    """Every asset by its own name and by its hashed one."""
+    """An index of the static assets, by source name and by hashed name."""
 
     def __init__(self, files: Sources) -> None:
         self._files = files
@@ -45,18 +45,21 @@ class Assets:
         self._served = {asset.name: asset for asset in self._by_name.values()}
         names = "\n".join(sorted(self._served))
         self.build = hashlib.sha256(names.encode()).hexdigest()[:_HASH_DIGITS]
-        """Changes whenever any asset does."""
+        """A hash that changes whenever any asset changes."""
 
     def url(self, name: str) -> str:
-        """Where an asset is; raises KeyError for one that does not exist."""
+        """Return an asset's hashed URL. Raises KeyError for an unknown name."""
         return PREFIX + self._by_name[name].name
 
     def find(self, hashed_name: str) -> Asset | None:
-        """The asset with that hashed name."""
+        """Return the asset with the given hashed name, or None."""
         return self._served.get(hashed_name)
 
     def _add(self, name: str) -> Asset:
-        """References are replaced first, so that a change below changes every name above it."""
+        """Index an asset.
+
+        References are resolved first, so its hash also covers its dependencies.
+        """
         if name not in self._by_name:
             body = _REFERENCE.sub(self._resolve, self._files[name])
             digest = hashlib.sha256(body).hexdigest()[:_HASH_DIGITS]
@@ -74,12 +77,12 @@ class Assets:
 
 @lru_cache(maxsize=1)
 def assets() -> Assets:
-    """The assets of this process, collected once."""
+    """Return the asset index, built once per process."""
     return Assets(sources())
 
 
 def build_id() -> str:
-    """Tells two deployments apart; an open page compares it with the one the server sends."""
+    """Return the hash of all assets, which an open page uses to detect a new deployment."""
     return assets().build
 
 
@@ -88,7 +91,7 @@ router = APIRouter()
 
 @router.get(PREFIX + "{name}", include_in_schema=False)
 async def static_file(name: str, request: Request) -> Response:
-    """One asset, for ever."""
+    """Serve a static asset with immutable caching, gzipped if the client accepts it."""
     asset = assets().find(name)
     if asset is None:
         return Response(status_code=404)

@@ -1,4 +1,4 @@
-"""Which files the pages are made of: our own, and those of the packages npm installed."""
+"""The source files of the static assets: the project's own and those from npm packages."""
 
 from __future__ import annotations
 
@@ -14,16 +14,16 @@ PACKAGES = VENDOR if VENDOR.exists() else ROOT / "node_modules"
 OWN = Path(__file__).parent / "static"
 THEME = "@digdir/designsystemet-theme/brand/digdir.css"
 COMPONENTS = "@digdir/designsystemet-css/dist/src"
-# The parts of the design system the pages use, in the order its own index has them.
+# The design system components that the pages use, in the order of its own index.
 BASE = ("base", "heading", "label", "paragraph", "validation-message")
 PARTS = (
     "data-size-workaround", "link", "button", "alert", "skip-link", "list", "divider", "badge",
     "breadcrumbs", "card", "details", "tag", "input", "field", "fieldset", "error-summary", "table",
 )  # fmt: skip
 BUNDLED = PACKAGES / ".bundled"
-"""What `build.mjs` makes of our modules and of the libraries."""
+"""The output folder of `build.mjs`, with the bundled JavaScript modules and libraries."""
 PLAIN_SCRIPTS = ("boot.js", "offline.js")
-"""No modules: one is for browsers that know none, the other is the service worker."""
+"""Classic scripts, served unbundled: the check for module support, and the service worker."""
 OWN_STYLES = (
     "fonts", "frame", "elements", "forms", "lists", "case", "dialogue", "people", "security",
     "duty", "viewer", "small", "themes", "print",
@@ -31,7 +31,10 @@ OWN_STYLES = (
 
 
 def sources() -> Sources:
-    """Every asset by name. Raises FileNotFoundError when the packages are not installed."""
+    """Return every asset's content by name.
+
+    Raises FileNotFoundError if npm packages are missing.
+    """
     return {
         "portal.css": b"\n".join(_styles()),
         "map.css": _own_style("map"),
@@ -46,7 +49,7 @@ def sources() -> Sources:
 
 
 def icon_source(name: str) -> str:
-    """The drawing of an Aksel icon; raises FileNotFoundError for one that does not exist."""
+    """Return the SVG source of an Aksel icon. Raises FileNotFoundError for an unknown name."""
     return (PACKAGES / f"@navikt/aksel-icons/dist/svg/{name}.svg").read_text(encoding="utf-8")
 
 

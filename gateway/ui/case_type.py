@@ -1,4 +1,4 @@
-"""The form of a case, as its own version of the type has it; versions never change, so kept."""
+"""Cached lookup of a case's type. Published versions are immutable, so entries never expire."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ _kept: OrderedDict[tuple[str, str, int], CaseTypeView] = OrderedDict()
 
 
 async def type_of(caller: Caller, case: CaseView) -> CaseTypeView:
-    """The type in the version the case began with."""
+    """Return the case's type, in the version that the case was created with."""
     name = (case.utility, case.type, case.type_version)
     known = _kept.get(name)
     if known is None:
@@ -28,5 +28,5 @@ async def type_of(caller: Caller, case: CaseView) -> CaseTypeView:
 
 
 def fields_of(case_type: CaseTypeView) -> dict[str, FieldView]:
-    """Every field by its name."""
+    """Return all fields of a case type, by name."""
     return {field.name: field for step in case_type.steps for field in step.fields}

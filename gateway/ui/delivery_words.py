@@ -1,4 +1,4 @@
-"""What the page of operations says in words: messages sent, and what went wrong."""
+"""Translated labels for sent messages and delivery errors on the operations page."""
 
 from __future__ import annotations
 
@@ -7,18 +7,18 @@ from gateway.ui.trail_labels import did
 from services.chassis.i18n import Language
 
 WITH_CODE = ("smtp", "oauth", "twilio", "vonage", "provider")
-"""Whose answers are a name and a number, which the one who looks for the cause needs."""
+"""Error sources whose messages are a name and a code. The code is shown for troubleshooting."""
 
 
 def sent_message(key: str, language: Language) -> str:
-    """What a message is called: as the trail calls the event, when it tells of one."""
+    """Return a message type's label, falling back to the audit log's label for its event."""
     return _or_itself(f"sent_message.{key}", did(key, language), language)
 
 
 def problem(said: str, language: Language) -> str:
-    """Why a message did not get through, or an event stands still.
+    """Return the translated reason for a failed delivery or a stalled event.
 
-    The class of an error stays as it is: it is what the logs are searched for.
+    Exception class names are left as they are, so that they can be searched for in the logs.
     """
     name, _, code = said.partition(" ")
     if name in WITH_CODE and code:
@@ -28,5 +28,5 @@ def problem(said: str, language: Language) -> str:
 
 
 def _or_itself(key: str, otherwise: str, language: Language) -> str:
-    """What an older or newer service says and nobody knows here stays as it came."""
+    """Return the translation, or `otherwise` for a key that this release does not have."""
     return texts().text(key, language) if texts().has(key, language) else otherwise

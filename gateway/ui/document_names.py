@@ -1,4 +1,4 @@
-"""What a document is called: what it is first, what its file is called second."""
+"""Display names and download file names of documents."""
 
 from __future__ import annotations
 
@@ -13,13 +13,15 @@ from services.documents.contract.types import DocumentView
 LONGEST_NAME = 100
 MAX_STEM_BYTES = 200
 MAX_SUFFIX = 10
-"""With a counter for duplicates, a name stays within the 255 bytes that Linux allows."""
+"""Maximum extension length. With a duplicate counter, a name stays within Linux's 255 bytes."""
 _NOT_IN_NAMES = re.compile(r'[\\/:*?"<>|\x00-\x1f]+')
-"""Characters that some system allows in no file's name."""
+"""Characters that at least one operating system forbids in file names."""
 
 
 def name_of(document: DocumentView, language: Language) -> str:
-    """«Situasjonsplan»; what has no kind of its own goes by its title."""
+    """Return a document's display name: its kind («Situasjonsplan»), else its title or file
+    name.
+    """
     key = f"document_kind.{document.kind}"
     has_own_title = document.letter is not None or document.direction != "incoming"
     if has_own_title or not texts().has(key):

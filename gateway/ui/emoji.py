@@ -1,4 +1,4 @@
-"""Emoji are decoration: a screen reader says the words around them."""
+"""Hiding of decorative emoji from screen readers."""
 
 from __future__ import annotations
 
@@ -10,7 +10,7 @@ _EMOJI = re.compile("[\U0001f000-\U0001faff\u2600-\u27bf\u2b00-\u2bff\ufe0f\u200
 
 
 def with_quiet_emoji(text: str) -> Markup:
-    """The text escaped, its emoji seen and not read out."""
+    """Escape a text and wrap its emoji in `aria-hidden` spans."""
     shown = _EMOJI.sub(
         lambda found: f'<span aria-hidden="true">{found[0]}</span>', str(escape(text))
     )
@@ -18,5 +18,5 @@ def with_quiet_emoji(text: str) -> Markup:
 
 
 def without_emoji(text: str) -> str:
-    """For what is only words, as the name of a window."""
+    """Remove emoji, for plain-text contexts such as the window title."""
     return " ".join(_EMOJI.sub(" ", text).split())

@@ -1,4 +1,4 @@
-"""A firm that somebody at the utility names in a form, by number or by name."""
+"""Resolution of a firm that staff enter in a form, by organisation number or by name."""
 
 from __future__ import annotations
 
@@ -13,10 +13,10 @@ SHORTEST_NAME = 2
 
 
 async def named_firm(caller: Caller, form: PostedForm) -> str:
-    """The number of the firm that is named so that only one is meant, or chosen of several.
+    """Return the organisation number of the firm entered, or chosen from several matches.
 
-    A choice left over from another name does not count. Refuses InvalidRequest for a name that
-    fits none, or several of which none is chosen.
+    A choice left over from an earlier search is ignored. Raises InvalidRequest if the name matches
+    no firm, or several with none chosen.
     """
     said = form.text("orgnr")
     if not said or _is_number(said):
@@ -30,7 +30,7 @@ async def named_firm(caller: Caller, form: PostedForm) -> str:
 
 
 async def find_firms(caller: Caller, name: str) -> list[FirmHit]:
-    """Approved firms with such a name; none for a number, which says it all."""
+    """Return the approved firms that match a name. An organisation number is not searched for."""
     name = clean_line(name)
     if len(name) < SHORTEST_NAME or _is_number(name):
         return []

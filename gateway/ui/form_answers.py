@@ -1,4 +1,4 @@
-"""A form's values as people read them: by step, hidden fields left out, choices by their names."""
+"""A case form's answers for display: grouped by step, with labels for choice values."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ from services.documents.contract.types import DocumentView
 
 @dataclass(frozen=True)
 class Answered:
-    """One field as it was answered; `kind` tells the template how to write `value`."""
+    """One answered field. `kind` selects how the template formats `value`."""
 
     name: str
     label: Texts
@@ -24,7 +24,7 @@ class Answered:
 
 @dataclass(frozen=True)
 class AnsweredStep:
-    """A step with what was answered in it."""
+    """A form step with its answered fields."""
 
     key: str
     title: Texts
@@ -34,7 +34,7 @@ class AnsweredStep:
 def answers_by_step(
     case_type: CaseTypeView, values: Mapping[str, Any], documents: Mapping[str, DocumentView]
 ) -> list[AnsweredStep]:
-    """Every step, with the answers given."""
+    """Return every step of the form with its non-empty answers."""
     return [
         AnsweredStep(
             step.key,
@@ -54,7 +54,7 @@ def _is(values: Mapping[str, Any], view: FieldView) -> bool:
 
 
 def answer_of(view: FieldView, value: Any, documents: Mapping[str, DocumentView]) -> Answered:
-    """One field with its value as people read it."""
+    """Prepare a field's value for display, resolving choice labels and attached documents."""
     names = {choice.value: choice.label for choice in view.choices}
     match view.type:
         case "choice":
@@ -72,7 +72,7 @@ def answer_of(view: FieldView, value: Any, documents: Mapping[str, DocumentView]
 
 
 def as_written(value: Any) -> str:
-    """What was typed and is no answer yet, as one text; a row is a line."""
+    """Flatten unvalidated input to plain text, one line per row."""
     if isinstance(value, list):
         return "\n".join(as_written(each) for each in value)
     if isinstance(value, dict):
@@ -81,7 +81,7 @@ def as_written(value: Any) -> str:
 
 
 def _cells(view: FieldView, row: Mapping[str, Any]) -> list[Answered]:
-    """One row of a repeating group: the columns answered in it."""
+    """Return the answered columns of one row of a repeating group."""
     return [
         answer_of(column, row[column.name], {}) for column in view.columns if column.name in row
     ]

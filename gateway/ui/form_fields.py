@@ -1,4 +1,4 @@
-"""A step of a case's form: what the browser sent to values, and values to what a page shows."""
+"""One step of a case form: parsing of posted values, and preparation of fields for display."""
 
 from __future__ import annotations
 
@@ -15,14 +15,14 @@ from services.documents.contract.types import DocumentView
 
 PROPERTY_PARTS = (*NUMBERS, "fnr", "snr", "address", POINT, POSITION, FOUND)
 SAID = tuple(part for part in PROPERTY_PARTS if part not in (POINT, FOUND))
-"""What somebody sees and can have written."""
+"""The parts of a property row that the user can see and edit."""
 MOST_ROWS = 20
 Values = dict[str, Any]
 
 
 @dataclass(frozen=True)
 class ShownField:
-    """A field as it stands on the page."""
+    """A form field ready for rendering: its value, visibility and errors."""
 
     view: FieldView
     value: Any
@@ -30,18 +30,18 @@ class ShownField:
     needed: bool
     error: str = ""
     row_errors: dict[str, str] = field(default_factory=dict)
-    """Errors inside a property: `0.gnr` -> message."""
+    """Error messages inside a repeating field, keyed by row and part, such as `0.gnr`."""
     files: list[DocumentView | str] = field(default_factory=list)
-    """Documents by state; the bare id of one that documents has not told of yet."""
+    """The attached documents; only the ID for one that the documents service does not list yet."""
 
 
 def read_step(form: PostedForm, step: StepView) -> Values:
-    """The step's values as they were sent; None removes one. Checked by cases, not here."""
+    """Return a step's posted values; None clears a field. The cases service validates them."""
     return {view.name: read_field(form, view) for view in step.fields}
 
 
 def read_field(form: PostedForm, view: FieldView) -> Any:
-    """What was written in one field."""
+    """Return one field's posted value, parsed according to its type."""
     match view.type:
         case "choices" | "attachment":
             return form.all(view.name)
@@ -62,7 +62,7 @@ def answered_rows(kind: FieldType, rows: list[dict[str, str]]) -> list[dict[str,
 
 
 def filled_rows(rows: list[dict[str, str]]) -> list[dict[str, str]]:
-    """Those in which something is written, with their point and without their empty parts."""
+    """Return the non-empty property rows, with coordinates resolved and empty parts removed."""
     return [
         {part: value for part, value in with_point(row).items() if value}
         for row in rows
@@ -71,12 +71,12 @@ def filled_rows(rows: list[dict[str, str]]) -> list[dict[str, str]]:
 
 
 def property_rows(form: PostedForm, name: str) -> list[dict[str, str]]:
-    """Every property as it was sent, empty ones too."""
+    """Return all posted property rows, including empty ones."""
     return _typed(form, name, PROPERTY_PARTS, MOST_ROWS)
 
 
 def group_rows(form: PostedForm, view: FieldView) -> list[dict[str, str]]:
-    """Every row of a repeating group as it was sent, empty ones too."""
+    """Return all posted rows of a repeating group, including empty ones."""
     if view.type == "properties":
         return property_rows(form, view.name)
     parts = tuple(column.name for column in view.columns)
@@ -84,7 +84,7 @@ def group_rows(form: PostedForm, view: FieldView) -> list[dict[str, str]]:
 
 
 def _typed(form: PostedForm, name: str, parts: tuple[str, ...], most: int) -> list[dict[str, str]]:
-    """One row more than may be is read, so that too many are refused and not lost unseen."""
+    """Read up to `most` + 1 rows, so that excess rows are rejected rather than silently dropped."""
     return [
         row
         for at in range(most + 1)
@@ -104,14 +104,14 @@ def shown_fields(
     documents: dict[str, DocumentView],
     problem: Problem | None,
 ) -> list[ShownField]:
-    """The fields of a step with their values, states and errors."""
+    """Return a step's fields with their values, visibility and errors."""
     return [show_field(view, values, documents, problem) for view in step.fields]
 
 
 def show_field(
     view: FieldView, values: Values, documents: dict[str, DocumentView], problem: Problem | None
 ) -> ShownField:
-    """One field, given all values it may depend on."""
+    """Prepare one field for rendering. `values` must include the fields that it depends on."""
     return ShownField(
         view=view,
         value=_shown(view, values.get(view.name)),
@@ -126,14 +126,17 @@ def show_field(
 
 
 def holds(condition: dict[str, list[str]], values: Values) -> bool:
-    """True when every named field has one of the named values; cases decides for good."""
+    """Return whether every field in the condition has one of its listed values.
+
+    This affects display only; the cases service makes the binding check.
+    """
     return all(
         not set(_named(values.get(name))).isdisjoint(wanted) for name, wanted in condition.items()
     )
 
 
 def known_elsewhere(step: StepView, values: Values) -> dict[str, list[str]]:
-    """What other steps answered that fields of this one depend on, for the page's own scripts."""
+    """Return the answers from other steps that this step's conditions need in the browser."""
     conditions = [each for view in step.fields for each in (view.shown_when, view.required_when)]
     asked = {name for condition in conditions for name in condition}
     elsewhere = sorted(asked - {view.name for view in step.fields})
@@ -147,7 +150,7 @@ def _named(value: Any) -> list[str]:
 
 
 def _shown(view: FieldView, value: Any) -> Any:
-    """As the field of a form holds it."""
+    """Convert a stored value to the form that its input element displays."""
     match view.type:
         case "properties":
             shown: Any = [{**row, **shown_point(row)} for row in value or [{}]]

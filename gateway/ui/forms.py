@@ -1,4 +1,4 @@
-"""Forms as browsers post them: read, checked, sent on, and shown again when they are refused."""
+"""HTML form handling: parse, validate, submit to a service, and redisplay on errors."""
 
 from __future__ import annotations
 
@@ -30,9 +30,9 @@ KEY = "key"
 LANGUAGES = ("nb", "nn", "en")
 PASSWORDS = ("password", "current")
 SECRETS = (*PASSWORDS, "code", "csrf", KEY)
-"""Fields that are never written into a page again."""
+"""Fields whose values are never rendered back into a page."""
 FAILURES = (CallFailed, Refusal, StoreFailed)
-"""What a page catches to show a form again with what was typed."""
+"""The exceptions after which a form is redisplayed with the user's input."""
 _REFUSED = "refused_form"
 _PER_TRY = (FIELD, "waited")
 """Fields that differ between two tries at sending the same form."""
@@ -45,25 +45,31 @@ Handler = Callable[..., Awaitable[Response]]
 
 @dataclass(frozen=True)
 class PostedForm:
-    """A posted form: texts trimmed, files beside them."""
+    """The text fields and files of a posted HTML form."""
 
     data: FormData
 
     def text(self, name: str, default: str = "") -> str:
-        """The field's text; the default when it is missing or a file."""
+        """Return a field's trimmed text, or `default` if it is missing or a file."""
         value = self.data.get(name)
         return value.strip() if isinstance(value, str) else default
 
     def texts(self, *names: str, prefix: str = "") -> dict[str, str]:
-        """The text of each field; the prefix is part of its name in the form only."""
+        """Return the text of several fields.
+
+        `prefix` applies to the form's names, not the result's.
+        """
         return {name: self.text(f"{prefix}{name}") for name in names}
 
     def translations(self, name: str) -> dict[str, str]:
-        """A text in several languages: those that were written."""
+        """Return a multilingual field's non-empty texts, by language code."""
         return {code: text for code in LANGUAGES if (text := self.text(f"{name}.{code}"))}
 
     def instant(self, name: str) -> datetime | str | None:
-        """A browser's local date and time is Oslo's; what is none is refused by the contract."""
+        """Parse a local date and time as Oslo time.
+
+        Invalid text is returned for the contract to reject.
+        """
         text = self.text(name)
         try:
             return datetime.fromisoformat(text).replace(tzinfo=OSLO) if text else None
@@ -71,9 +77,9 @@ class PostedForm:
             return text
 
     def number(self, name: str) -> str | None:
-        """Return a typed number with a decimal point, or other text for the contract to refuse.
+        """Return a number with a decimal point; other text is returned for the contract to reject.
 
-        None for an empty field. Raises InvalidRequest for an ambiguous number such as `1.200`.
+        Returns None for an empty field. Raises InvalidRequest for an ambiguous number like `1.200`.
         """
         try:
             return str(parse_number(self.text(name)))
@@ -83,24 +89,26 @@ class PostedForm:
             return self.text(name) or None
 
     def all(self, name: str) -> list[str]:
-        """Every ticked value of the field."""
+        """Return all non-empty values of a field, such as the ticked checkboxes."""
         return [value for value in self.data.getlist(name) if isinstance(value, str) and value]
 
     def files(self, name: str) -> list[UploadFile]:
-        """The files chosen, without the empty one a browser sends for none."""
+        """Return a field's uploaded files, without the empty part that browsers send for no
+        file.
+        """
         chosen = [value for value in self.data.getlist(name) if isinstance(value, UploadFile)]
         return [file for file in chosen if file.filename]
 
     async def content(self, name: str) -> bytes:
-        """What the first file of the field holds; nothing without one."""
+        """Return the content of a field's first file; empty if there is none."""
         return b"".join([await file.read() for file in self.files(name)[:1]])
 
     def names(self) -> list[str]:
-        """Every field that came."""
+        """Return the names of all posted fields."""
         return list(dict.fromkeys(self.data.keys()))
 
     def typed(self) -> dict[str, Any]:
-        """What to show again, emptied fields too; never a password or a code."""
+        """Return the input to redisplay, including emptied fields but never passwords or codes."""
         return {
             name: values if len(values := self.all(name)) > 1 else "".join(values)
             for name in self.names()
@@ -110,26 +118,26 @@ class PostedForm:
 
 @dataclass(frozen=True)
 class RefusedForm:
-    """A form that is shown again: why, what was typed, and which of the page's forms it was."""
+    """A rejected form to redisplay: the problem, the user's input, and which form it was."""
 
     problem: Problem
     typed: dict[str, Any]
     name: str
-    """The last part of the address it was sent to."""
+    """The last segment of the form's action URL, which identifies the form on its page."""
 
 
 async def read_form(request: Request) -> PostedForm:
-    """The form of this request; without any fields when none was posted."""
+    """Return the request's form, which is empty if none was posted."""
     return PostedForm(await request.form())
 
 
 async def submit(
     request: Request, caller: Caller, operation: type[ServiceRequest[Reply]], /, **values: Any
 ) -> Reply:
-    """Ask a service for what a page's form says; a second click changes nothing more.
+    """Validate a form's values and call a service. Submitting the same form twice is idempotent.
 
-    A form that changes what stands there says what it was filled in from (`form.seen`). Refuses
-    InvalidRequest, or as the service does.
+    For an `Edit`, the `seen` field is passed on to detect concurrent changes. Raises InvalidRequest
+    or CallFailed.
     """
     form = await read_form(request)
     if issubclass(operation, Edit):
@@ -141,16 +149,16 @@ async def submit(
 
 
 def is_carried_out(request: Request) -> bool:
-    """The last change this form asked a service for was made."""
+    """Return whether this request's last `submit` was a command that succeeded."""
     return bool(request.scope.get(_CARRIED_OUT))
 
 
 def on_refusal(show: Handler, **fields: str) -> Callable[[Handler], Handler]:
-    """Show a page again when what was sent from it is refused.
+    """Decorate a form handler so that `show` redisplays its page if the submission fails.
 
-    `show` gets those arguments of the handler that it takes; `page` adds the problem and what was
-    typed. `fields` are those the page's form calls otherwise than the service does, with all that
-    is in them: a list is one field of a form.
+    `show` receives those of the handler's arguments that it accepts; `page` adds the problem and
+    the user's input. `fields` maps the service's field names to the form's where they differ.
+    Nested errors are mapped too, since a list is a single form field.
     """
     wanted = inspect.signature(show).parameters
 
@@ -172,7 +180,7 @@ def on_refusal(show: Handler, **fields: str) -> Callable[[Handler], Handler]:
 
 
 def refused_form(request: Request) -> RefusedForm | None:
-    """The form of this request, when it was refused and its page is shown again."""
+    """Return this request's rejected form while its page is being redisplayed, otherwise None."""
     refused: RefusedForm | None = request.scope.get(_REFUSED)
     return refused
 
@@ -185,16 +193,16 @@ async def _remember(request: Request, problem: Problem, fields: Mapping[str, str
 
 
 def _in_form(field: str, fields: Mapping[str, str]) -> str:
-    """What the page's form calls it."""
+    """Translate a service's field path to the form's field name."""
     named = (shown for name, shown in fields.items() if f"{field}.".startswith(f"{name}."))
     return next(named, field)
 
 
 def with_idempotency_key(caller: Caller, form: PostedForm) -> Caller:
-    """The caller with a key made of the form's own and what is in it.
+    """Return the caller with an idempotency key derived from the form's key and content.
 
-    A second click is the same request and changes nothing more, also after a new login; one who
-    goes back and corrects the form sends another.
+    A double submit is thus the same request, even after a new login, while a corrected form is a
+    new one.
     """
     key = form.text(KEY)
     if not key:
@@ -209,7 +217,7 @@ def _described(value: UploadFile | str) -> str:
 
 
 def validate(model: type[Model], values: Mapping[str, Any]) -> Model:
-    """The contract's own check of a form. Refuses InvalidRequest, naming fields, never values."""
+    """Validate form values against a contract model. Raises InvalidRequest, without the values."""
     try:
         return model.model_validate(values)
     except ValidationError as problem:
@@ -230,7 +238,9 @@ def validate(model: type[Model], values: Mapping[str, Any]) -> Model:
 
 
 def _is_empty(values: Any, loc: tuple[int | str, ...]) -> bool:
-    """Nothing was written there: to fill it in is better advice than how it is written."""
+    """Return whether the field at `loc` is empty, so that it is reported as missing, not
+    malformed.
+    """
     for part in loc:
         try:
             values = values[part]
@@ -240,9 +250,9 @@ def _is_empty(values: Any, loc: tuple[int | str, ...]) -> bool:
 
 
 def problem_for(caller: Caller, failure: Exception) -> Problem:
-    """What to say of a failure, in the reader's language.
+    """Convert a failure to a problem in the caller's language.
 
-    One who must step up is not told so beside the form, but brought through it: raised again.
+    StepUpNeeded is re-raised, so that the user is taken through step-up authentication.
     """
     if isinstance(failure, CallFailed) and getattr(failure, "code", "") == "StepUpNeeded":
         raise failure

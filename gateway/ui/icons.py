@@ -1,4 +1,4 @@
-"""Icons drawn into the page, so that they take the colour of their text and need no request."""
+"""Inline SVG icons, which inherit the text colour and need no extra request."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ _TAG = re.compile(r"<svg\b[^>]*>")
 
 @cache
 def icon(name: str) -> Markup:
-    """An Aksel icon, hidden from screen readers: the words beside it carry the meaning."""
+    """Return an Aksel icon as inline SVG, hidden from screen readers since it is decorative."""
     drawing = _TAG.sub(
         '<svg class="icon" viewBox="0 0 24 24" fill="none" aria-hidden="true" focusable="false">',
         icon_source(name),

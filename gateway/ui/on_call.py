@@ -1,4 +1,4 @@
-"""Who is on call, for the head of every page of those who may be."""
+"""The current on-call staff, shown in the page header to duty officers and administrators."""
 
 from __future__ import annotations
 
@@ -10,7 +10,7 @@ from services.notify.contract.types.on_call import OnCallNow
 
 
 async def on_call_now(caller: Caller) -> OnCallNow | None:
-    """None for everybody else, and when nobody answers at once: no page waits for it."""
+    """Return who is on call; None for users of other roles, or if notify is slow or down."""
     if caller.portal != "operator" or not caller.actor.has("duty_officer", "administrator"):
         return None
     return await or_none(caller.call(GetOnCall()), within=LONGEST_WAIT)

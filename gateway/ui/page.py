@@ -1,4 +1,4 @@
-"""A page as an answer: a template, what every page shows, and who reads it."""
+"""HTML responses: a template rendered with the context that every page needs."""
 
 from __future__ import annotations
 
@@ -27,20 +27,20 @@ FIRST_PAGES: dict[Portal, tuple[str, ...]] = {
     "contractor": ("/saker",),
     "operator": ("/", "/bestillinger", "/hendelser", "/foretak", "/nyheter"),
 }
-"""Where the login leads, and whoever is new is introduced to the portal."""
+"""The landing pages after login, on which new users are offered the introduction."""
 WORK_FIRST = ("/hendelser",)
-"""Here it stands below: what is urgent is on top, on a phone too."""
+"""Pages that show the introduction at the bottom, so that urgent items stay on top."""
 OPENS = ("secret", "token", "registration_id")
-"""Parts of an address that let in whoever has them."""
+"""Names of path parameters that grant access, and so must be masked in problem reports."""
 LONGEST_ADDRESS = 200
 
 
 async def page(
     request: Request, caller: Caller, template: str, *, status: int | None = None, **values: Any
 ) -> HTMLResponse:
-    """A whole page with header, banners and footer.
+    """Render a full page with header, banners and footer.
 
-    A form that was refused is shown with its problem, which also gives the status.
+    If a form was rejected, its problem is shown and determines the HTTP status.
     """
     site, on_call = await asyncio.gather(
         gateway_of(request).part(SiteContextCache).get(caller.utility), on_call_now(caller)
@@ -52,18 +52,18 @@ async def page(
 
 
 def fragment(request: Request, caller: Caller, template: str, **values: Any) -> HTMLResponse:
-    """A part of a page, fetched by the page it belongs to."""
+    """Render an HTML fragment, for a partial page update."""
     body = render(template, caller.language, {**_common_values(request, caller), **values})
     return _html(body, caller, 200)
 
 
 def redirect(path: str) -> RedirectResponse:
-    """On to another page of ours after a form, so that a reload sends nothing again."""
+    """Return a 303 redirect after a form post, so that a reload does not resubmit the form."""
     return RedirectResponse(path, SEE_OTHER)
 
 
 def local_path(wanted: str, otherwise: str = "/") -> str:
-    """The path when it is one of ours; an address of somebody else's is not followed."""
+    """Return `wanted` if it is a path on this site, else `otherwise`. Prevents open redirects."""
     parts = urlsplit(wanted)
     ours = not parts.scheme and not parts.netloc and wanted.startswith("/")
     return wanted if ours and not wanted.startswith("//") and "\\" not in wanted else otherwise
@@ -101,7 +101,7 @@ def _common_values(request: Request, caller: Caller) -> dict[str, Any]:
 
 
 def _without_keys(request: Request) -> str:
-    """Where one is, as anybody may be told: whoever reports a fault sends it along."""
+    """Return the request path with secrets masked, for use in problem reports."""
     path = local_path(request.url.path)
     for name in OPENS:
         if key := request.path_params.get(name):
@@ -110,7 +110,7 @@ def _without_keys(request: Request) -> str:
 
 
 def _idle_seconds(caller: Caller) -> int:
-    """How long the session lives when nobody uses it from now on; 0 without one."""
+    """Return the seconds until the session's idle timeout; 0 without a session."""
     if caller.session is None:
         return 0
     return max(0, int((caller.session.idle_until - clock.now()).total_seconds()))

@@ -1,4 +1,4 @@
-"""The period that a page of statistics is about."""
+"""The date range of a statistics page."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ Counted = TypeVar("Counted", bound=BaseModel)
 
 
 class Period(BaseModel):
-    """Two days as the page's form has them; a year back unless one is chosen."""
+    """The start and end dates from a statistics page's form. The default is the past year."""
 
     since: str = Field(default="", max_length=10)
     until: str = Field(default="", max_length=10)
@@ -23,7 +23,10 @@ class Period(BaseModel):
     async def count(
         self, caller: Caller, counting: type[Query[Counted]]
     ) -> tuple[Counted, Problem | None]:
-        """What there was; for a period that makes no sense the last year, and what to say."""
+        """Run a statistics query for the period.
+
+        On failure, return the past year and the problem.
+        """
         chosen = {"since": self.since or None, "until": self.until or None}
         try:
             return await caller.call(validate(counting, chosen)), None

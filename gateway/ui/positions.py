@@ -1,4 +1,4 @@
-"""A point as a person writes or copies it: `60.39130, 5.32210`, latitude first."""
+"""Parsing and formatting of typed coordinates, latitude first: `60.39130, 5.32210`."""
 
 from __future__ import annotations
 
@@ -63,9 +63,9 @@ def _signed(angles: Mapping[str, str], positive: str, negative: str) -> str | No
 
 
 def place_of(address: str, position: str) -> dict[str, Any]:
-    """Where an emergency is: a point, or what was written instead of one.
+    """Return an emergency's location, with coordinates if they parse and the raw text otherwise.
 
-    No report waits for better coordinates.
+    Invalid coordinates must never block a report.
     """
     try:
         lat, lon = read_position(position) or ("", "")
@@ -76,14 +76,14 @@ def place_of(address: str, position: str) -> dict[str, Any]:
 
 
 def write_position(lat: object, lon: object) -> str:
-    """The same, to read and to change."""
+    """Format coordinates as editable text that `read_position` can parse."""
     return f"{lat}, {lon}"
 
 
 def read_shapes(text: str) -> list[list[dict[str, str]]] | str:
-    """Lines and areas as they are written: a position a line, an empty line between two shapes.
+    """Parse lines and areas: one position per line, with a blank line between shapes.
 
-    The text itself when a line is no position, so that cases refuses it.
+    If any line is invalid, the text is returned unchanged for the cases service to reject.
     """
     shapes = [part.splitlines() for part in re.split(r"\n\s*\n", text.strip()) if part.strip()]
     found = [[read_position(line) for line in shape] for shape in shapes]
@@ -96,7 +96,7 @@ def read_shapes(text: str) -> list[list[dict[str, str]]] | str:
 
 
 def write_shapes(shapes: Iterable[Iterable[Mapping[str, Any]]] | str) -> str:
-    """The same, to read and to change."""
+    """Format shapes as editable text that `read_shapes` can parse."""
     if isinstance(shapes, str):
         return shapes
     return "\n\n".join(

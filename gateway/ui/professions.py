@@ -1,4 +1,4 @@
-"""What firms call themselves, for pages that say whom something is for."""
+"""The list of professions, for pages that target content at kinds of firm."""
 
 from __future__ import annotations
 
@@ -11,7 +11,7 @@ from services.identity.contract.types.trades import ListedProfession
 
 
 async def professions(caller: Caller) -> list[ListedProfession]:
-    """With their titles, in the order people are shown them; none while identity is away."""
+    """Return the professions in display order; empty while identity is unavailable."""
     trades = await or_none(caller.call(ListTrades(utility=caller.utility)))
     return trades.professions if trades else []
 
@@ -19,5 +19,5 @@ async def professions(caller: Caller) -> list[ListedProfession]:
 def to_choose(
     professions: Iterable[ListedProfession], chosen: Collection[str] = ()
 ) -> list[ListedProfession]:
-    """Those the utility works with, and what is chosen already: a form must not drop it."""
+    """Return a form's profession options: those the utility offers, plus any already selected."""
     return [each for each in professions if each.offered or each.code in chosen]

@@ -1,10 +1,9 @@
-"""Where a property lies, as a row of the form carries it from the address look-up to the save.
+"""A property row's coordinates, carried in the form from the address lookup until it is saved.
 
-The point stands in a field one can read and change (`position`). A hidden field beside it holds the
-point that was found and the numbers it was found for: `60.3941,5.3291@4601/166/2`. When somebody
-writes other numbers afterwards that point is not theirs, and is left out, with and without scripts.
-Another hidden field (`found`) holds the address that was looked up: when somebody writes another,
-the numbers and the point that came with it are left out in the same way.
+`position` is the visible, editable field. The hidden `point` holds the looked-up coordinates and
+their cadastral number: `60.3941,5.3291@4601/166/2`. If the user then changes the number, those
+coordinates are dropped, with or without JavaScript. The hidden `found` holds the looked-up address:
+if the user changes the address, its number and coordinates are dropped likewise.
 """
 
 from __future__ import annotations
@@ -20,14 +19,14 @@ from services.chassis.norway import Property
 POINT, POSITION, FOUND = "point", "position", "found"
 NUMBERS = ("kommunenr", "gnr", "bnr")
 OF_ADDRESS = (*NUMBERS, "fnr", "snr", POINT, POSITION)
-"""What belongs to the address that was looked up, and to no other."""
+"""The row parts that an address lookup fills in, and that are valid for that address only."""
 Row = dict[str, str]
 
 
 def shown_point(row: Mapping[str, Any]) -> Row:
-    """What the three fields of the row hold; empty while nobody has placed it.
+    """Return a row's `found`, `point` and `position` values; empty if it has no coordinates.
 
-    A property that was saved with a point has the numbers of its address.
+    A property saved with coordinates is assumed to have its address's cadastral number.
     """
     lat, lon = row.get("lat"), row.get("lon")
     unreadable = lat if lat == lon else None
@@ -40,14 +39,14 @@ def shown_point(row: Mapping[str, Any]) -> Row:
 
 
 def join_point(lat: Any, lon: Any, numbers: str) -> str:
-    """The point with the numbers it belongs to; empty without one."""
+    """Return the `point` value, `lat,lon@cadastral number`; empty without coordinates."""
     return f"{lat},{lon}@{numbers}" if lat and lon else ""
 
 
 def with_point(row: Mapping[str, str]) -> Row:
-    """The row as cases keeps it, with the point somebody set, or found for these very numbers.
+    """Return a row for saving, with coordinates that were typed or found for its cadastral number.
 
-    A position that cannot be read is passed on as it is written, so that cases refuses it.
+    An unparsable position is passed on unchanged for the cases service to reject.
     """
     row = _of_its_address(row)
     rest = {part: value for part, value in row.items() if part not in (POINT, POSITION)}
@@ -63,9 +62,9 @@ def with_point(row: Mapping[str, str]) -> Row:
 
 
 def _of_its_address(row: Mapping[str, str]) -> Row:
-    """The row, without what was looked up for another address than it has now.
+    """Drop a row's looked-up values if its address has changed since the lookup.
 
-    Numbers somebody has written since are theirs and stay; so do all without any address.
+    They are retained if the user has edited the cadastral number, or the address is empty.
     """
     kept = {part: value for part, value in row.items() if part != FOUND}
     found, written = _words(row.get(FOUND, "")), _words(row.get("address", ""))
@@ -84,7 +83,10 @@ def _numbers(row: Mapping[str, Any]) -> str:
 
 
 def _lies_in_norway(lat: str, lon: str) -> bool:
-    """A hidden field nobody can correct is refused without a word."""
+    """Return whether the coordinates are valid for a property in Norway.
+
+    Invalid coordinates in a hidden field are dropped silently, as the user cannot correct them.
+    """
     try:
         Property.model_validate({"kommunenr": "0000", "gnr": 1, "bnr": 1, "lat": lat, "lon": lon})
     except ValidationError:

@@ -1,4 +1,4 @@
-"""Markdown as editors write it, to HTML; tags in the source stay text."""
+"""Rendering of editors' Markdown to HTML. Raw HTML in the source is escaped."""
 
 from __future__ import annotations
 
@@ -15,13 +15,16 @@ from gateway.ui.emoji import with_quiet_emoji
 from gateway.ui.manual.chapter import PICTURE
 
 _BULLETS = ("•", "·", "▪", "◦", "‣", "\uf0b7")
-"""Before the points of a list, as Word pastes it; Markdown would run the points together."""
+"""Bullet characters in lists pasted from Word, which Markdown would merge into one paragraph."""
 FREEZE = "{{freeze}}"
-"""Where an editor wants the live freeze windows."""
+"""The placeholder that an editor inserts to show the current freeze windows."""
 
 
 class Piece(NamedTuple):
-    """A part of a text; `value` is Markdown, or the id of a picture, which `alt` describes."""
+    """A segment of an editor's text.
+
+    `value` is Markdown, or the ID of an image described by `alt`.
+    """
 
     kind: Literal["text", "freeze", "picture"]
     value: str = ""
@@ -29,9 +32,9 @@ class Piece(NamedTuple):
 
 
 def as_html(source: str, anchors: Mapping[str, str] | None = None) -> Markup:
-    """A text's `#` becomes a heading of level two: the page's title is the only first one.
+    """Render Markdown to HTML. Headings are demoted one level, since the page title is the `h1`.
 
-    `anchors` gives headings their end of the page's address, by their words.
+    `anchors` maps heading texts to their `id` attributes.
     """
     lines = [_as_point(line) for line in source.splitlines()]
     lowered = [f"#{line}" if line.startswith("#") else line for line in lines]
@@ -45,13 +48,13 @@ def _as_point(line: str) -> str:
 
 
 def without_bullet(line: str) -> str:
-    """A point of a list that was pasted, as a sentence of its own."""
+    """Return a line without its leading pasted bullet character."""
     written = line.strip()
     return written[1:].lstrip() if written.startswith(_BULLETS) else written
 
 
 def pieces_of(source: str) -> list[Piece]:
-    """The source cut where pictures and the live freeze windows belong."""
+    """Split Markdown into text segments, images and freeze window placeholders."""
     lines = source.replace(FREEZE, f"\n{FREEZE}\n").splitlines()
     pieces: list[Piece] = []
     for kind, found in groupby(map(_piece, lines), key=attrgetter("kind")):
@@ -68,7 +71,7 @@ def _piece(line: str) -> Piece:
 
 
 def _text(_renderer: Any, tokens: Any, at: int, _options: Any, _env: Any) -> str:
-    return str(with_quiet_emoji(tokens[at].content))  # Markup would escape what stands before it
+    return str(with_quiet_emoji(tokens[at].content))  # Markup would escape the preceding HTML
 
 
 def _heading(renderer: Any, tokens: Any, at: int, options: Any, env: Any) -> str:

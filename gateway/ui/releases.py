@@ -1,4 +1,4 @@
-"""«Nytt i portalen»: what each release brought, and which of them somebody has not read of."""
+"""Release notes («Nytt i portalen»), and which of them are unread in a browser."""
 
 from __future__ import annotations
 
@@ -15,11 +15,11 @@ from services.chassis import clock
 
 FOLDER = Path(__file__).with_name("release_notes")
 STAYS_NEW = timedelta(days=30)
-"""For a browser in which nobody has read of any."""
+"""How long a release counts as unread in a browser that has no release cookie."""
 
 
 class InLanguages(BaseModel):
-    """A text in each language."""
+    """A text in bokmål, nynorsk and English."""
 
     model_config = ConfigDict(frozen=True, extra="forbid")
 
@@ -29,21 +29,21 @@ class InLanguages(BaseModel):
 
 
 class Release(BaseModel):
-    """A file of the folder; its name is the version."""
+    """The notes of one release, loaded from a YAML file named after the version."""
 
     model_config = ConfigDict(frozen=True, extra="forbid")
 
     version: str
     day: date
     title: InLanguages
-    """What matters most, in a few words."""
+    """A short headline for the release."""
     text: InLanguages
-    """Markdown."""
+    """The release notes, in Markdown."""
 
 
 @lru_cache(maxsize=1)
 def releases() -> tuple[Release, ...]:
-    """All of them, the newest first."""
+    """Return all releases, newest first."""
     files = FOLDER.glob("*.yaml")
     found = [
         Release(version=each.stem, **yaml.safe_load(each.read_text("utf-8"))) for each in files
@@ -52,7 +52,7 @@ def releases() -> tuple[Release, ...]:
 
 
 def unread_releases(request: Request) -> list[Release]:
-    """Those that have come since somebody last read of them in this browser."""
+    """Return the releases that are newer than the last one read in this browser."""
     read = request.cookies.get(cookies.RELEASE, "")
     last = next((each.day for each in releases() if each.version == read), None)
     since = last or clock.today() - STAYS_NEW

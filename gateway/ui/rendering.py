@@ -1,4 +1,4 @@
-"""From a template to a page: texts, formats and icons at hand, everything escaped."""
+"""The Jinja environment, with autoescaping, translations, formatting filters and icons."""
 
 from __future__ import annotations
 
@@ -55,7 +55,10 @@ _KIBI = 1024
 
 @lru_cache(maxsize=1)
 def environment() -> Environment:
-    """Templates of both portals; `shared/layout.html` names its folder first."""
+    """Return the Jinja environment.
+
+    Template names start with `shared`, `contractor` or `operator`.
+    """
     folders = {
         name: FileSystemLoader(resource_folders(f"templates/{name}"))
         for name in ("shared", "contractor", "operator")
@@ -112,7 +115,7 @@ def environment() -> Environment:
 
 
 def render(template: str, language: Language, values: Mapping[str, Any]) -> str:
-    """The template's text in the reader's language."""
+    """Render a template in the given language."""
     bound = texts().bound(language)
     return (
         environment()
@@ -131,7 +134,7 @@ def _language(context: Context) -> Language:
 
 @pass_context
 def _say(context: Context, words: Mapping[str, str] | None) -> str:
-    """The reader's language of a text that comes as data; bokmål where it is not written."""
+    """Pick the page's language from a multilingual value, falling back to bokmål."""
     if not words:
         return ""
     return words.get(_language(context)) or words.get("nb", "")
@@ -139,7 +142,7 @@ def _say(context: Context, words: Mapping[str, str] | None) -> str:
 
 @pass_context
 def _worded(context: Context, codes: Iterable[object], texts_of: str) -> list[tuple[str, str]]:
-    """Codes with their words, as a field takes its options; `texts_of` begins the texts' keys."""
+    """Return (code, label) options for a form field. `texts_of` is the translation key prefix."""
     return [(str(code), context["t"](f"{texts_of}{code}")) for code in codes]
 
 
@@ -150,7 +153,7 @@ def _date(context: Context, day: date | datetime, style: DateStyle = "long") -> 
 
 @pass_context
 def _iso_day(context: Context, day: str) -> str:
-    """A day as forms keep it, `2026-03-31`, as people write it; as it is when it is no day."""
+    """Format an ISO date such as `2026-03-31` for display. Invalid input is returned unchanged."""
     try:
         return show_date(date.fromisoformat(day), _language(context))
     except ValueError:
@@ -173,7 +176,7 @@ def _datetime(context: Context, instant: datetime, style: DateStyle = "long") ->
 
 
 def _in_field(instant: datetime) -> str:
-    """As a browser's field for date and time takes it, by Oslo's clock."""
+    """Format a timestamp for a `datetime-local` input, in Oslo time."""
     return instant.astimezone(clock.OSLO).strftime("%Y-%m-%dT%H:%M")
 
 
@@ -204,7 +207,7 @@ def _number(context: Context, number: float, decimals: int | None = None) -> str
 
 @pass_context
 def _size(context: Context, size: int) -> str:
-    """Bytes as people say them: `734 kB`, `2,1 MB`."""
+    """Format a size in bytes for display: `734 kB`, `2,1 MB`."""
     language = _language(context)
     if size < _KIBI * _KIBI:
         return f"{show_number(max(1, round(size / _KIBI)), language)} kB"
@@ -217,7 +220,7 @@ def _prose(_context: Context, source: str, anchors: Mapping[str, str] | None = N
 
 
 def _phone(number: str) -> str:
-    """Spaced the Norwegian way; as it is when it is no number."""
+    """Format a phone number in Norwegian style. Invalid input is returned unchanged."""
     try:
         return show_phone(number)
     except ValueError:
@@ -225,16 +228,16 @@ def _phone(number: str) -> str:
 
 
 def _with_numbers(words: str) -> Markup:
-    """What somebody wrote, with each telephone number in it to tap."""
+    """Escape a text and turn its phone numbers into `tel:` links."""
 
     def link(number: re.Match[str]) -> str:
         return f'<a href="tel:{"".join(number[0].split())}">{number[0]}</a>'
 
-    return Markup(_NUMBER.sub(link, str(escape(words))))  # noqa: S704 - what was written is escaped
+    return Markup(_NUMBER.sub(link, str(escape(words))))  # noqa: S704 - the input is escaped
 
 
 def _orgnr(number: str) -> str:
-    """Three groups of three; as it is when it is no organisation number."""
+    """Format an organisation number in groups of three. Invalid input is returned unchanged."""
     try:
         return format_orgnr(number)
     except ValueError:
@@ -243,7 +246,7 @@ def _orgnr(number: str) -> str:
 
 @pass_context
 def _error_of(context: Context, name: str) -> str:
-    """What is wrong with the field of that name, or nothing."""
+    """Return the error message for a form field; empty if it has none."""
     problem = context.get("problem")
     for error in problem.errors if problem else ():
         if error.field == name:
@@ -253,12 +256,12 @@ def _error_of(context: Context, name: str) -> str:
 
 @pass_context
 def _why_rejected(context: Context, file: DocumentView) -> str:
-    """Why inspection refused the file."""
+    """Return the translated reason why inspection rejected a file."""
     return why_rejected(file.filename, file.reason, _language(context))
 
 
 def _same_before(file: DocumentView, files: Sequence[DocumentView | str]) -> str:
-    """Name of an earlier file of the field that holds the very same; empty for none."""
+    """Return the name of an earlier file in the list with identical content; empty if none."""
     for other in files[: files.index(file)]:
         if isinstance(other, DocumentView) and file.sha256 and other.sha256 == file.sha256:
             return other.filename
@@ -282,9 +285,9 @@ def _system_name(context: Context, code: str) -> str:
 
 @pass_context
 def _typed_of(context: Context, name: str, otherwise: Any = "") -> Any:
-    """What was typed in the field before it was refused, else what is known.
+    """Return a field's input from the rejected form, or `otherwise`.
 
-    A field that did not come stands in another form of the page, which keeps what it holds.
+    A field that was not posted belongs to another form on the page, and retains its value.
     """
     typed = context.get("typed")
     if typed is None or _was_left_alone(context, name):
@@ -294,7 +297,10 @@ def _typed_of(context: Context, name: str, otherwise: Any = "") -> Any:
 
 @pass_context
 def _was_left_alone(context: Context, name: str) -> bool:
-    """Somebody else was first, and nothing was changed in the field: what they saved stands."""
+    """Return whether, after an edit conflict, the user had left this field unchanged.
+
+    Such a field shows the value that the other user saved.
+    """
     problem, typed = context.get("problem"), context.get("typed")
     if problem is None or typed is None or problem.code != "Overtaken":
         return False
@@ -303,7 +309,7 @@ def _was_left_alone(context: Context, name: str) -> bool:
 
 @pass_context
 def _is_overtaken(context: Context, name: str, saved: Any) -> bool:
-    """Somebody else was first, and what they have `saved` in the field is not what was typed."""
+    """Return whether, after an edit conflict, the user's input differs from the `saved` value."""
     problem, typed = context.get("problem"), context.get("typed")
     if problem is None or problem.code != "Overtaken" or name not in typed:
         return False
@@ -313,6 +319,6 @@ def _is_overtaken(context: Context, name: str, saved: Any) -> bool:
 
 
 def _in_lines(said: Any) -> list[str]:
-    """Of a text, a number or several choices; browsers end lines their own way."""
+    """Split a text, number or list of choices into lines, to compare regardless of line endings."""
     parts = [said] if isinstance(said, str | int | float) else said or ()
     return [line for part in parts for line in str(part).strip().splitlines()]

@@ -1,4 +1,4 @@
-"""Routes of pages. Some exist on one portal only: both have a `/` of their own."""
+"""Route classes and routers for HTML pages, which can be restricted to one portal."""
 
 from __future__ import annotations
 
@@ -16,14 +16,18 @@ from gateway.settings import Portal
 from gateway.ui.forms import KEY, is_carried_out, read_form, refused_form
 
 TAKEN_IN = (201, 303)
-"""How pages answer a form, unless they show the next step of what it began."""
+"""HTTP statuses that mean a form was accepted."""
 
 
 class PageRoute(AccessRoute):
-    """Tells the browser which form was taken in: it keeps a copy of what is typed until then."""
+    """A page route that reports accepted forms to the browser, which then deletes its saved
+    input.
+    """
 
     def get_route_handler(self) -> Callable[[Request], Coroutine[Any, Any, Response]]:
-        """The usual handler, and the word to the browser; files of the form are closed after it."""
+        """Wrap the handler to set the accepted-forms cookie and to close uploaded files
+        afterwards.
+        """
         handle = super().get_route_handler()
 
         async def answer(request: Request) -> Response:
@@ -38,14 +42,14 @@ class PageRoute(AccessRoute):
             if request.method == "POST" and taken_in and refused_form(request) is None:
                 _tell_taken(request, response, (await read_form(request)).text(KEY))
             elif request.method == "GET" and "hx-request" not in request.headers:
-                _tell_taken(request, response)  # a part of a page may be left before it hears
+                _tell_taken(request, response)  # not on fragments, which may be aborted
             return response
 
         return answer
 
 
 def _tell_taken(request: Request, response: Response, key: str = "") -> None:
-    """The form that was taken in now, and earlier ones whose answer was lost on the way."""
+    """Set the accepted-forms cookie for this form and earlier ones whose response may be lost."""
     session = request.scope["caller"][1].session
     taken = gateway_of(request).part(TakenForms)
     keys = taken.take(session.session_id) if session else []
@@ -55,39 +59,39 @@ def _tell_taken(request: Request, response: Response, key: str = "") -> None:
 
 
 class _PortalRoute(PageRoute):
-    """Matches requests to its portal and lets the others pass on."""
+    """A page route that matches requests on one portal only."""
 
     portal: ClassVar[Portal]
 
     def matches(self, scope: Scope) -> tuple[Match, Scope]:
-        """As usual, on this portal."""
+        """Match as usual on this route's portal, and never on the other."""
         if scope.get("portal") != self.portal:
             return Match.NONE, {}
         return super().matches(scope)
 
 
 class ContractorRoute(_PortalRoute):
-    """On the contractor portal."""
+    """A page route on the contractor portal only."""
 
     portal = "contractor"
 
 
 class OperatorRoute(_PortalRoute):
-    """On the operator portal."""
+    """A page route on the operator portal only."""
 
     portal = "operator"
 
 
 def contractor_pages() -> APIRouter:
-    """A router of pages for firms and the public."""
+    """Create a router for contractor portal pages, used by firms and the public."""
     return APIRouter(route_class=ContractorRoute, include_in_schema=False)
 
 
 def operator_pages() -> APIRouter:
-    """A router of pages for the utility's own people."""
+    """Create a router for operator portal pages, used by the utility's staff."""
     return APIRouter(route_class=OperatorRoute, include_in_schema=False)
 
 
 def shared_pages() -> APIRouter:
-    """A router of pages both portals have."""
+    """Create a router for pages that exist on both portals."""
     return APIRouter(route_class=PageRoute, include_in_schema=False)

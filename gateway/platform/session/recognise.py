@@ -1,4 +1,4 @@
-"""From a request to its caller."""
+"""Authentication: build the `Caller` of an HTTP request."""
 
 from __future__ import annotations
 
@@ -25,17 +25,17 @@ from services.identity.contract.types.login import CheckedSession
 _KEY = re.compile(r"[\x21-\x7e]{1,100}")
 _LONGEST_SECRET = 200
 UNATTENDED = "x-unattended"
-"""Sent with what a page fetches by itself: that does not count as use of the session."""
+"""Header that marks a page's background requests, which do not reset the session's idle timeout."""
 
 
 async def recognise(
     request: Request, gateway: Gateway, *, look: bool = True, required: bool, any_origin: bool
 ) -> Caller:
-    """Who calls. A stranger is refused when a session is `required`; `look` False asks nobody.
+    """Authenticate the request and return its caller. With `look=False`, skip the session check.
 
-    At the utility for training there are no strangers, and no session is good both there and
-    elsewhere, so that nobody takes one for the other. Refuses CsrfFailed, MalformedRequest,
-    SignInNeeded, or as the session check fails.
+    The training utility always requires a session, and a session is valid either there or
+    elsewhere, never both, so that practice cannot be mistaken for real work. Raises CsrfFailed,
+    MalformedRequest, SignInNeeded (if a session is `required`) or CallFailed.
     """
     portal, utility = request.scope["portal"], request.scope["utility"]
     required = required or gateway.portals.is_for_training(utility)
@@ -63,7 +63,7 @@ async def recognise(
 
 
 def language_of(request: Request) -> Language:
-    """The reader's language before, or without, knowing who it is."""
+    """Return the language from the language cookie, otherwise from `Accept-Language`."""
     chosen = request.cookies.get(cookies.LANGUAGE, "")
     if is_language(chosen):
         return as_language(chosen)
@@ -71,16 +71,16 @@ def language_of(request: Request) -> Language:
 
 
 def _language(request: Request, session: CheckedSession | None) -> Language:
-    """A person's own; of a stranger and a firm's software, what the request asks for."""
+    """Return the user's own language, or the request's for anonymous clients and API keys."""
     if session is None or session.scopes is not None:
         return language_of(request)
     return session.actor.language
 
 
 def _secret(request: Request) -> tuple[str, bool]:
-    """The session's secret and whether it came by cookie; a Bearer token goes first.
+    """Return the session secret and whether it came from a cookie. A bearer token takes precedence.
 
-    A key of a firm's software is no cookie: a browser that sends one was made to.
+    An API key in the cookie is ignored, because only an attack would put one there.
     """
     scheme, _, token = request.headers.get("authorization", "").partition(" ")
     if scheme.lower() == "bearer":
@@ -92,7 +92,7 @@ def _secret(request: Request) -> tuple[str, bool]:
 async def _session(
     request: Request, gateway: Gateway, secret: str, *, required: bool
 ) -> CheckedSession | None:
-    """A stranger, or one whose session is over, still reads what is public."""
+    """Return the valid session, or None if there is none and the route does not require one."""
     if not secret:
         if required:
             raise SignInNeeded

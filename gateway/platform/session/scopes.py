@@ -1,7 +1,7 @@
-"""What a firm's own software may reach: one table over the routes, and nothing outside it.
+"""The routes that API keys may call, by scope.
 
-A route that does not stand here is closed to keys, so a new one is closed until somebody decides.
-What strangers may do, a key may do as well.
+This is an allowlist: a new route is closed to keys until it is added here. Public routes need no
+scope.
 """
 
 from __future__ import annotations
@@ -92,7 +92,7 @@ SCOPE_OF: dict[str, ApiScope] = {
 
 
 def ensure_scope(request: Request, held: frozenset[ApiScope]) -> None:
-    """Refuses ScopeMissing when the route is closed to keys, or asks for a scope not held."""
+    """Raise ScopeMissing if the route is closed to API keys or needs a scope that the key lacks."""
     path = getattr(request.scope.get("route"), "path", "")
     needed = SCOPE_OF.get(f"{request.method} {path}")
     if needed is None:

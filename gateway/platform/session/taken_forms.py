@@ -1,4 +1,4 @@
-"""Forms that were taken in, for browsers that may not have heard it."""
+"""A record of accepted form submissions, for browsers that may have missed the response."""
 
 from __future__ import annotations
 
@@ -8,20 +8,22 @@ MOST_SESSIONS = 10_000
 
 
 class TakenForms:
-    """What is still to be told to each session. It is lost with the gateway: then a browser shows
-    again what was typed, and sending it once more is the same request.
+    """Keys of accepted forms, by session, to be reported again on the session's next request.
+
+    They are held in memory only. After a restart the browser restores the typed input, and
+    resubmitting it is idempotent.
     """
 
     def __init__(self) -> None:
         self._untold: OrderedDict[str, list[str]] = OrderedDict()
 
     def remember(self, session_id: str, key: str) -> None:
-        """The answer is on its way; whether it arrives, the next request shows."""
+        """Record an accepted form's key, in case the response does not reach the browser."""
         self._untold.setdefault(session_id, []).append(key)
         self._untold.move_to_end(session_id)
         if len(self._untold) > MOST_SESSIONS:
             self._untold.popitem(last=False)
 
     def take(self, session_id: str) -> list[str]:
-        """Those of the session, once."""
+        """Remove and return the session's recorded form keys."""
         return self._untold.pop(session_id, [])

@@ -1,1 +1,1 @@
-"""Manual."""
+"""The user manual's built-in chapters and their Markdown parser."""

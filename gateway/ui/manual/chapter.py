@@ -1,4 +1,4 @@
-"""A chapter of the manual in one language, and the places in it that one can be led to."""
+"""A manual chapter in one language, split into linkable sections."""
 
 from __future__ import annotations
 
@@ -11,22 +11,22 @@ from services.chassis.norway import plain_words
 from services.notify.contract.types.public_files import PublicFile
 
 PICTURE = re.compile(r"!\[([^\]]*)\]\(bilde:([\w-]{1,64})\)")
-"""A picture in a text, on a line by itself: what it shows, and its name."""
+"""A Markdown image on its own line. The groups are the alt text and the image name."""
 _COMMENT, _END = "[//]: # (", ")"
-"""Around what else people call it: a comment in Markdown, so readers do not see it."""
+"""Delimiters of a Markdown comment that holds search synonyms, which readers do not see."""
 
 
 @dataclass(frozen=True)
 class Place:
-    """A heading and what stands under it; the first one is the chapter's title."""
+    """A section of a chapter: a heading and its text. The first one has the chapter's title."""
 
     anchor: str
-    """Its end of the address; empty for the beginning."""
+    """The section's URL fragment; empty for the start of the chapter."""
     title: str
     text: str
-    """Its words, without pictures."""
+    """The section's text, without images."""
     asked_as: str
-    """Words people search for it with, beside those that stand there."""
+    """Additional search terms for the section."""
 
 
 @dataclass(frozen=True)
@@ -36,20 +36,20 @@ class Chapter:
     slug: str
     title: str
     text: str
-    """Markdown; `#` is a heading below the title."""
+    """The chapter's Markdown, in which `#` is the heading level below the title."""
     places: tuple[Place, ...]
     written_at: datetime | None = None
-    """When the utility's editor wrote it; None for the portal's own text."""
+    """When the utility's editor wrote the chapter; None for a built-in chapter."""
     files: tuple[PublicFile, ...] = ()
 
     @property
     def anchors(self) -> dict[str, str]:
-        """The end of the address of each heading."""
+        """The URL fragment of each heading, by heading text."""
         return {place.title: place.anchor for place in self.places[1:]}
 
     @property
     def pictures(self) -> list[str]:
-        """Names of those that stand in the text: shipped with it, or an editor's own."""
+        """Names of the chapter's images, whether built in or uploaded by an editor."""
         found = map(PICTURE.fullmatch, map(str.strip, self.text.splitlines()))
         return [picture[2] for picture in found if picture]
 
@@ -57,10 +57,10 @@ class Chapter:
 def chapter_of(
     slug: str, title: str, text: str, *, asked_as: str = "", anchors: Sequence[str] = ()
 ) -> Chapter:
-    """A chapter from its Markdown.
+    """Parse a chapter from Markdown.
 
-    `anchors` are those of the same headings in bokmål: an address leads readers of every language
-    to the same place. They count when there are as many headings.
+    `anchors` are the bokmål version's URL fragments, so that one link works in every language. They
+    are used only if the number of headings matches.
     """
     titles, texts, words = [title], [""], [asked_as]
     for line in text.strip().splitlines():
@@ -78,6 +78,6 @@ def chapter_of(
 
 
 def _heading(line: str) -> str:
-    """Its words; empty for any other line."""
+    """Return the text of a Markdown heading; empty for any other line."""
     words = line.lstrip("#")
     return words.strip() if words != line and words.startswith(" ") else ""

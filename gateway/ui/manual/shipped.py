@@ -1,6 +1,4 @@
-"""The manual that comes with the portal: texts in three languages, their order, and the place in
-them that explains each screen.
-"""
+"""The built-in manual: its chapters in three languages, their order, and each page's help link."""
 
 from __future__ import annotations
 
@@ -22,18 +20,18 @@ FOLDER = Path(__file__).with_name("chapters")
 
 @dataclass(frozen=True)
 class Group:
-    """Chapters that belong together."""
+    """A group of related chapters in the table of contents."""
 
     name: str
     title: Mapping[Language, str]
     roles: frozenset[str]
-    """Whose work they are about; none: everybody's."""
+    """The roles that the chapters are meant for; empty means all users."""
     chapters: tuple[str, ...]
 
 
 @lru_cache(maxsize=2)
 def groups_of(portal: Portal) -> tuple[Group, ...]:
-    """All chapters of a portal, in the order they are read."""
+    """Return a portal's chapter groups, in reading order."""
     return tuple(
         Group(name, each["title"], frozenset(each.get("roles", ())), tuple(each["chapters"]))
         for name, each in _read("contents.yaml")[portal].items()
@@ -42,9 +40,9 @@ def groups_of(portal: Portal) -> tuple[Group, ...]:
 
 @lru_cache(maxsize=512)
 def shipped_chapter(slug: str, language: Language) -> Chapter:
-    """A chapter as it is written; raises FileNotFoundError for one that is not.
+    """Load a built-in chapter. Raises FileNotFoundError for an unknown slug.
 
-    In its file `# Title` is the first line, and the headings below stand a level lower.
+    The file's first line is `# Title`; the other headings are promoted one level.
     """
     source = (FOLDER / language / f"{slug}.md").read_text(encoding="utf-8")
     title, _, text = source.replace("\n##", "\n#").partition("\n")
@@ -54,7 +52,7 @@ def shipped_chapter(slug: str, language: Language) -> Chapter:
 
 @lru_cache(maxsize=1)
 def homes() -> Mapping[str, tuple[Portal, str]]:
-    """Portal and group of each chapter; of one that both portals have, the first."""
+    """Return each chapter's portal and group. A chapter in both portals gets the first."""
     found: dict[str, tuple[Portal, str]] = {}
     for portal in get_args(Portal):
         for group in groups_of(portal):
@@ -65,7 +63,7 @@ def homes() -> Mapping[str, tuple[Portal, str]]:
 
 @lru_cache(maxsize=128)
 def fingerprint(slug: str) -> str:
-    """Changes when the chapter's text does, in any language; empty when none is shipped."""
+    """Return a hash of a built-in chapter in all languages; empty if there is no such chapter."""
     if slug not in homes():
         return ""
     files = [FOLDER / language / f"{slug}.md" for language in LANGUAGES]
@@ -73,7 +71,7 @@ def fingerprint(slug: str) -> str:
 
 
 def shipped_picture(name: str) -> Path | None:
-    """The file of a picture of the portal's screens; None for any other name."""
+    """Return the path of a built-in screenshot; None for an unknown name."""
     return _pictures().get(name)
 
 
@@ -83,10 +81,9 @@ def _pictures() -> Mapping[str, Path]:
 
 
 def place_of(portal: Portal, route: str) -> str:
-    """Where the manual explains the screen at a route, as `chapter#heading`.
+    """Return the manual section for a route, as `chapter#heading`; empty if there is none.
 
-    A form is explained where its page is: at the nearest route above it. Empty for what has no
-    place, such as an address that does not exist.
+    A route without an entry, such as a form's action, uses its nearest parent's.
     """
     screens = _screens()[portal]
     while route and route not in screens:

@@ -1,1 +1,1 @@
-"""Pure rules of identity: no input or output, no framework."""
+"""Pure rules shared by identity's features, with no I/O or framework imports."""

@@ -1,4 +1,4 @@
-"""For whom a person acts after the login, and for whom they may."""
+"""Rules for which firm or utility a session acts for."""
 
 from __future__ import annotations
 
@@ -8,16 +8,21 @@ from dataclasses import dataclass
 
 @dataclass(frozen=True)
 class Acting:
-    """A firm at a utility; no firm for staff, and until a person with several has chosen."""
+    """The utility and firm that a session acts for.
+
+    `firm_id` is empty for staff, or until one is chosen.
+    """
 
     utility: str
     firm_id: str = ""
 
 
 def first_acting(firms: Sequence[Acting], utility: str, firm_id: str = "") -> Acting:
-    """The firm chosen before the login, if one is in it there.
+    """Choose the firm for a new session, preferring the one selected at login if the user belongs
+    to it.
 
-    Else the only firm known at the login's utility, else the only firm anywhere, else a choice.
+    Otherwise use the user's only firm at this utility or, if they have none here, their only firm
+    anywhere. Failing that, leave the firm for the user to choose.
     """
     if firm_id and (wanted := Acting(utility, firm_id)) in firms:
         return wanted
@@ -29,18 +34,19 @@ def first_acting(firms: Sequence[Acting], utility: str, firm_id: str = "") -> Ac
 
 
 def may_enter(utility: str, *, vouched_by: str, given_by_login: Collection[str]) -> bool:
-    """Whether a session may act as staff of the utility.
+    """Return whether a session may act as staff of the utility.
 
-    `vouched_by` is the utility whose own login opened the session, empty for a password: such a
-    session acts there alone. `given_by_login` are the utilities whose own login gave the person
-    their post: a password does not enter those.
+    `vouched_by` is the utility whose SSO provider opened the session, or empty for a password
+    login. An SSO session is valid only at that utility. `given_by_login` lists the utilities where
+    SSO granted the staff position; a password session is not valid there.
     """
     return utility == vouched_by if vouched_by else utility not in given_by_login
 
 
 def first_post(utilities: Sequence[str], utility: str) -> Acting:
-    """Staff work at the login's utility when they have a post there, else at their first.
+    """Choose the utility for a new staff session: the login's if the user works there, else their
+    first.
 
-    Who is only invited has none yet.
+    A user who is only invited has no position yet and gets the login's utility.
     """
     return Acting(utility if utility in utilities or not utilities else utilities[0])

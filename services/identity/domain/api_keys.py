@@ -1,4 +1,4 @@
-"""Keys of a firm's own software: how many, how long, and as whom they act."""
+"""Limits, intervals and roles of API keys."""
 
 from __future__ import annotations
 
@@ -10,26 +10,26 @@ from services.identity.contract.errors import TooManyApiKeys
 from services.identity.contract.types.enums import FirmRole
 
 MOST_KEYS = 20
-"""Living keys of a firm at a utility."""
+"""Maximum number of active API keys per firm and utility."""
 WARNED_BEFORE = timedelta(days=14)
 SEEN_EVERY = timedelta(minutes=1)
-"""Last use is noted at most so often."""
+"""Minimum interval between updates of a key's last-used time."""
 TOLD_EVERY = timedelta(days=1)
-"""Use from an unchanged address enters the trail at most so often."""
+"""Minimum interval between audit log entries for a key used from the same IP address."""
 
 
 def ensure_may_keep_keys(actor: Actor) -> None:
-    """Only a firm's administrator makes, sees and ends its keys. Raises RoleMissing."""
+    """Raise RoleMissing unless the actor is a firm administrator, who alone may manage API keys."""
     if not actor.has("firm_admin"):
         raise RoleMissing
 
 
 def ensure_room(living: int) -> None:
-    """Raises TooManyApiKeys."""
+    """Raise TooManyApiKeys if the firm already has the maximum number of active keys."""
     if living >= MOST_KEYS:
         raise TooManyApiKeys(most=MOST_KEYS)
 
 
 def role_of(scopes: Iterable[str]) -> FirmRole:
-    """Never more than an applicant; a key that only reads is a reader."""
+    """Return an API key's role: applicant if it has a write scope, otherwise reader."""
     return "applicant" if any(scope.endswith(":write") for scope in scopes) else "reader"

@@ -1,4 +1,4 @@
-"""A table of firms, line by line."""
+"""Parser for firm import files."""
 
 from __future__ import annotations
 
@@ -20,7 +20,9 @@ _MARKS = str.maketrans({"+": "|", ",": "|", "/": "|", ";": "|", "\n": "|"})
 
 @dataclass(frozen=True)
 class Line:
-    """A line by its number in the file, understood or with what is wrong."""
+    """A row of a firm import file: its line number, and the parsed firm or its validation
+    errors.
+    """
 
     number: int
     name: str
@@ -31,9 +33,9 @@ class Line:
 def read(
     content: str, professions: Mapping[str, Sequence[str]], options: TableOptions | None = None
 ) -> list[Line]:
-    """Parse every row below the header; `professions` are the folded names of each code.
+    """Parse every row below the header. Raises UnreadableFile.
 
-    Raises UnreadableFile.
+    `professions` maps each profession code to its normalised names.
     """
     rows = read_table(content, FIRM_COLUMNS, options)
     return [_line(number, cells, professions) for number, cells in rows]

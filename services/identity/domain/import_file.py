@@ -39,7 +39,7 @@ def read_table(
 
 
 def problems_of(wrong: ValidationError) -> list[LineProblem]:
-    """By field, each once; never what was written."""
+    """Convert a validation error to one problem per field, omitting the input values."""
     found = {
         str(error["loc"][0]): LineProblem(
             field=str(error["loc"][0]),

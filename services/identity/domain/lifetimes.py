@@ -1,4 +1,4 @@
-"""How long sessions, attempts, proofs and registrations live (ASVS 7.3, 7.5; links ASVS 6.4)."""
+"""Lifetimes of sessions, login attempts, links and registrations (ASVS 6.4, 7.3 and 7.5)."""
 
 from __future__ import annotations
 
@@ -9,27 +9,29 @@ from datetime import datetime, timedelta
 from services.identity.contract.types.enums import Portal, StaffRole
 
 ATTEMPT = timedelta(minutes=15)
-"""From the right password to the second factor; the enrolment link lives as long."""
+"""Time allowed between the password and the second factor; also the enrolment link's lifetime."""
 REGISTRATION = timedelta(hours=24)
-"""From asking to having proven both; then the request is erased."""
+"""Time allowed to verify a registration's mobile and email before the registration is deleted."""
 SEEN_EVERY = timedelta(minutes=1)
-"""A session's idle limit is moved at most so often."""
+"""Minimum interval between extensions of a session's idle timeout."""
 TOTP_SETUP = timedelta(minutes=15)
-"""While an app is being set up its key stays the same."""
+"""How long an unconfirmed TOTP key is reused while the authenticator app is being set up."""
 PASSKEY_CHALLENGE = timedelta(minutes=5)
 PASSWORD_RESET = timedelta(minutes=30)
 MOBILE_CHANGE = timedelta(minutes=15)
 KNOWN_DEVICE = timedelta(days=400)
-"""As long as browsers keep a cookie; a device unseen for longer is new again."""
+"""How long an unused browser remains a known device; the maximum lifetime of a cookie."""
 FRESH = timedelta(minutes=10)
-"""A sensitive action asks for the factor again when it was given longer ago (ASVS 7.5)."""
+"""How long after a second-factor check sensitive operations need no step-up (ASVS 7.5)."""
 HOLD = timedelta(hours=24)
-"""After a new mobile: time for the owner to read the notice before more is changed."""
+"""How long sensitive operations are blocked after a mobile change, so the owner can see the
+notice.
+"""
 
 
 @dataclass(frozen=True)
 class SessionLimits:
-    """When a session ends by itself."""
+    """A session's idle timeout and absolute lifetime."""
 
     idle: timedelta
     total: timedelta
@@ -40,17 +42,19 @@ SESSION: dict[Portal, SessionLimits] = {
     "operator": SessionLimits(idle=timedelta(minutes=15), total=timedelta(hours=8)),
 }
 WATCH = SessionLimits(idle=timedelta(hours=13), total=timedelta(hours=13))
-"""A watch of twelve hours, and the hand-over (decision 25)."""
+"""Session limits for duty officers: a twelve-hour shift plus handover (decision 25)."""
 NEVER_LEFT_OPEN: frozenset[StaffRole] = frozenset({"administrator", "approver", "firm_registrar"})
-"""Who may do these is logged out after a short idle time, on duty or not."""
+"""Privileged roles that always get the short idle timeout, even for a duty officer."""
 
 
 def session_limits(portal: Portal, roles: Collection[str]) -> SessionLimits:
-    """The portal's; a whole watch for the duty centre."""
+    """Return the portal's session limits, or shift-long limits for a duty officer without
+    privileged roles.
+    """
     keeps_watch = "duty_officer" in roles and not NEVER_LEFT_OPEN & set(roles)
     return WATCH if portal == "operator" and keeps_watch else SESSION[portal]
 
 
 def fresh_until(opened_at: datetime, stepped_up_at: datetime | None) -> datetime:
-    """The login counts, and each step-up after it."""
+    """Return the time at which the login or latest step-up stops covering sensitive operations."""
     return (stepped_up_at or opened_at) + FRESH

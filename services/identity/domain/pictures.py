@@ -1,4 +1,4 @@
-"""Pictures people upload for all to see, known by how they begin."""
+"""Identification of uploaded public images by their magic bytes."""
 
 from __future__ import annotations
 
@@ -11,7 +11,9 @@ WEBP = (b"RIFF", b"WEBP")
 
 
 def media_type_of(picture: str) -> str | None:
-    """What it is in base64; None for what is no picture browsers show as nothing else."""
+    """Return the media type of a base64-encoded PNG, JPEG or WebP image, or None for anything
+    else.
+    """
     try:
         content = base64.b64decode(picture, validate=True)
     except (binascii.Error, ValueError):
@@ -22,5 +24,7 @@ def media_type_of(picture: str) -> str | None:
 
 
 def name_of(picture: str | None) -> str:
-    """The same for the same picture; empty for none."""
+    """Return a name derived from the image's content hash, or an empty string if there is no
+    image.
+    """
     return hashlib.sha256(picture.encode()).hexdigest()[:20] if picture else ""

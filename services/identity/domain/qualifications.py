@@ -1,4 +1,4 @@
-"""When a qualification counts, and when its firm is reminded."""
+"""Rules for the validity and expiry reminders of qualifications."""
 
 from __future__ import annotations
 
@@ -8,16 +8,22 @@ from services.chassis.messages import FieldError, InvalidRequest
 from services.identity.contract.types.trades import QualificationType
 
 REMINDERS = (60, 14)
-"""Days before the last valid day."""
+"""When to send expiry reminders, in days before the last valid day."""
 
 
 def counts(state: str, expires_on: date | None, today: date) -> bool:
-    """Verified, and not run out: its last day is a valid one."""
+    """Return whether a qualification is verified and unexpired.
+
+    It is still valid on `expires_on`.
+    """
     return state == "verified" and (expires_on is None or expires_on >= today)
 
 
 def reminder_due(expires_on: date, reminded: int | None, today: date) -> int | None:
-    """Which reminder is to be sent now; one that was missed is not sent late on top of the next."""
+    """Return the expiry reminder due today, as an entry of `REMINDERS`, or None.
+
+    Missed ones are skipped.
+    """
     left = (expires_on - today).days
     passed = [days for days in REMINDERS if 0 <= left <= days]
     due = min(passed, default=None)
@@ -31,7 +37,10 @@ def ensure_sensible(
     expires_on: date | None,
     today: date,
 ) -> None:
-    """Raises InvalidRequest naming what is wrong."""
+    """Validate a qualification's type, holder and dates.
+
+    Raises InvalidRequest with the invalid fields.
+    """
     wrong = {
         "type": "literal_error" if kind is None else "",
         "holder": "missing" if kind is not None and kind.personal and not holder else "",

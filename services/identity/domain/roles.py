@@ -1,4 +1,4 @@
-"""Who may do what in identity, by role, and what states an invitation is in."""
+"""Role checks of the identity service, and the states of an invitation."""
 
 from __future__ import annotations
 
@@ -9,60 +9,62 @@ from services.identity.contract.errors import OwnAccount
 from services.identity.contract.types.invitations import InvitationState
 
 INVITATION = timedelta(hours=48)
-"""From sending to having accepted."""
+"""Lifetime of an invitation link."""
 RELEASE = timedelta(hours=24)
-"""A lost phone of staff waits so long for the second person."""
+"""How long a staff lost-phone request waits for a second administrator."""
 OF_FIRMS = ("administrator", "firm_registrar")
 HANDLERS = ("caseworker", "approver", "zone_operator", "duty_officer")
 READERS = (*OF_FIRMS, "auditor")
 
 
 def ensure_registrar(actor: Actor) -> None:
-    """Only a firm registrar decides on firms."""
+    """Raise RoleMissing unless the actor is a firm registrar."""
     if not actor.has("firm_registrar"):
         raise RoleMissing
 
 
 def ensure_may_read_firms(actor: Actor) -> None:
-    """Registrars, administrators and auditors see the utility's firms."""
+    """Raise RoleMissing unless the actor is a registrar, administrator or auditor."""
     if not actor.has(*READERS):
         raise RoleMissing
 
 
 def ensure_handles_cases(actor: Actor) -> None:
-    """Those who talk with firms about their cases and the work."""
+    """Raise RoleMissing unless the actor has a role that deals with firms about their cases."""
     if not actor.has(*HANDLERS):
         raise RoleMissing
 
 
 def ensure_may_administer_users(actor: Actor) -> None:
-    """The firm's own administrators, and the utility's administrators and registrars."""
+    """Raise RoleMissing unless the actor is a firm administrator, utility administrator or
+    registrar.
+    """
     needed = ("firm_admin",) if actor.audience == "contractor" else OF_FIRMS
     if not actor.has(*needed):
         raise RoleMissing
 
 
 def ensure_may_read_users(actor: Actor) -> None:
-    """The same, and auditors."""
+    """Raise RoleMissing unless the actor may administer users or is an auditor."""
     needed = ("firm_admin",) if actor.audience == "contractor" else READERS
     if not actor.has(*needed):
         raise RoleMissing
 
 
 def ensure_may_read_staff(actor: Actor) -> None:
-    """Administrators and auditors."""
+    """Raise RoleMissing unless the actor is an administrator or auditor."""
     if not actor.has("administrator", "auditor"):
         raise RoleMissing
 
 
 def ensure_administrator(actor: Actor) -> None:
-    """Raises RoleMissing for everybody but the utility's administrator."""
+    """Raise RoleMissing unless the actor is a utility administrator."""
     if actor.audience != "operator" or not actor.has("administrator"):
         raise RoleMissing
 
 
 def ensure_somebody_else(actor: Actor, *people: str) -> None:
-    """Raises OwnAccount when the caller is one of them."""
+    """Raise OwnAccount if the actor's id is among `people`."""
     if actor.user_id in people:
         raise OwnAccount
 
@@ -75,7 +77,7 @@ def state_of_invitation(
     expires_at: datetime,
     at: datetime,
 ) -> InvitationState:
-    """Where an invitation stands now."""
+    """Return an invitation's state at the given time."""
     if accepted:
         return "accepted"
     if withdrawn:

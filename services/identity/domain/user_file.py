@@ -1,4 +1,4 @@
-"""A table of users, line by line."""
+"""Parser for user import files."""
 
 from __future__ import annotations
 
@@ -25,7 +25,9 @@ _ROLE_MARKS = str.maketrans({"+": "|", ",": "|", "/": "|", ";": "|", "\n": "|"})
 
 @dataclass(frozen=True)
 class Line:
-    """A line by its number in the file, understood or with what is wrong."""
+    """A row of a user import file: its line number, and the parsed user or its validation
+    errors.
+    """
 
     number: int
     email: str
@@ -60,5 +62,5 @@ def _parts(roles: str) -> list[str]:
 
 
 def _word(words: dict[str, tuple[str, ...]], written: str) -> str:
-    """The contract's word for what was written; as it is when nobody knows it."""
+    """Map a cell value to its contract code; return an unrecognised value unchanged."""
     return word_of(words, written) or written.strip()

@@ -1,7 +1,8 @@
-"""How failures against one factor of one account slow the next try, and stop it.
+"""Throttling limits for failed attempts, per account and factor.
 
-Ten failures an hour, growing waits from the fifth in a row, and after a hundred in a row the
-factor is disabled (NIST SP 800-63B-4, 3.2.2). A new code never resets what was counted.
+At most ten failures an hour are allowed, with growing delays from the fifth consecutive failure.
+After a hundred consecutive failures the factor is disabled (NIST SP 800-63B-4, 3.2.2). Issuing a
+new code never resets the counts.
 """
 
 from __future__ import annotations
@@ -17,7 +18,9 @@ LONGEST_WAIT_SECONDS = 900
 
 
 def wait_after(in_row: int) -> timedelta:
-    """None for the first four failures in a row, then 30 s doubling to 15 min."""
+    """Return the delay after `in_row` consecutive failures: none for four, then 30 s doubling to 15
+    min.
+    """
     beyond = in_row - FREE_FAILURES
     if beyond <= 0:
         return timedelta(0)

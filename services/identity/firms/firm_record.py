@@ -1,4 +1,6 @@
-"""A firm as one utility knows it: status, profile and name change here, and are published."""
+"""The firm aggregate: changes a firm's status, profile and name at one utility and publishes
+events.
+"""
 
 from __future__ import annotations
 
@@ -48,7 +50,7 @@ from services.identity.store import firms, people, sends
 
 E = TypeVar("E", bound=FirmEvent)
 FIRST_ROLES: tuple[FirmRole, ...] = ("firm_admin", "applicant")
-"""Of who registers a firm, or asks one more utility."""
+"""Roles given to the user who registers a firm or applies to another utility."""
 MAY_ASK = (None, "rejected")
 ADMITTED = ("approved", "suspended")
 LINK_PAGES: dict[FirmLinkPurpose, str] = {
@@ -58,7 +60,7 @@ LINK_PAGES: dict[FirmLinkPurpose, str] = {
 
 
 class FirmRecord:
-    """`firm` is what all utilities share, `known` what this one knows; nobody sees across."""
+    """A firm at one utility. `firm` is shared by all utilities; `known` is private to this one."""
 
     def __init__(self, work: Work, firm: Firm, known: FirmAtUtility) -> None:
         self.work = work
@@ -69,13 +71,13 @@ class FirmRecord:
     def load(
         cls, work: Work, firm_id: str, utility: str | None = None, *, lock: bool = False
     ) -> Self:
-        """The firm at the utility, or at the caller's. Raises FirmNotFound."""
+        """Load a firm at `utility`, by default the caller's. Raises FirmNotFound."""
         here = work.actor.utility if utility is None else utility
         return cls(work, *firms.get(work.session, firm_id, here, lock=lock))
 
     @classmethod
     def own(cls, work: Work, *, lock: bool = False, administrator: bool = False) -> Self:
-        """The firm the caller acts for. Raises FirmNotFound while none is chosen, RoleMissing."""
+        """Load the caller's firm. Raises FirmNotFound if none is selected, and RoleMissing."""
         if not work.actor.firm_id:
             raise FirmNotFound
         if administrator and not work.actor.has("firm_admin"):
@@ -84,15 +86,16 @@ class FirmRecord:
 
     @classmethod
     def for_registrar(cls, work: Work, firm_id: str) -> Self:
-        """The firm, locked, for the one who decides on it. Raises RoleMissing, FirmNotFound."""
+        """Load and lock a firm for a registrar's decision. Raises RoleMissing, FirmNotFound."""
         ensure_registrar(work.actor)
         return cls.load(work, firm_id, lock=True)
 
     @classmethod
     def ask_admission(cls, work: Work, firm: Firm, utility: str, profile: dict[str, Any]) -> Self:
-        """The firm, locked by the caller, waits at the utility with this profile.
+        """Put a firm in the utility's approval queue with this profile. The caller holds the firm's
+        lock.
 
-        One that was rejected starts afresh. Raises FirmKnown.
+        A rejected firm may reapply. Raises FirmKnown.
         """
         ensure_may_register(work, firm.orgnr, utility)
         known = firms.find(work.session, firm.firm_id, utility)
@@ -108,7 +111,7 @@ class FirmRecord:
         return cls(work, firm, known)
 
     def emit(self, event: type[E], **facts: Any) -> None:
-        """Publish the event with what it says of the firm, which only grows newer.
+        """Increment the firm's revision and publish `event` with the firm's current details.
 
         The caller holds the firm's lock.
         """
@@ -132,9 +135,10 @@ class FirmRecord:
     def decide(
         self, status: FirmStatus, *, instead_of: FirmStatus, reason: str = "", edition: str = ""
     ) -> None:
-        """The registrar's word, on the edition that was read if it names one.
+        """Apply the registrar's decision, changing the status from `instead_of` to `status`.
 
-        Raises FirmNotOpen for a firm that stands otherwise, and FirmProfileChanged.
+        Raises FirmNotOpen if the firm has another status, and FirmProfileChanged if `edition` is
+        given and out of date.
         """
         if self.known.status != instead_of:
             raise FirmNotOpen(status=self.known.status)
@@ -143,15 +147,16 @@ class FirmRecord:
         self.set_status(status, reason=reason)
 
     def set_status(self, status: FirmStatus, *, reason: str = "") -> None:
-        """With who decided it, and when."""
+        """Set the firm's status and record who decided it and when."""
         self.known.status, self.known.reason = status, reason
         self.known.decided_at, self.known.decided_by = self.work.now, self.work.actor.user_id
 
     def rename(self, name: str) -> bool:
-        """Whether the firm is called so at once. The old one ends the waiting of a new one.
+        """Rename the firm or queue the name for approval; return whether the name changed now.
 
-        Everybody finds an admitted firm under its name, so a new one waits for the registrar unless
-        it is the registered one. Raises InvalidRequest for a web address that is not.
+        An admitted firm is publicly searchable by name, so a new name needs the registrar's
+        approval unless it matches Enhetsregisteret. Passing the current name cancels a pending
+        change. Raises InvalidRequest for a name with a URL that is not the registered name.
         """
         known, registered = self.known, self._registered_name()
         ensure_firm_name(name, registered, "name")
@@ -165,7 +170,7 @@ class FirmRecord:
         return changed
 
     def decide_name(self, name: str, *, approved: bool, reason: str = "") -> None:
-        """The registrar's word on a name that waits. Raises NameNotWaiting."""
+        """Approve or refuse the pending name change. Raises NameNotWaiting."""
         if self.known.status not in ADMITTED or self.known.wanted_name != name:
             raise NameNotWaiting
         self.known.wanted_name = None
@@ -176,9 +181,10 @@ class FirmRecord:
         self.emit(FirmNameDecided, wanted=name, state=state, reason=reason)
 
     def take_up(self, professions: list[str]) -> bool:
-        """Whether the firm has these professions at once; without a new one the waiting ends.
+        """Set the firm's professions or queue them for approval; return whether they changed now.
 
-        Case types are open to some alone, so a new one of an admitted firm waits for the registrar.
+        Professions give access to case types, so adding one to an admitted firm needs the
+        registrar's approval. A list with no additions cancels a pending change.
         """
         known = self.known
         if known.status in ADMITTED and not set(professions) <= set(known.professions):
@@ -193,7 +199,7 @@ class FirmRecord:
     def decide_professions(
         self, professions: Sequence[str], *, approved: bool, reason: str = ""
     ) -> None:
-        """The registrar's word on professions that wait. Raises ProfessionsNotWaiting."""
+        """Approve or refuse the pending change of professions. Raises ProfessionsNotWaiting."""
         known, wanted = self.known, sorted(professions)
         if known.status not in ADMITTED or known.wanted_professions != wanted:
             raise ProfessionsNotWaiting
@@ -208,7 +214,7 @@ class FirmRecord:
     def send_link(
         self, purpose: FirmLinkPurpose, email: str, token: str, expires_at: datetime, **query: str
     ) -> None:
-        """To an address of the firm; only the token's hash stays here. Raises TooManySends."""
+        """Email a link with the token to one of the firm's addresses. Raises TooManySends."""
         known = self.known
         sends.claim_mail(self.work, email, "named")
         asked = urlencode({"foretak": known.firm_id, "verk": known.utility, **query})
@@ -225,13 +231,13 @@ class FirmRecord:
         self.work.emit(link, utility=known.utility)
 
     def token_hash(self, purpose: str, token: str) -> str:
-        """What is stored of a token; worth nothing for another firm, utility or purpose."""
+        """Return the stored hash of a link token, bound to this firm, utility and purpose."""
         known = self.known
         return keyed_hash("firm-link", f"{known.firm_id}:{known.utility}:{purpose}:{token}")
 
     @property
     def emails(self) -> FirmEmails:
-        """Its addresses by purpose."""
+        """The firm's email addresses by purpose."""
         known = self.known
         return FirmEmails(
             post=known.email_post, invoice=known.email_invoice, contact=known.email_contact
@@ -239,18 +245,20 @@ class FirmRecord:
 
     @property
     def administrators(self) -> list[str]:
-        """Who administers it; while it waits, who registered it."""
+        """Ids of the firm's administrators; before approval, the user who registered it."""
         members = people.members(self.work.session, self.firm.firm_id, self.known.utility)
         return [person.person_id for person, roles in members if "firm_admin" in roles]
 
     @property
     def row(self) -> FirmRow:
-        """As in the registrar's queue, with what the register last said."""
+        """The firm's row in the registrar's queue, with the cached Enhetsregisteret data."""
         answers = enhetsregisteret.last_answers(self.work.session, [self.firm.orgnr])
         return firm_row(self.firm, self.known, answers.get(self.firm.orgnr))
 
     def view(self, *, with_people: bool = True) -> FirmView:
-        """Profile, what the register last said, and the firm's people for who may see them."""
+        """Build the firm's full view: profile, cached Enhetsregisteret data and, optionally, its
+        users.
+        """
         session, firm, known, row = self.work.session, self.firm, self.known, self.row
         members = people.members(session, firm.firm_id, known.utility) if with_people else []
         staff = self.work.actor.audience == "operator"
@@ -277,7 +285,7 @@ class FirmRecord:
 
 
 def profile_of(firm: FirmDetails, emails: FirmEmails, professions: Sequence[str]) -> dict[str, Any]:
-    """What a firm says of itself, by column."""
+    """Map a firm's submitted details to `FirmAtUtility` column values."""
     return {
         "name": firm.name,
         "municipality": firm.municipality,
@@ -290,28 +298,30 @@ def profile_of(firm: FirmDetails, emails: FirmEmails, professions: Sequence[str]
 
 
 def ensure_may_register(work: Work, orgnr: str, utility: str) -> None:
-    """Raises FirmKnown for a firm that waits, is in, or was suspended at this utility."""
+    """Raise FirmKnown if the firm is already registered at the utility and was not rejected."""
     if firms.status_of(work.session, orgnr, utility) not in MAY_ASK:
         raise FirmKnown
 
 
 def registered_name(work: Work, orgnr: str) -> str:
-    """What the register last called the number; empty when it has not answered."""
+    """Return the firm's cached name from Enhetsregisteret, or an empty string if there is none."""
     answer = enhetsregisteret.last_answers(work.session, [orgnr]).get(orgnr)
     return answer.name if answer else ""
 
 
 def take_over_answer(work: Work, firm: Firm, answer: RegistryAnswer) -> None:
-    """Main unit and address, as the register has them."""
+    """Copy the main unit and address from an Enhetsregisteret lookup, and mark the firm as
+    checked.
+    """
     firm.main_orgnr, firm.address = answer.main_orgnr or None, answer.address
     firm.checked_at = work.now
 
 
 def apply_registry_answer(work: Work, answer: RegistryAnswer) -> None:
-    """A firm that was taken at its word is checked at every utility.
+    """Apply an Enhetsregisteret lookup to a firm at every utility.
 
-    Its language follows the register's målform until it has chosen one itself, and a new name that
-    the register has too waits for nobody.
+    The firm's language follows its registered målform unless the firm has chosen one. A pending
+    name that matches the register is approved automatically.
     """
     firm = firms.lock_by_orgnr(work.session, answer.orgnr)
     take_over_answer(work, firm, answer)
@@ -327,7 +337,7 @@ def apply_registry_answer(work: Work, answer: RegistryAnswer) -> None:
 
 
 def firm_row(firm: Firm, known: FirmAtUtility, answer: RegistryAnswer | None) -> FirmRow:
-    """A firm in the registrar's queue."""
+    """Build a firm's row for the registrar's queue."""
     return FirmRow(
         firm_id=firm.firm_id,
         name=known.name,
@@ -344,5 +354,5 @@ def firm_row(firm: Firm, known: FirmAtUtility, answer: RegistryAnswer | None) ->
 
 
 def edition_of(row: FirmRow) -> str:
-    """Another one as soon as the firm or the register says something else."""
+    """Return a version tag that changes when the firm's details or Enhetsregisteret data change."""
     return sha256(row.model_dump_json().encode()).hexdigest()[:16]

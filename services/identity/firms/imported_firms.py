@@ -1,4 +1,4 @@
-"""Firms known from before are taken in without registering: one by one, or from a file."""
+"""Creation of imported firms, which skip self-registration."""
 
 from __future__ import annotations
 
@@ -14,9 +14,9 @@ from services.identity.store import firms
 def take_in(
     work: Work, utility: str, orgnr: str, profile: dict[str, Any], *, approve: bool
 ) -> tuple[FirmRecord, Literal["new", "changed", "unchanged"]]:
-    """A firm known from before, with its profile renewed; its status is never lowered.
+    """Create an imported firm or update its profile; return the firm and the outcome.
 
-    Nothing is published when nothing changes.
+    Never downgrades the firm's status. Publishes no event if nothing changes.
     """
     firm = firms.lock_by_orgnr(work.session, orgnr)
     known = firms.find(work.session, firm.firm_id, utility)

@@ -1,4 +1,4 @@
-"""Who may register, and under which name."""
+"""Validation of a registering firm's number and name."""
 
 from __future__ import annotations
 
@@ -8,18 +8,23 @@ from services.identity.contract.types.registration import is_persons
 
 
 def ensure_firms(number: str) -> None:
-    """Raises PrivatePerson, so that the portal can point to the private forms."""
+    """Raise PrivatePerson for a national identity number, so the portal can link to the forms for
+    individuals.
+    """
     if is_persons(number):
         raise PrivatePerson
 
 
 def is_registered(name: str, registered: str) -> bool:
-    """The same as in the register, which writes in capitals."""
+    """Return whether `name` matches the name in Enhetsregisteret, ignoring case and spacing."""
     return bool(registered) and _folded(name) == _folded(registered)
 
 
 def ensure_firm_name(name: str, registered: str, field: str) -> None:
-    """Names stand in what the utility writes to others. Raises InvalidRequest for the field."""
+    """Raise InvalidRequest if the name contains a URL and is not the firm's registered name.
+
+    Names appear in the utility's messages, where recipients would trust a link.
+    """
     if holds_link(name) and not is_registered(name, registered):
         raise InvalidRequest(errors=[FieldError(field=field, code="name_link")])
 

@@ -1,4 +1,4 @@
-"""Periodic tasks of firms."""
+"""Periodic tasks for firms."""
 
 from __future__ import annotations
 
@@ -23,9 +23,9 @@ log = logger(__name__)
 
 
 def look_up_waiting() -> int:
-    """Ask the register about a firm taken at its word, or not asked about for long.
+    """Look up one unchecked or stale firm in Enhetsregisteret, outside any transaction.
 
-    One firm, asked for outside any transaction; 0 when none is due or the register is away.
+    Returns 1, or 0 if no firm is due or the register is unavailable.
     """
     with begin(SYSTEM) as work:
         orgnr = firms.next_unchecked(work.session, work.now, skip=enhetsregisteret.paused_firms())
@@ -43,9 +43,9 @@ def look_up_waiting() -> int:
 
 
 def remind_firms(work: Work) -> int:
-    """Ask firms once a year whether what the utility knows of them is still right.
+    """Ask firms once a year to confirm their details; return the number of emails sent.
 
-    One e-mail a month until somebody presses its button; how many were sent.
+    The email is repeated monthly until the firm confirms.
     """
     sent = 0
     for firm, known in firms.lock_unconfirmed(work.session, work.now):
@@ -63,7 +63,7 @@ def remind_firms(work: Work) -> int:
 
 
 def remind_of_qualifications(work: Work) -> int:
-    """Tell firms two months and two weeks before what they have proven runs out; how many."""
+    """Remind firms two months and two weeks before a qualification expires; return the count."""
     today, reminded = clock.today(), 0
     for row, firm in qualifications.lock_ending(work.session, today):
         due = reminder_due(row.expires_on, row.reminded, today) if row.expires_on else None

@@ -1,4 +1,4 @@
-"""The second factor, whichever it is, asked for and checked against everything that was counted."""
+"""Second-factor verification for all methods, with throttling of failed attempts."""
 
 from __future__ import annotations
 
@@ -25,9 +25,9 @@ from services.identity.store import guards, people, sends
 
 @dataclass(frozen=True)
 class FactorChallenge:
-    """What a login, or a session that steps up, asks of a person.
+    """A second-factor challenge for one login attempt or step-up.
 
-    A code or a passkey's answer is bound to it, and worth nothing at another.
+    Codes and passkey responses are bound to the challenge and are invalid for any other.
     """
 
     work: Work
@@ -37,15 +37,17 @@ class FactorChallenge:
     portal: Portal
     utility: str
     mobile: str | None
-    """Where codes go: the registered number, or the one to be enrolled."""
+    """The number that SMS codes are sent to: the registered one, or the one being enrolled."""
     enrolling: bool = False
     by_owner: bool = True
-    """False while nobody has shown that the account is theirs: a login provider stated its
-    address. What fails then is counted apart, and holds the owner back nowhere."""
+    """False if only an SSO provider's email claim identifies the account.
+
+    Failures are then counted separately, so they cannot lock out the owner.
+    """
 
     @classmethod
     def of_login(cls, work: Work, attempt: LoginAttempt, person: Person) -> Self:
-        """The second half of a login."""
+        """Create the challenge for a login attempt."""
         return cls(
             work=work,
             purpose="login",
@@ -60,7 +62,7 @@ class FactorChallenge:
 
     @classmethod
     def of_caller(cls, work: Work) -> Self:
-        """Once more, inside the caller's session. Raises SessionEnded."""
+        """Create a step-up challenge for the caller's session. Raises SessionEnded."""
         session = own_session(work)
         person = people.get(work.session, session.person_id)
         return cls(
@@ -75,7 +77,7 @@ class FactorChallenge:
 
     @property
     def phone_code(self) -> PhoneCode:
-        """The code by SMS."""
+        """The SMS code for this challenge."""
         cause: sends.Cause = "named" if self.enrolling else "owner"
         return PhoneCode(
             work=self.work,
@@ -91,15 +93,15 @@ class FactorChallenge:
 
     @property
     def passkey(self) -> PasskeyExchange:
-        """The challenge to the person's passkeys."""
+        """The passkey exchange for this challenge."""
         return PasskeyExchange(self.work, self.person, self.portal, self.purpose, self.bound_to)
 
     def verify(self, method: FactorMethod, answer: str) -> None:
-        """Passes when it is right, and uses it up.
+        """Verify and consume a code or passkey response.
 
-        Raises WrongCode, CodeExpired, PasskeyRefused, TooManyTries, all kept; a method the person
-        has not set up is refused as the field `method`. A try that was not let through writes
-        nothing: repeating it costs an attacker more than us.
+        Raises WrongCode, CodeExpired, PasskeyRefused or TooManyTries, each of which commits the
+        failure count, and InvalidRequest for a method that is not set up. A throttled attempt
+        writes nothing, so it is cheap to reject.
         """
         available = factors.available_factors(self.work.session, self.person.person_id, self.portal)
         if method not in available:
@@ -108,13 +110,13 @@ class FactorChallenge:
             _CHECKS[method](self, answer)
 
     def verify_new_mobile(self, code: str) -> None:
-        """The code that was sent to the number to be enrolled. Raises as `verify` does."""
+        """Verify the code sent to the number being enrolled. Raises the same errors as `verify`."""
         with self._refusals_recorded():
             self.phone_code.check(code)
 
     @contextmanager
     def _refusals_recorded(self) -> Iterator[None]:
-        """A factor that was compared and wrong shows in the person's trail."""
+        """Record a wrong code or passkey in the person's audit log."""
         try:
             yield
         except (WrongCode, PasskeyRefused):
@@ -133,7 +135,9 @@ class FactorChallenge:
             totps.use(session, person_id, code, now)
 
     def _check_passkey(self, answer: str) -> None:
-        """Counted apart: it cannot be guessed, so guesses at codes must not keep its owner out."""
+        """Verify a passkey with its own failure counter, so that code guessing cannot block passkey
+        login.
+        """
         subject = self._counted(f"passkey:{self.person.person_id}")
         with guards.counted_try(self.work.session, subject, self.work.now):
             self.passkey.use(answer)
@@ -148,7 +152,9 @@ class FactorChallenge:
         )
 
     def _counted(self, subject: str) -> str:
-        """What failures count against, of the subject they would count against for the owner."""
+        """Return the throttling key: `subject` for the owner, or a separate key during SSO account
+        linking.
+        """
         return subject if self.by_owner else f"linking-{subject}"
 
 

@@ -1,4 +1,4 @@
-"""Addresses at which calendar programs read what waits, without a login."""
+"""Types for calendar feed URLs, which calendar apps fetch without logging in."""
 
 from __future__ import annotations
 
@@ -8,30 +8,33 @@ from services.chassis.messages import Actor, Message
 
 
 class CalendarAddressView(Message):
-    """An address without its secret."""
+    """A calendar feed URL without its secret."""
 
     address_id: str
     zone: str
-    """Of the utility's people; empty for a firm's calendar, and for all zones."""
+    """Zone of a staff calendar; empty for all zones and for a firm's calendar."""
     made_at: datetime
     fetched_at: datetime | None
-    """When a program last read it, to the hour."""
+    """When a calendar app last fetched the feed, accurate to an hour."""
 
 
 class CalendarAddresses(Message):
-    """One's own where one acts, by zone."""
+    """The caller's calendar feed URLs for the current firm or utility, ordered by zone."""
 
     items: list[CalendarAddressView]
 
 
 class NewCalendarAddress(CalendarAddressView):
-    """One just made. `secret` is told this once and never again."""
+    """A newly created calendar feed URL. `secret` is returned only this once."""
 
     secret: str
 
 
 class CalendarReader(Message):
-    """Whose calendar it is; `token` is a service token and never leaves the gateway."""
+    """The authenticated owner of a calendar feed.
+
+    `token` is a service token, for the gateway only.
+    """
 
     token: str
     actor: Actor

@@ -1,4 +1,4 @@
-"""The closed lists of identity, and its small texts."""
+"""Enumerations and constrained string types of the identity service."""
 
 from __future__ import annotations
 
@@ -39,8 +39,9 @@ FactorMethod = Literal["sms", "totp", "passkey", "recovery"]
 
 
 Proof = FactorMethod | Literal["provider", "practice"]
-"""What opened a session: the second factor, here or at the utility's own login, or a ticket into a
-practice."""
+"""How a session was authenticated: a second factor, an SSO provider or a practice sandbox
+ticket.
+"""
 
 
 def _without_link(name: str) -> str:
@@ -52,28 +53,30 @@ def _without_link(name: str) -> str:
 Name = Annotated[
     str, Field(min_length=2, max_length=120), NoNationalId, AfterValidator(_without_link), OneLine
 ]
-"""Of somebody or something, in one line.
+"""A single-line name that contains no URL.
 
-Names stand in what the utility writes to others, where a link would be clicked as the utility's.
+Names appear in the utility's messages, where recipients would trust a link as the utility's.
 """
 
 
 FirmName = Annotated[str, Field(min_length=2, max_length=120), NoNationalId, OneLine]
-"""A firm may be registered under a web address ("rorlegger.no AS"), and then be called so here: its
-name is held against the register (`domain/firm_names.py`).
+"""A firm's name.
+
+Unlike `Name` it may contain a URL ("rorlegger.no AS"), which the service accepts only if it matches
+the name in Enhetsregisteret.
 """
 
 
 FreeText = Annotated[str, Field(max_length=2000), NoNationalId, Lines]
-"""Written by people; a national identity number in it is refused."""
+"""User-written text, which must not contain a national identity number."""
 
 
 Reason = Annotated[str, Field(min_length=3, max_length=2000), NoNationalId, Lines]
-"""The same, and never empty."""
+"""A required, user-written reason, which must not contain a national identity number."""
 
 
 SecretText = Annotated[str, Field(min_length=1, max_length=200)]
 
 SHORTEST_PASSWORD, LONGEST_PASSWORD = 10, 128
 NewPassword = Annotated[str, Field(min_length=SHORTEST_PASSWORD, max_length=LONGEST_PASSWORD)]
-"""Chosen in a form with other fields: its length is told together with what is wrong in those."""
+"""A password chosen in a larger form, so that its length is validated with the other fields."""

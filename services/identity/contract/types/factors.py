@@ -1,4 +1,4 @@
-"""Second factors, for the person whose they are."""
+"""Types for a user's own second factors."""
 
 from __future__ import annotations
 
@@ -11,26 +11,26 @@ from services.chassis.messages import Message, OneLine
 from services.identity.contract.types.enums import FactorMethod, Portal
 
 FactorAnswer = Annotated[str, Field(min_length=1, max_length=8000)]
-"""A code as typed; for a passkey the browser's answer as JSON (WebAuthn, `toJSON`)."""
+"""A code as typed or, for a passkey, the browser's WebAuthn response as JSON (`toJSON`)."""
 FactorName = Annotated[str, Field(min_length=1, max_length=60), OneLine]
-"""What its owner calls a passkey."""
+"""The name that a user gives a passkey."""
 
 
 class NewTotp(Message):
-    """An app to be set up: the key as text, and the address that a QR code holds."""
+    """Setup data for an authenticator app: the key as text, and the URI for its QR code."""
 
     secret: str
     uri: str
 
 
 class PasskeyOptions(Message):
-    """What the browser is to ask of an authenticator, as `publicKey` options in JSON."""
+    """WebAuthn `publicKey` options, as JSON, for the browser to pass to an authenticator."""
 
     public_key: dict[str, Any]
 
 
 class PasskeyRow(Message):
-    """A passkey, and the portal it opens."""
+    """A registered passkey and the portal it is valid for."""
 
     passkey_id: str
     portal: Portal
@@ -40,28 +40,28 @@ class PasskeyRow(Message):
 
 
 class PasskeyRows(Message):
-    """Newest first."""
+    """A user's passkeys, newest first."""
 
     items: list[PasskeyRow]
 
 
 class NewRecoveryCodes(Message):
-    """Ten codes, shown this once; the earlier ones are void."""
+    """Ten new recovery codes, shown only once. They replace any earlier codes."""
 
     codes: list[str]
 
 
 class FactorsView(Message):
-    """How one gets in, and how long one's last proof is good for."""
+    """A user's login factors and step-up status."""
 
     methods: list[FactorMethod]
-    """What the next login at this portal offers, the best first."""
+    """Second factors offered at the next login to this portal, preferred first."""
     mobile_hint: str
     totp_since: datetime | None
     passkeys: list[PasskeyRow]
     recovery_left: int
     has_password: bool
     stepped_up_until: datetime
-    """Sensitive actions ask for a factor again from then on."""
+    """Time after which sensitive operations require step-up authentication."""
     held_until: datetime | None
-    """Sensitive actions wait until then: the mobile is new."""
+    """End of the block on sensitive operations that follows a mobile number change."""

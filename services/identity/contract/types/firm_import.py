@@ -1,4 +1,4 @@
-"""Firms known from before, brought in from a file."""
+"""Types for importing firms from a file."""
 
 from __future__ import annotations
 
@@ -16,14 +16,14 @@ FirmImportOutcome = Literal["new", "changed", "unchanged", "refused"]
 
 
 class ImportedFirm(NewFirm):
-    """A line of the file as it is understood."""
+    """A parsed and validated row of a firm import file."""
 
     orgnr: Orgnr
     professions: list[TradeCode] = Field(min_length=1)
 
 
 class FirmImportLine(Message):
-    """The outcome of a row; `line` is its number in the file."""
+    """The outcome of importing one firm. `line` is the row's line number in the file."""
 
     line: int
     name: str
@@ -32,7 +32,7 @@ class FirmImportLine(Message):
 
 
 class FirmImportReport(Message):
-    """Line by line, and how many of each outcome."""
+    """The result of a firm import: each row's outcome, and counts by outcome."""
 
     dry_run: bool
     lines: list[FirmImportLine]

@@ -1,4 +1,4 @@
-"""A firm's own profile, and where it stands with each utility."""
+"""Types for a firm's own profile and its status at each utility."""
 
 from __future__ import annotations
 
@@ -13,7 +13,10 @@ AddressPurpose = Literal["post", "invoice", "contact"]
 
 
 class NewEmails(Message):
-    """Addresses to use from now on; those left out stay, an optional one that is None goes."""
+    """Changes to a firm's email addresses.
+
+    Omitted fields are unchanged; None removes an optional address.
+    """
 
     post: Email | None = None
     invoice: Email | None = None
@@ -21,7 +24,7 @@ class NewEmails(Message):
 
 
 class AddressUnderWay(Message):
-    """A new address that waits for somebody to open the link sent to it."""
+    """A firm's new email address, pending until its verification link is opened."""
 
     purpose: AddressPurpose
     email: str
@@ -29,7 +32,7 @@ class AddressUnderWay(Message):
 
 
 class UndeliverableAddress(Message):
-    """An address in use that mail does not reach."""
+    """A firm's current email address to which mail has bounced."""
 
     purpose: AddressPurpose
     email: str
@@ -37,16 +40,19 @@ class UndeliverableAddress(Message):
 
 
 class FirmProfile(FirmView):
-    """A firm for its own people."""
+    """A firm's profile as shown to its own users."""
 
     under_way: list[AddressUnderWay] = []
     undeliverable: list[UndeliverableAddress] = []
     confirmed_at: datetime | None = None
-    """When the firm last said that the profile is right."""
+    """When the firm last confirmed that its profile is correct."""
 
 
 class FirmStanding(Message):
-    """The firm at one utility; no status where it has not asked."""
+    """A firm's approval status at one utility.
+
+    `status` is None if the firm has not applied there.
+    """
 
     utility: str
     name: str
@@ -56,13 +62,13 @@ class FirmStanding(Message):
 
 
 class FirmStandings(Message):
-    """Every utility of the installation, by name; training comes last."""
+    """A firm's status at every utility, ordered by name with the training utility last."""
 
     items: list[FirmStanding]
 
 
 class ProvenAddress(Message):
-    """Whose address was proven, or whose profile was confirmed, at which utility."""
+    """The firm and utility for which an email address was verified or a profile confirmed."""
 
     firm: str
     utility: str

@@ -1,4 +1,4 @@
-"""Firms: for the public, their own people and the registrar."""
+"""Views of firms for the public, for their own users and for the registrar."""
 
 from __future__ import annotations
 
@@ -15,12 +15,12 @@ from services.identity.contract.types.trades import Profession
 
 
 class FirmEmails(Message):
-    """E-mail addresses by purpose."""
+    """A firm's email addresses by purpose. `post` is the address for general correspondence."""
 
     post: StoredEmail
     invoice: StoredEmail | None = None
     contact: StoredEmail | None = None
-    """Whom the utility writes to about the firm itself."""
+    """Address for messages about the firm itself."""
 
 
 _BY_PURPOSE = TypeAdapter(dict[str, Email])
@@ -33,7 +33,10 @@ def _valid(emails: FirmEmails) -> FirmEmails:
 
 
 EnteredEmails = Annotated[FirmEmails, AfterValidator(_valid)]
-"""Addresses in a request. `FirmEmails` alone also loads what earlier releases stored."""
+"""A firm's strictly validated email addresses, for requests.
+
+Plain `FirmEmails` also accepts values stored by earlier releases.
+"""
 
 
 class FirmDetails(Message):
@@ -46,13 +49,13 @@ class FirmDetails(Message):
 
 
 class NewFirm(FirmDetails):
-    """A firm as its first administrator describes it."""
+    """A firm's details as entered by its first administrator."""
 
     emails: EnteredEmails
 
 
 class FirmHit(Message):
-    """What the public may know of a firm, and nothing more."""
+    """A firm's public details, as returned by the search."""
 
     firm_id: str
     name: str
@@ -62,7 +65,7 @@ class FirmHit(Message):
 
 
 class FirmHits(Message):
-    """Best match first, at most 20."""
+    """Firm search results, best match first, at most 20."""
 
     items: list[FirmHit]
 
@@ -77,24 +80,24 @@ class FirmRow(Message):
     status: FirmStatus
     professions: list[str]
     trades: list[Profession] = []
-    """The same professions with their titles."""
+    """The firm's professions with their titles."""
     waiting_since: datetime | None
     registry: RegistryAnswer | None
     wanted_name: str = ""
-    """A new name that waits for the registrar; until then the old one stands."""
+    """A name change awaiting the registrar's approval; `name` applies until then."""
     wanted_trades: list[Profession] = []
-    """The same of professions: all it would have."""
+    """The full list of professions awaiting the registrar's approval, if a change is pending."""
 
 
 class FirmPage(Message):
-    """Oldest waiting first."""
+    """A page of firms, oldest application first."""
 
     items: list[FirmRow]
     next: str | None = None
 
 
 class FirmPerson(Message):
-    """A person of a firm as the registrar sees them."""
+    """A firm's user as shown to the registrar."""
 
     name: str
     email: str
@@ -103,28 +106,28 @@ class FirmPerson(Message):
 
 
 class FirmContact(Message):
-    """Whom to ring or write to about a firm's case."""
+    """Contact details for questions about a firm's case."""
 
     name: str = ""
-    """Empty when the person is not of the firm any more: then it is the firm itself."""
+    """Empty if the person has left the firm; the phone and email are then the firm's."""
     phone: str
     email: str
 
 
 class FirmView(FirmRow):
-    """A firm, for its registrar or its own people."""
+    """A firm's full details, for the registrar or the firm's own users."""
 
     edition: str = ""
-    """Another one as soon as the firm or the register says something else."""
+    """Version tag that changes when the firm's details or its Enhetsregisteret data change."""
     phone: str
     emails: FirmEmails
     people: list[FirmPerson]
     reason: str = ""
-    """Why it was turned down or suspended."""
+    """Why the firm was rejected or suspended."""
     language: Language = "nb"
     main_orgnr: str | None = None
     """The main unit's number, when the firm is a sub-unit."""
     merged_into: str | None = None
-    """The firm that took it over here."""
+    """Id of the firm that this one was merged into at this utility."""
     similar: list[SimilarFirm] = []
-    """For the registrar: firms that may be the same."""
+    """Possible duplicates of the firm; filled only for staff."""

@@ -1,4 +1,4 @@
-"""Invitations."""
+"""Invitation types."""
 
 from __future__ import annotations
 
@@ -10,11 +10,14 @@ from services.identity.contract.types.enums import FirmRole, Portal, StaffRole
 from services.identity.contract.types.users import AccountWarning
 
 InvitationState = Literal["open", "undelivered", "accepted", "withdrawn", "expired"]
-"""`undelivered`: its mail did not arrive, and nobody can answer it."""
+"""State of an invitation. `undelivered` means that the email bounced."""
 
 
 class InvitationRow(Message):
-    """An invitation for those who sent it; whether the address has an account is not told."""
+    """An invitation as shown to the inviter.
+
+    It does not reveal whether the address has an account.
+    """
 
     invitation_id: str
     email: str
@@ -29,31 +32,31 @@ class InvitationRow(Message):
 
 
 class InvitationPage(Message):
-    """Newest first."""
+    """A page of invitations, newest first."""
 
     items: list[InvitationRow]
     next: str | None
 
 
 class OpenInvitation(Message):
-    """An invitation for whoever holds its link, and so reads the mail of that address."""
+    """An invitation as shown to the recipient of its link."""
 
     email: str
     place: str
-    """The firm's name, or the utility's for staff."""
+    """Name of the firm, or of the utility for a staff invitation."""
     utility: str
     portal: Portal
     roles: list[FirmRole | StaffRole]
     invited_by: str
     expires_at: datetime
     has_account: bool
-    """The address has an account: one logs in to accept."""
+    """Whether the address has an account, whose owner must log in to accept."""
     hint: str
-    """The masked mobile a code was sent to; empty until one was."""
+    """The masked mobile number that a code was sent to; empty if none has been sent."""
 
 
 class JoiningStep(Message):
-    """A code is on its way to the mobile that was named."""
+    """Confirmation that an SMS code was sent to a new invitee."""
 
     hint: str
     resend_after: int
@@ -61,7 +64,7 @@ class JoiningStep(Message):
 
 
 class Joined(Message):
-    """The place is taken; from now on one logs in as everybody does."""
+    """The result of accepting an invitation. `place` is the name of the firm or utility joined."""
 
     portal: Portal
     place: str

@@ -1,4 +1,4 @@
-"""Logging in and sessions."""
+"""Login and session types."""
 
 from __future__ import annotations
 
@@ -12,18 +12,24 @@ from services.identity.contract.types.people import PersonView
 
 
 class LoginStep(Message):
-    """The password was right (or seems so); `attempt` is the secret of the pre-session cookie."""
+    """The next step of a login after the first factor.
+
+    `attempt` is the pre-session cookie's secret.
+    """
 
     attempt: str
     next: Literal["factor", "enrol_mobile"]
     methods: list[FactorMethod]
     hint: str
     resend_after: int = 60
-    """Seconds until a new code may be asked for."""
+    """Seconds until a new code may be requested."""
 
 
 class OpenedSession(Message):
-    """A session that passed both factors; `secret` goes into the cookie and is never stored."""
+    """A new session after a completed login.
+
+    `secret` is for the cookie; only its hash is stored.
+    """
 
     secret: str
     session_id: str
@@ -31,20 +37,20 @@ class OpenedSession(Message):
     ends_at: datetime
     person: PersonView
     known_as: str = ""
-    """The name this browser is known by from now on; empty after a step-up."""
+    """Device id for the browser to present at later logins; empty after a step-up."""
 
 
 class ActingChoice(Message):
-    """A firm at a utility one may act for, or a utility one works at."""
+    """A firm at a utility, or a staff position at a utility, that the user can switch to."""
 
     firm_id: str
     utility: str
     name: str
-    """The firm's; empty for a post."""
+    """The firm's name; empty for a staff position."""
 
 
 class CheckedSession(Message):
-    """A living session; `token` is the service token and never leaves the gateway."""
+    """A validated session. `token` is the service token, which never leaves the gateway."""
 
     token: str
     actor: Actor
@@ -53,11 +59,11 @@ class CheckedSession(Message):
     idle_until: datetime
     ends_at: datetime
     choices: list[ActingChoice] = []
-    """Whom one may act for, when there are several."""
+    """The firms or utilities that the user can act for, if there are several."""
     introduce: bool = False
-    """They are new to the portal, and have not been through its introduction."""
+    """Whether to show the portal's introductory tour, which the user has not seen yet."""
     scopes: frozenset[ApiScope] | None = None
-    """What a machine's key may do; None for a person, whose roles decide alone."""
+    """The API key's scopes; None for a person, whose access depends only on roles."""
 
 
 class SessionRow(Message):
@@ -72,6 +78,6 @@ class SessionRow(Message):
 
 
 class SessionRows(Message):
-    """Newest first."""
+    """A user's sessions, newest first."""
 
     items: list[SessionRow]

@@ -1,4 +1,4 @@
-"""A utility's own login."""
+"""Types for staff login through a utility's SSO provider."""
 
 from __future__ import annotations
 
@@ -7,20 +7,20 @@ from services.identity.contract.types.login import LoginStep, OpenedSession
 
 
 class StaffLogin(Message):
-    """What the operator portal offers beside e-mail and password; empty: nothing."""
+    """The SSO option on the operator portal's login page. `provider` is empty if there is none."""
 
     provider: str = ""
 
 
 class SentToProvider(Message):
-    """Where the browser goes; `attempt` is the secret of the pre-session cookie."""
+    """The redirect that starts an SSO login. `attempt` is the pre-session cookie's secret."""
 
     attempt: str
     address: str
 
 
 class BackFromProvider(Message):
-    """Either a session, or our own second factor is asked for."""
+    """The result of an SSO callback: either an open session or a request for a second factor."""
 
     opened: OpenedSession | None = None
     step: LoginStep | None = None

@@ -1,4 +1,4 @@
-"""People, and where they stand."""
+"""Types for people and their memberships."""
 
 from __future__ import annotations
 
@@ -9,7 +9,10 @@ from services.identity.contract.types.enums import FirmRole, FirmStatus, Languag
 
 
 class FirmPlace(BaseModel):
-    """A person's place in a firm at a utility, as events tell it; read tolerantly."""
+    """A person's membership of a firm at a utility, as carried in events.
+
+    Unknown fields are ignored.
+    """
 
     model_config = ConfigDict(frozen=True, extra="ignore")
 
@@ -19,7 +22,7 @@ class FirmPlace(BaseModel):
 
 
 class StaffPost(BaseModel):
-    """A person's post at a utility, as events tell it; read tolerantly."""
+    """A person's staff position at a utility, as carried in events. Unknown fields are ignored."""
 
     model_config = ConfigDict(frozen=True, extra="ignore")
 
@@ -28,7 +31,7 @@ class StaffPost(BaseModel):
 
 
 class FirmOfPerson(Message):
-    """A firm one may act for, at one utility."""
+    """A firm that the user may act for at one utility."""
 
     firm_id: str
     name: str
@@ -39,7 +42,7 @@ class FirmOfPerson(Message):
 
 
 class PersonView(Message):
-    """A person, for that person."""
+    """A user's own profile, with their firms and roles."""
 
     person_id: str
     name: str

@@ -1,4 +1,4 @@
-"""Practice: the way in, and whose cases it begins with."""
+"""Practice sandbox types."""
 
 from __future__ import annotations
 
@@ -7,34 +7,37 @@ from services.identity.contract.types.enums import Portal
 
 
 class PracticeCast(Message):
-    """Whose cases a new practice begins with, by service tokens, which never leave the gateway."""
+    """Service tokens with which the gateway creates a new sandbox's sample cases.
+
+    They never leave the gateway.
+    """
 
     utility: str
-    """The practice."""
+    """Id of the sandbox's utility."""
     player_id: str
-    """Who practises, as they are called there."""
+    """The practising user's id within the sandbox."""
     firm: str
-    """The same person, for their firm."""
+    """Token of the practising user acting for their firm."""
     staff: str
-    """And at the utility."""
+    """Token of the practising user acting as staff."""
     colleague: str
-    """Somebody else at the utility, who sets it up."""
+    """Token of a fictional staff member, who sets up the sandbox."""
     neighbour: str
-    """Somebody of another firm."""
+    """Token of a fictional user at another firm."""
 
 
 class PracticeDoor(Message):
-    """The way into one's practice: good once, within a minute."""
+    """A single-use ticket for entering a practice sandbox, valid for one minute."""
 
     ticket: str
     portal: Portal
     utility: str
-    """The one for training, at whose portals it is."""
+    """The training utility, whose portals host the sandbox."""
     cast: PracticeCast | None = None
-    """Of a practice that has just begun."""
+    """Tokens for creating sample cases; set only if the sandbox has just been created."""
 
 
 class PracticeCount(Message):
-    """How many practise now, of those who came from a utility."""
+    """The number of active practice sandboxes that belong to a utility's users."""
 
     count: int

@@ -1,4 +1,4 @@
-"""All that identity knows of a person, for that person."""
+"""Types for a user's personal data export."""
 
 from __future__ import annotations
 
@@ -10,7 +10,7 @@ from services.chassis.messages import Message
 
 
 class ExportedProfile(Message):
-    """Who one is."""
+    """The user's profile in a personal data export."""
 
     person_id: str
     name: str
@@ -24,18 +24,18 @@ class ExportedProfile(Message):
 
 
 class ExportedPlace(Message):
-    """A place in a firm, or a post at a utility."""
+    """A firm membership or staff position in a personal data export."""
 
     utility: str
     firm: str
-    """Empty for a post."""
+    """The firm's name; empty for a staff position."""
     orgnr: str
     roles: list[str]
     locked_at: datetime | None
 
 
 class ExportedSession(Message):
-    """A session of the last month."""
+    """A session from the last month in a personal data export."""
 
     portal: str
     device: str
@@ -45,7 +45,7 @@ class ExportedSession(Message):
 
 
 class ExportedInvitation(Message):
-    """An invitation to one's address, or one that one sent."""
+    """An invitation that the user sent or received, in a personal data export."""
 
     to: str
     roles: list[str]
@@ -55,7 +55,7 @@ class ExportedInvitation(Message):
 
 
 class ExportedCalendar(Message):
-    """An address at which a calendar program reads what one sees."""
+    """One of the user's calendar feed URLs in a personal data export."""
 
     utility: str
     zone: str
@@ -64,7 +64,7 @@ class ExportedCalendar(Message):
 
 
 class ExportedEntry(Message):
-    """An entry of the audit trail about one."""
+    """An audit log entry about the user in a personal data export."""
 
     at: datetime
     tag: str
@@ -73,7 +73,9 @@ class ExportedEntry(Message):
 
 
 class PersonExport(Message):
-    """Everything, less secrets: passwords and keys are kept as hashes nobody can read."""
+    """All personal data that the identity service stores about a user, except password and key
+    hashes.
+    """
 
     model_config = ConfigDict(json_schema_serialization_defaults_required=True)
 
@@ -85,4 +87,4 @@ class PersonExport(Message):
     calendars: list[ExportedCalendar] = []
     second_factors: list[str]
     trail: list[ExportedEntry]
-    """Newest first, at most 1000."""
+    """Audit log entries about the user, newest first, at most 1000."""

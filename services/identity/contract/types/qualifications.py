@@ -1,4 +1,4 @@
-"""What a firm has proven."""
+"""Qualification types."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ QualificationState = Literal["waiting", "verified", "refused"]
 
 
 class QualificationView(Message):
-    """A certificate as the firm states it, and what the registrar found."""
+    """A qualification submitted by a firm, with the registrar's decision."""
 
     qualification_id: str
     firm_id: str
@@ -21,19 +21,21 @@ class QualificationView(Message):
     title: Titles
     number: str
     holder: str
-    """Whom it was issued to, when it is a person's."""
+    """The holder's name, for a personal qualification."""
     issued_on: date
     expires_on: date | None
-    """The last day it is valid."""
+    """The last day on which the qualification is valid."""
     document_id: str | None
     state: QualificationState
     reason: str = ""
     valid: bool
-    """Verified, and not run out: it counts when the firm submits."""
+    """Whether the qualification is verified and unexpired, and so counts when the firm submits a
+    case.
+    """
     stated_at: datetime
 
 
 class Qualifications(Message):
-    """Newest first; in the registrar's queue, oldest first."""
+    """A list of qualifications: newest first for a firm, oldest first in the registrar's queue."""
 
     items: list[QualificationView]

@@ -1,4 +1,4 @@
-"""A firm that asks to get in."""
+"""Types for a firm's self-registration."""
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ NATIONAL_ID_DIGITS = 11
 
 
 def is_persons(number: str) -> bool:
-    """Eleven digits are how a fødselsnummer or D-number is written, whether or not it is one."""
+    """Return whether `number` has eleven digits, like a fødselsnummer or D-number, valid or not."""
     return sum(map(str.isdigit, number)) == NATIONAL_ID_DIGITS
 
 
@@ -32,7 +32,11 @@ def _parse(number: str) -> str:
 FirmNumber = Annotated[
     str, Field(min_length=1, max_length=40, examples=["123456785"]), AfterValidator(_parse), OneLine
 ]
-"""An organisation number, or what may be a private person's, who is told where to go."""
+"""An organisation number.
+
+An apparent national identity number also passes, so that the service can refer the user to the
+forms for individuals.
+"""
 
 
 class NewAdmin(Message):
@@ -46,7 +50,7 @@ class NewAdmin(Message):
 
 
 class RegistrationReceipt(Message):
-    """Where a registration stands; the hint is the masked mobile number."""
+    """A registration's progress. `hint` is the masked mobile number."""
 
     registration_id: str
     mobile_proven: bool = False
@@ -54,4 +58,4 @@ class RegistrationReceipt(Message):
     hint: str = ""
     firm_status: FirmStatus = "registering"
     warnings: list[AccountWarning] = []
-    """Worth a look: an address several read, a mobile another account has; whose is not told."""
+    """Warnings about a shared mailbox, or a mobile number used by another (unnamed) account."""

@@ -1,4 +1,4 @@
-"""What Enhetsregisteret says, and firms that look alike."""
+"""Types for Enhetsregisteret lookups and possible duplicate firms."""
 
 from __future__ import annotations
 
@@ -11,7 +11,7 @@ Likeness = Literal["name", "address", "main_unit"]
 
 
 class RegistryAnswer(Message):
-    """Enhetsregisteret on an organisation number; a main unit's warnings count for its branch."""
+    """The result of an Enhetsregisteret lookup. A sub-unit inherits its main unit's warnings."""
 
     source: Literal["enhetsregisteret", "unavailable"]
     found: bool = False
@@ -29,7 +29,7 @@ class RegistryAnswer(Message):
 
 
 class SimilarFirm(Message):
-    """Another firm of the utility that may be the same, and what they share."""
+    """A possible duplicate of a firm at the same utility, with the attributes that match."""
 
     firm_id: str
     name: str

@@ -1,4 +1,4 @@
-"""Screens on a wall that show the duty centre's board without a login."""
+"""Types for wall displays, which show the duty centre's board without a login."""
 
 from __future__ import annotations
 
@@ -8,29 +8,29 @@ from services.chassis.messages import Message
 
 
 class ScreenView(Message):
-    """A screen without its secret."""
+    """A wall display without its secret."""
 
     screen_id: str
     name: str
-    """Where it hangs, as the duty centre says."""
+    """The display's name, typically its location."""
     made_at: datetime
     seen_at: datetime | None
-    """When it last fetched the board, to the hour."""
+    """When the display last fetched the board, accurate to an hour."""
 
 
 class Screens(Message):
-    """The utility's, by name."""
+    """A utility's wall displays, ordered by name."""
 
     items: list[ScreenView]
 
 
 class NewScreen(ScreenView):
-    """One just made. `secret` is told this once and never again."""
+    """A newly created wall display. `secret` is returned only this once."""
 
     secret: str
 
 
 class ScreenReader(Message):
-    """A screen that may show the board; `token` is a service token and never leaves the gateway."""
+    """An authenticated wall display. `token` is a service token, which never leaves the gateway."""
 
     token: str

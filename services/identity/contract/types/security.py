@@ -1,4 +1,4 @@
-"""What has happened to an account, for the person whose it is."""
+"""Types for the security history shown to an account's owner."""
 
 from __future__ import annotations
 
@@ -29,7 +29,7 @@ SecurityTag = Literal[
 
 
 class SecurityEvent(Message):
-    """One of them; what is not known of it is empty."""
+    """An entry in an account's security history. Fields that do not apply are empty."""
 
     event_id: str
     at: datetime
@@ -38,11 +38,11 @@ class SecurityEvent(Message):
     method: Proof | None = None
     device: str = ""
     name: str = ""
-    """Of the passkey."""
+    """The passkey's name, if the event concerns a passkey."""
 
 
 class SecurityEvents(Message):
-    """Newest first."""
+    """A page of security events, newest first."""
 
     items: list[SecurityEvent]
     next: str | None = None

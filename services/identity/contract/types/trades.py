@@ -1,4 +1,4 @@
-"""Professions and qualifications as data: codes with their titles."""
+"""Types for professions and qualification types ("trades"): codes with translated titles."""
 
 from __future__ import annotations
 
@@ -16,20 +16,20 @@ TradeCode = Annotated[str, Field(pattern=r"^[a-z][a-z0-9_]{1,39}$")]
 
 
 class Profession(Message):
-    """What a firm may call itself."""
+    """A profession that a firm can select, such as plumber."""
 
     code: TradeCode
     title: Titles
 
 
 class ListedProfession(Profession):
-    """As a utility lists it: a firm can state it there while it is `offered`."""
+    """A profession, with whether the utility currently offers it to firms."""
 
     offered: bool = True
 
 
 class QualificationType(Message):
-    """What a firm may prove; one that is `personal` names its holder."""
+    """A kind of qualification that a firm can document. A `personal` one has a named holder."""
 
     code: TradeCode
     title: Titles
@@ -37,7 +37,7 @@ class QualificationType(Message):
 
 
 class Trades(Message):
-    """In the order people are shown them."""
+    """All professions and qualification types, in display order."""
 
     professions: list[ListedProfession]
     qualifications: list[QualificationType]

@@ -1,4 +1,4 @@
-"""Existing users brought in from a file."""
+"""Types for importing users from a file."""
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ MOST_LINES = 1000
 
 
 class ImportedUser(Message):
-    """A line of the file as it is understood."""
+    """A parsed and validated row of a user import file."""
 
     name: Name
     email: Email
@@ -26,7 +26,7 @@ class ImportedUser(Message):
 
 
 class LineProblem(BaseModel):
-    """What is wrong with a line; `code` is a field's code, or one of the import's own."""
+    """An error in an import row. `code` is a field validation code or an import-specific one."""
 
     model_config = ConfigDict(frozen=True)
 
@@ -36,17 +36,17 @@ class LineProblem(BaseModel):
 
 
 class ImportLine(Message):
-    """The outcome of a row; `line` is its number in the file."""
+    """The outcome of importing one user. `line` is the row's line number in the file."""
 
     line: int
     email: str
-    """As written; empty where it is not an address."""
+    """The email address as written in the file; empty if it is invalid."""
     outcome: ImportOutcome
     problems: list[LineProblem] = []
 
 
 class ImportReport(Message):
-    """Line by line, and how many of each outcome."""
+    """The result of a user import: each row's outcome, and counts by outcome."""
 
     dry_run: bool
     lines: list[ImportLine]
@@ -54,4 +54,4 @@ class ImportReport(Message):
 
 
 FileContent = Annotated[str, Field(min_length=1, max_length=1_400_000)]
-"""The file in base64, 1 MiB before that."""
+"""A base64-encoded file of at most 1 MiB before encoding."""

@@ -1,4 +1,4 @@
-"""People in firms and among the staff, for those who administer them."""
+"""Views of firm users and utility staff for administrators."""
 
 from __future__ import annotations
 
@@ -12,16 +12,21 @@ from services.chassis.norway import NoNationalId
 from services.identity.contract.types.enums import FirmRole, StaffRole
 
 AccountWarning = Literal["shared_mailbox", "mobile_in_use"]
-"""Worth a look, no refusal: an address several read, a number another account has as well."""
+"""A non-blocking warning: the address is a shared mailbox, or another account has the same
+mobile.
+"""
 UserState = Literal["active", "locked"]
 FirmRoles = Annotated[list[FirmRole], Field(min_length=1, max_length=4)]
 StaffRoles = Annotated[list[StaffRole], Field(min_length=1, max_length=9)]
 IdentityCheck = Annotated[str, Field(min_length=10, max_length=500), NoNationalId, Lines]
-"""How somebody's identity was checked, in words; never the number of an identity paper."""
+"""A description of how a person's identity was verified.
+
+It must not include an ID document number.
+"""
 
 
 class UserRow(Message):
-    """Somebody in a firm at a utility."""
+    """A firm's user at a utility, as shown to administrators."""
 
     person_id: str
     name: str
@@ -35,18 +40,18 @@ class UserRow(Message):
     """Last login."""
     warnings: list[AccountWarning]
     version: str = ""
-    """Of the roles."""
+    """Version tag of the roles, for detecting concurrent edits."""
 
 
 class UserPage(Message):
-    """By name."""
+    """A page of firm users, ordered by name."""
 
     items: list[UserRow]
     next: str | None
 
 
 class StaffRow(Message):
-    """Somebody of the utility's staff."""
+    """A member of the utility's staff, as shown to administrators."""
 
     person_id: str
     name: str
@@ -57,18 +62,18 @@ class StaffRow(Message):
     seen_at: datetime | None
     warnings: list[AccountWarning]
     version: str = ""
-    """Of the roles."""
+    """Version tag of the roles, for detecting concurrent edits."""
 
 
 class StaffPage(Message):
-    """By name."""
+    """A page of staff, ordered by name."""
 
     items: list[StaffRow]
     next: str | None
 
 
 class PhoneReleaseRow(Message):
-    """A lost phone of staff that waits for another administrator's word."""
+    """A request to remove a staff member's lost phone, awaiting a second administrator."""
 
     release_id: str
     person_id: str
@@ -78,10 +83,10 @@ class PhoneReleaseRow(Message):
     expires_at: datetime
     checked: str
     own: bool
-    """Asked for by the reader or about them: somebody else confirms."""
+    """Whether the caller is the requester or the phone's owner, and so cannot confirm."""
 
 
 class PhoneReleases(Message):
-    """Oldest first."""
+    """Pending lost-phone requests, oldest first."""
 
     items: list[PhoneReleaseRow]

@@ -1,4 +1,4 @@
-"""Utilities as configuration."""
+"""Types for a utility's configuration."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ WebAddress = Annotated[
 
 
 Theme = Literal["fjord", "furu", "lyng", "hav", "tegl", "skifer"]
-"""A utility's colours; each is a class of the portals' stylesheet."""
+"""A utility's colour theme. Each value is a class in the portals' stylesheet."""
 CoordinateSystem = Literal[
     25832, 25833, 25835, 5105, 5106, 5107, 5108, 5109, 5110, 5111, 5112, 5113, 5114, 5115, 5116,
     5117, 5118, 5119, 5120, 5121, 5122, 5123, 5124, 5125, 5126, 5127, 5128, 5129, 5130,
@@ -27,10 +27,10 @@ CoordinateSystem = Literal[
 
 
 class TwoFactorPolicy(Message):
-    """Since when everybody logs in with two factors, and why, in the utility's own words.
+    """A utility's announcement of when and why two-factor login is required.
 
-    The instant is told to people, while it lies ahead at login too. It opens no way past the second
-    factor: no operation that opens a session reads it.
+    `since` is only displayed, including on the login page while it is in the future. No login
+    operation reads it, so it cannot bypass the second factor.
     """
 
     since: datetime | None = None
@@ -38,37 +38,39 @@ class TwoFactorPolicy(Message):
 
 
 class InactivityTimes(Message):
-    """When an account nobody uses is warned, deactivated and erased, in days after one another."""
+    """Consecutive periods, in days, after which an inactive account is warned, deactivated and
+    erased.
+    """
 
     warn_days: int = Field(ge=90, le=3650)
-    """Without a login so long, its owner is warned."""
+    """Days without a login before the owner is warned."""
     rest_days: int = Field(ge=14, le=365)
-    """From the warning until it is locked."""
+    """Days from the warning until deactivation."""
     erase_days: int = Field(ge=30, le=3650)
-    """From then until it is erased."""
+    """Days from deactivation until erasure."""
 
 
 class InactivityView(InactivityTimes):
-    """The times that count at a utility."""
+    """The account inactivity periods in effect at a utility."""
 
     version: str = Field(default_factory=version_of)
 
 
 class MapCentre(Message):
-    """Where a map of the utility's area begins, in degrees."""
+    """The initial centre of the utility's maps, in degrees."""
 
     lat: Latitude
     lon: Longitude
 
 
 class UtilityView(Message):
-    """A utility as configuration; the urls are those of its two portals, empty for the default."""
+    """A utility's configuration. An empty portal URL means the installation's default."""
 
     utility: str
     name: str
     short_name: str
     languages: list[Language] = ["nb", "nn", "en"]
-    """Those it offers; the first is its own."""
+    """The languages that the utility offers; the first is its default."""
     duty_phone: ShownPhone
     training: bool = False
     logo_text: str = ""
@@ -76,25 +78,25 @@ class UtilityView(Message):
     contractor_url: WebAddress = ""
     operator_url: WebAddress = ""
     private_forms: WebAddress = ""
-    """Where private persons find their forms."""
+    """URL of the utility's forms for private individuals."""
     two_factor: TwoFactorPolicy = TwoFactorPolicy()
     centre: MapCentre | None = None
     coordinate_system: CoordinateSystem = 25832
-    """What surveys are delivered in."""
+    """Coordinate system in which surveys must be delivered."""
     professions: list[TradeCode] = []
-    """What firms may call themselves there; empty: every profession."""
+    """Professions that firms may select at this utility; empty means all."""
     logo: str = ""
-    """Names its picture; empty for the portal's own. Set in the portal alone."""
+    """Name of the uploaded logo; empty for the default. Can only be set in the portal."""
     version: str = ""
-    """Another one as soon as something else stands above; a file has none."""
+    """Version tag that changes whenever another field does; empty in a configuration file."""
 
 
 class Logo(Message):
-    """A utility's picture."""
+    """A utility's logo image."""
 
     media_type: str
     content: str
-    """In base64."""
+    """The image, base64-encoded."""
 
 
 class Utilities(Message):

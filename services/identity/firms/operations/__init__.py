@@ -1,1 +1,1 @@
-"""Firms: RPC operations."""
+"""RPC operations for firms."""

@@ -1,4 +1,4 @@
-"""Firms a utility knows from before."""
+"""RPC operation for importing a utility's existing firms from a file."""
 
 from __future__ import annotations
 
@@ -26,9 +26,9 @@ from services.identity.store import utilities
 
 
 def import_firms(request: ImportFirms, work: Work) -> FirmImportReport:
-    """Line by line; a line that cannot be used is refused and the others are carried out.
+    """Import firms row by row; invalid rows are reported and the rest are applied.
 
-    One that was stopped stays so. Raises RoleMissing, StepUpNeeded, OnHold, UnreadableFile.
+    A suspended firm stays suspended. Raises RoleMissing, StepUpNeeded, OnHold, UnreadableFile.
     """
     ensure_registrar(work.actor)
     ensure_stepped_up(work)
@@ -39,7 +39,7 @@ def import_firms(request: ImportFirms, work: Work) -> FirmImportReport:
         {code: [folded(w) for w in said] for code, said in words.items()},
         request.options,
     )
-    with work.savepoint(undo=request.dry_run):  # a dry run does everything, and undoes it
+    with work.savepoint(undo=request.dry_run):  # a dry run is rolled back
         done = list(_each(work, lines))
         counts: dict[FirmImportOutcome, int] = dict(Counter(line.outcome for line in done))
         work.record(

@@ -1,4 +1,4 @@
-"""A firm looks after its own profile."""
+"""RPC operations with which a firm maintains its own profile."""
 
 from __future__ import annotations
 
@@ -34,7 +34,7 @@ from services.identity.people.account import Account
 from services.identity.store import firms, people, utilities
 
 PROOF = timedelta(days=7)
-"""So long a link to a new address is good: firms read their mail on Mondays."""
+"""Lifetime of an address verification link. Some firms read their email only once a week."""
 PLAIN = ("municipality", "phone")
 OPTIONAL: tuple[AddressPurpose, ...] = ("invoice", "contact")
 CARRIED = (
@@ -48,21 +48,20 @@ CARRIED = (
     "language",
     "language_chosen",
 )
-"""The profile as it is where the firm asks from; from then on each utility has its own."""
+"""Profile fields copied when a firm applies to another utility, which then has its own copy."""
 
 
 def get_firm_profile(request: GetFirmProfile, work: Work) -> FirmProfile:
-    """With the addresses under way and those mail does not reach. Raises FirmNotFound."""
+    """Return the firm's profile, including pending and bounced addresses. Raises FirmNotFound."""
     del request
     return _profile(work, FirmRecord.own(work))
 
 
 def update_firm(request: UpdateFirm, work: Work) -> FirmProfile:
-    """Every change is published; looking through the profile without a change confirms it too.
-    A new name or profession of a firm that is in waits for the registrar.
+    """Update the firm's profile and mark it as confirmed, even if nothing changed.
 
-    Raises FirmNotFound, RoleMissing, TooManySends, and InvalidRequest for an unknown profession or
-    a web address as a name.
+    An admitted firm's new name or profession needs the registrar's approval. Raises FirmNotFound,
+    RoleMissing, TooManySends, and InvalidRequest for an unknown profession or a name with a URL.
     """
     record = FirmRecord.own(work, lock=True, administrator=True)
     changed = _describe(request, record.known)
@@ -80,9 +79,9 @@ def update_firm(request: UpdateFirm, work: Work) -> FirmProfile:
 
 
 def prove_address(request: ProveAddress, work: Work) -> ProvenAddress:
-    """Somebody opened the link sent to a new address: it is used from now on. Works once.
+    """Verify a firm's new email address with its single-use token and start using it.
 
-    Raises FirmNotFound, and LinkExpired for a wrong, used, old or overtaken link.
+    Raises FirmNotFound, and LinkExpired for a wrong, used, expired or superseded link.
     """
     record = FirmRecord.load(work, request.firm_id, request.utility, lock=True)
     known = record.known
@@ -98,10 +97,10 @@ def prove_address(request: ProveAddress, work: Work) -> ProvenAddress:
 
 
 def confirm_firm(request: ConfirmFirm, work: Work) -> ProvenAddress:
-    """The link of the yearly reminder: all the utility knows of the firm is right.
+    """Mark the firm's profile as confirmed, using the token from the yearly reminder.
 
-    That the link arrived shows that the address works. Raises FirmNotFound, and LinkExpired for a
-    wrong or used link.
+    Also clears any bounce flag, since the reminder was delivered. Raises FirmNotFound, and
+    LinkExpired for a wrong or used link.
     """
     record = FirmRecord.load(work, request.firm_id, request.utility, lock=True)
     known = record.known
@@ -120,16 +119,17 @@ def confirm_firm(request: ConfirmFirm, work: Work) -> ProvenAddress:
 
 
 def list_firm_standings(request: ListFirmStandings, work: Work) -> FirmStandings:
-    """Every utility, with the firm's status there. Raises FirmNotFound."""
+    """List every utility with the firm's status there. Raises FirmNotFound."""
     del request
     return _standings(work, FirmRecord.own(work))
 
 
 def ask_utility(request: AskUtility, work: Work) -> FirmStandings:
-    """The firm waits at one more utility with today's profile, less what that utility does not
-    work with; who asked administers it there.
+    """Apply for approval at another utility, with the caller as the firm's administrator there.
 
-    Raises FirmNotFound, RoleMissing, UnknownUtility, and FirmKnown where it waits or is in already.
+    Copies the current profile, without professions that the utility does not offer. Raises
+    FirmNotFound, RoleMissing, UnknownUtility, and FirmKnown if the firm is already pending or
+    approved there.
     """
     record = FirmRecord.own(work, administrator=True)
     chosen = utilities.get(work.session, request.utility).professions
@@ -159,7 +159,9 @@ def _describe(request: UpdateFirm, known: FirmAtUtility) -> bool:
 
 
 def _change_addresses(request: UpdateFirm, work: Work, record: FirmRecord) -> bool:
-    """New ones are to be proven; an optional one that is left empty goes at once."""
+    """Start verification of new addresses and remove cleared ones; return whether any was
+    removed.
+    """
     dropped, known = False, record.known
     for purpose, column in addresses.COLUMNS.items():
         if purpose not in request.emails.model_fields_set:
@@ -178,7 +180,10 @@ def _change_addresses(request: UpdateFirm, work: Work, record: FirmRecord) -> bo
 
 
 def _ask_for_proof(work: Work, record: FirmRecord, purpose: AddressPurpose, email: str) -> None:
-    """Send the link to the new address; the old one is used until it is opened."""
+    """Send a verification link to a new address.
+
+    The old address is used until the link is opened.
+    """
     token, expires_at = ids.secret(), work.now + PROOF
     change = AddressChange(
         firm_id=record.known.firm_id,
@@ -194,7 +199,10 @@ def _ask_for_proof(work: Work, record: FirmRecord, purpose: AddressPurpose, emai
 
 
 def _profile(work: Work, record: FirmRecord) -> FirmProfile:
-    """With what is under way and what does not arrive; people for administrators."""
+    """Build the profile with pending and bounced addresses.
+
+    Only administrators see the firm's users.
+    """
     known = record.known
     return FirmProfile(
         **dict(record.view(with_people=work.actor.has("firm_admin"))),
@@ -213,7 +221,7 @@ def _profile(work: Work, record: FirmRecord) -> FirmProfile:
 
 
 def _standings(work: Work, record: FirmRecord) -> FirmStandings:
-    """Only the firm's own, wherever it has asked."""
+    """Build the list of all utilities with this firm's status at each."""
     session = work.session
     known = {at.utility: at for at in firms.at_every_utility(session, record.firm.firm_id)}
     return FirmStandings(

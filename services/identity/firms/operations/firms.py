@@ -1,4 +1,4 @@
-"""Firms: found by anybody, decided on by the registrar, brought in by the system."""
+"""RPC operations for public firm search, the registrar's decisions and single-firm import."""
 
 from __future__ import annotations
 
@@ -61,17 +61,20 @@ from services.identity.people.caller import ensure_stepped_up
 from services.identity.store import firms, people, utilities
 
 LIVING: tuple[FirmStatus, ...] = ("waiting", "approved")
-"""What another firm can become part of; a suspended one can only go."""
+"""Statuses allowed for the target of a merge. A suspended firm can only be the source."""
 
 
 def find_firms(request: FindFirms, work: Work) -> FirmHits:
-    """ "Finn mitt firma", best match first; an unknown utility simply has no firms."""
+    """Search firms for "Finn mitt firma", best match first. An unknown utility gives no results."""
     rows = firm_search.search(work.session, request.q, request.utility)
     return FirmHits(items=[FirmHit.model_validate(dict(row._mapping)) for row in rows])
 
 
 def name_firm(request: NameFirm, work: Work) -> FirmHit:
-    """As the search tells of it. Raises FirmNotFound for one the search would not find."""
+    """Return a firm's public details.
+
+    Raises FirmNotFound unless the firm is publicly searchable.
+    """
     row = firm_search.one(work.session, request.firm_id, request.utility)
     if row is None:
         raise FirmNotFound
@@ -79,7 +82,7 @@ def name_firm(request: NameFirm, work: Work) -> FirmHit:
 
 
 def look_up_firm(request: LookUpFirm, work: Work) -> RegistryAnswer:
-    """What Enhetsregisteret said within the last day, else what it says now, or `unavailable`."""
+    """Look up a firm in Enhetsregisteret, with a one-day cache. An outage returns `unavailable`."""
     recent = enhetsregisteret.recent_answer(work.session, request.orgnr, work.now)
     if recent is not None:
         return recent
@@ -90,10 +93,11 @@ def look_up_firm(request: LookUpFirm, work: Work) -> RegistryAnswer:
 
 
 def get_firm(request: GetFirm, work: Work) -> FirmView:
-    """Profile, status and contacts; its people for registrars and its own administrators only.
+    """Return a firm's profile, status and contacts. Only staff and its administrators see its
+    users.
 
-    Raises FirmNotFound for a firm of another utility and for another's firm, RoleMissing for staff
-    without the role.
+    Raises FirmNotFound for a firm at another utility or another user's firm, and RoleMissing for
+    staff without the role.
     """
     actor = work.actor
     if actor.audience == "operator":
@@ -105,7 +109,7 @@ def get_firm(request: GetFirm, work: Work) -> FirmView:
 
 
 def get_contact(request: GetContact, work: Work) -> FirmContact:
-    """The person's own number and address while they are of the firm, else the firm's.
+    """Return a person's phone and email, or the firm's if the person is no longer a member.
 
     Raises RoleMissing, FirmNotFound.
     """
@@ -119,7 +123,7 @@ def get_contact(request: GetContact, work: Work) -> FirmContact:
 
 
 def list_firms(request: ListFirms, work: Work) -> FirmPage:
-    """The utility's firms, who asked first comes first. Raises RoleMissing."""
+    """List the utility's firms, oldest application first. Raises RoleMissing."""
     ensure_may_read_firms(work.actor)
     rows = firms.page(
         work.session,
@@ -138,10 +142,10 @@ def list_firms(request: ListFirms, work: Work) -> FirmPage:
 
 
 def approve_firm(request: ApproveFirm, work: Work) -> FirmView:
-    """Let a waiting firm in at this utility, and tell it and who registered it.
+    """Approve a pending firm at this utility and notify it and its administrators.
 
-    Raises RoleMissing, FirmNotFound, FirmNotOpen for a firm that does not wait, and
-    FirmProfileChanged when it is not what was read.
+    Raises RoleMissing, FirmNotFound, FirmNotOpen if the firm is not pending, and FirmProfileChanged
+    if it changed after the registrar loaded it.
     """
     record = FirmRecord.for_registrar(work, request.firm_id)
     record.decide("approved", instead_of="waiting", edition=request.edition)
@@ -150,9 +154,9 @@ def approve_firm(request: ApproveFirm, work: Work) -> FirmView:
 
 
 def reject_firm(request: RejectFirm, work: Work) -> FirmView:
-    """Turn a waiting firm down at this utility and tell it why; it may register again.
+    """Reject a pending firm and send it the reason. The firm may register again.
 
-    Raises what `approve_firm` does.
+    Raises the same errors as `approve_firm`.
     """
     record = FirmRecord.for_registrar(work, request.firm_id)
     record.decide("rejected", instead_of="waiting", reason=request.reason, edition=request.edition)
@@ -161,9 +165,9 @@ def reject_firm(request: RejectFirm, work: Work) -> FirmView:
 
 
 def suspend_firm(request: SuspendFirm, work: Work) -> FirmView:
-    """Stop an approved firm: it reads and drafts, but sends nothing in, until this is lifted.
+    """Suspend an approved firm, which can then read and draft but not submit.
 
-    Raises RoleMissing, StepUpNeeded, FirmNotFound, and FirmNotOpen for a firm that is not approved.
+    Raises RoleMissing, StepUpNeeded, FirmNotFound, and FirmNotOpen if the firm is not approved.
     """
     ensure_registrar(work.actor)
     ensure_stepped_up(work)
@@ -174,9 +178,9 @@ def suspend_firm(request: SuspendFirm, work: Work) -> FirmView:
 
 
 def lift_suspension(request: LiftSuspension, work: Work) -> FirmView:
-    """Approve a suspended firm again, and tell it.
+    """Restore a suspended firm to approved and notify it.
 
-    Raises RoleMissing, FirmNotFound, and FirmNotOpen for a firm that is not suspended.
+    Raises RoleMissing, FirmNotFound, and FirmNotOpen if the firm is not suspended.
     """
     record = FirmRecord.for_registrar(work, request.firm_id)
     record.decide("approved", instead_of="suspended")
@@ -185,46 +189,54 @@ def lift_suspension(request: LiftSuspension, work: Work) -> FirmView:
 
 
 def approve_firm_name(request: ApproveFirmName, work: Work) -> FirmView:
-    """The new name is used everywhere. Raises RoleMissing, FirmNotFound, NameNotWaiting."""
+    """Approve a firm's pending name change. Raises RoleMissing, FirmNotFound, NameNotWaiting."""
     record = FirmRecord.for_registrar(work, request.firm_id)
     record.decide_name(request.name, approved=True)
     return record.view()
 
 
 def refuse_firm_name(request: RefuseFirmName, work: Work) -> FirmView:
-    """The firm keeps its name and is told why. Raises RoleMissing, FirmNotFound, NameNotWaiting."""
+    """Refuse a firm's pending name change with a reason.
+
+    Raises RoleMissing, FirmNotFound, NameNotWaiting.
+    """
     record = FirmRecord.for_registrar(work, request.firm_id)
     record.decide_name(request.name, approved=False, reason=request.reason)
     return record.view()
 
 
 def approve_firm_professions(request: ApproveFirmProfessions, work: Work) -> FirmView:
-    """Case types for them are open to the firm. Raises RoleMissing, FirmNotFound,
-    ProfessionsNotWaiting."""
+    """Approve a firm's pending professions, giving it access to their case types.
+
+    Raises RoleMissing, FirmNotFound, ProfessionsNotWaiting.
+    """
     record = FirmRecord.for_registrar(work, request.firm_id)
     record.decide_professions(request.professions, approved=True)
     return record.view()
 
 
 def refuse_firm_professions(request: RefuseFirmProfessions, work: Work) -> FirmView:
-    """The firm keeps those it has and is told why. Raises RoleMissing, FirmNotFound,
-    ProfessionsNotWaiting."""
+    """Refuse a firm's pending professions with a reason.
+
+    Raises RoleMissing, FirmNotFound, ProfessionsNotWaiting.
+    """
     record = FirmRecord.for_registrar(work, request.firm_id)
     record.decide_professions(request.professions, approved=False, reason=request.reason)
     return record.view()
 
 
 def merge_firm(request: MergeFirm, work: Work) -> FirmView:
-    """People, keys, invitations, proofs and professions move; running cases follow the event.
+    """Merge one firm into another, at the registrar's utility only.
 
-    Only at the registrar's own utility: others decide for themselves. Raises RoleMissing,
-    StepUpNeeded, SameFirm, FirmNotFound, and FirmNotOpen when one of them is no living firm here.
+    Moves users, API keys, invitations, qualifications and professions. The cases service moves open
+    cases when it consumes the event. Raises RoleMissing, StepUpNeeded, SameFirm, FirmNotFound, and
+    FirmNotOpen if either firm's status does not allow a merge.
     """
     ensure_registrar(work.actor)
     ensure_stepped_up(work)
     if request.firm_id == request.into:
         raise SameFirm
-    # Locked in the order of their ids, so that two merges never wait for each other.
+    # Lock in id order so that concurrent merges cannot deadlock.
     both = {
         firm_id: FirmRecord.load(work, firm_id, lock=True)
         for firm_id in sorted((request.firm_id, request.into))
@@ -252,10 +264,11 @@ def merge_firm(request: MergeFirm, work: Work) -> FirmView:
 
 
 def correct_firm(request: CorrectFirm, work: Work) -> FirmView:
-    """Its cases follow, and the register is asked about the new number.
+    """Correct a firm's name or organisation number, recording the old values in the audit log.
 
-    What it was stands in the trail. Raises RoleMissing, StepUpNeeded, FirmNotFound, FirmElsewhere,
-    Overtaken, and InvalidRequest for the number of another firm.
+    The firm's cases are updated, and a new number is queued for an Enhetsregisteret lookup. Raises
+    RoleMissing, StepUpNeeded, FirmNotFound, FirmElsewhere, Overtaken, and InvalidRequest if another
+    firm has the number.
     """
     record = FirmRecord.for_registrar(work, request.firm_id)
     ensure_stepped_up(work)
@@ -279,10 +292,9 @@ def correct_firm(request: CorrectFirm, work: Work) -> FirmView:
 
 
 def import_firm(request: ImportFirm, work: Work) -> FirmView:
-    """A new firm waits or is approved as said; a known one's profile is renewed, its status never
-    lowered. Repeating it changes and tells nothing.
+    """Create a firm with the requested status, or update an existing firm's profile.
 
-    Raises UnknownUtility.
+    Idempotent, and never downgrades the status. Raises UnknownUtility.
     """
     utilities.get(work.session, request.utility)
     profile = profile_of(

@@ -1,4 +1,4 @@
-"""A firm states what it can prove, and a registrar looks at the proof."""
+"""RPC operations for submitting and reviewing a firm's qualifications."""
 
 from __future__ import annotations
 
@@ -32,7 +32,8 @@ from services.identity.store import firms, qualifications
 
 
 def list_qualifications(request: ListQualifications, work: Work) -> Qualifications:
-    """One's own firm's; for a registrar those of a firm, or all that wait at the utility.
+    """List the qualifications of the caller's firm. Staff get those of `firm_id`, or all pending
+    ones.
 
     Raises FirmNotFound, RoleMissing.
     """
@@ -51,9 +52,9 @@ def list_qualifications(request: ListQualifications, work: Work) -> Qualificatio
 
 
 def state_qualification(request: StateQualification, work: Work) -> QualificationView:
-    """It waits for a registrar of the utility, and counts for nothing until then.
+    """Submit a qualification, which has no effect until a registrar verifies it.
 
-    Raises FirmNotFound, RoleMissing, and InvalidRequest for a type, holder or date that cannot be.
+    Raises FirmNotFound, RoleMissing, and InvalidRequest for an invalid type, holder or date.
     """
     known = FirmRecord.own(work, administrator=True).known
     kind = qualification_type(request.type)
@@ -73,7 +74,7 @@ def state_qualification(request: StateQualification, work: Work) -> Qualificatio
 
 
 def drop_qualification(request: DropQualification, work: Work) -> Nothing:
-    """The firm takes it back; cases that were sent in keep what held then.
+    """Delete one of the firm's qualifications. Cases already submitted are unaffected.
 
     Raises FirmNotFound, RoleMissing, QualificationNotFound.
     """
@@ -86,7 +87,7 @@ def drop_qualification(request: DropQualification, work: Work) -> Nothing:
 
 
 def verify_qualification(request: VerifyQualification, work: Work) -> QualificationView:
-    """The proof holds: it counts from now on, and the firm is told.
+    """Mark a qualification as verified and notify the firm.
 
     Raises RoleMissing, QualificationNotFound, QualificationNotOpen.
     """
@@ -94,7 +95,7 @@ def verify_qualification(request: VerifyQualification, work: Work) -> Qualificat
 
 
 def refuse_qualification(request: RefuseQualification, work: Work) -> QualificationView:
-    """The proof does not hold; the firm is told why, and may state another.
+    """Refuse a qualification and send the firm the reason. The firm may submit another.
 
     Raises RoleMissing, QualificationNotFound, QualificationNotOpen.
     """
@@ -116,7 +117,7 @@ def _decide(
 
 
 def _view(row: Qualification, firm: FirmAtUtility) -> QualificationView:
-    """As it stands today."""
+    """Build the view of a qualification, with its validity as of today."""
     return QualificationView(
         qualification_id=row.qualification_id,
         firm_id=row.firm_id,

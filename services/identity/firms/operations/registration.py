@@ -1,4 +1,4 @@
-"""A firm registers itself: once its mobile and its e-mail address are proven, it waits."""
+"""RPC operations for firm self-registration: verify mobile and email, then await approval."""
 
 from __future__ import annotations
 
@@ -43,11 +43,12 @@ from services.identity.store import firms, hashing, people, registrations, sends
 
 
 def register_firm(request: RegisterFirm, work: Work) -> RegistrationReceipt:
-    """Keep the request for a day and send an SMS code and an e-mail link; nothing is made yet.
+    """Store a registration for one day and send an SMS code and an email link; no firm is created
+    yet.
 
-    Known and unknown addresses are answered alike: the link goes to whoever owns the address, and
-    an existing account keeps its password and mobile. An earlier unproven request does not stand
-    in the way; who proves both first wins.
+    The response does not reveal whether the address has an account, and an existing account's
+    password and mobile are never replaced. If a firm has several pending registrations, the first
+    to verify both mobile and email wins.
     """
     utility = utilities.get(work.session, request.utility)
     orgnr = request.orgnr
@@ -68,7 +69,10 @@ def register_firm(request: RegisterFirm, work: Work) -> RegistrationReceipt:
 
 
 def get_registration(request: GetRegistration, work: Work) -> RegistrationReceipt:
-    """What is proven, on whichever device. Raises RegistrationNotFound."""
+    """Return a registration's verification progress, from any device.
+
+    Raises RegistrationNotFound.
+    """
     registration = registrations.get(work.session, request.registration_id, work.now)
     status: FirmStatus = "registering"
     if registration.done_at is not None:
@@ -77,9 +81,9 @@ def get_registration(request: GetRegistration, work: Work) -> RegistrationReceip
 
 
 def resend_registration_code(request: ResendRegistrationCode, work: Work) -> Nothing:
-    """Void the old code, or link, and send a new one; what was counted stays counted.
+    """Replace the registration's SMS code or email link. Failed attempts are not reset.
 
-    Raises RegistrationNotFound and TooManySends. Nothing is sent to what is proven.
+    Sends nothing if that channel is already verified. Raises RegistrationNotFound, TooManySends.
     """
     registration = registrations.lock(work.session, request.registration_id, work.now)
     if request.proves == "email":
@@ -97,7 +101,7 @@ def resend_registration_code(request: ResendRegistrationCode, work: Work) -> Not
 
 
 def prove_mobile(request: ProveMobile, work: Work) -> RegistrationReceipt:
-    """The SMS code proves the mobile, once.
+    """Verify the registration's mobile number with the single-use SMS code.
 
     Raises RegistrationNotFound, WrongCode, CodeExpired, TooManyTries, FirmKnown.
     """
@@ -109,7 +113,7 @@ def prove_mobile(request: ProveMobile, work: Work) -> RegistrationReceipt:
 
 
 def prove_email(request: ProveEmail, work: Work) -> RegistrationReceipt:
-    """The link proves the address; opening it again answers the same.
+    """Verify the registration's email address with the link token. Idempotent.
 
     Raises RegistrationNotFound, LinkExpired, FirmKnown.
     """
@@ -147,7 +151,7 @@ def _create(
 
 
 def _code(work: Work, registration: Registration) -> PhoneCode:
-    """To the mobile that is to be proven."""
+    """Return the SMS challenge for the registration's mobile number."""
     return PhoneCode(
         work=work,
         purpose="registration",
@@ -178,9 +182,9 @@ def _send_link(work: Work, registration: Registration, token: str, firm_name: st
 
 
 def _finish_if_proven(work: Work, registration: Registration) -> FirmStatus:
-    """With both proven the firm waits for approval, and its status is answered.
+    """Queue the firm for approval once both mobile and email are verified; return its status.
 
-    Raises FirmKnown when another registration was proven first.
+    Raises FirmKnown if another registration of the firm completed first.
     """
     if registration.done_at is not None:
         return _status(work, registration)
@@ -192,7 +196,7 @@ def _finish_if_proven(work: Work, registration: Registration) -> FirmStatus:
         take_over_answer(work, firm, answer)
     described = FirmDetails.model_validate(registration.firm)
     profile = profile_of(described, described.emails, registration.professions)
-    # The register's målform when it has answered, else what the administrator reads.
+    # Use the målform from Enhetsregisteret if known, otherwise the administrator's language.
     profile["language"] = answer.language if answer and answer.found else registration.language
     record = FirmRecord.ask_admission(
         work, firm, registration.utility, {**profile, "language_chosen": False}
@@ -209,7 +213,10 @@ def _finish_if_proven(work: Work, registration: Registration) -> FirmStatus:
 
 
 def _administrator(work: Work, registration: Registration) -> Person:
-    """The account of the proven address; its password and mobile are never overwritten."""
+    """Find or create the account for the verified address.
+
+    Existing credentials are never overwritten.
+    """
     return people.find_by_email(work.session, registration.email) or people.create(
         work.session,
         work.now,
@@ -229,7 +236,7 @@ def _status(work: Work, registration: Registration) -> FirmStatus:
 def _receipt(
     registration: Registration, firm_status: FirmStatus, *, mobile_shared: bool = False
 ) -> RegistrationReceipt:
-    """Where it stands, and what its sender should look at once more."""
+    """Build the response with a registration's progress and warnings."""
     return RegistrationReceipt(
         registration_id=registration.registration_id,
         mobile_proven=registration.mobile_proven_at is not None,

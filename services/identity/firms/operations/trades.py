@@ -1,4 +1,4 @@
-"""Professions and qualifications."""
+"""RPC operation for the catalogue of professions and qualifications."""
 
 from __future__ import annotations
 
@@ -10,7 +10,7 @@ from services.identity.store import utilities
 
 
 def list_trades(request: ListTrades, work: Work) -> Trades:
-    """As the files say, with what the utility has chosen."""
+    """List professions and qualification types, marking the professions that the utility offers."""
     utility, every = utilities.find(work.session, request.utility), trades()
     chosen = offered(utility.professions if utility else [])
     professions = [

@@ -1,1 +1,1 @@
-"""Firms: database queries."""
+"""Database queries for firms, and the Enhetsregisteret client."""

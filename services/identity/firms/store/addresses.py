@@ -1,4 +1,4 @@
-"""E-mail addresses of firms: those under way, those mail does not reach."""
+"""Queries for firms' pending and bounced email addresses."""
 
 from __future__ import annotations
 
@@ -18,21 +18,21 @@ COLUMNS: dict[AddressPurpose, str] = {
     "invoice": "email_invoice",
     "contact": "email_contact",
 }
-"""Where the address in use stands."""
+"""The `FirmAtUtility` column that holds the address for each purpose."""
 
 
 def save_change(session: Session, change: AddressChange) -> None:
-    """The newest request for a purpose is the one that counts."""
+    """Store a pending address change, replacing any earlier one for the same purpose."""
     session.merge(change)
 
 
 def drop_change(session: Session, known: FirmAtUtility, purpose: AddressPurpose) -> None:
-    """Nothing is under way for the purpose any more."""
+    """Delete the firm's pending address change for a purpose."""
     session.execute(delete(AddressChange).filter_by(**_here(known), purpose=purpose))
 
 
 def changes(session: Session, known: FirmAtUtility, at: datetime) -> Sequence[AddressChange]:
-    """What is under way, by purpose."""
+    """Return the firm's unexpired pending address changes, ordered by purpose."""
     return session.scalars(
         select(AddressChange)
         .filter_by(**_here(known))
@@ -44,7 +44,7 @@ def changes(session: Session, known: FirmAtUtility, at: datetime) -> Sequence[Ad
 def lock_change(
     session: Session, known: FirmAtUtility, purpose: AddressPurpose, at: datetime
 ) -> AddressChange:
-    """The one for the purpose. Raises LinkExpired."""
+    """Lock and return the pending address change for a purpose. Raises LinkExpired."""
     found = session.scalars(
         select(AddressChange)
         .filter_by(**_here(known), purpose=purpose)
@@ -57,14 +57,14 @@ def lock_change(
 
 
 def bounces(session: Session, known: FirmAtUtility) -> Sequence[AddressBounce]:
-    """Addresses in use that mail does not reach, by purpose."""
+    """Return the firm's bounced addresses, ordered by purpose."""
     return session.scalars(
         select(AddressBounce).filter_by(**_here(known)).order_by(AddressBounce.purpose)
     ).all()
 
 
 def mark_bounced(session: Session, email: str, utility: str, at: datetime) -> int:
-    """Mark the address wherever the utility's firms use it; how many places."""
+    """Flag an address as bounced wherever the utility's firms use it; return the number of uses."""
     columns = [getattr(FirmAtUtility, name) for name in COLUMNS.values()]
     users = session.scalars(
         select(FirmAtUtility).where(
@@ -84,12 +84,12 @@ def mark_bounced(session: Session, email: str, utility: str, at: datetime) -> in
 
 
 def clear_bounce(session: Session, known: FirmAtUtility, purpose: AddressPurpose) -> None:
-    """Mail arrives again, or the address is another."""
+    """Clear the bounce flag on the firm's address for a purpose."""
     session.execute(delete(AddressBounce).filter_by(**_here(known), purpose=purpose))
 
 
 def forget_over(session: Session, at: datetime) -> int:
-    """Erase addresses that were never proven."""
+    """Delete expired address changes that were never verified."""
     gone = delete(AddressChange).where(AddressChange.expires_at < at)
     return len(session.execute(gone.returning(AddressChange.firm_id)).all())
 

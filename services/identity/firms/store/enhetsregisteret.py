@@ -1,4 +1,4 @@
-"""Enhetsregisteret (data.brreg.no): asked briefly, seldom, and never waited for in a queue."""
+"""Client and cache for Enhetsregisteret (data.brreg.no), with short timeouts and no queueing."""
 
 from __future__ import annotations
 
@@ -23,7 +23,7 @@ FRESH = timedelta(hours=24)
 KEPT = timedelta(days=30)
 AT_ONCE = 3
 PLACES = ("forretningsadresse", "beliggenhetsadresse", "postadresse")
-"""Where a unit is; a sub-unit has a place of its own."""
+"""Address fields of a unit in order of preference. A sub-unit has `beliggenhetsadresse`."""
 PAUSE_SECONDS = 10.0
 FIRM_PAUSE_SECONDS = 600.0
 UNAVAILABLE = RegistryAnswer(source="unavailable")
@@ -32,7 +32,7 @@ _seats = threading.BoundedSemaphore(AT_ONCE)
 
 
 class _Pause:
-    """Monotonic times before which the register is not asked: at all, and about single firms."""
+    """Backoff deadlines on the monotonic clock, for all lookups and per organisation number."""
 
     def __init__(self) -> None:
         self.until = float("-inf")
@@ -43,10 +43,10 @@ _pause = _Pause()
 
 
 def ask(orgnr: str) -> RegistryAnswer:
-    """What the register says now, within three seconds, or that it did not answer.
+    """Look up an organisation number within three seconds, or return `UNAVAILABLE`.
 
-    At most three ask at once and nobody asks just after a failure: a slow register must not hold
-    the workers that log people in.
+    Allows three concurrent lookups and backs off after a failure, so that a slow register cannot
+    tie up the workers that handle logins.
     """
     is_paused = clock.monotonic() < _pause.until or orgnr in paused_firms()
     if is_paused or not _seats.acquire(blocking=False):
@@ -67,20 +67,20 @@ def ask(orgnr: str) -> RegistryAnswer:
 
 
 def paused_firms() -> list[str]:
-    """Return the numbers whose last response was unreadable, and which are not asked again yet."""
+    """Return the organisation numbers in backoff because their last response was unreadable."""
     now = clock.monotonic()
     _pause.firms = {orgnr: until for orgnr, until in list(_pause.firms.items()) if until > now}
     return list(_pause.firms)
 
 
 def last_answers(session: Session, orgnrs: list[str]) -> dict[str, RegistryAnswer]:
-    """What it last said, however old, by number."""
+    """Return cached lookups of any age, by organisation number."""
     rows = session.scalars(select(RegistryEntry).where(RegistryEntry.orgnr.in_(orgnrs)))
     return {row.orgnr: RegistryAnswer.model_validate(row.answer) for row in rows}
 
 
 def recent_answer(session: Session, orgnr: str, at: datetime) -> RegistryAnswer | None:
-    """What it said within the last day."""
+    """Return the cached lookup if it is less than a day old."""
     row = session.get(RegistryEntry, orgnr)
     if row is None or row.asked_at < at - FRESH:
         return None
@@ -88,7 +88,7 @@ def recent_answer(session: Session, orgnr: str, at: datetime) -> RegistryAnswer 
 
 
 def save_answer(session: Session, answer: RegistryAnswer, at: datetime) -> None:
-    """Keep an answer the register gave."""
+    """Cache an Enhetsregisteret lookup."""
     values = {"answer": answer.model_dump(mode="json"), "asked_at": at}
     session.execute(
         insert(RegistryEntry)
@@ -98,13 +98,13 @@ def save_answer(session: Session, answer: RegistryAnswer, at: datetime) -> None:
 
 
 def forget_old(session: Session, at: datetime) -> int:
-    """Erase answers older than 30 days."""
+    """Delete cached lookups older than 30 days."""
     gone = delete(RegistryEntry).where(RegistryEntry.asked_at < at - KEPT)
     return len(session.execute(gone.returning(RegistryEntry.orgnr)).all())
 
 
 def _asked(orgnr: str, ends: float) -> RegistryAnswer:
-    """A main unit, else a sub-unit with what is said of its main unit."""
+    """Fetch the number as a main unit, or else as a sub-unit together with its main unit's data."""
     response = _get("enheter", orgnr, ends)
     if response.status_code != requests.codes.not_found:
         return _answer(orgnr, response)
@@ -119,7 +119,7 @@ def _asked(orgnr: str, ends: float) -> RegistryAnswer:
 
 
 def _get(kind: str, orgnr: str, ends: float) -> requests.Response:
-    """One question of the several that share the seconds."""
+    """Send one GET request, limited by the deadline `ends` that the whole lookup shares."""
     left = ends - clock.monotonic()
     if left <= 0:
         raise requests.Timeout
@@ -132,7 +132,9 @@ def _get(kind: str, orgnr: str, ends: float) -> requests.Response:
 
 
 def _answer(orgnr: str, response: requests.Response, *, is_branch: bool = False) -> RegistryAnswer:
-    """200 is a unit (a deleted one has only its date), 410 was removed, 404 is unknown."""
+    """Parse a response: 200 is a unit (with only a date if deleted), 410 is removed, 404 is
+    unknown.
+    """
     if response.status_code == requests.codes.not_found:
         return RegistryAnswer(source="enhetsregisteret", orgnr=orgnr, warnings=["unknown"])
     if response.status_code == requests.codes.gone:

@@ -1,4 +1,4 @@
-"""Firms by name: what anybody may find, and which may be one and the same."""
+"""Public fuzzy search for firms, and detection of possible duplicates."""
 
 from __future__ import annotations
 
@@ -14,14 +14,14 @@ from services.identity.model.firms import Firm
 
 MOST_HITS = 20
 TOLERANCE = "0.4"
-"""Word similarity below which a name is no match (pg_trgm, 0 to 1)."""
+"""Minimum pg_trgm word similarity (0 to 1) for a name to match."""
 _PUBLIC = r"""
     SELECT firm.firm_id, known.name, firm.orgnr, known.municipality,
         known.status = 'approved' AS approved
     FROM firm_at_utility known JOIN firm USING (firm_id)
     WHERE known.utility = :utility AND known.status IN ('waiting', 'approved')
 """
-"""What anybody may know of a firm, and of which firms."""
+"""Base query that selects the public columns of publicly visible firms."""
 _ONE = text(_PUBLIC + " AND firm.firm_id = :firm_id")
 _SEARCH = text(
     _PUBLIC
@@ -59,18 +59,22 @@ _SIMILAR = text(
         OR firm.orgnr = :main OR firm.main_orgnr = :main)
     """
 )
-"""pg_trgm's own `%` narrows by index; its threshold (0.3) is looser than what counts as alike."""
+"""Duplicate query.
+
+The `%` operator prefilters by index, with a looser threshold (0.3) than `alike`.
+"""
 
 
 def one(session: Session, firm_id: str, utility: str) -> Row[Any] | None:
-    """The firm of that id, if a search would tell of it."""
+    """Return a firm's public details, or None if it is not publicly searchable."""
     return session.execute(_ONE, {"firm_id": firm_id, "utility": utility}).one_or_none()
 
 
 def search(session: Session, q: str, utility: str) -> Sequence[Row[Any]]:
-    """At most 20 firms of the utility, best match first, then in Norwegian order.
+    """Return up to 20 of the utility's firms, by best match and then in Norwegian alphabetical
+    order.
 
-    A whole or partial number finds by number. Rejected and suspended firms are not told of.
+    Digits match the start of the organisation number. Rejected and suspended firms are excluded.
     """
     digits = "".join(q.split()) if _NUMBER.fullmatch(q) else ""
     session.execute(
@@ -91,7 +95,9 @@ def search(session: Session, q: str, utility: str) -> Sequence[Row[Any]]:
 
 
 def find_similar(session: Session, firm: Firm, utility: str) -> list[SimilarFirm]:
-    """At most five, those that share most first: name, address as registered, main unit."""
+    """Return up to five possible duplicates by name, registered address or main unit, closest
+    first.
+    """
     rows = session.execute(
         _SIMILAR,
         {

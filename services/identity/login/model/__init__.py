@@ -1,1 +1,1 @@
-"""Login: database tables."""
+"""Database tables for login."""

@@ -1,4 +1,7 @@
-"""Second factors and passwords. The database alone, without the keys, opens nothing."""
+"""Tables for second factors and password resets.
+
+Secrets are hashed or encrypted with external keys.
+"""
 
 from __future__ import annotations
 
@@ -13,21 +16,24 @@ from services.identity.model.base import Base, ChallengePurpose
 
 
 class Totp(Base):
-    """An authenticator app; counts as a factor once a first code has confirmed it."""
+    """An authenticator app (TOTP), which is active once confirmed with a first code."""
 
     __tablename__ = "totp"
 
     person_id: Mapped[str] = mapped_column(ForeignKey("person.person_id"), primary_key=True)
     sealed_key: Mapped[str]
-    """Encrypted with a key from the settings."""
+    """The TOTP key, encrypted with a key from the settings."""
     last_step: Mapped[int] = mapped_column(BigInteger)
-    """The newest 30-second step a code was used of; it only grows."""
+    """The latest 30-second time step whose code was used.
+
+    It only increases, which prevents replay.
+    """
     begun_at: Mapped[datetime]
     confirmed_at: Mapped[datetime | None]
 
 
 class Passkey(Base):
-    """A passkey at one portal: its public half, and how often it says it was used."""
+    """A passkey for one portal, with its public key and signature counter."""
 
     __tablename__ = "passkey"
     __table_args__ = (
@@ -49,7 +55,7 @@ class Passkey(Base):
 
 
 class PasskeyChallenge(Base):
-    """What a passkey is to sign, bound to one attempt or session; erased by the first answer."""
+    """A WebAuthn challenge bound to one login attempt or session, deleted on the first response."""
 
     __tablename__ = "passkey_challenge"
     __table_args__ = (Index("ix_passkey_challenge_expires_at", "expires_at"),)
@@ -61,7 +67,7 @@ class PasskeyChallenge(Base):
 
 
 class RecoveryCode(Base):
-    """One of ten codes kept on paper; a keyed hash, used once."""
+    """One of a user's ten single-use recovery codes, stored as a keyed hash."""
 
     __tablename__ = "recovery_code"
 
@@ -72,7 +78,7 @@ class RecoveryCode(Base):
 
 
 class MobileChange(Base):
-    """The number a person wants instead, until its code has come back."""
+    """A new mobile number awaiting verification by SMS code."""
 
     __tablename__ = "mobile_change"
     __table_args__ = (Index("ix_mobile_change_expires_at", "expires_at"),)
@@ -84,7 +90,7 @@ class MobileChange(Base):
 
 
 class ResetRequest(Base):
-    """Somebody asked for a link to an address; answered before anybody looks whose it is."""
+    """A queued password reset request. It is acknowledged before the address is looked up."""
 
     __tablename__ = "reset_request"
 
@@ -96,7 +102,7 @@ class ResetRequest(Base):
 
 
 class PasswordReset(Base):
-    """A link that sets a new password once; only the hash of its token is kept."""
+    """A single-use password reset link. Only its token's hash is stored."""
 
     __tablename__ = "password_reset"
     __table_args__ = (

@@ -1,4 +1,4 @@
-"""Logins and sessions. Secrets are kept as hashes only; nothing here can log anybody in."""
+"""Tables for login attempts and sessions. Secrets are stored only as hashes."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ from services.identity.model.base import Base, LoginStage
 
 
 class LoginAttempt(Base):
-    """Between the right password and the second factor; the secret is in the browser's cookie."""
+    """A login awaiting its second factor, identified by a secret in the browser's cookie."""
 
     __tablename__ = "login_attempt"
     __table_args__ = (
@@ -28,14 +28,14 @@ class LoginAttempt(Base):
     portal: Mapped[Portal]
     utility: Mapped[str]
     firm_id: Mapped[str]
-    """The firm one wants to act for; empty when none was chosen."""
+    """The firm selected at login; empty if none was."""
     next: Mapped[LoginStage]
     vouched_by: Mapped[str]
-    """The utility whose own login was the first factor; empty for a password."""
+    """The utility whose SSO provider supplied the first factor; empty for a password login."""
     link: Mapped[dict[str, Any] | None]
-    """The account at that login which the right second factor makes this person's."""
+    """The SSO account to link to this person once the second factor is verified."""
     proof_hash: Mapped[str | None]
-    """Of the token e-mailed at this login, when a mobile must be enrolled."""
+    """Hash of the token emailed during this login, if a mobile must be enrolled."""
     new_mobile: Mapped[str | None]
     created_at: Mapped[datetime]
     expires_at: Mapped[datetime]
@@ -58,7 +58,7 @@ class OneTimeCode(Base):
 
 
 class LoginSession(Base):
-    """A session that passed both factors; the secret is in the browser's cookie."""
+    """A session opened by a completed login, identified by a secret in the browser's cookie."""
 
     __tablename__ = "login_session"
     __table_args__ = (
@@ -74,9 +74,11 @@ class LoginSession(Base):
     portal: Mapped[Portal]
     utility: Mapped[str]
     firm_id: Mapped[str]
-    """The firm acted for; empty for staff and until one is chosen."""
+    """The firm that the session acts for; empty for staff and until one is chosen."""
     vouched_by: Mapped[str]
-    """The utility whose own login opened it, and where alone it acts; empty for a password."""
+    """The utility whose SSO opened the session, which is valid only there; empty for a password
+    login.
+    """
     device: Mapped[str]
     opened_at: Mapped[datetime]
     seen_at: Mapped[datetime]
@@ -84,15 +86,18 @@ class LoginSession(Base):
     ends_at: Mapped[datetime]
     ended_at: Mapped[datetime | None]
     stepped_up_at: Mapped[datetime | None]
-    """When a factor was last given in it. The one of a login by password is not noted here; after a
-    utility's own login, any factor of ours is."""
+    """Time of the latest step-up.
+
+    The second factor of a password login does not set it; a portal factor given after an SSO login
+    does.
+    """
 
 
 class ProviderLogin(Base):
-    """Somebody was sent to a provider and is not back yet.
+    """An SSO login awaiting the provider's callback.
 
-    State, nonce and PKCE verifier are derived from the secret in the browser's cookie, so nothing
-    here completes a login.
+    State, nonce and PKCE verifier are derived from the secret in the browser's cookie, so this row
+    alone cannot complete a login.
     """
 
     __tablename__ = "provider_login"
@@ -109,7 +114,10 @@ class ProviderLogin(Base):
 
 
 class ProviderAccount(Base):
-    """Who a provider's subject is here. A post it gave is the provider's to give and take."""
+    """The link from an SSO subject to a person.
+
+    The provider controls the staff position it granted.
+    """
 
     __tablename__ = "provider_account"
     __table_args__ = (
@@ -122,5 +130,5 @@ class ProviderAccount(Base):
     utility: Mapped[str] = mapped_column(ForeignKey("utility.utility"), primary_key=True)
     person_id: Mapped[str] = mapped_column(ForeignKey("person.person_id"))
     sealed_token: Mapped[str]
-    """What to ask the provider again with, encrypted; empty when it gave none."""
+    """Encrypted refresh token for rechecking access; empty if the provider issued none."""
     checked_at: Mapped[datetime]

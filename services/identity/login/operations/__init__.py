@@ -1,1 +1,1 @@
-"""Login: RPC operations."""
+"""RPC operations for login, factors and sessions."""

@@ -1,7 +1,7 @@
-"""What stands on every page of a utility: its name and duty number, freezes, contact points.
+"""Data shown on every page of a utility: name, duty number, freezes and contact points.
 
-Remembered a little while and shown as last known when a service is away, so that an error page,
-too, has the emergency number on it.
+It is cached briefly, and the last known value is used while a service is down, so that error pages
+still show the emergency number.
 """
 
 from __future__ import annotations
@@ -33,31 +33,31 @@ NAMELESS = "Vann og avløp"
 
 @dataclass(frozen=True)
 class SiteContext:
-    """What one page needs to know of the utility it belongs to."""
+    """The utility's details, freeze notices and contact points, as needed by the page layout."""
 
     utility: UtilityView
     notices: list[FreezeView]
     opens_at: datetime | None
-    """Go-live, while it lies ahead."""
+    """The go-live time, if it is in the future."""
     contacts: list[ContactPoint]
     utilities: list[UtilityView]
 
     def name_of(self, utility: str) -> str:
-        """What a utility calls itself; its code while nobody has said."""
+        """Return a utility's name, or its code if the name is not known."""
         return next((view.name for view in self.utilities if view.utility == utility), utility)
 
     @property
     def practice(self) -> UtilityView | None:
-        """The utility at which everybody may practise; None when the installation has none."""
+        """The training utility; None if the installation has none."""
         return next((view for view in self.utilities if view.training), None)
 
     def contact(self, purpose: ContactPurpose) -> ContactPoint | None:
-        """Whom one turns to for it; None when nobody is set."""
+        """Return the contact point for a purpose; None if none is set."""
         return next((each for each in self.contacts if each.purpose == purpose), None)
 
 
 class SiteContextCache:
-    """The context of each utility, for one gateway process."""
+    """A per-process cache of each utility's `SiteContext`."""
 
     def __init__(self, services: Services, portals: PortalAddresses, duty_phone: str) -> None:
         self._services = services
@@ -68,7 +68,9 @@ class SiteContextCache:
         self._contacts: dict[str, LastKnown[ContactPoints]] = {}
 
     def on_event(self, envelope: Envelope) -> None:
-        """A freeze that is moved, another number or words of the utility: each shows at once."""
+        """Expire cached data when a freeze, a contact point or a utility's configuration
+        changes.
+        """
         cached = {
             FreezeChanged.type_name(): self._notices.get(envelope.utility),
             ContactPointChanged.type_name(): self._contacts.get(envelope.utility),
@@ -78,7 +80,10 @@ class SiteContextCache:
             cached.expire()
 
     def last_known(self, utility: str) -> UtilityView:
-        """The utility without asking anybody, so it is never late; of a practice the one for it."""
+        """Return a utility from the cache, without a service call; a placeholder if it is unknown.
+
+        A practice utility resolves to the training utility.
+        """
         utility = utility_shown(utility)
         for view in self._utilities.last.items:
             if view.utility == utility:
@@ -91,9 +96,9 @@ class SiteContextCache:
         )
 
     async def find_place(self, host: str) -> tuple[Portal, str] | None:
-        """The portal and utility of a host name; None for a stranger.
+        """Return the portal and utility for a host name; None if it is unknown.
 
-        One that nobody knows may be of a utility set up just now: waits a second at most.
+        An unknown host may belong to a new utility, so a stale list is refreshed (1 s at most).
         """
         place = self._portals.place_of(host)
         if place is None:
@@ -102,12 +107,15 @@ class SiteContextCache:
         return place
 
     async def may_exist(self, utility: str) -> bool:
-        """False only when the utilities are known and it is none; waits a second at most."""
+        """Return False only if the list of utilities is known and lacks this one.
+
+        Waits up to 1 s.
+        """
         known = (await self._utilities.get()).items
         return not known or any(view.utility == utility for view in known)
 
     async def get(self, utility: str) -> SiteContext:
-        """The context of a page of the utility; never fails."""
+        """Return a utility's page context, using cached or empty values if a service is down."""
         utility = utility_shown(utility)
         if utility not in self._notices:
             self._notices[utility] = LastKnown(

@@ -1,4 +1,4 @@
-"""Through the step-up and back, for every page that does something sensitive."""
+"""Step-up authentication for sensitive pages, with a return to the original page or form."""
 
 from __future__ import annotations
 
@@ -18,22 +18,22 @@ from services.identity.contract.types.factors import FactorsView
 
 PATH = "/min-side/sikkerhet/bekreft"
 _FIELD = "then."
-"""Begins the names of the fields that are sent on afterwards."""
+"""Name prefix of the hidden fields that carry a pending form through the step-up."""
 SECURITY = "/min-side/sikkerhet"
 
 
 @dataclass(frozen=True)
 class Afterwards:
-    """A form that needed a step-up: it is sent on as soon as one has proven oneself."""
+    """A form that required step-up authentication, to be resubmitted once that succeeds."""
 
     path: str
     fields: tuple[tuple[str, str], ...]
 
     @classmethod
     async def of(cls, request: Request) -> Afterwards | None:
-        """The form of this request; None when it held a file or a secret, or there was none.
+        """Capture the request's form; None if it contains a file or a password.
 
-        Those are not written into a page: one sends them again oneself.
+        Those cannot be written into a page, so the user must submit the form again.
         """
         form = await read_form(request)
         items = [item for item in form.data.multi_items() if item[0] != "csrf"]
@@ -44,7 +44,7 @@ class Afterwards:
 
     @classmethod
     def carried(cls, form: PostedForm) -> Afterwards | None:
-        """What the step-up's own forms carry; None when one only wanted to see a page."""
+        """Read the pending form from a step-up form's hidden fields; None if there is none."""
         path = local_path(form.text("then"), "")
         fields = tuple(
             (name.removeprefix(_FIELD), value)
@@ -55,14 +55,14 @@ class Afterwards:
 
     @property
     def carrying(self) -> list[tuple[str, str]]:
-        """The hidden fields that take it through the step-up."""
+        """The hidden fields that carry the pending form through the step-up."""
         return [("then", self.path), *((_FIELD + name, value) for name, value in self.fields)]
 
 
 async def require_recent_step_up(caller: Caller) -> FactorsView:
-    """How one gets in, when the last proof is fresh; asked before a sensitive form is shown.
+    """Return the user's login factors if the step-up is recent; otherwise raise StepUpNeeded.
 
-    Raises StepUpNeeded, so that nothing is typed in vain: the error page brings one there.
+    Call this before showing a sensitive form, so that the user steps up before typing anything.
     """
     factors = await caller.call(GetFactors())
     if factors.stepped_up_until <= clock.now():
@@ -71,12 +71,12 @@ async def require_recent_step_up(caller: Caller) -> FactorsView:
 
 
 def step_up_path(request: Request) -> str:
-    """The page that asks for a factor, and then leads back to where one was."""
+    """Return the path of the step-up page, with a link back to the current page."""
     return f"{PATH}?til={quote(form_page(request))}"
 
 
 def form_page(request: Request) -> str:
-    """The page one was on; of a form that was sent, browsers state it to their own site."""
+    """Return the current page's path; for a submitted form, the same-site `Referer`."""
     path, query = request.url.path, request.url.query
     if request.method not in SAFE_METHODS:
         stated = urlsplit(request.headers.get("referer", ""))

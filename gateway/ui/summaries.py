@@ -1,7 +1,7 @@
-"""An error summary says which fields it means (WCAG 2.2, 3.3.1 and 3.3.3).
+"""Field labels in the error summary (WCAG 2.2, 3.3.1 and 3.3.3).
 
-It stands above the fields, where a template does not know their labels yet, so these are put in
-when the page is made.
+The template renders the summary before the fields, so the labels are inserted into the finished
+HTML.
 """
 
 from __future__ import annotations
@@ -21,7 +21,7 @@ _MARKUP = re.compile(r"<[^>]*>")
 
 
 def with_names(page: str) -> str:
-    """Each link of the summary begins with the words of the field it leads to."""
+    """Prefix each link in the error summary with the label of the field that it points to."""
     if " data-nameless>" not in page:
         return page
     words = {
@@ -37,5 +37,8 @@ def _named(field: str, words: str) -> str:
 
 
 def _plain(label: str) -> str:
-    """Escaped already: it is cut out of a page of ours."""
+    """Strip the markup from a label.
+
+    The text comes from rendered HTML, so it is already escaped.
+    """
     return " ".join(_MARKUP.sub("", _OPTIONAL.sub("", label)).split())

@@ -1,4 +1,4 @@
-"""Surveys as people read them, and the case a survey file is checked against."""
+"""Checks of land survey files against a case, and translated messages for their faults."""
 
 from __future__ import annotations
 
@@ -29,18 +29,18 @@ _MOST_PLACES = 20
 
 @dataclass
 class FaultOfLines:
-    """What is wrong on some lines, or with the whole file."""
+    """A survey fault's message and the lines it applies to; no lines means the whole file."""
 
     sentence: str
     lines: list[int] = field(default_factory=list)
     more: int = 0
-    """Further lines, which are not named."""
+    """Number of further affected lines that are not listed."""
 
 
 async def check_survey(
     caller: Caller, filename: str, content: bytes, case: SurveyCase | None
 ) -> SurveyView:
-    """What is wrong with the file, in the caller's language. Refuses as CheckSurvey does."""
+    """Check a survey file and return its faults with translated messages. Fails as CheckSurvey."""
     asked = CheckSurvey(
         filename=(filename or "fil")[-200:], content=base64.b64encode(content).decode(), case=case
     )
@@ -48,9 +48,9 @@ async def check_survey(
 
 
 async def survey_case(caller: Caller, case_id: str) -> SurveyCase:
-    """Its type, and where its properties lie as far as anybody has placed them.
+    """Return the case's type and property coordinates, for a survey check.
 
-    Refuses CaseNotFound.
+    Fails with CaseNotFound.
     """
     case = await caller.call(GetCase(case_id=case_id))
     places = [SurveyPlace(lat=p.lat, lon=p.lon) for p in case.properties if p.lat and p.lon]
@@ -58,7 +58,7 @@ async def survey_case(caller: Caller, case_id: str) -> SurveyCase:
 
 
 async def with_survey_case(caller: Caller, upload: StartUpload) -> StartUpload:
-    """A survey file brings along what it is checked against when it has arrived."""
+    """Add the case data needed for the survey check to an upload, if the file is a survey."""
     if not is_survey(upload.filename):
         return upload
     case = await or_none(survey_case(caller, upload.case_id))
@@ -66,7 +66,7 @@ async def with_survey_case(caller: Caller, upload: StartUpload) -> StartUpload:
 
 
 def with_survey_messages(document: DocumentView, language: Language) -> DocumentView:
-    """The document; what is wrong with a survey is said in words."""
+    """Return the document with translated messages on its survey faults, if any."""
     if document.survey is None:
         return document
     survey = with_messages(document.survey, language)
@@ -74,7 +74,7 @@ def with_survey_messages(document: DocumentView, language: Language) -> Document
 
 
 def with_messages(survey: SurveyView, language: Language) -> SurveyView:
-    """The survey, every fault with its sentence."""
+    """Return the survey with a translated message on each fault."""
     faults = [
         fault.model_copy(update={"message": fault_message(fault, language)})
         for fault in survey.faults
@@ -83,7 +83,7 @@ def with_messages(survey: SurveyView, language: Language) -> SurveyView:
 
 
 def fault_message(fault: SurveyFault, language: Language) -> str:
-    """What is wrong, and on how many further lines."""
+    """Return a fault's translated message, including the number of further lines affected."""
     message = _sentence(fault, language)
     if not fault.more:
         return message
@@ -91,7 +91,7 @@ def fault_message(fault: SurveyFault, language: Language) -> str:
 
 
 def faults_by_sentence(survey: SurveyView, language: Language) -> list[FaultOfLines]:
-    """Each error's sentence once, with all the lines it applies to. Notices are left out."""
+    """Group a survey's errors by message, with their line numbers. Notices are omitted."""
     found: dict[str, FaultOfLines] = {}
     for fault in survey.faults:
         if fault.severity == "notice":
@@ -105,7 +105,7 @@ def faults_by_sentence(survey: SurveyView, language: Language) -> list[FaultOfLi
 
 
 def system_name(code: str, language: Language) -> str:
-    """`EPSG:25832` as surveyors call it: EUREF89 UTM sone 32."""
+    """Return a coordinate system's name: `EPSG:25832` becomes `EUREF89 UTM sone 32`."""
     number = int(code.removeprefix("EPSG:"))
     for family, base in _FAMILIES.items():
         if 0 < number - base < 100:
@@ -115,7 +115,7 @@ def system_name(code: str, language: Language) -> str:
 
 def _sentence(fault: SurveyFault, language: Language) -> str:
     facts = {name: _shown(name, fact, language) for name, fact in fault.facts.items()}
-    if fault.severity == "notice":  # `system_missing` is the only one
+    if fault.severity == "notice":  # `system_missing` is the only notice
         return texts().text("survey.assumed", language, **facts)
     return texts().text(f"survey.fault.{fault.code}", language, **facts)
 

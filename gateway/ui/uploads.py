@@ -1,4 +1,4 @@
-"""Files that come in a page's own form, for browsers without scripts."""
+"""File uploads through ordinary HTML forms, for browsers without JavaScript."""
 
 from __future__ import annotations
 
@@ -20,7 +20,7 @@ from services.documents.contract.operations import StartFirmUpload, StartUpload
 from services.documents.contract.types import DocumentView, Entry
 
 OTHER = "ANNET"
-"""The kind of a file that says by its name, its title or what stands beside it what it is."""
+"""The document kind "other", for a file described only by its name, title or context."""
 
 
 async def upload_file(
@@ -33,10 +33,10 @@ async def upload_file(
     answers: str | None = None,
     entry: Entry | None = None,
 ) -> DocumentView:
-    """One file into quarantine, by the same way a script would have sent it.
+    """Upload a posted file to a case for inspection. Fails as StartUpload and CompleteUpload.
 
-    The caller has a key of the file's own, so that a form sent twice makes no second copy.
-    Refuses as StartUpload and CompleteUpload do.
+    The caller's idempotency key must be specific to the file, so that a double submit creates no
+    duplicate.
     """
     announcement = StartUpload(
         case_id=case_id,
@@ -60,10 +60,10 @@ async def upload_files(
     answers: str,
     field: str,
 ) -> list[str]:
-    """Several one after the other, each with a key of its own; gives the documents' ids.
+    """Upload several files in turn, each with its own idempotency key; return the document IDs.
 
-    A refused file keeps none of the others back: those wait in the form they `answers` for, and the
-    refusal, of the last such file, names it at the `field`.
+    A refused file does not stop the others, which stay attached to the form named by `answers`. The
+    last refusal is then raised, as an error on `field` that names the file.
     """
     documents, refused = [], None
     for at, file in enumerate(files):
@@ -84,7 +84,7 @@ async def upload_files(
 async def remove_unsent(
     request: Request, caller: Caller, case_id: str, document_id: str
 ) -> dict[str, Any]:
-    """Erase a file that was chosen and not sent; gives what else was typed in its form."""
+    """Delete an uploaded file that has not been submitted, and return the form's other input."""
     form = await read_form(request)
     asked = RemoveFile(case_id=case_id, document_id=document_id)
     await or_none(with_idempotency_key(caller, form).call_with_retry(asked, "DocumentNotReady"))
@@ -92,6 +92,6 @@ async def remove_unsent(
 
 
 async def upload_firm_file(request: Request, caller: Caller, file: UploadFile) -> DocumentView:
-    """The same for a file of the firm's own."""
+    """Upload a posted file to the firm's own folder for inspection."""
     announcement = StartFirmUpload(filename=(file.filename or "fil")[-200:], size=file.size or 0)
     return await send_whole(request, caller, file, await caller.call(announcement))

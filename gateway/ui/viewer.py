@@ -1,4 +1,4 @@
-"""A document seen on a page: which page of it, how near, and which way up, all in the address."""
+"""The document viewer. Its state (page, zoom and rotation) is held in the URL."""
 
 from __future__ import annotations
 
@@ -19,29 +19,32 @@ from services.documents.contract.pages import MOST_PAGES, OpenedPage, PageSize
 from services.documents.contract.types import DocumentView
 
 ZOOMS = (100, 150, 200, 300, 400, 600)
-"""Width of a page, in percent of the room there is for it."""
+"""Zoom levels: the page's width as a percentage of the viewer's."""
 TURN = 90
 PAPERS = "/papirer"
-"""Where a firm's letters and proofs are seen, which belong to no case."""
+"""Path of the viewer for a firm's own letters and certificates, which belong to no case."""
 
 
 @dataclass(frozen=True)
 class Look:
-    """What one looks at; as an address, a link on a page without scripts."""
+    """The viewer's state. It converts to and from a URL, so the viewer works without JavaScript."""
 
     place: str
-    """The page it is seen on."""
+    """Path of the portal page that contains the viewer."""
     document_id: str
     page: int = 1
     zoom: int = ZOOMS[0]
     turned: int = 0
-    """Degrees, clockwise."""
+    """Rotation in degrees, clockwise."""
     as_text: bool = False
-    """Its words in the place of the picture, for who has them read aloud."""
+    """Whether to show the page's text instead of its image, for screen readers."""
 
     @classmethod
     def of(cls, place: str, query: QueryParams) -> Look | None:
-        """None when no document is open. What makes no sense is as if it had been left out."""
+        """Parse the viewer state from a query; None if no document is open.
+
+        Bad values get defaults.
+        """
         document_id = query.get("dokument", "")
         if not document_id:
             return None
@@ -57,7 +60,7 @@ class Look:
 
     @property
     def address(self) -> str:
-        """Of the page with the document as it is seen now."""
+        """The URL that shows the document in this state."""
         seen = {
             "side": self.page,
             "zoom": self.zoom,
@@ -70,56 +73,56 @@ class Look:
         return f"{self.place}?{query}#vist"
 
     def at(self, page: int) -> Look:
-        """Another page, as near and the same way up."""
+        """Return the state for another page, with the same zoom and rotation."""
         return replace(self, page=page)
 
     def zoomed(self, steps: int) -> Look | None:
-        """Nearer or farther; None at the end."""
+        """Return the state zoomed in or out by `steps` levels; None beyond the last level."""
         at = ZOOMS.index(self.zoom) + steps
         return replace(self, zoom=ZOOMS[at]) if 0 <= at < len(ZOOMS) else None
 
     @property
     def further_turned(self) -> Look:
-        """A quarter more."""
+        """The state rotated a further 90 degrees."""
         return replace(self, turned=(self.turned + TURN) % 360)
 
     @property
     def other_way(self) -> Look:
-        """As text instead of a picture, or back."""
+        """The state toggled between image and text."""
         return replace(self, as_text=not self.as_text)
 
     @property
     def size(self) -> PageSize:
-        """More is fetched when one looks closer."""
+        """The image size to fetch; larger when zoomed in."""
         return "page" if self.zoom == ZOOMS[0] else "large"
 
 
 @dataclass(frozen=True)
 class Seen:
-    """A document with the page that is open."""
+    """A document open in the viewer, with its current page."""
 
     look: Look
     document: DocumentView
     opened: OpenedPage
     words: str = ""
-    """What the page says, when it is read as text."""
+    """The page's extracted text, in text mode."""
 
     @property
     def room(self) -> tuple[int, int]:
-        """Width and height of the page as it is turned."""
+        """Width and height of the page after rotation."""
         width, height = self.opened.width, self.opened.height
         return (height, width) if self.look.turned % 180 else (width, height)
 
     @property
     def turning(self) -> str:
-        """The page turned into its room, in the words of SVG."""
+        """The SVG transform that rotates the page into its view box."""
         width, height = self.opened.width, self.opened.height
         corner = {0: (0, 0), 90: (height, 0), 180: (width, height), 270: (0, width)}
         x, y = corner[self.look.turned]
         return f"translate({x} {y}) rotate({self.look.turned})"
 
     def marked(self, letters: Sequence[DeficiencyView]) -> list[ItemView]:
-        """What the utility has marked on the page and the firm has not settled."""
+        """Return the unsettled deficiency items that are marked on this page."""
         return [
             item
             for letter in letters
@@ -131,20 +134,22 @@ class Seen:
 
     @property
     def mark_size(self) -> float:
-        """Of a mark, in the page's units: as large on the screen however near one looks."""
+        """Size of a deficiency marker in page units, chosen to be constant on screen at any
+        zoom.
+        """
         return self.room[0] / 450 * ZOOMS[0] / self.look.zoom
 
     @property
     def picture(self) -> str:
-        """Where the picture is."""
+        """The URL of the page's image."""
         query = urlencode({"page": self.look.page, "size": self.look.size})
         return f"/api/v1/documents/{self.document.document_id}/page?{query}"
 
 
 async def seen_document(request: Request, caller: Caller, case_id: str) -> Seen | None:
-    """The document that is open on the case's page, if one is; it stays when a form is refused.
+    """Return the document open on a case's page, if any. Fails as `GetDocument` does.
 
-    Refuses what `GetDocument` does.
+    After a rejected form the state is read from `Referer`, so that the document stays open.
     """
     came_from = urlsplit(request.headers.get("referer", "")).query
     posted = request.method == "POST"
@@ -158,7 +163,10 @@ async def seen_document(request: Request, caller: Caller, case_id: str) -> Seen 
 
 
 async def seen_paper(request: Request, caller: Caller) -> Seen:
-    """A firm's letter or proof that is open. Refuses PageNotFound and what `GetDocument` does."""
+    """Return the firm's own document that is open.
+
+    Raises PageNotFound, or fails as `GetDocument`.
+    """
     look = Look.of(PAPERS, request.query_params)
     if look is None:
         raise PageNotFound

@@ -35,7 +35,8 @@ from gateway.platform.rpc import CallFailed, Services
 from gateway.platform.session.check import SessionCheck
 from gateway.platform.session.taken_forms import TakenForms
 from gateway.platform.state import Gateway
-from gateway.routes import RoutesByWord, add_routes
+from gateway.routes import add_routes
+from gateway.routes.dispatch import SegmentDispatcher
 from gateway.settings import GatewaySettings
 from gateway.ui.site_context import SiteContextCache
 from services.chassis.messages import Refusal
@@ -119,7 +120,7 @@ def build_app(settings: GatewaySettings, make: Callable[[], Gateway]) -> FastAPI
     )
     add_routes(app)
     describe(app)
-    app.router.middleware_stack = RoutesByWord(app.router)
+    app.router.middleware_stack = SegmentDispatcher(app.router)
     for failure in FAILURES:
         app.add_exception_handler(failure, answer)
     app.add_middleware(HeadOfGet)  # the middleware added last is the outermost

@@ -1,9 +1,9 @@
-"""`python -m services.documents.bring_files FOLDER`: the files of an earlier system's cases.
+"""Import legacy cases' files: `python -m services.documents.bring_files FOLDER`.
 
-FOLDER has a folder for each case, called by its number, with `-` or `_` for a stroke: `2019-1234`.
-A folder `internt` in it holds what no firm sees. It may be run again, and be stopped at any time: a
-file that came is not taken twice. Files go the way of all others, past the virus scanner; people's
-own never wait behind more than a few of them.
+FOLDER has one subfolder per case, named after the case number with `-` or `_` for a slash:
+`2019-1234`. Files in a case's `internt` subfolder are hidden from firms. The command can be
+interrupted and rerun: files already imported are skipped. Files are inspected and scanned for
+viruses like any upload, and are throttled so that users' uploads wait behind only a few.
 """
 
 from __future__ import annotations
@@ -33,14 +33,14 @@ from services.documents.store.files import objects
 
 INTERNAL = "internt"
 MOST_WAITING = 20
-"""Files in quarantine, whoever they belong to, with which no further one is taken."""
+"""The import pauses while this many files, from any source, are in quarantine."""
 PAUSE_SECONDS = 0.5
 SHORTEST_TITLE = 3
 Outcome = Literal["taken", "known", "refused"]
 
 
 def bring(folder: Path, utility: str) -> Iterator[str]:
-    """Every file that can be; what is left out is told as it is found, and the sum at the end."""
+    """Import the folder's files, yielding a line per skipped case or file and then the totals."""
     by = Actor.system("legacy-files", utility)
     with begin(by) as work:
         numbers = cases.list_numbers(work.session, utility)
@@ -61,12 +61,12 @@ def bring(folder: Path, utility: str) -> Iterator[str]:
 
 
 def _as_folder(number: str) -> str:
-    """What no file system forbids in a name."""
+    """Normalise a case number to characters that every file system allows in a name."""
     return "".join(letter if letter.isalnum() else "-" for letter in number).casefold()
 
 
 def _take(file: Path, within: Path, case_id: str, by: Actor) -> Outcome:
-    """Raises FileTypeNotAllowed, FileEmpty, FileTooLarge."""
+    """Store and quarantine one file. Raises FileTypeNotAllowed, FileEmpty, FileTooLarge."""
     upload_id = hashlib.sha256(f"{case_id}/{within.as_posix()}".encode()).hexdigest()[:32]
     with begin(by) as work:
         if work.session.get(Upload, upload_id) is not None:
@@ -119,7 +119,7 @@ def _wait_for_room(by: Actor) -> None:
 
 
 def main(typed: Sequence[str] | None = None) -> int:
-    """One folder, one utility."""
+    """Import one folder for one utility and return the exit status."""
     parser = argparse.ArgumentParser(prog="python -m services.documents.bring_files")
     parser.add_argument("folder", type=Path, help="with a folder for each case")
     parser.add_argument("--utility", required=True, help="whose cases they are: its short name")

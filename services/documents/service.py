@@ -1,4 +1,4 @@
-"""Documents' table of contents: every entrypoint, one line each."""
+"""The entrypoints of the documents service: operations, event handlers and periodic tasks."""
 
 from __future__ import annotations
 
@@ -68,7 +68,7 @@ from services.documents.updates.reactions import cases, identity, notify
 
 
 class DocumentsService:
-    """Files of cases: their way in, their journal, and the letters of the utility."""
+    """The nameko service for uploads, case journals, previews and the utility's letters."""
 
     name = "documents"
     unit_of_work = UnitOfWork()

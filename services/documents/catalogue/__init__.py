@@ -1,1 +1,1 @@
-"""Formats and kinds of documents, as data."""
+"""Reference data loaded from YAML: file formats, document kinds, legal bases and survey rules."""

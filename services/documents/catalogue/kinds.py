@@ -1,4 +1,4 @@
-"""Which formats a kind of document takes, and how large each may be; from `kinds.yaml`."""
+"""The file formats allowed for each document kind, and their size limits, from `kinds.yaml`."""
 
 from __future__ import annotations
 
@@ -12,17 +12,17 @@ from services.documents.contract.types import PublicFileKind
 
 ANY_KIND = "ANNET"
 PICTURE = "HENDELSESFOTO"
-"""Of an incident: nothing but pictures, as they are looked at beside each other."""
+"""The document kind of incident photos. It allows only images, as they are shown in a gallery."""
 PUBLIC: dict[PublicFileKind, str] = {
     "picture": "PUBLISERT_BILDE",
     "attachment": "PUBLISERT_VEDLEGG",
 }
-"""What the utility publishes."""
+"""The document kind of each type of public file."""
 MEBIBYTE = 1024 * 1024
 
 
 class Format(BaseModel):
-    """A file format: what its files are called, what readers are told, its limit in MiB."""
+    """A file format: its extensions, media type and size limit in MiB."""
 
     model_config = ConfigDict(frozen=True, extra="forbid")
 
@@ -30,13 +30,13 @@ class Format(BaseModel):
     media_type: str
     limit: int = Field(ge=1, le=2047)
     has_pages: bool = False
-    """It can be seen as pictures; others are only downloaded."""
+    """Whether pages can be previewed as images. Other formats can only be downloaded."""
     converted: bool = False
-    """It is seen by a PDF that is made of it."""
+    """Whether the file is converted to PDF for its preview."""
 
 
 class Kinds(BaseModel):
-    """The whole table. Raises ValueError when a kind names a group or format there is not."""
+    """The contents of `kinds.yaml`. Raises ValueError for an unknown or unused group or format."""
 
     model_config = ConfigDict(frozen=True, extra="forbid")
 
@@ -58,18 +58,18 @@ class Kinds(BaseModel):
 
 @lru_cache(maxsize=1)
 def table() -> Kinds:
-    """The table, read once."""
+    """Load and cache `kinds.yaml`."""
     source = Path(__file__).with_name("kinds.yaml").read_text(encoding="utf-8")
     return Kinds.model_validate(yaml.safe_load(source))
 
 
 def extension_of(filename: str) -> str:
-    """The last extension in small letters, empty when there is none."""
+    """Return the last extension in lower case, or an empty string."""
     return Path(filename).suffix.removeprefix(".").lower()
 
 
 def format_of(filename: str) -> str | None:
-    """The name of the format that the extension belongs to."""
+    """Return the name of the format that has the file's extension, or None."""
     extension = extension_of(filename)
     for name, format in table().formats.items():
         if extension in format.extensions:
@@ -78,42 +78,42 @@ def format_of(filename: str) -> str | None:
 
 
 def allowed_formats(kind: str) -> list[str]:
-    """Names of the formats a kind takes; an unknown kind takes those of ANNET."""
+    """Return the formats allowed for a document kind. An unknown kind is treated as ANNET."""
     groups = table().kinds.get(kind, table().kinds[ANY_KIND])
     return list(dict.fromkeys(name for group in groups for name in table().groups[group]))
 
 
 def allowed_format(filename: str, kind: str) -> str | None:
-    """The format of a file by its name, if its kind takes that; else None."""
+    """Return the file's format, judged by extension, or None if the document kind disallows it."""
     format = format_of(filename)
     return format if format in allowed_formats(kind) else None
 
 
 def allowed_extensions(kind: str) -> list[str]:
-    """Every extension a kind takes."""
+    """Return the file extensions allowed for a document kind."""
     return [e for name in allowed_formats(kind) for e in table().formats[name].extensions]
 
 
 def max_size(format: str) -> int:
-    """The largest file of a format, in bytes."""
+    """Return a format's size limit in bytes."""
     return table().formats[format].limit * MEBIBYTE
 
 
 def has_pages(format: str) -> bool:
-    """Whether files of the format can be seen as pictures."""
+    """Return whether files of this format can be previewed as page images."""
     return table().formats[format].has_pages
 
 
 def is_converted(format: str) -> bool:
-    """Whether it is seen by a PDF that is made of it."""
+    """Return whether files of this format are converted to PDF for their preview."""
     return table().formats[format].converted
 
 
 def converted() -> list[str]:
-    """Every such format."""
+    """Return the formats that are converted to PDF for their preview."""
     return [name for name in table().formats if is_converted(name)]
 
 
 def media_type(format: str) -> str:
-    """What a reader is told a file of the format is."""
+    """Return the media type with which files of this format are served."""
     return table().formats[format].media_type

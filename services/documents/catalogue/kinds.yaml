@@ -1,8 +1,10 @@
-# What may be uploaded. `formats`: extensions, media type told to readers, largest file in MiB (no virus scanner takes one of
-# 2048), and whether its pages are shown as pictures, if need be by a PDF made of it.
-# `kinds`: the formats each kind of document takes; a kind not named here takes those of ANNET.
-# What must be signed (declarations, agreements, guarantees) is no Office file, which anybody may change.
-# Surveys (innmåling) in SOSI, KOF, GMI and GeoJSON are parsed and checked (`../surveys`); GML and LandXML are only stored.
+# The files that may be uploaded.
+# `formats`: extensions, media type, size limit in MiB (below 2048, which no virus scanner accepts), whether pages are
+# previewed as images, and whether the file is converted to PDF first.
+# `kinds`: the formats allowed for each document kind. A kind that is not listed is treated as ANNET.
+# Signed documents (declarations, agreements, guarantees) may not be Office files, which are easy to edit.
+# Surveys (innmåling) in SOSI, KOF, GMI and GeoJSON are parsed and checked (`../surveys`); GML and LandXML are only
+# stored.
 
 formats:
   pdf:  {extensions: [pdf], media_type: application/pdf, limit: 100, has_pages: true}

@@ -1,4 +1,4 @@
-"""The grounds in law a document may be shielded on; from `legal_bases.yaml`."""
+"""The legal bases for shielding a document (hiding it from firms), from `legal_bases.yaml`."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ Texts = dict[Literal["nb", "nn", "en"], str]
 
 
 class Basis(BaseModel):
-    """One ground: its restriction, the act, how it is cited, and what it is about."""
+    """A legal basis for shielding: its access restriction, act, citation and title."""
 
     model_config = ConfigDict(frozen=True, extra="forbid")
 
@@ -28,7 +28,10 @@ class Basis(BaseModel):
 
 
 class Bases(BaseModel):
-    """The whole table. Raises ValueError for a restriction that is not named, or a code twice."""
+    """The contents of `legal_bases.yaml`.
+
+    Raises ValueError for an unknown or unused restriction, or a duplicate code.
+    """
 
     model_config = ConfigDict(frozen=True, extra="forbid")
 
@@ -47,18 +50,18 @@ class Bases(BaseModel):
 
 @lru_cache(maxsize=1)
 def table() -> Bases:
-    """The table, read once."""
+    """Load and cache `legal_bases.yaml`."""
     source = Path(__file__).with_name("legal_bases.yaml").read_text(encoding="utf-8")
     return Bases.model_validate(yaml.safe_load(source))
 
 
 def offered() -> list[Basis]:
-    """Those one may choose, in their order."""
+    """Return the legal bases that are not retired, in file order."""
     return [basis for basis in table().bases if not basis.retired]
 
 
 def restriction(code: str) -> str:
-    """The restriction that follows from a ground, retired ones too."""
+    """Return the access restriction of a legal basis, including a retired one."""
     return next(basis.restriction for basis in table().bases if basis.code == code)
 
 
@@ -68,6 +71,6 @@ def reference(code: str) -> str:
 
 
 def ensure_offered(code: str, field: str) -> None:
-    """Raises InvalidRequest, naming the field, for a ground one may not choose."""
+    """Raise InvalidRequest for `field` if the legal basis is unknown or retired."""
     if code not in {basis.code for basis in offered()}:
         raise InvalidRequest(errors=[FieldError(field=field, code="not_a_choice")])

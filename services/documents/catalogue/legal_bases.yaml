@@ -1,7 +1,7 @@
-# Grounds in law for keeping a document from the firms of a case. They are parties: what they may be
-# refused follows from forvaltningsloven sections 18 to 19; what everybody else may be, from
-# offentleglova. Each ground names both where both speak. A ground that is no longer offered gets
-# `retired: true`; it is never removed, as shieldings cite it.
+# Legal bases for hiding a document from the firms on a case. The firms are parties, so forvaltningsloven sections 18 to
+# 19 govern what may be withheld from them; offentleglova governs what may be withheld from the public. A basis cites
+# both acts where both apply. Mark an obsolete basis `retired: true`. Never remove one, because existing shieldings
+# refer to it.
 
 restrictions:
   UO: {nb: Unntatt offentlighet, nn: Unnateke offentlegheit, en: Exempt from disclosure}

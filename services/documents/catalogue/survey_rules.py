@@ -1,4 +1,4 @@
-"""What a survey must hold for its type of case; from `survey_rules.yaml`."""
+"""The survey requirements of each case type, from `survey_rules.yaml`."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ ANY_TYPE = "any"
 
 
 class SurveyRule(BaseModel):
-    """What is asked of a survey."""
+    """The object kinds that a survey must contain, and its maximum distance from the property."""
 
     model_config = ConfigDict(frozen=True, extra="forbid")
 
@@ -24,11 +24,11 @@ class SurveyRule(BaseModel):
 
 @lru_cache(maxsize=1)
 def table() -> dict[str, SurveyRule]:
-    """The rules by type of case, read once."""
+    """Load and cache the survey rules, keyed by case type."""
     source = Path(__file__).with_suffix(".yaml").read_text(encoding="utf-8")
     return {code: SurveyRule(**rule) for code, rule in yaml.safe_load(source).items()}
 
 
 def rule_for(case_type: str) -> SurveyRule:
-    """The rule of the type, else that of any."""
+    """Return the survey rule of a case type, or the default rule."""
     return table().get(case_type, table()[ANY_TYPE])

@@ -1,7 +1,8 @@
-# What a survey of a case must hold beside what every survey must: by the code of the case's type.
+# Additional survey requirements, keyed by case type code.
 #
-# objects: kinds of ../surveys/objects.yaml of which there must be one at least.
-# metres: how far from the case's properties a point may lie; a property is known by one point, and a main runs on.
+# objects: kinds from ../surveys/objects.yaml, each of which must occur at least once.
+# metres: maximum distance of a point from the case's properties. It is generous because a property is located by a
+# single point and a water main can be long.
 any:   {objects: [], metres: 1000}
 HOVED: {objects: [kum, ledning], metres: 5000}
 RORM:  {objects: [ledning], metres: 1000}

@@ -1,1 +1,1 @@
-"""PUBLIC: what documents can be asked, what it tells, and how it refuses."""
+"""Public contract of the documents service: operations, events and errors."""

@@ -1,4 +1,4 @@
-"""How documents refuses."""
+"""Domain errors of the documents service."""
 
 from __future__ import annotations
 
@@ -6,47 +6,47 @@ from services.chassis.messages import Refusal
 
 
 class CaseUnknown(Refusal):
-    """Unknown here, perhaps only because its event has not come yet; or not one's own."""
+    """The case does not exist, its event has not arrived yet, or the caller has no access to it."""
 
     kind = "not_found"
 
 
 class UploadNotFound(Refusal):
-    """No such upload, or it has expired, or it is another's."""
+    """The upload does not exist, has expired, or belongs to another user."""
 
     kind = "not_found"
 
 
 class DocumentNotFound(Refusal):
-    """No such document, or not one's own."""
+    """The document does not exist, or the caller has no access to it."""
 
     kind = "not_found"
 
 
 class FileTooLarge(Refusal):
-    """Over the limit of its kind; facts: `limit` in bytes."""
+    """The file exceeds its format's size limit. Facts: `limit`, in bytes."""
 
     kind = "too_large"
 
 
 class FileEmpty(Refusal):
-    """There is nothing in it."""
+    """The file has zero bytes."""
 
     kind = "invalid"
 
 
 class FileTypeNotAllowed(Refusal):
-    """The extension is not on the list of its kind; facts: `allowed`."""
+    """The file extension is not allowed for this document kind. Facts: `allowed`."""
 
     kind = "invalid"
 
 
 class EnoughPhotos(Refusal):
-    """Strangers have sent as many photos as are taken in: of the incident, or within a day."""
+    """The limit on anonymous photo uploads, per incident or per day, has been reached."""
 
 
 class PartsMissing(Refusal):
-    """Not every part has arrived whole; facts: `missing`."""
+    """Some parts of the upload are missing or incomplete. Facts: `missing`."""
 
 
 class NotAccepted(Refusal):
@@ -58,16 +58,16 @@ class NotASurvey(Refusal):
 
 
 class TooMuchForOnePdf(Refusal):
-    """The case's documents do not fit into one PDF; they come as a ZIP."""
+    """The case's documents are too large for one PDF and must be downloaded as a ZIP."""
 
 
 class UploadNotOpen(Refusal):
-    """The case takes no files from the firm now."""
+    """The case does not accept uploads from the firm in its current state."""
 
 
 class NotShielded(Refusal):
-    """Nothing keeps the document from firms."""
+    """The document is not shielded (hidden from firms)."""
 
 
 class NothingToFollowUp(Refusal):
-    """Not an internal document that waits to be followed up."""
+    """The document is not an internal document awaiting follow-up."""

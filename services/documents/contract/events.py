@@ -1,4 +1,4 @@
-"""What documents tells."""
+"""Events published by the documents service."""
 
 from __future__ import annotations
 
@@ -18,11 +18,14 @@ JournalAction = Literal[
 ]
 
 _UNSENT = frozenset({"filename"})
-"""The utility reads the trail, and it is never erased: what was not sent has no name there."""
+"""Fields omitted from the audit log, which staff can read and which is never erased.
+
+The name of a file that has not been submitted must not appear there.
+"""
 
 
 class DocumentEvent(Event):
-    """Common to all that happens to a document; sequenced per case."""
+    """Base class of events about a document. Events are sequenced per case."""
 
     aggregate_kind: ClassVar[str] = "case"
     aggregate_field: ClassVar[str] = "case_id"
@@ -34,18 +37,18 @@ class DocumentEvent(Event):
 
 
 class DocumentUploaded(DocumentEvent):
-    """All bytes are there, in quarantine; as a rule nobody has sent it yet."""
+    """An upload completed and the file is in quarantine. Usually it has not been submitted yet."""
 
     unaudited: ClassVar[frozenset[str]] = _UNSENT
     uploader_id: str = ""
     unsent: bool = False
-    """Nobody but its writer has it yet."""
+    """Whether the file is still unsubmitted and private to its author."""
     size: int
     answers: str | None = None
 
 
 class DocumentAccepted(DocumentEvent):
-    """Inspected and clean; may be read."""
+    """A file passed inspection and can be downloaded."""
 
     unaudited: ClassVar[frozenset[str]] = _UNSENT
     media_type: str
@@ -54,20 +57,23 @@ class DocumentAccepted(DocumentEvent):
 
 
 class DocumentRejected(DocumentEvent):
-    """Inspected and refused; the reason is told to whoever chose the file."""
+    """A file failed inspection. The uploader is notified of the reason."""
 
     unaudited: ClassVar[frozenset[str]] = _UNSENT
     uploader_id: str = ""
     reason: RejectionReason
     direction: Direction = "incoming"
-    """Incoming: a firm chose it. Of what the utility put on the case no firm is told."""
+    """`incoming` if a firm uploaded the file.
+
+    Firms are not notified about the utility's uploads.
+    """
 
 
 class DocumentWithdrawn(Event):
-    """An accepted file is refused after all: new signatures found a virus, and it may be with those
-    who read it. `document_rejected` is told of it as well.
+    """A rescan found a virus in an accepted file, which users may already have downloaded.
 
-    Without title and file name: staff are told of internal and shielded ones too.
+    `document_rejected` is published as well. This event has no title or file name, because staff
+    are also notified about internal and shielded documents.
     """
 
     aggregate_kind: ClassVar[str] = "case"
@@ -76,13 +82,13 @@ class DocumentWithdrawn(Event):
     case_id: str
     document_id: str
     finding: str
-    """What the scanner calls it."""
+    """The virus name reported by the scanner."""
     sent_to_firm: bool
-    """The utility put it on the case, and its firms could read it."""
+    """Whether the utility added the file and the case's firms could read it."""
 
 
 class DocumentsEntered(Event):
-    """Files that were sent stand in the journal of a received case from now on."""
+    """Submitted files were entered in the journal of a received case."""
 
     aggregate_kind: ClassVar[str] = "case"
     aggregate_field: ClassVar[str] = "case_id"
@@ -92,7 +98,7 @@ class DocumentsEntered(Event):
 
 
 class LetterEvent(DocumentEvent):
-    """A letter of the utility was entered in the journal."""
+    """Base class of events for a letter from the utility being entered in the journal."""
 
     letter: LetterKind
     title: str
@@ -100,19 +106,22 @@ class LetterEvent(DocumentEvent):
 
 
 class LetterIssued(LetterEvent):
-    """One that belongs in the case's timeline."""
+    """A letter was issued and should appear in the case's timeline."""
 
 
 class ReceiptIssued(LetterEvent):
-    """The one that every case gets: its timeline has shown it since it was received."""
+    """A case's receipt was issued.
+
+    The timeline has already shown it since the case was received.
+    """
 
 
 class DocumentPublished(DocumentEvent):
-    """The utility put a document on the case, and its firms see it from now on."""
+    """The utility added a document to the case, and the case's firms can now see it."""
 
 
 class DocumentShielded(DocumentEvent):
-    """Hidden from firms from now on; `revision` grows with each change of its shielding."""
+    """A document was hidden from firms. `revision` increases with each change to its shielding."""
 
     revision: int
     media_type: str | None
@@ -121,7 +130,7 @@ class DocumentShielded(DocumentEvent):
 
 
 class ShieldingLifted(DocumentEvent):
-    """Shown to firms again, by somebody's hand or because the last day has passed."""
+    """A shielded document is visible to firms again: staff lifted the shielding, or it expired."""
 
     revision: int
     media_type: str | None
@@ -130,7 +139,10 @@ class ShieldingLifted(DocumentEvent):
 
 
 class JournalKept(Event):
-    """Something happened to an entry no firm sees: not a case's event, as those reach its firms."""
+    """A journal entry that is hidden from firms changed.
+
+    This is separate from the other document events because those reach the case's firms.
+    """
 
     aggregate_kind: ClassVar[str] = "case"
     aggregate_field: ClassVar[str] = "case_id"
@@ -144,7 +156,7 @@ class JournalKept(Event):
 
 
 class PhotoAccepted(Event):
-    """A photo of an incident was inspected, and the duty centre may see it."""
+    """An incident photo passed inspection and is visible to the duty centre."""
 
     aggregate_kind: ClassVar[str] = "case"
     aggregate_field: ClassVar[str] = "reference"
@@ -153,12 +165,12 @@ class PhotoAccepted(Event):
     reference: str
     document_id: str
     by: str
-    """Who of the duty centre added it; empty when it came from whoever reported the incident."""
+    """The duty officer who added the photo, or empty if the incident's reporter did."""
     taken: Taken
 
 
 class PhotoRefused(Event):
-    """A photo of an incident did not pass inspection, or turned out to hold a virus later."""
+    """An incident photo failed inspection, or a later rescan found a virus in it."""
 
     aggregate_kind: ClassVar[str] = "case"
     aggregate_field: ClassVar[str] = "reference"
@@ -166,12 +178,15 @@ class PhotoRefused(Event):
     reference: str
     document_id: str
     by: str
-    """As in `PhotoAccepted`."""
+    """The duty officer who added the photo, or empty if the incident's reporter did."""
     reason: RejectionReason
 
 
 class PublicFileInspected(Event):
-    """Whether readers may have a file that the utility publishes; told anew when that changes."""
+    """A public file was accepted or rejected by inspection.
+
+    Published again if the result changes.
+    """
 
     aggregate_kind: ClassVar[str] = "document"
     aggregate_field: ClassVar[str] = "document_id"
@@ -180,4 +195,4 @@ class PublicFileInspected(Event):
     filename: str
     size: int
     reason: RejectionReason | None
-    """Why inspection refused it; None when it was accepted."""
+    """The reason for rejection, or None if the file was accepted."""

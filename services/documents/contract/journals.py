@@ -1,4 +1,4 @@
-"""The journals of a utility's cases, read across them."""
+"""Types for listing journal entries across all of a utility's cases."""
 
 from __future__ import annotations
 
@@ -8,19 +8,20 @@ from services.chassis.messages import Message
 from services.documents.contract.types import DocumentView
 
 JournalView = Literal["today", "week", "period", "ending", "follow_up"]
-"""What entered a journal today, since Monday or on chosen days, newest first; shieldings that end
-within 30 days, soonest first; and what waits to be followed up, oldest first."""
+"""A journal filter: entries from today, since Monday or in a date range (newest first); shieldings
+that expire within 30 days (soonest first); or entries awaiting follow-up (oldest first).
+"""
 
 
 class JournalEntry(Message):
-    """A document, and the case it is in."""
+    """A journalled document with its case number."""
 
     case_number: str
     document: DocumentView
 
 
 class JournalPage(Message):
-    """A page of the list; `next` is the cursor of the following one."""
+    """A page of journal entries. `next` is the cursor of the following page."""
 
     items: list[JournalEntry]
     next: str | None = None

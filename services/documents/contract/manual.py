@@ -1,4 +1,4 @@
-"""The user manual on paper."""
+"""Types for rendering the user manual as a PDF."""
 
 from __future__ import annotations
 
@@ -12,20 +12,20 @@ PictureName = Annotated[str, Field(pattern=r"^[\w-]{1,64}$")]
 
 
 class PrintedChapter(Message):
-    """Its title, and its text as Markdown."""
+    """A manual chapter: its title and Markdown text."""
 
     title: str
     text: str
 
 
 class PrintedPart(Message):
-    """Chapters that belong together."""
+    """A titled group of manual chapters."""
 
     title: str
     chapters: list[PrintedChapter]
 
 
 class PrintedManual(Message):
-    """The PDF in base64."""
+    """The user manual as a base64-encoded PDF."""
 
     pdf: str

@@ -1,4 +1,4 @@
-"""What documents can be asked."""
+"""RPC requests accepted by the documents service."""
 
 from __future__ import annotations
 
@@ -40,22 +40,23 @@ Sha256 = str
 
 
 class Canary(CanaryRequest):
-    """Prove that documents consumes and works."""
+    """Check that the documents service consumes and handles requests."""
 
 
 class ListParked(ListParkedRequest):
-    """Parked events of documents."""
+    """List the events that the documents service failed to handle and parked."""
 
 
 class ReplayParked(ReplayParkedRequest):
-    """Replay one of them."""
+    """Retry one parked event."""
 
 
 class StartUpload(Command[UploadView]):
-    """Announce a file. Refuses CaseUnknown, FileEmpty, FileTooLarge, FileTypeNotAllowed.
+    """Start a multipart upload to a case.
 
-    It belongs to the case when a form, an answer or a message with it is sent; with an `entry`, as
-    soon as it is whole.
+    The file becomes part of the case when the form, reply or message that includes it is submitted,
+    or on completion if `entry` is given. Raises CaseUnknown, FileEmpty, FileTooLarge,
+    FileTypeNotAllowed.
     """
 
     case_id: str
@@ -64,87 +65,93 @@ class StartUpload(Command[UploadView]):
     kind: str = Field(max_length=40)
     sha256: str | None = Field(default=None, pattern="^[0-9a-f]{64}$")
     answers: str | None = Field(default=None, max_length=100)
-    """What the file is chosen for: a deficiency item's id, or the name of another form of the case.
+    """The deficiency item id, or the name of the case form, that the file is attached to.
 
-    So an unfinished answer has its files again when it is opened anew.
+    Used to restore the attachments when an unfinished form is reopened.
     """
     entry: Entry | None = None
-    """How the utility enters it in the journal; staff alone."""
+    """The journal entry to create for the file. Staff only."""
     survey_case: SurveyCase | None = None
-    """What a survey file is checked against; the gateway's to say."""
+    """The case details that a survey file is validated against. Set by the gateway."""
 
 
 class GetUpload(Query[UploadView]):
-    """Which parts have arrived, to resume."""
+    """Get an upload's received parts, so that it can be resumed."""
 
     upload_id: str
 
 
 class CompleteUpload(Command[DocumentView]):
-    """All parts are there; the file goes to quarantine and inspection. Refuses PartsMissing."""
+    """Complete an upload and quarantine the file for inspection. Raises PartsMissing."""
 
     upload_id: str
     sha256: str | None = Field(default=None, pattern="^[0-9a-f]{64}$")
 
 
 class ListDocuments(Query[DocumentList]):
-    """The journal of a case; to firms less internal and shielded entries. Refuses CaseUnknown."""
+    """List a case's journal. Firms do not see internal or shielded entries. Raises CaseUnknown."""
 
     case_id: str
 
 
 class ListJournal(Query[JournalPage]):
-    """Entries of the journals of all the utility's cases (staff with an errand in cases)."""
+    """List journal entries across the utility's cases. For staff with access to cases."""
 
     view: JournalView = "today"
     since: Day | None = None
-    """The first day of a `period`; None: from the beginning."""
+    """The first day of the `period` view, or None for no lower bound."""
     until: Day | None = None
-    """The last."""
+    """The last day of the `period` view, or None for no upper bound."""
     cursor: str = ""
     limit: int = Field(default=50, ge=1, le=100)
 
 
 class ListFirmLetters(Query[DocumentList]):
-    """What the utility has decided about a firm, as letters, newest first.
+    """List the letters with the utility's decisions about a firm, newest first.
 
-    The firm's own people need name nobody; whoever lets firms in names the firm. Empty for others.
+    The firm's own users can omit `firm_id`; firm registrars must give it. Other callers get an
+    empty list.
     """
 
     firm_id: str = ""
 
 
 class GetDocument(Query[DocumentView]):
-    """One document's state."""
+    """Get a document's metadata and inspection state."""
 
     document_id: str
 
 
 class OpenContent(Query[OpenDocument]):
-    """Where the bytes are, when accepted; the read is noted. Refuses NotAccepted."""
+    """Get an accepted file's storage key and record the read in the audit log.
+
+    Raises NotAccepted.
+    """
 
     document_id: str
 
 
 class OpenCaseFiles(Query[CaseFiles]):
-    """Where the bytes of a case's accepted documents are; each read is noted. Refuses CaseUnknown.
+    """Get the storage keys of a case's accepted documents and record each read in the audit log.
 
-    Receipts nobody has opened yet are typeset for it.
+    Receipts that have no PDF yet are rendered first. Raises CaseUnknown.
     """
 
     seconds: ClassVar[float] = 30.0
 
     case_id: str
     for_appeal: bool = False
-    """What the appeal body gets: the letter to it first, and nothing internal."""
+    """Bundle for the appeal body: the cover letter comes first and internal documents are
+    omitted.
+    """
     without_shielded: bool = False
     """Leave shielded documents out, and list them with their legal basis."""
 
 
 class BindCaseFiles(Query[BoundFiles]):
-    """All of a case's documents as one PDF with a list of contents; each read is noted.
+    """Merge a case's documents into one PDF with a table of contents.
 
-    Refuses CaseUnknown, Busy, TooMuchForOnePdf.
+    Each read is recorded in the audit log. Raises CaseUnknown, Busy, TooMuchForOnePdf.
     """
 
     heavy: ClassVar[bool] = True
@@ -153,15 +160,16 @@ class BindCaseFiles(Query[BoundFiles]):
     case_id: str
     for_appeal: bool = False
     without_shielded: bool = False
-    """Both as in `OpenCaseFiles`."""
+    """`for_appeal` and `without_shielded` have the same meaning as in `OpenCaseFiles`."""
     names: dict[str, str] = Field(default={}, max_length=1000)
-    """What each document is called in the reader's language, by its id."""
+    """Document titles in the reader's language, keyed by document id."""
 
 
 class OpenPage(Query[OpenedPage]):
-    """Where a page is as a picture, when it has been drawn. Refuses DocumentNotFound, NotAccepted.
+    """Get the storage key of a page's preview image, if it has been rendered.
 
-    Whoever may read the document sees its pages; all but the smallest are noted as reads.
+    Requires read access to the document. Every size but the thumbnail is recorded as a read in the
+    audit log. Raises DocumentNotFound, NotAccepted.
     """
 
     document_id: str
@@ -170,16 +178,16 @@ class OpenPage(Query[OpenedPage]):
 
 
 class DrawPage(OpenPage):
-    """The same, drawn now if nobody has yet. Refuses Busy as well."""
+    """Like `OpenPage`, but render the page now if it is not cached. Also raises Busy."""
 
     heavy: ClassVar[bool] = True
     seconds: ClassVar[float] = 30.0
 
 
 class PreviewFirmLetter(Query[LetterPreview]):
-    """The letter that would follow from a decision about a firm, in its language; kept nowhere.
+    """Preview the letter for a decision about a firm, in the firm's language, without storing it.
 
-    For those who let firms in. Refuses RoleMissing, Busy.
+    For firm registrars. Raises RoleMissing, Busy.
     """
 
     heavy: ClassVar[bool] = True
@@ -190,13 +198,14 @@ class PreviewFirmLetter(Query[LetterPreview]):
     orgnr: str
     decision: FirmDecision
     words: Annotated[str, Field(max_length=2000), Lines] = ""
-    """The reason, or a note."""
+    """The reason for the decision, or a note to the firm."""
 
 
 class PreviewLetter(Query[LetterPreview]):
-    """The letter that would follow from an event of a case, in the firm's language; kept nowhere.
+    """Preview the letter that a case event would produce, in the firm's language, without storing
+    it.
 
-    Refuses CaseUnknown, Busy.
+    Raises CaseUnknown, Busy.
     """
 
     heavy: ClassVar[bool] = True
@@ -204,13 +213,13 @@ class PreviewLetter(Query[LetterPreview]):
 
     case_id: str
     event: str
-    """Its type, as cases would tell it."""
+    """The event's type name, as published by the cases service."""
     facts: dict[str, Any]
-    """What it would say."""
+    """The event's payload."""
 
 
 class PrintManual(Query[PrintedManual]):
-    """The user manual as one PDF, of chapters that the gateway has put together. Refuses Busy."""
+    """Render the chapters supplied by the gateway as a PDF user manual. Raises Busy."""
 
     heavy: ClassVar[bool] = True
     seconds: ClassVar[float] = 30.0
@@ -220,34 +229,35 @@ class PrintManual(Query[PrintedManual]):
     sender: str
     """The utility's name."""
     home: str
-    """Begins the addresses of the portal's pages."""
+    """The portal's base URL, used for links in the manual."""
     parts: list[PrintedPart]
     pictures: dict[PictureName, str] = {}
-    """Those that the texts name, in base64."""
+    """The base64-encoded images that the chapters refer to, keyed by name."""
 
 
 class CheckSurvey(Query[SurveyView]):
-    """Read a survey file and keep nothing of it. Refuses FileTypeNotAllowed, FileEmpty, Busy."""
+    """Validate a survey file without storing it. Raises FileTypeNotAllowed, FileEmpty, Busy."""
 
     heavy: ClassVar[bool] = True
     seconds: ClassVar[float] = 30.0
 
     filename: str = Field(min_length=1, max_length=200)
     content: str
-    """The file in base64, `MOST_SURVEY_BYTES` before that."""
+    """The base64-encoded file, at most `MOST_SURVEY_BYTES` before encoding."""
     case: SurveyCase | None = None
 
 
 class GetSurveyMap(Query[SurveyMap]):
-    """The points and lines of a survey. Refuses DocumentNotFound, NotAccepted, NotASurvey."""
+    """Get a survey's points and lines. Raises DocumentNotFound, NotAccepted, NotASurvey."""
 
     document_id: str
 
 
 class StartFirmUpload(Command[UploadView]):
-    """Announce a file of the firm's own (its administrator): proof of what it can do.
+    """Start uploading proof of a firm's qualifications. For the firm's administrator.
 
-    From there on it goes the way of all files. Refuses FileEmpty, FileTooLarge, FileTypeNotAllowed.
+    The file is completed and inspected like any upload. Raises FileEmpty, FileTooLarge,
+    FileTypeNotAllowed.
     """
 
     filename: str = Field(min_length=1, max_length=200)
@@ -256,12 +266,12 @@ class StartFirmUpload(Command[UploadView]):
 
 
 class StartPhoto(Command[UploadView]):
-    """Announce a photo of an incident, which only the duty centre sees, or a picture of what does
-    not work in the portal, which only administrators see.
+    """Start uploading an incident photo or a screenshot for a problem report.
 
-    A member of the duty centre adds their own; whoever made the report needs no login, as the
-    gateway has checked that it is theirs. From there on it goes the way of all files.
-    Refuses RoleMissing, CaseUnknown, FileEmpty, FileTooLarge, FileTypeNotAllowed, EnoughPhotos.
+    Only the duty centre sees incident photos, and only administrators see screenshots. The caller
+    is a duty officer or the reporter, who needs no login because the gateway has verified that the
+    report is theirs. The file is completed and inspected like any upload. Raises RoleMissing,
+    CaseUnknown, FileEmpty, FileTooLarge, FileTypeNotAllowed, EnoughPhotos.
     """
 
     reference: str = Field(pattern=r"^[AF]-[0-9A-Z]{6}$")
@@ -269,16 +279,16 @@ class StartPhoto(Command[UploadView]):
     size: int = Field(ge=0)
     taken: Taken = Taken()
     utility: str = ""
-    """To whom a stranger reported it; staff act at their own."""
+    """The utility that an anonymous reporter reported to. Ignored for staff, whose own is used."""
     source: str = Field(default="", max_length=40)
-    """A keyed hash of the network their report came from."""
+    """A keyed hash of the anonymous reporter's network, used for rate limiting."""
 
 
 class StartPublicFile(Command[UploadView]):
-    """Announce a picture or an attachment of something the utility publishes (editor).
+    """Start uploading an image or attachment for a page that the utility publishes. For editors.
 
-    From there on it goes the way of all files; anybody may read it while its page is public.
-    Refuses RoleMissing, FileEmpty, FileTooLarge, FileTypeNotAllowed.
+    The file is inspected like any upload, and is public while its page is. Raises RoleMissing,
+    FileEmpty, FileTooLarge, FileTypeNotAllowed.
     """
 
     kind: PublicFileKind
@@ -288,22 +298,24 @@ class StartPublicFile(Command[UploadView]):
 
 
 class ListLegalBases(Query[LegalBases]):
-    """The grounds a document may be shielded on."""
+    """List the legal bases for shielding a document (hiding it from firms)."""
 
 
 class ShieldDocument(Command[DocumentView], Shield):
-    """Hide a document from firms, on a ground in law; a second time changes ground and end.
+    """Hide a document from firms on a legal basis, or update an existing shielding's basis and end.
 
-    Refuses DocumentNotFound, NotAccepted, and InvalidRequest for a basis that is not on the list
-    or a last day that has passed.
+    Raises DocumentNotFound, NotAccepted, and InvalidRequest for an unknown basis or an end date in
+    the past.
     """
 
     document_id: str
     letters: list[str] | None = Field(default=None, max_length=100)
-    """Of the letters that name the file (`DocumentView.named_in`), those hidden along with it; None
-    hides them all. They are shown again with it."""
+    """Which of the letters that mention the file (`DocumentView.named_in`) to hide with it.
+
+    None hides them all. They become visible again with the file.
+    """
     sure: bool = False
-    """It is meant, though the document was sent to the firm, which cannot open it any more."""
+    """Confirms shielding a document that was already sent to the firm, which then loses access."""
     with_letters: bool | None = Field(
         default=None,
         description="Deprecated: use `letters` and `sure`. False hides no letter, and either "
@@ -313,28 +325,28 @@ class ShieldDocument(Command[DocumentView], Shield):
 
 
 class LiftShielding(Command[DocumentView]):
-    """Show a shielded document again. Refuses DocumentNotFound, NotAccepted, NotShielded."""
+    """Make a shielded document visible again. Raises DocumentNotFound, NotAccepted, NotShielded."""
 
     document_id: str
     reason: Annotated[str, Field(min_length=3, max_length=1000), Lines]
 
 
 class SettleFollowUp(Command[DocumentView]):
-    """An internal document has been followed up. Refuses DocumentNotFound, NothingToFollowUp."""
+    """Mark an internal document as followed up. Raises DocumentNotFound, NothingToFollowUp."""
 
     document_id: str
 
 
 class GetStoredFiles(Query[StoredFiles]):
-    """What the nightly comparison of store and journal has found. Refuses RoleMissing."""
+    """Get the results of the nightly integrity check of the object store. Raises RoleMissing."""
 
 
 class ExportMine(ExportMineRequest):
-    """What oneself has sent: files, and uploads that never became one."""
+    """Export the caller's own files and unfinished uploads."""
 
 
 class ListActivity(ListActivityRequest):
-    """What oneself has done, newest first."""
+    """List the caller's own audit log entries, newest first."""
 
 
 class ListDeeds(ListActivityRequest):
@@ -342,4 +354,4 @@ class ListDeeds(ListActivityRequest):
 
 
 class ListTrail(ListTrailRequest):
-    """Documents' own trail, reads included (auditor, administrator)."""
+    """List the documents service's audit log, including reads. For auditors and administrators."""

@@ -1,4 +1,4 @@
-"""Pages of documents as pictures and as text: what can be read without the file."""
+"""Types for page previews: images and extracted text of a document's pages."""
 
 from __future__ import annotations
 
@@ -7,22 +7,24 @@ from typing import Literal
 from services.chassis.messages import Message
 
 PageSize = Literal["small", "page", "large", "text"]
-"""For a list, to read, to look closely at a plan, and its words alone, for a screen reader."""
+"""A preview variant: thumbnail, reading size, zoom size for drawings, or text for screen
+readers.
+"""
 MOST_PAGES = 200
-"""Of a longer document the rest is read in the file."""
+"""The maximum number of pages previewed. Later pages require downloading the file."""
 
 
 class OpenedPage(Message):
-    """Where the picture of a page, or its text, is; for the gateway, never for a client."""
+    """The storage location of a page's preview image or text. Internal to the gateway."""
 
     key: str = ""
-    """Empty when there is none: the page is new, or cannot be shown."""
+    """The object store key. Empty if the page has not been or cannot be rendered."""
     pages: int | None
-    """As in `DocumentView`."""
+    """The document's number of previewable pages: 0 if it has no preview, None if not yet known."""
     width: int = 0
     height: int = 0
-    """Of the page itself: their ratio is what counts."""
+    """The original page's dimensions. Only the ratio of width to height is meaningful."""
     is_new: bool = False
-    """Nobody has looked at the page yet; `DrawPage` does."""
+    """Whether the page has not been rendered yet. Send `DrawPage` to render it."""
     is_blank: bool = False
     """Nothing is visible in the picture: the page is empty, or could not be rendered."""

@@ -1,26 +1,32 @@
-"""How an upload is cut into parts, and where each of them waits until it is inspected; pure."""
+"""Part sizes and object store keys for multipart uploads."""
 
 from __future__ import annotations
 
 PART_SIZE = 8 * 1024 * 1024
-"""Bytes of every part but the last."""
+"""The size in bytes of every upload part but the last."""
 
 MOST_PHOTO_BYTES = 15 * 1024 * 1024
-"""Of a photo of an incident, as the best phones make them; scripts send far smaller ones."""
+"""The size limit of an incident photo, enough for the best phone cameras.
+
+The browser script sends much smaller files.
+"""
 
 
 def part_count(size: int, part_size: int = PART_SIZE) -> int:
-    """Parts of a file of that many bytes (at least one)."""
+    """Return the number of upload parts for a file of `size` bytes."""
     return -(-size // part_size)
 
 
 def size_of_part(number: int, size: int, part_size: int = PART_SIZE) -> int:
-    """Bytes of part `number` (from 1). Raises ValueError when there is no such part."""
+    """Return the size in bytes of a part, numbered from 1. Raises ValueError if out of range."""
     if not 1 <= number <= part_count(size, part_size):
         raise ValueError("no such part")
     return min(part_size, size - (number - 1) * part_size)
 
 
 def part_key(upload_id: str, number: int) -> str:
-    """The key of one part, numbered from 1; the gateway writes it, documents reads it."""
+    """Return the object store key of a part, numbered from 1.
+
+    The gateway writes the part and the documents service reads it.
+    """
     return f"uploads/{upload_id}/{number}"

@@ -1,4 +1,4 @@
-"""How the files in the object store do."""
+"""Types for the object store's integrity report."""
 
 from __future__ import annotations
 
@@ -10,11 +10,11 @@ from services.documents.contract.types import DocumentView
 
 FileFault = Literal["missing", "damaged"]
 StoreFaultKind = Literal["missing", "damaged", "unclaimed"]
-"""`unclaimed`: bytes that no document has."""
+"""The kind of integrity fault. `unclaimed` is a stored object that no document refers to."""
 
 
 class FaultyFile(Message):
-    """A document that cannot be opened as it was stored, until it is restored from a backup."""
+    """A document whose file is missing or damaged and must be restored from a backup."""
 
     document: DocumentView
     fault: FileFault
@@ -22,21 +22,29 @@ class FaultyFile(Message):
 
 
 class StoredFiles(Message):
-    """What was found when the store was last compared with the journal."""
+    """The result of the latest integrity check of the object store against the journal."""
 
     compared_at: datetime | None
-    """None before the first time."""
+    """When the latest check finished, or None if none has."""
     nights: int
-    """Each file is read whole once in so many."""
+    """The number of nights over which every file is read in full once."""
     faulty: list[FaultyFile]
-    """The utility's, newest first, at most 100."""
+    """The utility's missing or damaged files, newest first, at most 100."""
     unsent: int
-    """Further ones, which firms have not sent yet."""
+    """The number of additional faulty files that firms have not submitted yet."""
     unclaimed: int
-    """Files of no document, at any utility; each is erased a month after it was found."""
+    """The number of orphaned files across all utilities.
+
+    Each is deleted a month after discovery.
+    """
     to_move: int | None
-    """Files left in the store that is being emptied; None when there is none."""
+    """The number of files left to migrate from the old store, or None if no migration is
+    configured.
+    """
     to_move_bytes: int
     shows_office: bool = True
-    """Text documents and spreadsheets are seen as pages. Otherwise LibreOffice is missing where
-    documents runs, or its kernel cannot keep it to its own files; they are downloaded."""
+    """Whether Office files can be previewed.
+
+    False if LibreOffice is not installed or the kernel cannot sandbox it, in which case they can
+    only be downloaded.
+    """

@@ -29,7 +29,7 @@ SurveyObject = Literal[
     "ledning",
     "annet",
 ]
-"""Kinds of `surveys/objects.yaml`, and what it does not know."""
+"""The object kinds in `surveys/objects.yaml`, plus `annet` for unrecognised codes."""
 SurveyFaultCode = Literal[
     "too_large",
     "too_complex",
@@ -65,19 +65,19 @@ STORED_SURVEY_ENDINGS = frozenset({".gml", ".xml", ".landxml"})
 
 
 def is_survey(filename: str) -> bool:
-    """True for what is read as a survey, by its name."""
+    """Return whether the file's extension is that of a parsed survey format."""
     return PurePath(filename).suffix.lower() in SURVEY_ENDINGS
 
 
 class SurveyFault(Message):
-    """One finding of the check."""
+    """An error or notice found while validating a survey file."""
 
     line: int | None
-    """From 1; null for what the whole file lacks."""
+    """The line number, from 1. Null if the finding concerns the whole file."""
     code: SurveyFaultCode
     facts: dict[str, Any] = {}
     more: int = 0
-    """Further lines with the same fault."""
+    """The number of additional lines with the same fault."""
     severity: Literal["error", "notice"] = "error"
     """A notice does not fail the survey: `system_missing` when the utility's system was assumed."""
     message: str = ""
@@ -85,10 +85,10 @@ class SurveyFault(Message):
 
 
 class SurveyView(Message):
-    """What a survey file holds, and what is wrong with it."""
+    """A summary of a survey file's contents and validation findings."""
 
     ok: bool
-    """There is no fault of severity `error`."""
+    """Whether the survey has no fault of severity `error`."""
     coordinate_system: str | None
     """The file's horizontal system, such as `EPSG:25832`; null if it names no supported one."""
     checked_in: str | None = None
@@ -96,14 +96,14 @@ class SurveyView(Message):
     points: int
     lines: int
     objects: dict[SurveyObject, int]
-    """How many there are of each kind; a line counts once."""
+    """The number of objects of each kind. A line counts as one object."""
     faults: list[SurveyFault] = Field(max_length=300)
     map_is_partial: bool = False
     """The map shows only the first 5,000 vertices; the checks cover all."""
 
     @classmethod
     def unread(cls, code: SurveyFaultCode) -> SurveyView:
-        """The report on a file that could not be parsed."""
+        """Return the report for a file that could not be parsed."""
         fault = SurveyFault(line=None, code=code)
         return cls(ok=False, coordinate_system=None, points=0, lines=0, objects={}, faults=[fault])
 
@@ -113,42 +113,45 @@ class SurveyShape(Message):
 
     line: int
     code: str
-    """As the surveyor wrote it."""
+    """The object code as written in the survey file."""
     kind: SurveyObject
     at: list[list[float]]
     """Easting, northing and perhaps height of each point."""
 
 
 class SurveyReport(Message):
-    """What is stored of a survey. It comes from the confined process and is not trusted."""
+    """A survey's stored report and shapes. Untrusted, as it comes from the sandboxed parser."""
 
     survey: SurveyView
     shapes: list[SurveyShape] = Field(default=[], max_length=5000)
 
 
 class SurveyPlace(Message):
-    """Where a property of the case lies, in degrees."""
+    """The location of one of the case's properties, in degrees."""
 
     lat: float = Field(ge=57, le=81.5)
     lon: float = Field(ge=-10, le=34)
 
 
 class SurveyCase(Message):
-    """The case a survey belongs to, as far as the file is checked against it."""
+    """The case type and property locations that a survey is validated against."""
 
     type: str = Field(max_length=40)
     places: list[SurveyPlace] = Field(default=[], max_length=20)
 
 
 class SurveyGeometry(Message):
-    """Longitude, latitude and perhaps height, as GeoJSON has them."""
+    """A GeoJSON geometry: longitude, latitude and optional height."""
 
     type: Literal["Point", "LineString"]
     coordinates: list[Any]
 
 
 class SurveyFeature(Message):
-    """One object; `properties` has its kind, the surveyor's code and the line of the file."""
+    """A surveyed object.
+
+    `properties` holds its kind, the surveyor's code and its line in the file.
+    """
 
     type: Literal["Feature"] = "Feature"
     geometry: SurveyGeometry

@@ -1,4 +1,4 @@
-"""Shapes documents answers with."""
+"""Response and value types of the documents service."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ from services.documents.contract.surveys import SurveyView
 DocumentState = Literal["quarantined", "accepted", "rejected"]
 Direction = Literal["incoming", "outgoing", "internal"]
 JournalType = Literal["I", "U", "N", "X"]
-"""Noark's: incoming, outgoing, internal with follow-up, internal without."""
+"""The Noark journal entry type: incoming, outgoing, internal with follow-up, internal without."""
 DIRECTIONS: dict[JournalType, Direction] = {
     "I": "incoming",
     "U": "outgoing",
@@ -35,7 +35,7 @@ RejectionReason = Literal[
     "infected",
 ]
 PublicFileKind = Literal["picture", "attachment"]
-"""Of what the utility publishes: pictures are only seen, attachments are downloaded."""
+"""The type of a public file: pictures are displayed inline, attachments are downloaded."""
 LetterKind = Literal[
     "receipt",
     "deficiency",
@@ -52,7 +52,7 @@ FirmDecision = Literal["approved", "rejected", "suspended", "lifted"]
 
 
 class UploadView(Message):
-    """An upload in parts; the gateway adds a signed URL to each part that has not arrived."""
+    """A multipart upload. The gateway adds a signed URL for each missing part."""
 
     upload_id: str
     case_id: str
@@ -61,7 +61,7 @@ class UploadView(Message):
     part_size: int
     parts: int
     arrived: list[int]
-    """Numbers (from 1) of the parts that have arrived whole."""
+    """The numbers, from 1, of the parts received in full."""
     expires_at: datetime
     document_id: str | None = None
 
@@ -70,18 +70,21 @@ class Shield(Message):
     """Why a document is hidden from firms, and until when."""
 
     basis: str = Field(max_length=40)
-    """The code of a legal basis (`ListLegalBases`); the restriction follows from it."""
+    """The code of a legal basis (see `ListLegalBases`), which determines the access restriction."""
     reason: Annotated[str, Field(min_length=3, max_length=1000), Lines]
     ends_on: Day | None = None
-    """The last day it is hidden from them; without one until somebody lifts it."""
+    """The last day on which the document is hidden. None hides it until the shielding is lifted."""
     public_title: Annotated[str, Field(max_length=200), OneLine] = ""
-    """The title with masked words (Noark: offentligTittel), for the public journal alone."""
+    """The title with sensitive words masked (Noark: offentligTittel).
+
+    Only for the public journal.
+    """
 
 
 class ShieldingView(Shield):
-    """A shielding that holds; staff alone see it."""
+    """A document's active shielding. Visible only to staff."""
 
-    # As stored: earlier releases had looser rules than `Shield`.
+    # Less strict than `Shield`, because earlier releases stored values under looser rules.
     reason: str = Field(min_length=3, max_length=1000)
     ends_on: date | None = None
     restriction: str
@@ -91,41 +94,43 @@ class ShieldingView(Shield):
 
 
 class LegalBasis(Message):
-    """A ground in law for keeping a document from others."""
+    """A legal basis for withholding a document."""
 
     code: str
     restriction: str
     reference: str
-    """As it is cited."""
+    """The citation, such as `fvl. § 18 a`."""
     law: str
-    """The act by its number."""
+    """The act's identifier, such as `LOV-1967-02-10`."""
     title: dict[str, str]
     restriction_title: dict[str, str]
 
 
 class LegalBases(Message):
-    """The grounds, in the order they are offered."""
+    """The selectable legal bases, in display order."""
 
     items: list[LegalBasis]
 
 
 class Entry(Message):
-    """A document the utility puts on a case in its own right."""
+    """The journal details of a document that staff add directly to a case."""
 
     journal_type: JournalType
-    """Incoming for what somebody sent on paper or by e-mail."""
+    """The Noark type. Use `I` (incoming) for a document received on paper or by e-mail."""
     title: Annotated[str, Field(min_length=3, max_length=200), OneLine]
     dated_on: Day | None = None
-    """The date on the document; today when it is left out."""
+    """The document's date. Defaults to today."""
     shield: Shield | None = None
-    """Hidden from firms from the first moment."""
+    """A shielding that hides the document from firms from the start."""
     redacts: str | None = Field(default=None, max_length=100)
-    """The shielded document of which this is an edition that firms may read; type and date are its.
+    """The id of the shielded document that this is a redacted copy of.
+
+    The copy is visible to firms and inherits the original's type and date.
     """
 
 
 class NamingLetter(Message):
-    """A letter that firms see, and that names a document."""
+    """A letter, visible to firms, that mentions a given document."""
 
     document_id: str
     title: str
@@ -151,29 +156,36 @@ class DocumentView(Message):
     journal_number: int | None = None
     """Running number within the case, given when the case has been received."""
     replaced_by: str | None = None
-    """The document that is its next version, sent when the utility asked for a correction."""
+    """The id of the next version, submitted after the utility asked for a correction."""
     redacts: str | None = None
-    """The document it is shown to firms in place of, under that one's number."""
+    """The id of the shielded original that this redacted copy replaces for firms.
+
+    They share a journal number.
+    """
     letter: LetterKind | None = None
     uploaded_by: str
     created_at: datetime
     sent_at: datetime | None = None
-    """Since when it belongs to the case; until then only its writer sees it (in a draft, the firm).
+    """When the file was submitted to the case.
+
+    Until then only its author sees it, or the whole firm if the case is a draft.
     """
     answers: str | None = None
-    """What it was chosen for (`StartUpload.answers`)."""
+    """The deficiency item or form that the file is attached to (`StartUpload.answers`)."""
     inspected_at: datetime | None = None
     followed_up_at: datetime | None = None
     followed_up_by: str = ""
     pages: int | None = None
-    """How many can be seen as pictures; 0: only downloaded, None: nobody has looked yet."""
+    """The number of previewable pages: 0 if the file has no preview, None if not yet known."""
     shielding: ShieldingView | None = None
-    """Never set for a firm: what is shielded it does not see at all."""
+    """The active shielding. Never set for firms, which cannot see shielded documents."""
     named_in: list[NamingLetter] = []
-    """Letters that would tell firms of it if it were shielded; only in what `GetDocument` answers
-    those who may shield it."""
+    """Letters that mention the document and would reveal it to firms if it were shielded.
+
+    Set only by `GetDocument`, for callers who may shield it.
+    """
     survey: SurveyView | None = None
-    """What an accepted survey file (SOSI, KOF, GMI, GeoJSON) holds; None for other files."""
+    """The report on an accepted survey file (SOSI, KOF, GMI, GeoJSON). None for other files."""
 
 
 class DocumentList(Message):
@@ -183,14 +195,17 @@ class DocumentList(Message):
 
 
 class CaseFile(Message):
-    """An accepted document and where its bytes are; for the gateway, never for a client."""
+    """An accepted document and its object store key. Internal to the gateway."""
 
     document: DocumentView
     key: str
 
 
 class OmittedDocument(Message):
-    """A shielded document that a bundle leaves out; it has neither the title nor the reason."""
+    """A shielded document left out of a bundle.
+
+    Its title and the shielding's reason are withheld.
+    """
 
     journal_number: int | None
     dated_on: date
@@ -207,22 +222,22 @@ class CaseFiles(Message):
 
 
 class BoundFiles(Message):
-    """Where a PDF of several documents is; for the gateway, which removes it when it is sent."""
+    """The storage key and size of a merged PDF. The gateway deletes the object after serving it."""
 
     key: str
     size: int
 
 
 class LetterPreview(Message):
-    """A letter that has not been sent; for the gateway, never for a client."""
+    """The PDF preview of an unsent letter. Internal to the gateway."""
 
     filename: str
     pdf: str
-    """In base64."""
+    """The base64-encoded PDF."""
 
 
 class OpenDocument(Message):
-    """Where the bytes of an accepted document are; for the gateway, never for a client."""
+    """The storage key and metadata of an accepted file. Internal to the gateway."""
 
     key: str
     filename: str

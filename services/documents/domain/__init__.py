@@ -1,1 +1,1 @@
-"""Pure rules of documents: names of files, who may send and shield them, and what letters state."""
+"""Business rules without I/O: file names, upload and shielding permissions, and letter content."""

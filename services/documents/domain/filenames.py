@@ -1,4 +1,4 @@
-"""Names of files as people gave them, less what could harm or mislead whoever reads them."""
+"""Sanitisation of user-supplied file names."""
 
 from __future__ import annotations
 
@@ -6,16 +6,20 @@ import re
 import unicodedata
 
 MAX_LENGTH = 150
-"""Characters, the extension included; a name stays below the 255 bytes of any file system."""
+"""The maximum name length in characters, including the extension.
+
+Chosen with file systems' 255-byte limit in mind.
+"""
 NAMELESS = "fil"
 _RESERVED = re.compile(r'[<>:"|?*]')
 _SPACES = re.compile(r"\s+")
 
 
 def clean(filename: str) -> str:
-    """The last part of a path in NFC, without control and direction marks; æ, ø, å stay.
+    """Return the path's last component in NFC, without control or text direction characters.
 
-    Never empty, never with leading dots, never longer than `MAX_LENGTH`; the extension is kept.
+    Letters such as æ, ø and å and the extension are preserved. The result is never empty, has no
+    leading dot and is at most `MAX_LENGTH` long.
     """
     last = re.split(r"[/\\]", filename)[-1]
     spaced = "".join(" " if c.isspace() else c for c in last)
@@ -31,5 +35,5 @@ def clean(filename: str) -> str:
 
 
 def stem(filename: str) -> str:
-    """The name without its extension, for a title."""
+    """Return the file name without its extension, for use as a title."""
     return filename.rpartition(".")[0] or filename

@@ -1,4 +1,4 @@
-"""The facts a letter states, taken from the event that caused it; pure."""
+"""The data of each kind of letter, taken from the event that triggered the letter."""
 
 from __future__ import annotations
 
@@ -14,13 +14,13 @@ from services.documents.contract.types import FirmDecision, LetterKind
 
 
 class LetterContent(BaseModel):
-    """Common to every letter; stored as JSON with the job and read tolerantly."""
+    """Base class of letter data. Stored as JSON with the letter job; unknown fields are ignored."""
 
     model_config = ConfigDict(frozen=True, extra="ignore", hide_input_in_errors=True)
 
     kind: ClassVar[LetterKind]
     document_kind: ClassVar[str]
-    """The kind of document it is in the journal."""
+    """The letter's document kind in the journal."""
 
     dated: datetime
     number: str
@@ -29,32 +29,32 @@ class LetterContent(BaseModel):
     place: str
     firm: FirmRef
     attention: str = ""
-    """Who acts for the firm."""
+    """The name of the firm's contact person."""
     handled_by: str = ""
-    """The caseworker."""
+    """The caseworker's name."""
     signed_by: str = ""
-    """Who decided."""
+    """The name of the person who made the decision."""
     contact: ZoneView | None = None
     client: ClientView | None = None
-    """Whom the case is for, when that is another than the firm."""
+    """The client for whom the work is done, if different from the firm."""
     language: Language | None = None
-    """In which it is written; None for the firm's."""
+    """The letter's language. None means the firm's language."""
     replaces: bool = False
-    """It takes the place of the newest letter of its kind."""
+    """Whether this letter supersedes the case's latest letter of the same kind."""
 
     @property
     def title_key(self) -> str:
-        """The text that stands over the letter."""
+        """The translation key of the letter's title."""
         return f"{self.kind}.title"
 
     @property
     def signature(self) -> str:
-        """Who stands under the letter: where nobody decided anything, the caseworker."""
+        """The name that signs the letter: the decision maker, or else the caseworker."""
         return self.signed_by or self.handled_by
 
 
 class ReceiptContent(LetterContent):
-    """The case was received."""
+    """The data of a receipt, which confirms that the case was received."""
 
     kind = "receipt"
     document_kind = "KVITTERING"
@@ -62,11 +62,11 @@ class ReceiptContent(LetterContent):
     expected_by: datetime | None
     summary: list[tuple[Texts, str]]
     translations: dict[int, Texts] = {}
-    """Values that are said otherwise in another language, by their place in `summary`."""
+    """Translations of language-dependent values, keyed by their index in `summary`."""
 
 
 class MissingPoint(BaseModel):
-    """One thing the utility asks for."""
+    """One item requested in a deficiency letter."""
 
     model_config = ConfigDict(frozen=True, extra="ignore", hide_input_in_errors=True)
 
@@ -74,15 +74,15 @@ class MissingPoint(BaseModel):
     code: str
     text: str
     about: Texts = {}
-    """The field or the file it is aimed at, if any."""
+    """The label of the field or file that the item refers to, if any."""
     file_number: int | None = None
-    """The number of that file in the journal; two may be called the same."""
+    """The journal number of the file referred to, since file names need not be unique."""
     marked_page: int | None = None
-    """The page of a document on which its place is marked."""
+    """The document page on which the caseworker marked the item."""
 
 
 class DeficiencyContent(LetterContent):
-    """Something is missing."""
+    """The data of a deficiency letter, which asks the firm for missing information."""
 
     kind = "deficiency"
     document_kind = "MANGELBREV"
@@ -94,7 +94,7 @@ class DeficiencyContent(LetterContent):
 
 
 class DecisionContent(LetterContent):
-    """The utility decided."""
+    """The data of a decision letter."""
 
     kind = "decision"
     document_kind = "VEDTAK"
@@ -104,45 +104,50 @@ class DecisionContent(LetterContent):
     text: str
     appeal_until: datetime | None
     appeal_weeks: int | None = None
-    """None: what the act gives."""
+    """The appeal period in weeks. None means the statutory period."""
     appeal_body: Texts | None = None
     corrected: str = ""
-    """What was mended in the letter it takes the place of."""
+    """A description of what was corrected in the superseded letter."""
     decided_at: datetime | None = None
-    """Of a corrected letter, which has a date of its own."""
+    """The original decision's date, for a corrected letter, which is dated separately."""
     appeal_anew: bool = True
-    """The time to appeal counts from this letter."""
+    """Whether the appeal period runs from this letter."""
 
     @property
     def title_key(self) -> str:
-        """By what was decided."""
+        """The translation key of the title, which depends on the outcome."""
         return f"decision.title.{self.outcome}"
 
     @property
     def signature(self) -> str:
-        """Nobody's before it is made, when the letter is looked at."""
+        """The decision maker's name. Empty in a preview, before the decision is made."""
         return self.signed_by
 
 
 class AppealContent(LetterContent):
-    """The utility keeps its decision, and sends the appeal on to the body that decides."""
+    """The data of the cover letter that forwards an appeal when the utility upholds its
+    decision.
+    """
 
     kind = "appeal"
     document_kind = "OVERSENDELSE"
 
     body: Texts | None
-    """To whom it is written."""
+    """The name of the appeal body that the letter is addressed to."""
     letter: str
     view: str
-    """The utility's own."""
+    """The utility's assessment of the appeal."""
     text: str = ""
-    """The appeal; with its dates unknown for a decision made elsewhere."""
+    """The text of the appeal.
+
+    The dates below are unknown for a decision made outside the portal.
+    """
     received_at: datetime | None = None
     decided_at: datetime | None = None
 
 
 class StatementContent(LetterContent):
-    """The utility gave its preliminary statement."""
+    """The data of a preliminary statement (forhåndsuttalelse)."""
 
     kind = "statement"
     document_kind = "UTTALELSE"
@@ -152,7 +157,7 @@ class StatementContent(LetterContent):
 
 
 class ClosingContent(LetterContent):
-    """The case was closed because the deficiency letter was not followed up."""
+    """The data of the letter that closes a case after an unanswered deficiency letter."""
 
     kind = "closing"
     document_kind = "AVSLUTNINGSBREV"
@@ -163,7 +168,7 @@ class ClosingContent(LetterContent):
 
 
 class InterimContent(LetterContent):
-    """No answer within a month (forvaltningsloven section 11 a)."""
+    """The data of an interim answer, sent after a month (forvaltningsloven section 11 a)."""
 
     kind = "interim"
     document_kind = "FORELOPIG_SVAR"
@@ -173,25 +178,25 @@ class InterimContent(LetterContent):
 
 
 class FirmDecisionContent(LetterContent):
-    """The utility decided about a firm; no case is behind it."""
+    """The data of a letter with the utility's decision about a firm. It belongs to no case."""
 
     kind = "firm_decision"
     document_kind = "FORETAKSVEDTAK"
 
     decision: FirmDecision
     words: str
-    """The registrar's reason, or note."""
+    """The registrar's reason or note."""
 
     @property
     def title_key(self) -> str:
-        """By what was decided."""
+        """The translation key of the title, which depends on the decision."""
         return f"firm_decision.title.{self.decision}"
 
 
 def firm_decision(
     firm: FirmRef, decision: FirmDecision, words: str, *, signed_by: str, dated: datetime
 ) -> FirmDecisionContent:
-    """What the letter to a firm says of a decision about it."""
+    """Build the letter data for a decision about a firm."""
     return FirmDecisionContent(
         dated=dated,
         number="",

@@ -1,4 +1,4 @@
-"""Which letter follows from what cases tells, and the facts it states; pure."""
+"""Mapping from case events to the data of the letters that they trigger."""
 
 from __future__ import annotations
 
@@ -31,20 +31,23 @@ from services.documents.domain.letter_content import (
 )
 
 Contact = dict[str, Any] | None
-"""The zone that has the case."""
+"""The contact details of the zone handling the case."""
 
 
 def letter_of(
     event: CaseEvent, told_at: datetime, contact: Contact, files: Mapping[str, int]
 ) -> LetterContent:
-    """The letter of an event of `EVENTS`; `files` have the numbers of the journal, by id."""
+    """Build the letter data for an event in `EVENTS`.
+
+    `files` maps document ids to journal numbers.
+    """
     if isinstance(event, InformationRequested):
         return _deficiency(event, told_at, contact, files)
     return _LETTERS[type(event)](event, told_at, contact)
 
 
 def receipt_of(event: CaseReceived, contact: Contact) -> ReceiptContent:
-    """What the firm sent in, and when an answer is to be expected."""
+    """Build a receipt's data: a summary of the submission and the expected reply date."""
     return ReceiptContent(
         **_common_facts(event, event.received_at, contact),
         expected_by=event.expected_by,
@@ -55,7 +58,7 @@ def receipt_of(event: CaseReceived, contact: Contact) -> ReceiptContent:
 
 
 def _common_facts(event: CaseEvent, dated: datetime, contact: Contact) -> dict[str, Any]:
-    """What every letter of a case takes from its event, and how to reach the zone that has it."""
+    """Return the fields shared by all case letters, including the zone's contact details."""
     return {
         "dated": dated,
         "number": event.number or "",
@@ -72,9 +75,9 @@ def _common_facts(event: CaseEvent, dated: datetime, contact: Contact) -> dict[s
 def _deficiency(
     event: InformationRequested, told_at: datetime, contact: Contact, files: Mapping[str, int]
 ) -> LetterContent:
-    """Dated when the utility asked; lists what is open.
+    """Build a deficiency letter that lists the open items, dated at the time of the request.
 
-    An item that joins a letter later comes as a new event, and the letter goes out anew.
+    Adding an item later publishes a new event, so the letter is reissued.
     """
     return DeficiencyContent(
         **_common_facts(event, told_at, contact),
@@ -97,7 +100,6 @@ def _deficiency(
 
 
 def _decision(event: DecisionEvent, _told_at: datetime, contact: Contact) -> LetterContent:
-    """Signed by whoever decided."""
     return DecisionContent(
         **_common_facts(event, event.decided_at, contact),
         signed_by=event.decided_by.name,
@@ -112,7 +114,7 @@ def _decision(event: DecisionEvent, _told_at: datetime, contact: Contact) -> Let
 
 
 def _correction(event: DecisionCorrected, _told_at: datetime, contact: Contact) -> LetterContent:
-    """The decision anew, dated and signed by whoever mended it."""
+    """Build a replacement decision letter, with the date and author of the correction."""
     decision = _decision(event, event.decided_at, contact)
     return decision.model_copy(
         update={
@@ -127,7 +129,6 @@ def _correction(event: DecisionCorrected, _told_at: datetime, contact: Contact) 
 
 
 def _appeal(event: AppealPrepared, _told_at: datetime, contact: Contact) -> LetterContent:
-    """Signed by whoever wrote it, in the language it was written in."""
     return AppealContent(
         **_common_facts(event, event.prepared_at, contact),
         signed_by=event.prepared_by.name,
@@ -138,7 +139,6 @@ def _appeal(event: AppealPrepared, _told_at: datetime, contact: Contact) -> Lett
 
 
 def _statement(event: StatementGiven, _told_at: datetime, contact: Contact) -> LetterContent:
-    """Signed by whoever gave it."""
     return StatementContent(
         **_common_facts(event, event.given_at, contact),
         signed_by=event.given_by.name,
@@ -149,7 +149,6 @@ def _statement(event: StatementGiven, _told_at: datetime, contact: Contact) -> L
 
 
 def _interim(event: InterimAnswerGiven, _told_at: datetime, contact: Contact) -> LetterContent:
-    """No answer within a month: when to expect it."""
     return InterimContent(
         **_common_facts(event, event.given_at, contact),
         received_at=event.received_at,
@@ -158,7 +157,6 @@ def _interim(event: InterimAnswerGiven, _told_at: datetime, contact: Contact) ->
 
 
 def _closing(event: CaseClosedUnanswered, _told_at: datetime, contact: Contact) -> LetterContent:
-    """What was asked, until when, and that a new application is needed."""
     return ClosingContent(
         **_common_facts(event, event.closed_at, contact),
         asked_at=event.asked_at,
@@ -177,4 +175,4 @@ _LETTERS: dict[type[CaseEvent], Callable[[Any, datetime, Contact], LetterContent
 }
 _EVENTS: tuple[type[CaseEvent], ...] = (InformationRequested, *_LETTERS)
 EVENTS = {event.type_name(): event for event in _EVENTS}
-"""What brings a letter with it, by the name it is told under."""
+"""The case events that trigger a letter, keyed by event type name."""

@@ -1,4 +1,4 @@
-"""Who may keep a document from firms, and until when; pure."""
+"""Rules for shielding (hiding a document from firms): who may do it, and when it ends."""
 
 from __future__ import annotations
 
@@ -15,24 +15,27 @@ SHIELDERS = ("caseworker", "approver", "archivist")
 
 
 def ensure_may_shield(actor: Actor) -> None:
-    """Those who handle cases and who keeps the archive. Raises RoleMissing."""
+    """Raise RoleMissing unless the actor is a caseworker, approver or archivist."""
     if not actor.has(*SHIELDERS):
         raise RoleMissing
 
 
 def ensure_not_past(ends_on: date | None, now: datetime, field: str) -> None:
-    """A last day is today or later. Raises InvalidRequest, naming the field."""
+    """Raise InvalidRequest for `field` if the end date is before today in Oslo."""
     if ends_on is not None and ends_on < now.astimezone(OSLO).date():
         raise InvalidRequest(errors=[FieldError(field=field, code="date_past")])
 
 
 def ends_at(ends_on: date | None) -> datetime | None:
-    """The midnight in Oslo after the last day, exclusive."""
+    """Return the instant at which a shielding expires: midnight in Oslo after its last day."""
     return None if ends_on is None else end_of_day(ends_on)
 
 
 def names_file(content: Any, filename: str) -> bool:
-    """A text in what a letter holds has the whole name: `plan.pdf` is not `situasjonsplan.pdf`."""
+    """Return whether any string in the letter data mentions the whole file name.
+
+    `plan.pdf` does not match `situasjonsplan.pdf`.
+    """
     if isinstance(content, str):
         around = pairwise(content.split(filename))
         return any(not _is_of_name(a[-1:]) and not _is_of_name(b[:1]) for a, b in around)

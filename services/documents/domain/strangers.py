@@ -1,4 +1,4 @@
-"""How many photos people without a login may send, so that nobody fills the store; pure."""
+"""Quotas on anonymous photo uploads, which protect the object store from being filled."""
 
 from __future__ import annotations
 
@@ -8,30 +8,32 @@ from typing import NamedTuple
 from services.documents.contract.errors import EnoughPhotos
 
 SENDERS = "source:"
-"""How the ids of those begin who have no account, only a network they send from."""
+"""The prefix of anonymous uploaders' ids, which identify a network rather than an account."""
 LATELY = timedelta(days=1)
 MOST_OF_INCIDENT = 12
 MOST_OF_SOURCE = 30
 MOST_BYTES = 2 * 1024**3
-"""All that strangers send to one utility."""
+"""The limit on all anonymous uploads to one utility within the quota window."""
 
 
 class Sent(NamedTuple):
-    """What strangers sent to a utility lately."""
+    """Recent anonymous uploads to a utility: counts per incident and per network, and total
+    size.
+    """
 
     of_incident: int
     of_source: int
     size: int
-    """Bytes of all of it."""
+    """The total size in bytes."""
 
 
 def sender_id(source: str) -> str:
-    """Stands where a person's id does."""
+    """Return the pseudo user id of an anonymous uploader's network."""
     return f"{SENDERS}{source}"
 
 
 def ensure_room(sent: Sent, size: int) -> None:
-    """For one more photo of that size. Raises EnoughPhotos."""
+    """Raise EnoughPhotos if another photo of `size` bytes would exceed a quota."""
     if (
         sent.of_incident >= MOST_OF_INCIDENT
         or sent.of_source >= MOST_OF_SOURCE

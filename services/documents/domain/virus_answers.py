@@ -1,4 +1,4 @@
-"""What the virus scanner's answer means for a file."""
+"""Parsing of ClamAV's replies."""
 
 from __future__ import annotations
 
@@ -15,19 +15,23 @@ _NOT_LOOKED_THROUGH: dict[str, RejectionReason] = {
     "Heuristics.Limits.Exceeded": "nested",
     "Portal.Unseen.": "nested",
 }
-"""Beginnings of what it reports when it could not see all of a file; the last are our own
-(`deploy/clamav/unseen.ndb`)."""
+"""Prefixes of ClamAV findings that mean a file could not be scanned completely.
+
+`Portal.Unseen.` comes from our own signatures in `deploy/clamav/unseen.ndb`.
+"""
 
 
 class Verdict(NamedTuple):
-    """Why the file is refused, None when nothing was found; and what the scanner calls it."""
+    """A scan result: the rejection reason (None if clean) and the scanner's name for the
+    finding.
+    """
 
     reason: RejectionReason | None
     finding: str = ""
 
 
 def meaning(answer: str) -> Verdict | None:
-    """None for anything but a clear answer."""
+    """Parse a ClamAV scan reply into a verdict, or return None if it is not recognised."""
     if answer == "stream: OK":
         return Verdict(None)
     if answer.startswith("INSTREAM size limit exceeded"):
@@ -42,10 +46,10 @@ def meaning(answer: str) -> Verdict | None:
 
 
 def signatures_built(version: str) -> datetime | None:
-    """When the official signatures were built, from `ClamAV 1.4.6/27500/Sat Dec 26 09:00:00 2026`.
+    """Parse the signatures' build time from `ClamAV 1.4.6/27500/Sat Dec 26 09:00:00 2026`.
 
-    None if the scanner has not loaded the `daily` database. The time is the scanner's local time,
-    read as UTC.
+    Return None if the scanner has not loaded the `daily` database. The time is the scanner's local
+    time, read as UTC.
     """
     try:
         return datetime.strptime(version.rpartition("/")[2], "%a %b %d %H:%M:%S %Y").replace(

@@ -1,4 +1,4 @@
-"""A file that has arrived: what may, and its way into quarantine."""
+"""Validation of incoming files and their entry into quarantine."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ from services.documents.store.inspector_calls import call_inspector
 
 
 def ensure_allowed(filename: str, size: int, kind: str) -> None:
-    """Raises FileTypeNotAllowed, FileEmpty, FileTooLarge."""
+    """Validate a file's extension and size. Raises FileTypeNotAllowed, FileEmpty, FileTooLarge."""
     format = kinds.allowed_format(filename, kind)
     if format is None:
         raise FileTypeNotAllowed(allowed=kinds.allowed_extensions(kind))
@@ -35,9 +35,9 @@ def quarantine(
     *,
     document_id: str = "",
 ) -> LockedDocument:
-    """A new document of the upload, once all its parts have arrived; the inspector takes it on.
+    """Create a quarantined document from a complete upload and wake the inspector.
 
-    It may have an id already.
+    A new id is generated unless `document_id` is given.
     """
     is_sent = entry is not None or is_firm_folder(upload.case_id)
     redacts = entry.redacts if entry else None

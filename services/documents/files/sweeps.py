@@ -1,4 +1,4 @@
-"""Periodic tasks of stored files."""
+"""Periodic clean-up of upload parts, removed files and virus scan results."""
 
 from __future__ import annotations
 
@@ -12,15 +12,12 @@ from services.documents.store import documents, pages, public_files
 from services.documents.store.files import lock_content, objects
 
 UPLOADS_AT_ONCE = 4
-"""One of 2 GiB has 256 parts."""
+"""The batch size. It is small because a 2 GiB upload has 256 parts to delete."""
 UNUSED_FOR = timedelta(days=1)
 
 
 def clear_staging(work: Work) -> int:
-    """Remove the parts of uploads that expired unclaimed and of files that have been inspected.
-
-    Removing is safe to repeat, so a round that dies half-way is simply done again.
-    """
+    """Delete the parts of expired and inspected uploads. Safe to retry after a crash."""
     found = uploads.lock_to_clear(work.session, work.now, UPLOADS_AT_ONCE)
     for upload in found:
         for key in uploads.part_keys(upload):
@@ -30,11 +27,9 @@ def clear_staging(work: Work) -> int:
 
 
 def erase_removed(work: Work) -> int:
-    """Erase removed files, and letters of practices: parts, bytes and rows.
+    """Erase the parts, content and rows of removed files and of practice utilities' letters.
 
-    A round that dies half-way is done again.
-
-    Bytes that another document has too stay, with their pages.
+    Content and previews shared with another document are retained. Safe to retry after a crash.
     """
     found = documents.lock_removed(work.session, UPLOADS_AT_ONCE)
     for row in found:
@@ -55,10 +50,10 @@ def erase_removed(work: Work) -> int:
 
 
 def remove_unused_public_files(work: Work) -> int:
-    """What an editor uploaded and never put onto a page."""
+    """Remove public files that an editor uploaded but never used on a page."""
     return public_files.remove_unused(work.session, work.now - UNUSED_FOR, work.now)
 
 
 def forget_virus_checks(work: Work) -> int:
-    """Of contents that no document has."""
+    """Delete virus scan results that no document refers to."""
     return virus_checks.forget_unused(work.session, work.now)

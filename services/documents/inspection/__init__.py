@@ -1,5 +1,5 @@
-"""Looking into a file before anybody may read it: named steps, each of which can say no.
+"""Validation, virus scanning, conversion and rendering of untrusted files.
 
-`inspect.py` has the steps; `fork_server.py` runs them in a process for each file. Last of all
-`virus_scanner.py` asks ClamAV.
+`inspect.py` lists the validation steps, `fork_server.py` runs them in a sandboxed process per file,
+and `virus_scanner.py` is the ClamAV client. May import `surveys` and the service's shared packages.
 """

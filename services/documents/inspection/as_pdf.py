@@ -1,7 +1,7 @@
-"""An Office file or a drawing as a PDF, made by a program that ends with it.
+"""Conversion of Office files and DXF drawings to PDF, in a new sandboxed process per file.
 
-LibreOffice follows links to files and addresses while it converts, and not only where its settings
-allow it. So a program is kept from all but its own files and a folder that is removed after it.
+LibreOffice follows links to files and URLs during conversion, even where its settings forbid it.
+The converter can therefore access only its own installation and a temporary folder.
 """
 
 from __future__ import annotations
@@ -22,7 +22,7 @@ from services.documents.inspection.confinement import (
 from services.documents.inspection.whole import WHOLE
 
 LIBREOFFICE = Path("/usr/lib/libreoffice/program/soffice.bin")
-"""Where Debian puts it."""
+"""The path of LibreOffice on Debian."""
 DRAWING = Path(__file__).with_name("drawing.py")
 ITS_OWN = [
     Path(place)
@@ -40,33 +40,33 @@ ITS_OWN = [
         DRAWING,
     )
 ]
-SOCKETS = Path("/tmp")  # noqa: S108 - LibreOffice asks for it
-"""Where each waits for a second one of the same settings, which never comes."""
+SOCKETS = Path("/tmp")  # noqa: S108 - LibreOffice requires this path
+"""The folder in which LibreOffice creates its single-instance socket, which is never used here."""
 CPU_SECONDS = 20
-"""A report of a hundred pages takes three."""
+"""The CPU limit per conversion. A 100-page report takes about three seconds."""
 SECONDS = 45
-"""Less than a process is waited for (`isolation.DEADLINE_SECONDS`)."""
+"""The wall-clock limit per conversion. Must be below `isolation.DEADLINE_SECONDS`."""
 MEMORY = 3 * 1024**3
-"""Bytes of address space, of which it uses a tenth."""
+"""The converter's address space limit in bytes. It typically uses a tenth."""
 MOST_BYTES = 100 * 1024 * 1024
 STARTS_ANEW = 81
-"""What it ends with when it has made its settings."""
+"""The exit status with which LibreOffice asks to be restarted after creating its profile."""
 SETTINGS = (
     ("Office.Common/Security/Scripting", "MacroSecurityLevel", "3"),
     ("Office.Common/Security/Scripting", "DisableMacrosExecution", "true"),
     ("Office.Common/Security/Scripting", "BlockUntrustedRefererLinks", "true"),
     ("Setup/L10N", "ooSetupSystemLocale", "nb-NO"),
 )
-"""No macro at all, no linked picture; numbers and dates as they are written here."""
+"""LibreOffice settings: no macros, no linked images, and Norwegian number and date formats."""
 
 
 def is_possible(format: str) -> bool:
-    """The program is installed, and the kernel can hold it to its own files."""
+    """Return whether the format's converter is installed and the kernel can sandbox it."""
     return landlock_version() > 0 and (format == "dxf" or LIBREOFFICE.exists())
 
 
 def write_pdf(file: BinaryIO, format: str, out: IO[bytes]) -> None:
-    """The whole document, with its structure for screen readers; nothing when it was too much."""
+    """Convert the file to PDF, tagged for screen readers. Nothing is written if a limit is hit."""
     with tempfile.TemporaryDirectory(prefix="office-") as name:
         folder = Path(name)
         with (folder / f"document.{format}").open("wb") as copy:
@@ -96,7 +96,7 @@ def _office(folder: Path, format: str) -> list[str]:
 
 
 def _run(command: list[str], folder: Path) -> int:
-    """Its exit status. Raises TimeoutExpired."""
+    """Run the converter in the sandbox and return its exit status. Raises TimeoutExpired."""
     done = subprocess.run(
         command,
         cwd=folder,
@@ -104,12 +104,12 @@ def _run(command: list[str], folder: Path) -> int:
         stdin=subprocess.DEVNULL,
         stdout=subprocess.DEVNULL,
         stderr=subprocess.DEVNULL,
-        close_fds=False,  # none of ours is passed on, and to look for them takes rights or long
+        close_fds=False,  # ours are not inheritable; closing needs privileges or is slow
         timeout=SECONDS,
         preexec_fn=lambda: _confine(folder),
         check=False,
     )
-    for left in SOCKETS.glob("OSL_PIPE_SingleOfficeIPC_*"):  # those of people have their number
+    for left in SOCKETS.glob("OSL_PIPE_SingleOfficeIPC_*"):  # a desktop's sockets include a user id
         left.unlink(missing_ok=True)
     return done.returncode
 

@@ -5,7 +5,7 @@ from __future__ import annotations
 from pikepdf import Dictionary, Name, Page, Pdf, Rectangle, Stream
 
 WIDTH, HEIGHT = 595, 20
-"""Points, on an A4 page; the banner is scaled to the page's width."""
+"""The banner's size in points on an A4 page. It is scaled to the page's width."""
 
 
 def add_banner(pdf: Pdf, page: Page, text: str) -> None:

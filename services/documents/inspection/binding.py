@@ -1,4 +1,4 @@
-"""Several files as one PDF; in the process that can be thrown away."""
+"""Merging of several files into one PDF. Runs in the sandboxed process."""
 
 from __future__ import annotations
 
@@ -16,25 +16,25 @@ from services.documents.inspection.banner import add_banner
 from services.documents.inspection.structure import Structure
 
 LONGEST_SIDE = 842
-"""Points, of a page that is a picture: as long as A4."""
+"""The longest side, in points, of a page made from an image. Equal to the height of A4."""
 QUALITY = 85
 
 
 @dataclass(frozen=True)
 class Part:
-    """What stands in the file from `start` on: a PDF with all its pages, or the picture of one."""
+    """A byte range of the input file that holds either a whole PDF or one page's image."""
 
     format: Literal["pdf", "webp"]
     start: int
     length: int
     title: str = ""
-    """What the document is called."""
+    """The document's title."""
     mark: str = ""
     """A notice to print above each page."""
 
 
 def count(file: BinaryIO, parts: Iterable[Part]) -> list[int]:
-    """Pages of each part; 0 for a PDF that cannot be read."""
+    """Return the page count of each part, or 0 for an unreadable PDF."""
     return [_pages(file, part) for part in parts]
 
 
@@ -102,17 +102,17 @@ def _add_picture(whole: pikepdf.Pdf, content: bytes) -> pikepdf.Page:
 
 
 class _Window(io.RawIOBase):
-    """One part of the file, as if it were a file of its own."""
+    """A read-only file object over one part's byte range."""
 
     def __init__(self, file: BinaryIO, part: Part) -> None:
         self._file, self._part, self._at = file, part, 0
 
     def readable(self) -> bool:
-        """It is for nothing else."""
+        """Return True."""
         return True
 
     def seekable(self) -> bool:
-        """Anywhere."""
+        """Return True."""
         return True
 
     def seek(self, offset: int, whence: int = os.SEEK_SET) -> int:
@@ -126,7 +126,7 @@ class _Window(io.RawIOBase):
         return self._at
 
     def readinto(self, buffer: memoryview) -> int:  # type: ignore[override]  # any buffer
-        """As much as there is room for, and nothing past the end."""
+        """Fill the buffer without reading past the end of the part."""
         room = min(memoryview(buffer).nbytes, max(0, self._part.length - self._at))
         self._file.seek(self._part.start + self._at)
         content = self._file.read(room)

@@ -1,7 +1,7 @@
-"""What a program may reach that must open files by itself: the folders named, and no network.
+"""Sandbox for converters that must open files: only the listed folders, and no network.
 
-The kernel holds it to that, and whatever it starts as well: Landlock guards files (Linux 5.13), a
-seccomp filter connections. Neither needs any right, so that both hold in a container too.
+Landlock (Linux 5.13) restricts file access and a seccomp filter blocks sockets. Both apply to child
+processes, and need no privileges, so they also work in a container.
 """
 
 from __future__ import annotations
@@ -15,34 +15,34 @@ from pathlib import Path
 
 _LIBC = ctypes.CDLL(None, use_errno=True)
 _CREATE_RULESET, _ADD_RULE, _RESTRICT_SELF = 444, 445, 446
-"""Landlock's system calls, alike on every processor."""
+"""Landlock's system call numbers, which are the same on every architecture."""
 _ASK_VERSION = 1
 _PATH_BENEATH = 1
 _EXECUTE, _READ_FILE, _READ_FOLDER, _MAKE_SOCKET = 1 << 0, 1 << 2, 1 << 3, 1 << 9
 _NO_NEW_PRIVILEGES, _SET_SECCOMP = 38, 22
-"""Of prctl(2)."""
+"""Option numbers of prctl(2)."""
 _MODE_FILTER = 2
 _ARCHITECTURES = {"x86_64": (0xC000003E, 41), "aarch64": (0xC00000B7, 198)}
-"""What a filter knows each by, and the number of socket(2) there."""
+"""Each architecture's seccomp identifier and its system call number for socket(2)."""
 _IO_URING_SETUP = 425
-"""It would open connections past the filter."""
+"""io_uring is blocked because it could open connections that bypass the seccomp filter."""
 _OTHER_NUMBERS = 0x40000000
-"""From here on x86-64 has a second set of calls."""
+"""The first system call number of the x32 ABI, which is blocked."""
 _LOAD, _IS, _IS_AT_LEAST, _ANSWER = 0x20, 0x15, 0x35, 0x06
 _ALLOWED, _REFUSED = 0x7FFF0000, 0x00050000 | 13
-"""The latter with EACCES."""
+"""The seccomp filter's return values. A denied call fails with EACCES."""
 
 
 def landlock_version() -> int:
-    """0 where the kernel has none."""
+    """Return the kernel's Landlock ABI version, or 0 if Landlock is unavailable."""
     return max(0, int(_LIBC.syscall(_CREATE_RULESET, None, 0, _ASK_VERSION)))
 
 
 def keep_to_folders(readable: Iterable[Path], writable: Path, sockets: Path) -> None:
-    """From here on this process opens nothing else, and may make sockets in the last of them alone.
-    What is not there is passed over.
+    """Restrict this process to reading `readable`, writing `writable` and creating `sockets`.
 
-    Raises OSError where the kernel cannot hold it to that.
+    Readable paths that do not exist are skipped. Raises OSError if the kernel cannot enforce the
+    restriction.
     """
     everything = (1 << (12 + min(landlock_version(), 3))) - 1
     rules = _call(_CREATE_RULESET, struct.pack("=Q", everything), 8, 0)
@@ -57,16 +57,16 @@ def keep_to_folders(readable: Iterable[Path], writable: Path, sockets: Path) -> 
 
 
 def keep_from_network() -> None:
-    """From here on it is refused every socket but those between processes of this machine."""
+    """Block this process from creating any socket other than a Unix domain socket."""
     architecture, socket = _ARCHITECTURES[platform.machine()]
     steps = [
-        (_LOAD, 0, 0, 4),  # the architecture
+        (_LOAD, 0, 0, 4),  # load the architecture
         (_IS, 0, 6, architecture),
-        (_LOAD, 0, 0, 0),  # the call's number
+        (_LOAD, 0, 0, 0),  # load the system call number
         (_IS, 4, 0, _IO_URING_SETUP),
         (_IS_AT_LEAST, 3, 0, _OTHER_NUMBERS),
         (_IS, 0, 3, socket),
-        (_LOAD, 0, 0, 16),  # its first argument: the family
+        (_LOAD, 0, 0, 16),  # load the first argument: the address family
         (_IS, 1, 0, 1),  # AF_UNIX
         (_ANSWER, 0, 0, _REFUSED),
         (_ANSWER, 0, 0, _ALLOWED),
@@ -85,7 +85,7 @@ def _allow(rules: int, place: Path, rights: int) -> None:
 
 
 def _forgo_privileges() -> None:
-    """The kernel asks for it first: no program it starts gets more rights than it has."""
+    """Set no_new_privs, which Landlock and seccomp require of an unprivileged process."""
     if _LIBC.prctl(_NO_NEW_PRIVILEGES, 1, 0, 0, 0):
         raise OSError(ctypes.get_errno(), "privileges cannot be forgone")
 

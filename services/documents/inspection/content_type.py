@@ -38,7 +38,10 @@ _OFFICE = frozenset(
         _UNSURE,
     }
 )
-"""Which of them it is, and whether a password is needed, `office.py` finds out."""
+"""The libmagic types accepted for Office files.
+
+`office.py` checks the exact format and encryption.
+"""
 
 
 def _starts(*signatures: bytes) -> Callable[[bytes], bool]:
@@ -67,7 +70,7 @@ def _is_dxf(head: bytes) -> bool:
 
 
 def _root_tag(head: bytes) -> bytes:
-    """The start tag of an XML file's root element, found without parsing the untrusted XML."""
+    """Return the start tag of an XML file's root element, without parsing the untrusted XML."""
     rest = head.replace(b"\0", b"").lstrip(b"\xef\xbb\xbf\xff\xfe").lstrip()  # NUL: UTF-16
     while rest.startswith((b"<?xml ", b"<!--")):
         rest = rest.partition(b"?>" if rest.startswith(b"<?") else b"-->")[2].lstrip()
@@ -85,7 +88,9 @@ def _is_landxml(head: bytes) -> bool:
 
 @dataclass(frozen=True)
 class FormatCheck:
-    """Both must agree: `matches` reads the first bytes, and libmagic names one of `media`."""
+    """A format's checks: `matches` must accept the first bytes and libmagic must report a `media`
+    type.
+    """
 
     matches: Callable[[bytes], bool]
     media: frozenset[str] | None
@@ -113,11 +118,13 @@ FORMAT_CHECKS: dict[str, FormatCheck] = {
     "mp4": FormatCheck(_is_video, None),
     "mov": FormatCheck(_is_quicktime, None),
 }
-"""One for each format of the catalogue."""
+"""The content check for each format in `kinds.yaml`."""
 
 
 def content_type(subject: Subject) -> None:
-    """Rejects as `type_not_allowed` what its kind does not take, else as `type_mismatch`."""
+    """Reject a disallowed format as `type_not_allowed`, and mismatched content as
+    `type_mismatch`.
+    """
     if subject.format is None:
         raise Rejected("type_not_allowed")
     check = FORMAT_CHECKS[subject.format]

@@ -1,6 +1,6 @@
-"""`python drawing.py`: `document.dxf` becomes `document.pdf`.
+"""Script that converts `document.dxf` in the working directory to `document.pdf`.
 
-One sheet shows the whole model, as large as A1 where it is longest.
+The whole model is drawn on one sheet whose longest side is that of A1.
 """
 
 from __future__ import annotations
@@ -26,13 +26,13 @@ POINTS_A_MM = 72 / 25.4
 LONGEST_SIDE = 841 * POINTS_A_MM
 MARGIN = 10 * POINTS_A_MM
 THINNEST = 0.13
-"""Millimetres."""
+"""The minimum line width in millimetres."""
 WHITE = "1.00 1.00 1.00"
-PASS_OVER: Any = lambda *_: None  # noqa: E731 - takes whatever is said of what no sheet shows
+PASS_OVER: Any = lambda *_: None  # noqa: E731 - no-op for unused backend methods
 
 
 def main() -> None:
-    """Raises what the reader raises, and ValueError when nothing is drawn in it."""
+    """Convert the drawing. Raises ezdxf's errors, and ValueError if the drawing is empty."""
     document, _ = recover.readfile("document.dxf")
     _define_missing_layers(document)
     player, lines = _record(document), _Lines()
@@ -64,9 +64,9 @@ def _record(document: Drawing) -> Player:
 
 
 def _place(player: Player) -> tuple[float, float]:
-    """Move and shrink the drawing onto its sheet; gives the sheet's size in points.
+    """Translate and scale the drawing onto its sheet, and return the sheet's size in points.
 
-    PDFs do not hold metres from the equator exactly.
+    PDF numbers are not precise enough for raw map coordinates.
     """
     box = player.bbox()
     scale = LONGEST_SIDE / (max(box.size.x, box.size.y) or 1)
@@ -77,36 +77,36 @@ def _place(player: Player) -> tuple[float, float]:
 
 
 class _Lines(BackendInterface):
-    """Takes what is drawn, in the words of a PDF's page (ISO 32000-1, 8.5)."""
+    """An ezdxf backend that emits PDF path operators (ISO 32000-1, 8.5)."""
 
     def __init__(self) -> None:
         self.drawn = ["1 J 1 j"]
 
     def draw_point(self, pos: Vec2, properties: BackendProperties) -> None:
-        """A dot."""
+        """Draw a point as a zero-length line."""
         self.draw_solid_lines([(pos, pos)], properties)
 
     def draw_line(self, start: Vec2, end: Vec2, properties: BackendProperties) -> None:
-        """One."""
+        """Draw a line segment."""
         self.draw_solid_lines([(start, end)], properties)
 
     def draw_solid_lines(
         self, lines: Iterable[tuple[Vec2, Vec2]], properties: BackendProperties
     ) -> None:
-        """Each by itself."""
+        """Draw unconnected line segments."""
         drawn = " ".join(f"{_at(start)} m {_at(end)} l" for start, end in lines)
         self.drawn.append(f"{_pen(properties)} {drawn} S")
 
     def draw_path(self, path: BkPath2d, properties: BackendProperties) -> None:
-        """Lines and curves in one stroke."""
+        """Stroke a path of lines and curves."""
         self.drawn.append(f"{_pen(properties)} {_outline(path)} S")
 
     def draw_filled_paths(self, paths: Iterable[BkPath2d], properties: BackendProperties) -> None:
-        """Areas with holes; letters too."""
+        """Fill paths that may have holes, including text glyphs."""
         self.drawn.append(f"{_colour(properties)} rg {' '.join(map(_outline, paths))} f*")
 
     def draw_filled_polygon(self, points: BkPoints2d, properties: BackendProperties) -> None:
-        """An area with straight sides."""
+        """Fill a polygon."""
         first, *others = points.vertices()
         sides = " ".join(f"{_at(each)} l" for each in others)
         self.drawn.append(f"{_colour(properties)} rg {_at(first)} m {sides} f*")
@@ -123,7 +123,7 @@ def _colour(properties: BackendProperties) -> str:
 def _pen(properties: BackendProperties) -> str:
     width = max(properties.lineweight, THINNEST) * POINTS_A_MM
     colour = _colour(properties)
-    return f"{'0 0 0' if colour == WHITE else colour} RG {width:.2f} w"  # meant for a dark screen
+    return f"{'0 0 0' if colour == WHITE else colour} RG {width:.2f} w"  # white is for dark UIs
 
 
 def _outline(path: BkPath2d) -> str:
@@ -138,7 +138,7 @@ def _outline(path: BkPath2d) -> str:
 
 
 def _controls(curve: Any, start: Vec2) -> Sequence[Vec2]:
-    """The two points that bend it; PDF has no curves with one."""
+    """Return a curve's two cubic control points. PDF has no quadratic curves."""
     if curve.type == Command.CURVE4_TO:
         return curve.ctrl1, curve.ctrl2
     return [end + (curve.ctrl - end) * (2 / 3) for end in (start, curve.end)]

@@ -1,4 +1,4 @@
-"""What a survey is checked against: the utility's coordinate system, and the case it belongs to."""
+"""The requirements for a survey, from the utility's coordinate system and the survey's case."""
 
 from __future__ import annotations
 
@@ -10,9 +10,9 @@ from services.documents.contract.surveys import SurveyCase, is_survey
 
 
 def expected_of(filename: str, case: SurveyCase | None, system: int) -> dict[str, Any] | None:
-    """The fields of `surveys.checks.Expected`; None for what is no survey by its name.
+    """Return the fields of `surveys.checks.Expected`, or None if the file is not a survey.
 
-    Without a case any place will do, and any objects.
+    Without a case, neither the location nor the object kinds are checked.
     """
     if not is_survey(filename):
         return None

@@ -1,4 +1,4 @@
-"""Files that are read while somebody waits: a few at a time, each in a process of its own."""
+"""Concurrency limit for files that are parsed during a request."""
 
 from __future__ import annotations
 
@@ -10,13 +10,13 @@ from services.chassis.messages import Busy
 from services.documents.inspection.isolation import keep_secrets_from_readers
 
 AT_ONCE = threading.BoundedSemaphore(2)
-"""Each takes a process and up to five seconds of its time."""
+"""The slots for concurrent parsing. Each file takes a process and up to five CPU seconds."""
 LONGEST_WAIT_SECONDS = 10
 
 
 @contextmanager
 def few_at_once() -> Iterator[None]:
-    """Refuses Busy when others' files take all places."""
+    """Hold one of the parsing slots. Raises Busy if none becomes free in time."""
     if not AT_ONCE.acquire(timeout=LONGEST_WAIT_SECONDS):
         raise Busy(retry_after=3)
     keep_secrets_from_readers()

@@ -1,7 +1,8 @@
-"""`python -m services.documents.inspection.fork_server FD`: each file is read in its own process.
+"""Fork server that handles each untrusted file in a new sandboxed child process.
 
-This process loads the readers once and never looks at a file itself. It forks for each one, which
-takes milliseconds, and the child ends with its verdict. What a file does to its reader ends there.
+Run as `python -m services.documents.inspection.fork_server FD`. The server loads the parsers once
+and never reads a file itself. Forking takes milliseconds, and the child exits after replying, so a
+malicious file cannot affect later files.
 """
 
 from __future__ import annotations
@@ -28,25 +29,28 @@ from services.documents.surveys.checks import Expected
 
 ACCEPTED = b"accepted"
 MAX_REQUEST_BYTES = 128 * 1024
-"""As long as that of a case of many documents, with their names."""
+"""The request size limit, enough to merge a case with many documents and their titles."""
 CPU_SECONDS = 5
-"""The largest honest photo (a progressive one of 80 megapixels and 30 MB) takes two."""
+"""The CPU limit per file.
+
+The largest legitimate photo (progressive, 80 megapixels, 30 MB) takes two seconds.
+"""
 CPU_SECONDS_TO_DRAW = {"heic": 15, "tiff": 15}
-"""A HEIC of 48 megapixels, or an A0 scan, takes about five."""
+"""Higher CPU limits for rendering. A 48-megapixel HEIC or an A0 scan takes about five seconds."""
 SURVEY_BYTES_A_SECOND = 2 * 1024 * 1024
-"""A survey gets one more second for each such share of its size; parsing is twice as fast."""
+"""A survey gets one extra CPU second per this many bytes. Parsing is about twice that fast."""
 NICENESS = 10
-"""Hostile files hold up no answer: the processor is theirs when nobody else wants it."""
+"""A low CPU priority, so that malicious files cannot slow down request handling."""
 MEMORY = 640 * 1024 * 1024
-"""Bytes of address space; the same photo takes nearly as much."""
+"""A child's address space limit in bytes. The largest legitimate photo needs nearly all of it."""
 
 
 def main() -> None:
-    """Serve the socket whose number is given, until its other end is closed."""
+    """Serve requests on the socket descriptor in `argv[1]` until the peer closes it."""
     os.nice(NICENESS)
     with socket.socket(fileno=int(sys.argv[1])) as requests:
-        requests.setblocking(True)  # eventlet, in the service that starts us, makes sockets others
-        keep_memory_private()  # from a child, which could else decide about other files
+        requests.setblocking(True)  # eventlet in the parent makes sockets non-blocking
+        keep_memory_private()  # or a compromised child could alter other files' verdicts
         load_readers()
         requests.send(b"ready")
         while True:
@@ -60,7 +64,7 @@ def main() -> None:
 
 
 def load_readers() -> None:
-    """What readers otherwise load at their first file, when a child can open nothing."""
+    """Preload what the parsers would load lazily, because a sandboxed child cannot open files."""
     magic.from_buffer(b"", mime=True)
     Image.init()
     survey.load()
@@ -74,7 +78,7 @@ def _serve(requests: socket.socket, request: bytes, file: int, reply: int) -> No
         try:
             requests.close()
             about, opened = json.loads(request), os.fdopen(file, "rb", closefd=False)
-            if "pdf_of" in about:  # other programs open files: they are confined by themselves
+            if "pdf_of" in about:  # converters must open files, so they have their own sandbox
                 _convert(opened, reply, about["pdf_of"])
                 return
             confine(_cpu_seconds(about))
@@ -102,12 +106,12 @@ def _inspect(subject: Subject, reply: int) -> None:
     verdict = _verdict(subject)
     os.write(reply, verdict)
     if verdict == ACCEPTED and subject.expected:
-        os.write(reply, b"\n")  # what happens from here on rejects no file
+        os.write(reply, b"\n")  # a failure after this point does not reject the file
         _write(reply, _survey(subject, Expected(**subject.expected)))
 
 
 def _draw(file: BinaryIO, format: str, page: int, sizes: list[str]) -> bytes:
-    """The pictures of a page, or the name of what went wrong."""
+    """Return the rendered page, or the exception's class name on failure."""
     try:
         return page_pictures.draw(file, format, page, sizes)
     except Exception as problem:
@@ -115,7 +119,7 @@ def _draw(file: BinaryIO, format: str, page: int, sizes: list[str]) -> bytes:
 
 
 def _convert(file: BinaryIO, reply: int, format: str) -> None:
-    """The PDF that shows a file of that format."""
+    """Convert the file to PDF and write it to the reply pipe."""
     for each in (file.fileno(), reply):
         os.set_inheritable(each, False)
     with os.fdopen(reply, "wb", closefd=False) as out:
@@ -125,7 +129,7 @@ def _convert(file: BinaryIO, reply: int, format: str) -> None:
 def _bind(
     file: BinaryIO, reply: int, parts: list[dict[str, Any]], *, only_count: bool = False
 ) -> None:
-    """How many pages each part has, or one PDF of all; what is cut off has no `WHOLE` behind it."""
+    """Reply with each part's page count, or with the merged PDF followed by the end marker."""
     wanted = [binding.Part(**part) for part in parts]
     if only_count:
         _write(reply, json.dumps(binding.count(file, wanted)).encode())
@@ -136,7 +140,7 @@ def _bind(
 
 
 def _verdict(subject: Subject) -> bytes:
-    """`accepted`, the reason for a rejection, or the name of what went wrong."""
+    """Return `accepted`, a rejection reason, or the class name of an unexpected exception."""
     try:
         inspect(subject)
     except Rejected as no:
@@ -149,7 +153,7 @@ def _verdict(subject: Subject) -> bytes:
 
 
 def _survey(subject: Subject, expected: Expected) -> bytes:
-    """The report as JSON, or the name of what went wrong."""
+    """Return the survey report as JSON, or the exception's class name on failure."""
     subject.file.seek(0)
     content = subject.file.read(survey.MOST_BYTES + 1)
     gc.disable()  # a survey is many small objects without cycles, and this process ends soon
@@ -167,9 +171,9 @@ def _write(reply: int, said: bytes) -> None:
 
 
 def confine(cpu_seconds: int = CPU_SECONDS) -> None:
-    """Leave this process time and memory for one file, and nothing else of the machine.
+    """Limit this process's CPU time and memory, and forbid opening files or sockets.
 
-    It can open neither file nor connection from here on, and write to no file it has.
+    The process also cannot write to regular files that are already open.
     """
     os.closerange(0, 3)
     resource.setrlimit(resource.RLIMIT_CPU, (cpu_seconds, cpu_seconds + 1))

@@ -10,20 +10,23 @@ MOST_METADATA = 4 * 1024 * 1024
 
 
 def largest_picture(file: BinaryIO) -> int:
-    """The pixel count of the largest `ispe` box; 0 when there is none."""
+    """Return the pixel count of the largest `ispe` box, or 0 if there is none."""
     boxes = _metadata(file).split(b"ispe")[1:]
     sizes = (struct.unpack_from(">II", box, 4) for box in boxes if len(box) >= 12)
     return max((width * height for width, height in sizes), default=0)
 
 
 def has_rotation(file: BinaryIO) -> bool:
-    """Whether it has an `irot` or `imir` box, which libheif applies. Some apps write only EXIF."""
+    """Return whether the file has an `irot` or `imir` box, which libheif applies.
+
+    Some apps write only EXIF.
+    """
     metadata = _metadata(file)
     return b"\x09irot" in metadata or b"\x09imir" in metadata
 
 
 def _metadata(file: BinaryIO) -> bytes:
-    """The `meta` box, which some cameras write after the picture data."""
+    """Return the `meta` box, which some cameras write after the picture data."""
     at = 0
     for _ in range(MOST_BOXES):
         file.seek(at)

@@ -1,4 +1,4 @@
-"""An image opens, is whole, and is not so large that showing it would hurt."""
+"""Inspection step: an image must be readable, complete and within the pixel limits."""
 
 from __future__ import annotations
 
@@ -12,15 +12,18 @@ from services.documents.inspection.subject import Rejected, Subject
 
 MAX_PIXELS = 80_000_000
 MAX_GREY_PIXELS = 160_000_000
-"""For one byte per pixel: an A0 scan at 300 dpi has 140 million."""
+"""The pixel limit for greyscale images (one byte per pixel).
+
+An A0 scan at 300 dpi has 140 million.
+"""
 _OPENED = {"jpeg": "JPEG", "png": "PNG", "tiff": "TIFF"}
 _SMALLEST = (64, 64)
-Image.MAX_IMAGE_PIXELS = None  # measured here, before anything is decoded
+Image.MAX_IMAGE_PIXELS = None  # this module checks the size itself before decoding
 
 
 def image(subject: Subject) -> None:
-    """Rejects as `too_large_image` above the pixel limits, as `too_complex` a JPEG with too many
-    scans, and as `unreadable` a broken file.
+    """Reject an image that is `too_large_image`, `too_complex` (too many JPEG scans) or
+    `unreadable`.
 
     HEIC is only measured, not decoded.
     """
@@ -47,7 +50,7 @@ def _open(subject: Subject, format: str) -> None:
 
 
 def _read(opened: Image.Image) -> None:
-    """A JPEG is decoded at an eighth of its size, where a missing end shows; PNG by its sums."""
+    """Detect truncation: decode a JPEG at one-eighth size, or verify a PNG's checksums."""
     if opened.format == "JPEG":
         opened.draft("RGB", _SMALLEST)
         opened.load()

@@ -1,4 +1,4 @@
-"""The inspection: every step in turn, until one says no."""
+"""The file inspection pipeline, which stops at the first step that rejects the file."""
 
 from __future__ import annotations
 
@@ -19,10 +19,10 @@ STEPS: dict[str, Callable[[Subject], None]] = {
     "office": office,
     "image": image,
 }
-"""In this order: what arrived is what was sent, it is what it claims, it can be read."""
+"""The inspection steps in order: transfer integrity, file type, then readability."""
 
 
 def inspect(subject: Subject) -> None:
-    """Pass it, or raise Rejected with the first step's reason."""
+    """Run every inspection step. Raises Rejected with the first failing step's reason."""
     for step in STEPS.values():
         step(subject)

@@ -1,4 +1,4 @@
-"""The near side of the processes that read strangers' files."""
+"""Client of the fork server, which parses untrusted files in sandboxed processes."""
 
 from __future__ import annotations
 
@@ -30,21 +30,25 @@ log = logger(__name__)
 SERVER = (sys.executable, "-m", "services.documents.inspection.fork_server")
 ROOT = Path(__file__).parents[3]
 DEADLINE_SECONDS = 60.0
-"""For a child that neither works nor ends; one that works is ended after `CPU_SECONDS` of it, which
-take several times as long when the machine is busy."""
+"""The wall-clock timeout for a hung child.
+
+A busy child is killed after `CPU_SECONDS` of CPU time, which can take several times as long on a
+loaded machine.
+"""
 MAX_REPLY_BYTES = 4 * 1024 * 1024
-"""The longest are a survey with its points, and a large picture."""
+"""The reply size limit. The largest replies are survey reports and large page images."""
 CHUNK = 64 * 1024
 
 
 class InspectionFailed(Exception):
-    """There is no verdict; the file is suspected."""
+    """The sandboxed process gave no verdict, possibly because of the file."""
 
 
 class ForkServer:
-    """A process that starts others, one at a time. It gets no settings and so has no secrets.
+    """A handle to a fork server, which runs one child at a time.
 
-    Raises RuntimeError when it does not start, as when libmagic is missing.
+    The server gets an empty environment and therefore no secrets. Raises RuntimeError if it fails
+    to start, for example because libmagic is missing.
     """
 
     def __init__(self) -> None:
@@ -62,9 +66,10 @@ class ForkServer:
             raise RuntimeError("the readers of files do not load")
 
     def answer(self, request: bytes, file: BinaryIO, out: IO[bytes], most: int) -> None:
-        """Write what the child answers before it ends, `most` bytes of it; nothing when it died.
+        """Send a request and copy the child's reply, up to the byte limit, to `out`.
 
-        Raises InspectionFailed after the deadline, OSError when the server is gone.
+        Nothing is written if the child crashed. Raises InspectionFailed on timeout and OSError if
+        the server has exited.
         """
         reading, writing = os.pipe()
         with io.FileIO(reading) as reply:
@@ -77,7 +82,7 @@ class ForkServer:
             _copy_to_end(reply, out, most)
 
     def close(self) -> None:
-        """End it and the child it may have."""
+        """Kill the server and any running child."""
         self._requests.close()
         with suppress(ProcessLookupError):
             os.killpg(self.process.pid, signal.SIGKILL)
@@ -85,7 +90,7 @@ class ForkServer:
 
 
 def _copy_to_end(reply: io.FileIO, out: IO[bytes], most: int) -> None:
-    """Until the child has ended, so that the next file finds the server free."""
+    """Copy the reply, draining it until the child exits so that the server is free again."""
     received, deadline = 0, clock.monotonic() + DEADLINE_SECONDS
     while select.select([reply], [], [], max(0.0, deadline - clock.monotonic()))[0]:
         more = reply.read(CHUNK)
@@ -97,24 +102,29 @@ def _copy_to_end(reply: io.FileIO, out: IO[bytes], most: int) -> None:
 
 
 idle: queue.SimpleQueue[ForkServer] = queue.SimpleQueue()
-"""Servers without a file; as many as there were files at a time."""
+"""The pool of idle fork servers. It grows to the peak number of concurrent files."""
 
 
 def keep_secrets_from_readers() -> None:
-    """In production alone: elsewhere the memory of this process is measured from outside."""
+    """Protect this process's memory from the parsers.
+
+    Production only, as it blocks memory measurement.
+    """
     if settings().environment == "production":
         keep_memory_private()
 
 
 def start_idle_server() -> None:
-    """So that the first file need not wait, and a machine that cannot read files says so now."""
+    """Start a fork server early, to spare the first file the wait and fail fast on a broken
+    install.
+    """
     idle.put(ForkServer())
 
 
 def inspect_isolated(subject: Subject) -> SurveyReport | None:
-    """Take the steps of the inspection in a process of the file's own; gives what a survey holds.
+    """Inspect a file in a sandboxed process and return its survey report, if it is a survey.
 
-    Raises Rejected, and InspectionFailed when that process gave no verdict.
+    Raises Rejected, or InspectionFailed if the process gave no verdict.
     """
     known = (field.name for field in fields(subject) if field.name != "file")
     about = {name: getattr(subject, name) for name in known}
@@ -128,7 +138,7 @@ def inspect_isolated(subject: Subject) -> SurveyReport | None:
 
 
 def _report(said: str) -> SurveyReport:
-    """What the process found; a file that was too much for it is accepted all the same."""
+    """Parse the child's survey report. A parser failure becomes a finding, not a rejection."""
     try:
         return SurveyReport.model_validate_json(said)
     except ValidationError:
@@ -139,9 +149,9 @@ def _report(said: str) -> SurveyReport:
 
 
 def read_isolated(about: dict[str, Any], file: BinaryIO) -> bytes:
-    """What a process of the file's own said of it; empty when it died.
+    """Run a request in a sandboxed process and return its reply, which is empty if it crashed.
 
-    Raises InspectionFailed when it did not end.
+    Raises InspectionFailed on timeout.
     """
     received = io.BytesIO()
     copy_isolated(about, file, received, MAX_REPLY_BYTES)
@@ -149,7 +159,7 @@ def read_isolated(about: dict[str, Any], file: BinaryIO) -> bytes:
 
 
 def copy_isolated(about: dict[str, Any], file: BinaryIO, out: IO[bytes], most: int) -> None:
-    """The same of an answer that may be long, written as it comes."""
+    """Run a request in a sandboxed process and stream its reply to `out`."""
     server = _take_server()
     try:
         server.answer(json.dumps(about).encode(), file, out, most)
@@ -160,7 +170,7 @@ def copy_isolated(about: dict[str, Any], file: BinaryIO, out: IO[bytes], most: i
 
 
 def _take_server() -> ForkServer:
-    """One that is idle, or a new one."""
+    """Take a live fork server from the pool, or start a new one."""
     while not idle.empty():
         with suppress(queue.Empty):  # another thread was faster
             server = idle.get_nowait()

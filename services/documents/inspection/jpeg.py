@@ -1,4 +1,4 @@
-"""How often a JPEG is drawn: a progressive one comes in scans, each over the whole picture."""
+"""Counting of JPEG scans. Each scan of a progressive JPEG is a pass over the whole image."""
 
 from __future__ import annotations
 
@@ -6,19 +6,22 @@ import re
 from typing import BinaryIO
 
 MAX_SCANS = 32
-"""Encoders write ten, the most thorough optimisers about twenty. Three hundred kilobytes can hold
-thousands, and every reader that shows the picture works for minutes."""
+"""The maximum scans in a JPEG.
+
+Encoders write ten and optimisers about twenty, but 300 kB can hold thousands, which would keep any
+viewer busy for minutes.
+"""
 _MARKER = re.compile(rb"\xff[\x01-\xcf\xd8-\xfe]")
-"""What begins a segment (ITU-T T.81, B.1.1); stuffed zeros and restarts belong to the picture."""
+"""A segment marker (ITU-T T.81, B.1.1). Stuffed zeros and restart markers are image data."""
 _END, _SCAN = b"\xff\xd9", b"\xff\xda"
 _BARE = 2
-"""Bytes of a marker, which its segment's length does not count."""
+"""The size of a marker in bytes, which its segment's length field excludes."""
 
 
 def scans(file: BinaryIO) -> int:
-    """Scans up to the end of the picture; no more are counted than one above `MAX_SCANS`.
+    """Count a JPEG's scans, stopping at `MAX_SCANS + 1`.
 
-    What follows the end is not looked at: phones put a film there.
+    Data after the end marker is ignored, because phones append video there.
     """
     file.seek(0)
     whole = file.read()

@@ -1,4 +1,6 @@
-"""An Office file is what its name says, can be opened by anybody, and holds nothing that runs."""
+"""Inspection step: an Office file must match its extension and have no password or active
+content.
+"""
 
 from __future__ import annotations
 
@@ -12,12 +14,11 @@ import zlib
 from services.documents.inspection.subject import Rejected, Subject
 
 MOST_UNPACKED = 500 * 1024 * 1024
-"""Bytes of all that is in it. A long sheet packs to a twentieth."""
+"""The limit on total uncompressed bytes. A long spreadsheet compresses to a twentieth."""
 DEEPEST = 2
-"""A sheet in a letter in a letter."""
+"""The maximum nesting of embedded documents, such as a sheet in a letter in a letter."""
 _OLE = b"\xd0\xcf\x11\xe0\xa1\xb1\x1a\xe1"
-"""How files of older programs begin, what a password makes of a new one, and objects put into one.
-"""
+"""The OLE signature, used by legacy Office files, password-protected files and embedded objects."""
 _LOCKED = "EncryptedPackage".encode("utf-16-le")
 _SAYS_WHAT_IT_IS = {
     "docx": ("[Content_Types].xml", b"wordprocessingml.document.main+xml"),
@@ -27,10 +28,10 @@ _SAYS_WHAT_IT_IS = {
 }
 _LONGEST_LIST = 4 * 1024 * 1024
 _RUNS = re.compile(r"(^|/)(vbaproject\.bin$|(activex|macrosheets|basic|scripts)/)", re.IGNORECASE)
-"""Names of macros and controls."""
+"""The archive paths of macros and ActiveX controls."""
 _PUT_IN = re.compile(r"(^|/)(embeddings/[^/]+|Object [0-9]+)$")
 _RUNS_IN_OBJECT = ["_VBA_PROJECT".encode("utf-16-le"), "Ole10Native".encode("utf-16-le")]
-"""Parts of an older document with macros, and of any file at all that was dragged into one."""
+"""OLE stream names that indicate macros or an arbitrary embedded file."""
 _BROKEN = (
     zipfile.BadZipFile,
     zlib.error,
@@ -44,13 +45,15 @@ _BROKEN = (
 
 
 def load() -> None:
-    """How old archives write names, which a process that can open nothing could not load."""
+    """Preload the codec for old ZIP file names, which the sandboxed process could not load."""
     codecs.lookup("cp437")
 
 
 def office(subject: Subject) -> None:
-    """Rejects as `encrypted` what has a password, as `has_programs` what holds macros, controls or
-    files that may run, as `too_complex` what unpacks to too much, as `unreadable` what is broken.
+    """Reject an unsafe or broken Office file.
+
+    The reason is `encrypted` for a password, `has_programs` for macros, controls or possibly
+    executable files, `too_complex` if it unpacks too large, and `unreadable` if it is corrupt.
     """
     if subject.format not in _SAYS_WHAT_IT_IS:
         return
@@ -93,7 +96,7 @@ def _ensure_nothing_runs(archive: zipfile.ZipFile, depth: int = 0) -> None:
 
 
 def _ensure_object_is_still(content: bytes, depth: int) -> None:
-    """Another document may be put into one, if the same is true of it."""
+    """Reject an embedded object unless it is a document without active content."""
     if content.startswith(b"PK"):
         with zipfile.ZipFile(io.BytesIO(content)) as archive:
             _ensure_nothing_runs(archive, depth + 1)

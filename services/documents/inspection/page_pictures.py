@@ -1,7 +1,6 @@
-"""A page of a stranger's file as pictures or as text; in the process that can be thrown away.
+"""Rendering of an untrusted file's page as images or text. Runs in the sandboxed process.
 
-Every picture is painted anew: it carries what is seen of the page, and neither the place where a
-photo was taken nor anything else that was written into the file.
+Every image is re-encoded from pixels, so it carries no GPS position or other metadata.
 """
 
 from __future__ import annotations
@@ -21,7 +20,7 @@ from PIL import ExifTags, Image, ImageOps, ImageStat
 from services.documents.inspection import heif
 
 LONGEST_SIDE = {"small": 192, "page": 1600, "large": 4800}
-"""Pixels; the largest shows a drawing in A1 at 145 dots an inch."""
+"""The longest side of each preview size in pixels. `large` shows an A1 drawing at 145 dpi."""
 MOST_BYTES = 3 * 1024 * 1024
 MOST_LETTERS = 100_000
 QUALITY = 80
@@ -33,7 +32,7 @@ _OPENED = {"jpeg": "JPEG", "png": "PNG", "tiff": "TIFF"}
 
 @dataclass(frozen=True)
 class Painted:
-    """A page as a picture, and what it is a page of."""
+    """A rendered page, with its original dimensions and the document's page count."""
 
     picture: Image.Image
     pages: int
@@ -42,16 +41,16 @@ class Painted:
 
 
 def load() -> None:
-    """The readers' own readers, which a process that can open nothing could not load."""
+    """Preload the image plugins and codecs that the sandboxed process could not load."""
     pi_heif.options.THUMBNAILS, pi_heif.options.DECODE_THREADS = False, 1
     Image.new("RGB", (1, 1)).save(io.BytesIO(), "WEBP")
     codecs.lookup("utf-16-le")
 
 
 def draw(file: BinaryIO, format: str, page: int, sizes: Sequence[str]) -> bytes:
-    """A line of JSON that says what follows, then a WebP picture for each size, or the text.
+    """Render a page as a JSON header line followed by one WebP image per size, or by its text.
 
-    Raises IndexError when there is no such page, and what the readers raise.
+    Raises IndexError if the page does not exist. Parser errors propagate.
     """
     if "text" in sizes:
         return _read(file, format, page)
@@ -77,7 +76,7 @@ def _answer(
 
 
 def _read(file: BinaryIO, format: str, number: int) -> bytes:
-    """The words of a PDF's page, in the order they stand in the file; a picture has none."""
+    """Extract a PDF page's text in content order. An image yields no text."""
     if format != "pdf":
         opened, pages = _open_image(file, format, number)
         return _answer(pages, opened.width, opened.height, [b"\n"])
@@ -98,7 +97,7 @@ def _paint_pdf(file: BinaryIO, _format: str, number: int, longest: int) -> Paint
 
 
 def _paint_image(file: BinaryIO, format: str, number: int, longest: int) -> Painted:
-    """Scaled down, and rotated as the camera recorded."""
+    """Render an image's page, scaled down and rotated according to its orientation metadata."""
     opened, pages = _open_image(file, format, number)
     width, height = opened.size
     opened.draft("RGB", (longest, longest))
@@ -116,7 +115,10 @@ def _paint_image(file: BinaryIO, format: str, number: int, longest: int) -> Pain
 
 
 def _with_8_bits(picture: Image.Image) -> Image.Image:
-    """Pillow clips deeper grey to white, and drops thin lines when it scales 1-bit or palettes."""
+    """Convert to 8 bits per channel.
+
+    Pillow clips deeper grey to white, and drops thin lines when it scales 1-bit or palette images.
+    """
     if picture.mode in ("1", "P"):
         return picture.convert("L" if picture.mode == "1" else "RGBA")
     if not picture.mode.startswith(("I", "F")):
@@ -129,7 +131,7 @@ def _with_8_bits(picture: Image.Image) -> Image.Image:
 
 
 def _open_image(file: BinaryIO, format: str, number: int) -> tuple[Image.Image, int]:
-    """At the page of that number, and how many there are. Raises IndexError past the last."""
+    """Open an image at the given page and return it with the page count. Raises IndexError."""
     opened: Image.Image
     if format == "heic":  # Pillow's plugin fails to scale a file that has several pictures
         opened = pi_heif.open_heif(file).to_pillow()
@@ -151,7 +153,7 @@ def _on_white(picture: Image.Image) -> Image.Image:
 
 
 def _packed(picture: Image.Image, longest: int) -> bytes:
-    """WebP of at most `MOST_BYTES`; never enlarged."""
+    """Encode the image as WebP of at most `MAX_BYTES`, never enlarging it."""
     page = picture.copy()
     page.thumbnail((longest, longest))
     while True:

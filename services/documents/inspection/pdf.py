@@ -13,7 +13,7 @@ OVERLAP = 64
 
 
 def _name_pattern(name: str) -> bytes:
-    """A PDF name with each letter plain or as `#45`, the ways a reader must understand."""
+    """Return a regex for a PDF name in which any letter may be hex-escaped, such as `#45`."""
     return "".join(f"(?:{letter}|#(?i:{ord(letter):02x}))" for letter in name).encode()
 
 
@@ -23,7 +23,7 @@ _LOCKED = re.compile(
 
 
 def pdf(subject: Subject) -> None:
-    """Rejects as `unreadable` when its end is missing, as `encrypted` when it needs a password.
+    """Reject a truncated PDF as `unreadable`, and one that needs a password as `encrypted`.
 
     A PDF that only restricts editing or printing is encrypted with an empty password, and passes.
     `startxref` and `%%EOF` are in the last bytes (ISO 32000-1, 7.5.5); `/Encrypt` is in the

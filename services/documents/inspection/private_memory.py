@@ -1,14 +1,14 @@
-"""Processes of one user may read and change each other's memory, unless they forbid it."""
+"""Protection of a process's memory from other processes of the same user."""
 
 from __future__ import annotations
 
 import ctypes
 
 SET_DUMPABLE = 4
-"""Of prctl(2); undone when the process runs another program."""
+"""The prctl(2) option PR_SET_DUMPABLE. The flag is reset on exec."""
 
 
 def keep_memory_private() -> None:
-    """Let nobody but the administrator of the machine look into this process."""
+    """Prevent every user but root from reading or changing this process's memory."""
     if ctypes.CDLL(None).prctl(SET_DUMPABLE, 0):
         raise OSError("the memory cannot be kept private")

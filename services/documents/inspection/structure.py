@@ -1,7 +1,7 @@
-"""One PDF keeps what screen readers follow in each of the documents that are bound into it.
+"""Merging of PDF structure trees, so that a merged PDF stays accessible to screen readers.
 
-ISO 32000-1, 14.7: a tree of elements says what is a heading, a list or a table, and numbers on
-pages and their parts lead back into it. Each document brings its own, counted from 0.
+The structure tree (ISO 32000-1, 14.7) marks headings, lists and tables. Pages and their objects
+refer to it by number. Each source numbers from 0, so the numbers must be offset.
 """
 
 from __future__ import annotations
@@ -15,7 +15,7 @@ _NUMBERS = (Name.StructParents, Name.StructParent)
 
 
 class Structure:
-    """Of a PDF that is made of others."""
+    """Builder of a merged PDF's structure tree."""
 
     def __init__(self, whole: Pdf) -> None:
         self._whole = whole
@@ -23,11 +23,14 @@ class Structure:
             Dictionary(Type=Name.StructTreeRoot, K=Array(), RoleMap=Dictionary())
         )
         self._parents: list[Any] = []
-        """Each number, and the elements it leads to."""
+        """The parent tree's entries: alternating keys and their structure elements."""
         self._next = 0
 
     def add(self, source: Pdf, pages: list[Page], title: str) -> None:
-        """Of a document whose pages have been copied; one without is read page by page."""
+        """Merge a source's structure after its pages were copied.
+
+        Untagged pages are tagged one by one.
+        """
         tree = source.Root.get(Name.StructTreeRoot)
         if tree is None or Name.ParentTree not in tree or self._calls_it_otherwise(tree):
             for page in pages:
@@ -46,7 +49,9 @@ class Structure:
                         each[name] = first + int(each[name])
 
     def describe(self, page: Page, title: str) -> None:
-        """A page without structure: its words in the order they stand, or a picture by its name."""
+        """Tag an untagged page as one paragraph, or as a figure with `title` as alternative
+        text.
+        """
         is_text = Name.Font in page.resources
         kind = "P" if is_text else "Figure"
         element = self._whole.make_indirect(
@@ -62,7 +67,7 @@ class Structure:
         self._root.K.append(element)
 
     def finish(self) -> None:
-        """Put it into the PDF."""
+        """Attach the finished structure tree to the PDF."""
         first = self._root.K[0] if len(self._root.K) else Dictionary()
         if Name.Lang in first:
             self._whole.Root.Lang = str(first.Lang)
@@ -72,7 +77,7 @@ class Structure:
         self._whole.Root.MarkInfo = Dictionary(Marked=True)
 
     def _calls_it_otherwise(self, tree: Any) -> bool:
-        """It has names for kinds of elements that stand for others in a document before it."""
+        """Return whether the tree's role map conflicts with that of an earlier document."""
         known, roles = self._root.RoleMap, tree.get(Name.RoleMap, Dictionary())
         return any(name in known and known[name] != role for name, role in roles.items())
 
@@ -88,7 +93,7 @@ class Structure:
 
 
 def _numbered(holder: Any, seen: set[tuple[int, int]]) -> Iterator[Any]:
-    """The page, what is drawn within it, and its links and fields; each once."""
+    """Yield a page, its XObjects and its annotations recursively, each once."""
     if holder.objgen in seen:
         return
     if holder.is_indirect:

@@ -1,4 +1,4 @@
-"""The file under inspection, and how a step refuses it."""
+"""The file under inspection, and the exception that rejects it."""
 
 from __future__ import annotations
 
@@ -6,7 +6,7 @@ from dataclasses import dataclass
 from functools import cached_property
 from typing import TYPE_CHECKING, Any, BinaryIO
 
-if TYPE_CHECKING:  # the process that reads strangers' files loads no more than it needs
+if TYPE_CHECKING:  # keep the sandboxed process's imports minimal
     from services.documents.contract.types import RejectionReason
 
 HEAD = 64 * 1024
@@ -14,7 +14,7 @@ TAIL = 2 * 1024
 
 
 class Rejected(Exception):
-    """A step says no; the reason is told to the firm."""
+    """An inspection step rejected the file. The reason is shown to the uploader."""
 
     def __init__(self, reason: RejectionReason) -> None:
         super().__init__(reason)
@@ -23,26 +23,26 @@ class Rejected(Exception):
 
 @dataclass
 class Subject:
-    """A whole file on this machine, with what was said of it and what was measured."""
+    """A local file to inspect, with its declared and its measured size and checksum."""
 
     file: BinaryIO
     format: str | None
-    """What its name says it is; None when its kind of document does not take that."""
+    """The format implied by the extension, or None if the document kind does not allow it."""
     announced_size: int
     promised_sha256: str | None
     size: int
     sha256: str
     expected: dict[str, Any] | None = None
-    """What a survey is checked against (`surveys.checks.Expected`); None for other files."""
+    """A survey's requirements (`surveys.checks.Expected`). None for other files."""
 
     @cached_property
     def head(self) -> bytes:
-        """The first 64 KiB."""
+        """The file's first 64 KiB."""
         self.file.seek(0)
         return self.file.read(HEAD)
 
     @cached_property
     def tail(self) -> bytes:
-        """The last 2 KiB."""
+        """The file's last 2 KiB."""
         self.file.seek(max(0, self.size - TAIL))
         return self.file.read(TAIL)

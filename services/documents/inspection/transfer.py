@@ -1,4 +1,4 @@
-"""What arrived is what was sent."""
+"""Inspection steps that verify an upload's checksum and size."""
 
 from __future__ import annotations
 
@@ -6,12 +6,12 @@ from services.documents.inspection.subject import Rejected, Subject
 
 
 def checksum(subject: Subject) -> None:
-    """The SHA-256 the sender promised, if one was. Rejects as `checksum`."""
+    """Reject the file as `checksum` if the uploader declared a different SHA-256."""
     if subject.promised_sha256 and subject.promised_sha256 != subject.sha256:
         raise Rejected("checksum")
 
 
 def size(subject: Subject) -> None:
-    """As many bytes as announced. Rejects as `size`."""
+    """Reject the file as `size` if the uploader declared a different size."""
     if subject.size != subject.announced_size:
         raise Rejected("size")

@@ -1,4 +1,4 @@
-"""Asks ClamAV's daemon about a file, byte by byte over the network (INSTREAM)."""
+"""ClamAV client that streams files to clamd over TCP (INSTREAM)."""
 
 from __future__ import annotations
 
@@ -12,14 +12,14 @@ from services.documents.settings import documents_settings
 
 CONNECT_SECONDS = 3.0
 LONGEST_SCAN_SECONDS = 420.0
-"""Longer than the scanner gives itself (MaxScanTime), with the time a film of 2 GiB is sent in."""
+"""The scan timeout. It exceeds clamd's MaxScanTime plus the time to send a 2 GiB video."""
 STILL_WAITING_SECONDS = 20.0
-"""Also the longest it may take to read a piece of a file."""
+"""The interval between `still_waiting` callbacks, and the timeout for sending one chunk."""
 MAX_ANSWER_BYTES = 4096
 
 
 class NoAnswer(Exception):
-    """The scanner is away, breaks off or says something else: nothing is known of the file."""
+    """The scanner is unavailable or its reply is invalid, so the file has not been scanned."""
 
 
 def signatures() -> str:
@@ -38,14 +38,14 @@ def signatures() -> str:
 
 
 def scan(chunks: Iterable[bytes], still_waiting: Callable[[], None]) -> Verdict:
-    """What it says of a file. Raises NoAnswer.
+    """Scan a file with ClamAV and return the verdict. Raises NoAnswer.
 
-    `still_waiting` is called now and then while it works.
+    `still_waiting` is called periodically while the scan runs.
     """
     deadline = clock.monotonic() + LONGEST_SCAN_SECONDS
     with _connected() as connection:
         connection.settimeout(STILL_WAITING_SECONDS)
-        with suppress(ConnectionError):  # it breaks off at a file that is too large, and says why
+        with suppress(ConnectionError):  # clamd closes early on an oversized file but replies
             connection.sendall(b"zINSTREAM\0")
             for chunk in filter(None, chunks):  # a length of zero would end the stream
                 connection.sendall(len(chunk).to_bytes(4, "big") + chunk)
@@ -71,7 +71,7 @@ def _connected() -> Iterator[socket.socket]:
 def _read_answer(
     connection: socket.socket, deadline: float, still_waiting: Callable[[], None] = lambda: None
 ) -> str:
-    """Up to the zero that ends it: one that was cut off is none."""
+    """Read a NUL-terminated reply. Raises NoAnswer if it is truncated or late."""
     answer = b""
     while not answer.endswith(b"\0"):
         _ensure_before(deadline)

@@ -1,4 +1,4 @@
-"""What a process that can be thrown away writes ends with a word when nothing is missing."""
+"""The end marker with which a sandboxed process shows that its output is complete."""
 
 from __future__ import annotations
 
@@ -8,9 +8,9 @@ WHOLE = b"whole"
 
 
 def cut_to_content(file: BinaryIO) -> int:
-    """Take the word off what was answered into the file, and go to its start.
+    """Strip the end marker from a reply file, rewind it and return its size.
 
-    Gives its size; 0 when the process did not come to the end.
+    Return 0 if the marker is missing, which means that the output is incomplete.
     """
     size = max(0, file.tell() - len(WHOLE))
     file.seek(size)

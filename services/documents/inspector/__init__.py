@@ -1,1 +1,4 @@
-"""The inspector: a process of its own that looks into files and writes letters."""
+"""The inspector: a background process that inspects files and renders letters and previews.
+
+May import every feature of the documents service, but not `service` or `bring_files`.
+"""

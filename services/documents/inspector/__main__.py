@@ -1,4 +1,4 @@
-"""`python -m services.documents.inspector`: inspect files and write letters until told to stop."""
+"""Entry point of the inspector process: `python -m services.documents.inspector`."""
 
 from __future__ import annotations
 
@@ -27,13 +27,19 @@ from services.documents.store.inspector_calls import hear_calls
 
 log = logger(__name__)
 LOOK_SECONDS = 5.0
-"""One thread asks the database for all, when it is called and for what is to be tried again; the
-others rest until there is something for them."""
+"""The poll interval.
+
+One thread polls the database, also on notification, and wakes the workers that have jobs or retries
+due.
+"""
 REST_SECONDS = 60.0
 
 
 def main() -> None:
-    """Several threads: a film of 2 GiB does not keep a letter waiting."""
+    """Run the workers until SIGTERM or SIGINT.
+
+    Separate threads stop large files delaying letters.
+    """
     set_up("documents-inspector")
     files = [
         Loop(f"files-{n}", REST_SECONDS, inspect_next_file)

@@ -1,4 +1,4 @@
-"""The parts of an upload become one file of this machine, hashed on the way."""
+"""Assembly of an upload's parts into one local file."""
 
 from __future__ import annotations
 
@@ -15,7 +15,10 @@ CHUNK = 256 * 1024
 
 @contextmanager
 def assembled(parts: Sequence[str]) -> Iterator[tuple[BinaryIO, Stored]]:
-    """The whole file, in staging. Raises NoSuchObject when a part is missing."""
+    """Join the parts in a temporary file and yield it with its size and SHA-256.
+
+    Raises NoSuchObject if a part is missing.
+    """
     with staging_file() as file:
         digest, size = hashlib.sha256(), 0
         for part in parts:
@@ -28,7 +31,7 @@ def assembled(parts: Sequence[str]) -> Iterator[tuple[BinaryIO, Stored]]:
 
 
 def chunks_of(file: BinaryIO) -> Iterator[bytes]:
-    """The file from its beginning."""
+    """Yield the file's content in chunks, from the start."""
     file.seek(0)
     while chunk := file.read(CHUNK):
         yield chunk

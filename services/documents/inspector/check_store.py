@@ -1,4 +1,6 @@
-"""Every night the store is compared with the journal, and a share of the files is read whole."""
+"""Nightly integrity check: compare the object store with the journal and re-hash a share of the
+files.
+"""
 
 from __future__ import annotations
 
@@ -32,29 +34,33 @@ from services.documents.store.files import last_backup, lock_content, objects
 log = logger(__name__)
 AT_ONCE = 1000
 LAST = "g"
-"""After every hash."""
+"""A sentinel that sorts after every hexadecimal hash."""
 LEASE = timedelta(minutes=10)
-"""A step that takes longer may be done twice, which does no harm."""
+"""The lease on one batch. A slower batch may be checked twice, which is harmless."""
 BEGINS_AT = 1
-"""Hour in Oslo; none of the two that summer time moves."""
+"""The check's start hour in Oslo time, chosen to avoid daylight saving changes."""
 UNCLAIMED_KEPT = timedelta(days=30)
-"""So that a database restored from an old backup costs no file that is newer."""
+"""Retention of orphaned files, so that restoring an old database backup does not delete newer
+files.
+"""
 
 
 @dataclass(frozen=True)
 class Step:
-    """Hashes that follow each other: what the store has, and what documents say."""
+    """One batch of the integrity check: a hash range as seen by the store and by the database."""
 
     round: int
     after: str
     end: str
     stored: Mapping[str, Listed]
     named: Mapping[str, bool]
-    """Whether an accepted document has those bytes; others only say that they will or did."""
+    """The hashes that documents refer to, each mapped to whether an accepted document has it."""
     faults: Mapping[str, StoreFaultKind]
 
     def to_read(self, nights: int) -> list[str]:
-        """What is missing or was found faulty, and this round's share of all others."""
+        """Return the hashes to verify: missing or faulty files, plus this round's share of the
+        rest.
+        """
         accepted = {sha256 for sha256, is_accepted in self.named.items() if is_accepted}
         doubtful = (accepted - self.stored.keys()) | (self.faults.keys() - self._unclaimed())
         turn = self.round % nights
@@ -62,7 +68,7 @@ class Step:
         return sorted(doubtful | share)
 
     def unclaimed(self, now: datetime) -> list[Listed]:
-        """What no document has, and no upload can be about to have."""
+        """Return the orphaned objects that are too old to belong to an upload in progress."""
         young = now - LIFETIME - GRACE
         found = [self.stored[sha256] for sha256 in sorted(self._unclaimed())]
         return [listed for listed in found if listed.written_at < young]
@@ -72,7 +78,10 @@ class Step:
 
 
 def check_next_files() -> int:
-    """The next step of the night's round, if one is due; it goes on where a killed one was."""
+    """Check the next batch if one is due, resuming after a crash.
+
+    Return 1 if a batch was checked.
+    """
     with begin(inspector()) as work:
         _tell_numbers(work)
         claimed = stored_files.claim_step(work.session, work.now, work.now + LEASE)
@@ -88,7 +97,10 @@ def check_next_files() -> int:
 
 
 def _step(round: int, after: str) -> Step:
-    """Listed before documents are asked, so that a file that comes in between is in both."""
+    """Load a batch.
+
+    The store is listed before the database, so that a new file is not seen as orphaned.
+    """
     walk = objects().walk(CONTENTS, content_key(after) if after else "")
     listed = list(islice(walk, AT_ONCE))
     stored = {sha256: each for each in listed if (sha256 := hash_in(each.key))}
@@ -109,7 +121,7 @@ def _step(round: int, after: str) -> Step:
 
 
 def look_at(sha256: str) -> None:
-    """Read the bytes whole, and note what is wrong with them, or no longer is."""
+    """Re-hash a stored file and record or clear its fault."""
     found = _fault(sha256)
     with begin(inspector()) as work:
         lock_content(work.session, sha256)
@@ -122,7 +134,10 @@ def look_at(sha256: str) -> None:
 
 
 def _fault(sha256: str, tries: int = 2) -> FileFault | None:
-    """A file that cannot be read while the store is reachable is damaged, unless it is denied."""
+    """Return a file's fault, if any.
+
+    A read error counts as damage if the store is reachable and allows access.
+    """
     try:
         found = measure(objects().get(content_key(sha256)))
     except NoSuchObject:
@@ -137,7 +152,7 @@ def _fault(sha256: str, tries: int = 2) -> FileFault | None:
 
 
 def _record(work: Work, document: Document, fault: FileFault | None) -> None:
-    """In the trail of its case, and for whoever watches the logs."""
+    """Record a file's fault or recovery in its case's audit log and in the application log."""
     chain, utility = f"case:{document.case_id}", document.utility
     facts = {"document_id": document.id, "sha256": document.sha256}
     if fault == "missing":
@@ -150,7 +165,7 @@ def _record(work: Work, document: Document, fault: FileFault | None) -> None:
 
 
 def _look_at_unclaimed(listed: Listed) -> None:
-    """Noted when it is first found, and erased when it has been so for long."""
+    """Record an orphaned object when first found, and delete it after the retention period."""
     sha256 = hash_in(listed.key) or ""
     chain, facts = f"stored:{sha256}", {"sha256": sha256, "size": listed.size}
     with begin(inspector()) as work:
@@ -168,7 +183,7 @@ def _look_at_unclaimed(listed: Listed) -> None:
 
 
 def _go_on(step: Step) -> None:
-    """Unless another has gone on from here already."""
+    """Save the check's progress, unless another inspector has already advanced it."""
     with begin(inspector()) as work:
         check = stored_files.lock_check(work.session)
         if (check.round, check.position) != (step.round, step.after):
@@ -181,7 +196,7 @@ def _go_on(step: Step) -> None:
 
 
 def next_night(now: datetime) -> datetime:
-    """When the next round begins."""
+    """Return the start time of the next nightly check."""
     tonight = now.astimezone(OSLO).replace(hour=BEGINS_AT, minute=0, second=0, microsecond=0)
     return tonight if tonight > now else tonight + timedelta(days=1)
 

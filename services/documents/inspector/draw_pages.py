@@ -1,4 +1,4 @@
-"""The first page of each new file, for the lists and for whoever opens it next."""
+"""Background rendering of each new file's first page, for thumbnails and a fast first view."""
 
 from __future__ import annotations
 
@@ -14,12 +14,12 @@ from services.documents.store import pages
 
 
 def draw_pages_when_idle() -> int:
-    """The newest file nobody has looked at, when the machine has little else to do."""
+    """Render the newest file that has no preview yet, if the machine is idle."""
     return draw_next_page() if machine_is_idle() else 0
 
 
 def draw_next_page() -> int:
-    """A file that holds up its reader is only downloaded from then on."""
+    """Render the next file's first page. A file that hangs the renderer becomes download-only."""
     with begin(inspector()) as work:
         unseen = [kinds.media_type(f) for f in kinds.converted() if not as_pdf.is_possible(f)]
         row = pages.find_next_to_draw(work.session, work.now, but=unseen)

@@ -1,13 +1,13 @@
-"""Whether there is time for what nobody waits for."""
+"""Idle detection for low-priority background work."""
 
 from __future__ import annotations
 
 import os
 
 BUSY = 0.5
-"""Processes ready to run for each processor (load average) at which such work waits."""
+"""The load average per CPU above which low-priority work is postponed."""
 
 
 def machine_is_idle() -> bool:
-    """It has little else to do."""
+    """Return whether the load average is low enough for background work."""
     return os.getloadavg()[0] <= BUSY * (os.cpu_count() or 1)

@@ -1,4 +1,4 @@
-"""One file: claim, assemble, inspect, look for viruses, keep, tell."""
+"""The inspector's file job: claim, assemble, inspect, scan for viruses, store and publish."""
 
 from __future__ import annotations
 
@@ -22,11 +22,10 @@ SAYS_WHY = (InspectionFailed, NoAnswer)
 
 
 def inspect_next_file() -> int:
-    """The next file of the quarantine, if there is one.
+    """Inspect the next quarantined file, if any. No file is claimed while ClamAV is unavailable.
 
-    Killed at any point, it stays in quarantine and is due again when the lease ends: the bytes
-    are stored under their hash before the row says so, and storing them twice is storing once.
-    While the virus scanner is away none is taken up.
+    After a crash the file stays in quarantine and is retried when its lease expires. The content is
+    stored under its hash before the row is updated, and storing is idempotent.
     """
     signatures = current_signatures()
     claim = quarantine.claim_next() if signatures else None
@@ -75,7 +74,7 @@ def _inspect(claim: Claim, signatures: str) -> None:
 
 
 def _ensure_harmless(claim: Claim, subject: Subject, signatures: str) -> None:
-    """The last step, as it takes longest. Raises Rejected, and NoAnswer without a verdict."""
+    """Scan for viruses, last because it is the slowest step. Raises Rejected or NoAnswer."""
     verdict = check_content(
         subject.sha256,
         chunks_of(subject.file),

@@ -1,4 +1,4 @@
-"""Rounds of work in a thread: run, rest when there was nothing, survive every failure."""
+"""A background worker loop that sleeps when idle and survives exceptions."""
 
 from __future__ import annotations
 
@@ -11,14 +11,14 @@ from services.chassis.logging import logger
 log = logger(__name__)
 MAX_PAUSE_SECONDS = 5.0
 NICENESS = 10
-"""Niceness of work that nobody waits for."""
+"""The niceness of low-priority worker threads."""
 
 
 class Loop:
-    """One thread; a round that did something is followed by another at once.
+    """A worker thread that calls `once` repeatedly for as long as it finds work.
 
-    After one that did nothing it rests for `every` seconds, or until it is woken. One of low
-    priority lets all others go first.
+    When there is none, it sleeps for `every` seconds or until woken. A `low_priority` thread runs
+    at a lower CPU priority.
     """
 
     def __init__(
@@ -34,31 +34,31 @@ class Loop:
         self._thread = threading.Thread(target=self._run, name=name)
 
     def start(self) -> None:
-        """Begin."""
+        """Start the worker thread."""
         self._thread.start()
 
     def wake_up(self) -> None:
-        """Look for work now."""
+        """Wake the worker so that it looks for work immediately."""
         self._woken.set()
 
     def stop(self) -> None:
-        """End after the round that is going on."""
+        """Ask the worker to stop after its current iteration."""
         self._is_stopping = True
         self._woken.set()
 
     def join(self) -> None:
-        """Wait for the round that is going on."""
+        """Wait for the worker thread to exit."""
         self._thread.join()
 
     def ensure_alive(self) -> None:
-        """Raises RuntimeError when the thread has ended; for readiness."""
+        """Raise RuntimeError if the thread has exited. Used as a readiness check."""
         if not self._thread.is_alive():
             raise RuntimeError(self._name)
 
     def _run(self) -> None:
         pause = 0.0
         if self._low_priority:
-            os.setpriority(os.PRIO_PROCESS, 0, NICENESS)  # of this thread alone (Linux)
+            os.setpriority(os.PRIO_PROCESS, 0, NICENESS)  # affects only this thread on Linux
         while not self._is_stopping:
             self._woken.clear()
             try:
@@ -74,6 +74,6 @@ class Loop:
 
 
 def wake_up(loops: Sequence[Loop], wanted: int) -> None:
-    """So many of those that rest; who works looks again by itself."""
+    """Wake up to `wanted` idle workers. Busy workers look for more work by themselves."""
     for loop in [each for each in loops if each.is_idle][:wanted]:
         loop.wake_up()

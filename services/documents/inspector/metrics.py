@@ -1,4 +1,4 @@
-"""The inspector's numbers."""
+"""Prometheus metrics of the inspector process."""
 
 from prometheus_client import Counter, Gauge, Histogram
 

@@ -1,4 +1,4 @@
-"""While OBJECT_STORE names two stores, what lies in the former is moved to the present one."""
+"""Migration of files from the old object store to the new one, while OBJECT_STORE names both."""
 
 from __future__ import annotations
 
@@ -22,20 +22,23 @@ from services.documents.inspector.quarantine import inspector
 
 log = logger(__name__)
 TELL_SECONDS = 1.0
-"""Between two words of how much is left."""
+"""The interval between progress updates."""
 PARTS = "uploads/"
-"""Parts of uploads are left: each is gone within a day, and its sender may send it anew."""
+"""The key prefix of upload parts.
+
+They are not migrated: they expire within a day and can be resent.
+"""
 
 
 class SameStore(ValueError):
-    """Both names are of one store, which moving would empty."""
+    """The old and new object stores are the same, so migrating would delete every file."""
 
 
 class Mover:
-    """One file at a time. Whoever is killed begins anew: the former store itself says what is left.
+    """Migrates files one at a time. After a crash it resumes from what is left in the old store.
 
-    A file is whole in the present store before it is removed from the former, and never written
-    over one that is whole there already.
+    A file is verified in the new store before it is deleted from the old one. An intact copy in the
+    new store is never overwritten.
     """
 
     def __init__(self, store: MovingStore) -> None:
@@ -45,7 +48,7 @@ class Mover:
         self._told_at = 0.0
 
     def move_next(self) -> int:
-        """0 when all that can be moved has been; what comes later is found at the next look.
+        """Migrate one file, or return 0 at the end of a pass. The next pass finds later arrivals.
 
         Raises SameStore.
         """
@@ -66,7 +69,7 @@ class Mover:
         return 1
 
     def _ensure_apart(self) -> None:
-        """Whatever they are called: what is put in one does not turn up in the other."""
+        """Raise SameStore if a probe object written to the new store appears in the old one."""
         probe = f"moving/{new_id()}"
         self._store.present.put(probe, [])
         found = self._store.former.head(probe)
@@ -82,7 +85,7 @@ class Mover:
 
 
 def move(store: MovingStore, key: str) -> bool:
-    """False when it is damaged where it lies: it stays there, to be restored from a backup."""
+    """Move one object. Return False if the source is damaged and must be restored from a backup."""
     try:
         source = measure(store.former.get(key))
         wanted = hash_in(key) or source.sha256
@@ -91,7 +94,7 @@ def move(store: MovingStore, key: str) -> bool:
                 log.error("file_not_moved", key=key)
                 return False
             store.present.put(key, store.former.get(key), source.size)
-    except NoSuchObject:  # erased meanwhile, or moved by another
+    except NoSuchObject:  # deleted meanwhile, or moved by another inspector
         return True
     if _hash(store.present, key) != wanted:
         store.present.delete(key)

@@ -1,4 +1,4 @@
-"""Claiming a file of the quarantine, and what becomes of it; each in a transaction of its own."""
+"""Claiming, accepting and rejecting quarantined files, each in its own transaction."""
 
 from __future__ import annotations
 
@@ -20,7 +20,7 @@ from services.documents.store.files import ensure_stored
 
 MAX_ATTEMPTS = 5
 SHORTEST_LEASE = timedelta(seconds=65)
-"""Longer than a file is waited for (`isolation.DEADLINE_SECONDS`)."""
+"""The minimum lease on a file. Must exceed `isolation.DEADLINE_SECONDS`."""
 MIN_BYTES_A_SECOND = 4 * 1024 * 1024
 RETRY_PAUSE = timedelta(seconds=5)
 LONGEST_PAUSE = timedelta(minutes=10)
@@ -28,13 +28,13 @@ _claim_lock = threading.Lock()
 
 
 def inspector(utility: str = "") -> Actor:
-    """Who the trail says it was."""
+    """Return the system actor under which the inspector appears in the audit log."""
     return Actor.system("documents-inspector", utility)
 
 
 @dataclass(frozen=True)
 class Claim:
-    """A file this process inspects until its lease ends; then another may."""
+    """A quarantined file leased to this process. Another may claim it when the lease expires."""
 
     document_id: str
     utility: str
@@ -44,21 +44,21 @@ class Claim:
     sha256: str | None
     parts: list[str]
     survey_case: SurveyCase | None
-    """What a survey is checked against."""
+    """The case details that a survey file is validated against."""
     coordinate_system: int
-    """Its utility's."""
+    """The EPSG code of the utility's coordinate system."""
     attempts: int
 
     @property
     def is_exhausted(self) -> bool:
-        """It has ended every inspector that tried: there is no point in one more."""
+        """Whether the file has used up its inspection attempts and should be rejected."""
         return self.attempts > MAX_ATTEMPTS
 
 
 def claim_next() -> Claim | None:
-    """Count an attempt at the file that has waited longest; committed before it is tried.
+    """Lease the longest-waiting file and commit the attempt before inspection starts.
 
-    One claim at a time, as each must see whose files the others took.
+    Claims are serialised so that each sees the others' leases when applying the per-sender limit.
     """
     with _claim_lock, begin(inspector()) as work:
         most_of_one = documents_settings().inspectors - 1
@@ -84,9 +84,9 @@ def claim_next() -> Claim | None:
 
 
 def accept(claim: Claim, sha256: str, report: SurveyReport | None) -> bool:
-    """Its bytes are stored under their hash: it may be read. False when another was faster.
+    """Accept a file whose content is stored. Return False if another inspector finished first.
 
-    Raises NoSuchObject when they were erased meanwhile with an equal file that was removed.
+    Raises NoSuchObject if the content was deleted meanwhile along with an identical removed file.
     """
     format = kinds.format_of(claim.filename)
     with begin(inspector(claim.utility)) as work:
@@ -99,7 +99,7 @@ def accept(claim: Claim, sha256: str, report: SurveyReport | None) -> bool:
 
 
 def reject(claim: Claim, reason: RejectionReason) -> bool:
-    """The row stays with the reason; its parts go with the next sweep of the staging."""
+    """Mark a file as rejected, with the reason. A periodic task later deletes its parts."""
     with begin(inspector(claim.utility)) as work:
         document = LockedDocument.load_quarantined(work, claim.document_id)
         if document is None:
@@ -109,7 +109,7 @@ def reject(claim: Claim, reason: RejectionReason) -> bool:
 
 
 def keep_lease(claim: Claim) -> None:
-    """It is still being looked into; nothing when another has taken it over."""
+    """Extend the lease on a file under inspection, unless another inspector has taken it over."""
     with begin(inspector(claim.utility)) as work:
         row = documents.lock_quarantined(work.session, claim.document_id)
         if row is not None and row.attempts == claim.attempts:
@@ -117,10 +117,10 @@ def keep_lease(claim: Claim) -> None:
 
 
 def give_back(claim: Claim, *, counted: bool, back_off: bool = False) -> None:
-    """No verdict. What was not the file's fault does not count as an attempt at it.
+    """Release a file without a verdict. Pass `counted=False` if the file was not at fault.
 
-    With `back_off` it waits as long again as it has waited, so one that ends the virus scanner
-    does not end it all the time.
+    With `back_off` the retry delay equals the time already waited, so that a file that crashes the
+    virus scanner does not do so continuously.
     """
     with begin(inspector(claim.utility)) as work:
         row = documents.lock_quarantined(work.session, claim.document_id)

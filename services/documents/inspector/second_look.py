@@ -1,4 +1,4 @@
-"""Accepted files are looked at again when the virus scanner has learnt something new."""
+"""Rescanning of accepted files after the virus signatures are updated."""
 
 from __future__ import annotations
 
@@ -18,17 +18,19 @@ log = logger(__name__)
 
 
 class SecondLook:
-    """Goes through all contents, one at a time, and begins anew when it is through.
+    """Rescans stored content one hash at a time, starting over after the last.
 
-    What could not be looked at is passed over until then. Files that wait for their first look go
-    before.
+    Content that cannot be scanned is skipped until the next pass. Quarantined files take priority.
     """
 
     def __init__(self) -> None:
         self._after = ""
 
     def take_next(self) -> int:
-        """One content; 0 when there is none, or when it is not the time for it."""
+        """Rescan one hash.
+
+        Return 0 if none is due, new files are waiting or the scanner is down.
+        """
         if count_waiting().files:
             return 0
         signatures = current_signatures()
@@ -49,7 +51,10 @@ class SecondLook:
 
 
 def _look(sha256: str, signatures: str) -> str:
-    """What came of it. Only a virus takes a file back that was once accepted."""
+    """Rescan content and return the outcome.
+
+    Only a virus causes an accepted file to be withdrawn.
+    """
     verdict = check_content(sha256, objects().get(content_key(sha256)), signatures)
     if verdict.reason == "infected":
         withdraw(sha256, verdict.finding)
@@ -59,7 +64,7 @@ def _look(sha256: str, signatures: str) -> str:
 
 
 def withdraw(sha256: str, finding: str) -> None:
-    """From every case that has it, at all utilities."""
+    """Withdraw every accepted document with this hash, across all utilities."""
     with begin(inspector()) as work:
         for row in documents.lock_with_content(work.session, sha256, documents.is_accepted()):
             shielding = documents.find_shielding(work.session, row.id)
@@ -68,7 +73,7 @@ def withdraw(sha256: str, finding: str) -> None:
 
 
 def give_back(sha256: str) -> None:
-    """It was a false alarm: better signatures find nothing in what others had withdrawn."""
+    """Restore documents that were withdrawn because of a false positive."""
     with begin(inspector()) as work:
         for row in documents.lock_with_content(work.session, sha256, documents.is_withdrawn()):
             shielding = documents.find_shielding(work.session, row.id)

@@ -1,4 +1,4 @@
-"""Asking the virus scanner, once for each content and each state of its signatures."""
+"""Virus scanning with results cached per content hash and signature version."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ log = logger(__name__)
 
 
 def current_signatures() -> str | None:
-    """What the scanner knows now; None while it cannot be asked."""
+    """Return the scanner's signature version, or None if the scanner is unavailable."""
     try:
         signatures = virus_scanner.signatures()
     except NoAnswer as problem:
@@ -36,7 +36,7 @@ def check_content(
     signatures: str,
     still_waiting: Callable[[], None] = lambda: None,
 ) -> Verdict:
-    """What the scanner says of it, remembered for the next who sends the same. Raises NoAnswer."""
+    """Return the cached virus verdict, or scan the content and cache it. Raises NoAnswer."""
     with begin(inspector()) as work:
         known = virus_checks.find(work.session, sha256, signatures)
     if known is not None:

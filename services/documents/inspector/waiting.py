@@ -1,4 +1,4 @@
-"""How much waits for the inspector."""
+"""The inspector's queue lengths and database health check."""
 
 from __future__ import annotations
 
@@ -22,14 +22,14 @@ _COUNT = text(
 
 
 class Due(NamedTuple):
-    """What can be begun now."""
+    """The numbers of files and letters that are ready to be processed."""
 
     files: int
     letters: int
 
 
 def count_waiting() -> Due:
-    """One statement without a transaction, as it is asked all the time; sets the gauges too."""
+    """Count due jobs and update the queue gauges. Polled often, so it uses no transaction."""
     with plain_connection() as connection:
         waiting = connection.execute(_COUNT, {"now": clock.now()}).one()
     files, due_files, letters, due_letters = waiting
@@ -39,6 +39,6 @@ def count_waiting() -> Due:
 
 
 def ensure_database() -> None:
-    """Raises when the database does not answer."""
+    """Raise if the database is unreachable."""
     with engine().connect() as connection:
         connection.execute(text("SELECT 1"))

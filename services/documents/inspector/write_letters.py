@@ -1,4 +1,4 @@
-"""One letter: claim, typeset, store, enter in the journal; and receipts when there is time."""
+"""The inspector's letter job: claim, render, store and journal. Receipts are rendered when idle."""
 
 from __future__ import annotations
 
@@ -27,17 +27,17 @@ MAX_PAUSE = timedelta(minutes=10)
 
 @dataclass(frozen=True)
 class Claim:
-    """A letter this process writes until its lease ends; then another may."""
+    """A letter job leased to this process. Another may claim it when the lease expires."""
 
     job: LetterJob
     sender: str
 
 
 def write_next_letter() -> int:
-    """The next letter, if one is ordered; never given up, as somebody waits for it.
+    """Render and issue the next queued letter, if any. Failed jobs are retried indefinitely.
 
-    Killed at any point, it is written again when the lease ends: the same facts give the same
-    bytes under the same key, and only one of two writers finds the job undone.
+    After a crash the job is retried when its lease expires. This is safe because rendering is
+    deterministic and only one worker can mark the job as done.
     """
     claim = _claim_next()
     if claim is None:
@@ -69,7 +69,7 @@ def _claim_next() -> Claim | None:
 
 
 def _enter(claim: Claim, letter: Letter, sha256: str) -> bool:
-    """The journal entry, the end of the job and the news of it, in one transaction."""
+    """Journal the letter, complete the job and publish the event in one transaction."""
     with begin(inspector(claim.job.utility)) as work:
         job = letters.lock_unwritten(work.session, claim.job.id)
         if job is None:
@@ -82,12 +82,12 @@ def _enter(claim: Claim, letter: Letter, sha256: str) -> bool:
 
 
 def typeset_receipts_when_idle() -> int:
-    """The oldest receipt nobody has opened, when the machine has little else to do."""
+    """Render the oldest receipt that has no PDF yet, if the machine is idle."""
     return typeset_next_receipt() if machine_is_idle() else 0
 
 
 def typeset_next_receipt() -> int:
-    """Make its PDF, so that the layout it was composed for can be removed one day."""
+    """Render one pending receipt, so that its layout version can eventually be removed."""
     with begin(inspector()) as work:
         row = documents.lock_next_to_typeset(work.session)
         if row is None:

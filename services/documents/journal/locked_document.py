@@ -1,4 +1,4 @@
-"""An entry of a journal, and everything that can happen to it."""
+"""The document aggregate: a journal entry and its state transitions."""
 
 from __future__ import annotations
 
@@ -39,10 +39,10 @@ from services.documents.store import documents
 
 
 class LockedDocument:
-    """A document, locked until the transaction ends, with the shielding that holds.
+    """A document and its active shielding, locked until the transaction ends.
 
-    It publishes what happens to it: to everybody who sees it, and of what no firm sees only to
-    staff that something happened (`JournalKept`), without title or file name.
+    Each change publishes an event. For a document hidden from firms that is the staff-only
+    `JournalKept`, which has no title or file name.
     """
 
     def __init__(self, work: Work, row: Document, shielding: Shielding | None = None) -> None:
@@ -52,7 +52,7 @@ class LockedDocument:
 
     @classmethod
     def load(cls, work: Work, document_id: str) -> LockedDocument:
-        """A document of a case, if the actor may read it. Raises DocumentNotFound."""
+        """Lock a case document that the actor may read. Raises DocumentNotFound."""
         row = documents.find(work.session, work.actor, document_id)
         if not is_case(row.case_id):
             raise DocumentNotFound
@@ -61,7 +61,7 @@ class LockedDocument:
 
     @classmethod
     def load_quarantined(cls, work: Work, document_id: str) -> LockedDocument | None:
-        """None when it has been inspected already."""
+        """Lock a quarantined document, or return None if it has already been inspected."""
         row = documents.lock_quarantined(work.session, document_id)
         if row is None:
             return None
@@ -69,25 +69,25 @@ class LockedDocument:
 
     @property
     def is_hidden(self) -> bool:
-        """Internal or shielded: no firm ever sees it as it is now."""
+        """Whether the document is hidden from firms, being internal or shielded."""
         return self.row.direction == "internal" or self.shielding is not None
 
     @property
     def was_sent_to_firm(self) -> bool:
-        """A letter or another document that its firm can open now."""
+        """Whether this is an outgoing document that the firm can currently open."""
         return self.row.direction == "outgoing" and not self.is_hidden
 
     def view(self) -> DocumentView:
-        """As staff see it; to a firm it has no shielding."""
+        """Return the document's view. It includes the shielding, which only staff ever see."""
         return self.row.view(self.shielding)
 
     def ensure_accepted(self) -> None:
-        """Raises NotAccepted while it is in quarantine, and when it was rejected."""
+        """Raise NotAccepted if the document is quarantined or rejected."""
         if self.row.state != "accepted":
             raise NotAccepted(state=self.row.state)
 
     def upload(self, shield: Shield | None) -> None:
-        """It is new, in quarantine; shielded from the first moment when the utility says so."""
+        """Publish that the document was uploaded, first applying `shield` if given."""
         if shield:
             self._replace_shielding(shield)
             self._emit_to_staff("shielded", basis=shield.basis, reason=shield.reason)
@@ -104,7 +104,7 @@ class LockedDocument:
         )
 
     def accept(self, sha256: str, format: str, report: SurveyReport | None = None) -> None:
-        """Inspection passed it; its bytes are stored under their hash, with what a survey holds."""
+        """Mark the document as accepted and record its hash, media type and any survey report."""
         row = self.row
         row.sha256, row.media_type = sha256, kinds.media_type(format)
         row.pages = None if kinds.has_pages(format) else 0
@@ -117,7 +117,7 @@ class LockedDocument:
             self._tell_duty_centre()
 
     def reject(self, reason: RejectionReason) -> None:
-        """Inspection refused it; the entry stays with the reason."""
+        """Mark the document as rejected and publish the reason. The row is retained."""
         row = self.row
         row.state, row.inspected_at, row.reason = "rejected", self.work.now, reason
         rejected = DocumentRejected(
@@ -135,7 +135,7 @@ class LockedDocument:
         self._tell_publisher(reason)
 
     def withdraw(self, finding: str) -> None:
-        """Nobody opens it any more: what was accepted turned out to hold a virus."""
+        """Reject a previously accepted document in which a rescan found a virus."""
         row = self.row
         withdrawn = DocumentWithdrawn(
             case_id=row.case_id,
@@ -147,12 +147,12 @@ class LockedDocument:
         self.reject("infected")
 
     def give_back(self) -> None:
-        """What was withdrawn holds no virus after all."""
+        """Restore a document that was withdrawn because of a false virus alarm."""
         self.row.reason = None
         self._open()
 
     def _open(self) -> None:
-        """It may be read from now on."""
+        """Set the state to accepted and publish the change."""
         row = self.row
         row.state, row.inspected_at = "accepted", self.work.now
         accepted = DocumentAccepted(
@@ -162,9 +162,9 @@ class LockedDocument:
         self._tell_publisher(None)
 
     def shield(self, shield: Shield, *, along: bool = False) -> None:
-        """Hide it from firms, perhaps along with a document it names.
+        """Hide the document from firms. `along` marks a letter hidden with a file that it mentions.
 
-        A shielding that held is closed and stays as history.
+        Any previous shielding is closed and retained as history.
         """
         was_hidden = self.is_hidden
         self._replace_shielding(shield, along=along)
@@ -181,7 +181,7 @@ class LockedDocument:
         self.work.emit(shielded, utility=self.row.utility)
 
     def lift_shielding(self, why: Literal["lifted", "ended"], by: Actor, reason: str = "") -> None:
-        """Show it to its firms again; an internal document stays internal. Raises NotShielded."""
+        """End the document's shielding. An internal document stays hidden. Raises NotShielded."""
         if self.shielding is None:
             raise NotShielded
         basis = self.shielding.basis
@@ -201,7 +201,7 @@ class LockedDocument:
         self._publish(by)
 
     def settle_follow_up(self) -> None:
-        """An internal document has been followed up. Raises NothingToFollowUp."""
+        """Mark an internal document as followed up. Raises NothingToFollowUp."""
         if self.row.journal_type != "N" or self.row.followed_up_at is not None:
             raise NothingToFollowUp
         self.row.followed_up_at = self.work.now
@@ -235,17 +235,17 @@ class LockedDocument:
         self.shielding.lifted_by_id, self.shielding.lifted_by_name = by.user_id, by.name
         self.shielding.lifted_because = because
         self.shielding = None
-        self.work.session.flush()  # before another takes its place: only one may hold
+        self.work.session.flush()  # only one shielding may be active, so flush before adding
 
     def _publish(self, by: Actor) -> None:
-        """Tell firms, once, of what the utility put on the case, when they can read it."""
+        """Publish `DocumentPublished` once, as soon as firms can read the utility's document."""
         if self.row.publication != "waiting" or self.row.state != "accepted" or self.is_hidden:
             return
         self.row.publication = "told"
         self.work.emit(DocumentPublished(**self._facts()), utility=self.row.utility, by=by)
 
     def _tell_duty_centre(self) -> None:
-        """It enters the photo in the incident's log, which is where it is seen."""
+        """Publish `PhotoAccepted`, so that the photo is added to the incident's log."""
         row = self.row
         upload = self.work.session.get_one(Upload, row.upload_id)
         photo = PhotoAccepted(
@@ -257,7 +257,7 @@ class LockedDocument:
         self.work.emit(photo, utility=row.utility)
 
     def _tell_publisher(self, reason: RejectionReason | None) -> None:
-        """A page that shows the file must know whether readers may have it."""
+        """Publish a public file's inspection result for the page that uses it."""
         row = self.row
         if is_public_folder(row.case_id):
             inspected = PublicFileInspected(
@@ -295,9 +295,7 @@ class LockedDocument:
 
 
 def record_read(work: Work, row: Document) -> None:
-    """Who read what it holds, and when, stands in the case's trail of reads; not of what is there
-    for everybody.
-    """
+    """Record in the case's audit log that the actor read the document. Public files are exempt."""
     if is_public_folder(row.case_id):
         return
     work.record(

@@ -9,7 +9,7 @@ from services.documents.store import documents
 
 
 def lift_ended_shieldings(work: Work) -> int:
-    """From the midnight after the last day; locked documents are left to the next round."""
+    """Lift shieldings whose last day has passed. Locked documents are left for the next run."""
     found = documents.lock_ended_shieldings(work.session, work.now)
     for shielding, row in found:
         system = Actor.system("documents", row.utility)

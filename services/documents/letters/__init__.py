@@ -1,1 +1,4 @@
-"""Letters of the utility: what they say in three languages, set as tagged PDF."""
+"""The utility's letters and the printed manual, rendered as tagged PDF in three languages.
+
+May import `inspection`, `surveys` and the service's shared packages.
+"""

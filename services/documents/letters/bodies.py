@@ -1,7 +1,7 @@
-"""What stands in each kind of letter between the references and the greeting.
+"""The body of each kind of letter, between the references and the closing.
 
-It is built of blocks; `sheet.typ` knows how each looks. Everything is plain text: it travels to the
-typesetter as JSON and is never read as its markup.
+A body is a list of blocks, styled by the Typst files in `layouts/`. All text is passed to Typst as
+JSON and is never interpreted as markup.
 """
 
 from __future__ import annotations
@@ -26,11 +26,11 @@ from services.documents.domain.letter_content import (
 Block = dict[str, Any]
 _BLANK_LINES = re.compile(r"\n\s*\n")
 APPEAL_WEEKS_BY_LAW = 3
-"""The time to appeal, where the type says nothing else (forvaltningsloven § 29)."""
+"""The statutory appeal period, unless the case type sets another (forvaltningsloven § 29)."""
 
 
 def receipt(content: ReceiptContent, texts: BoundTexts) -> list[Block]:
-    """When the case came, its number, what happens next, and what was sent in."""
+    """Build a receipt's body: time received, case number, next steps and a submission summary."""
     received = show_datetime(content.dated, texts.language)
     body = [paragraph(texts("receipt.received", received=received, number=content.number))]
     if content.expected_by is not None:
@@ -53,7 +53,7 @@ def receipt(content: ReceiptContent, texts: BoundTexts) -> list[Block]:
 
 
 def deficiency(content: DeficiencyContent, texts: BoundTexts) -> list[Block]:
-    """The points in a table, the deadline where it is seen, and how to answer."""
+    """Build a deficiency letter's body: the deadline, the missing items and how to reply."""
     deadline = show_deadline(content.due_at, texts.language)
     return [
         paragraph(texts("deficiency.intro", count=len(content.items))),
@@ -84,7 +84,9 @@ def _missing(item: MissingPoint, texts: BoundTexts) -> str:
 
 
 def interim(content: InterimContent, texts: BoundTexts) -> list[Block]:
-    """Why there is no answer yet, and when to expect one (forvaltningsloven § 11 a)."""
+    """Build an interim answer's body: the delay and the expected date (forvaltningsloven § 11
+    a).
+    """
     expected = content.expected_by
     when = (
         texts("interim.expected", day=show_date(last_day(expected), texts.language))
@@ -100,16 +102,16 @@ def interim(content: InterimContent, texts: BoundTexts) -> list[Block]:
 
 
 def decision(content: DecisionContent, texts: BoundTexts) -> list[Block]:
-    """The outcome first, then why, on what conditions, and how to appeal.
+    """Build a decision letter's body: outcome, conditions, reasons and how to appeal.
 
-    What it must say of appeals follows from forvaltningsloven § 27: the right, the limit, the body,
-    the procedure, and the right to see the documents.
+    Forvaltningsloven § 27 requires it to state the right to appeal, the deadline, the appeal body,
+    the procedure and the right to see the documents.
     """
     body = [key_line(texts(f"decision.outcome.{content.outcome}"))]
     if content.corrected and content.decided_at:
         day = show_date(content.decided_at, texts.language)
         body.append(note(texts("decision.corrected", day=day, what=content.corrected)))
-    if content.client:  # the decision binds the party, though a firm applied and gets the letter
+    if content.client:  # the decision binds the client, although the firm applied
         names = {"client": content.client.name, "firm": content.firm.name}
         body.append(paragraph(texts("decision.client", **names)))
     if content.conditions:
@@ -137,7 +139,7 @@ def _appeal(content: DecisionContent, texts: BoundTexts) -> list[str]:
 
 
 def appeal(content: AppealContent, texts: BoundTexts) -> list[Block]:
-    """Why it is sent, what the utility thinks, and the appeal itself."""
+    """Build the body of the letter to the appeal body: cover text, assessment and the appeal."""
     body = [
         *paragraphs(content.letter),
         heading(texts("appeal.view_heading")),
@@ -157,7 +159,9 @@ def appeal(content: AppealContent, texts: BoundTexts) -> list[Block]:
 
 
 def statement(content: StatementContent, texts: BoundTexts) -> list[Block]:
-    """The answer, what it takes for granted, and that it is guidance and no decision."""
+    """Build a preliminary statement's body: the answer, its assumptions and a non-binding
+    notice.
+    """
     body = [
         paragraph(texts("statement.intro")),
         heading(texts("statement.text_heading")),
@@ -171,7 +175,7 @@ def statement(content: StatementContent, texts: BoundTexts) -> list[Block]:
 
 
 def closing(content: ClosingContent, texts: BoundTexts) -> list[Block]:
-    """What was asked and until when, why the case is closed, and that a new one is needed."""
+    """Build a closing letter's body: the unanswered request, the reason and how to reapply."""
     asked = show_date(content.asked_at, texts.language)
     due = show_deadline(content.due_at, texts.language)
     return [
@@ -186,7 +190,7 @@ def closing(content: ClosingContent, texts: BoundTexts) -> list[Block]:
 
 
 def firm_decision(content: FirmDecisionContent, texts: BoundTexts) -> list[Block]:
-    """The decision, the registrar's words, and what the firm does next."""
+    """Build the body of a decision about a firm: outcome, the registrar's text and next steps."""
     body = [key_line(texts(f"firm_decision.outcome.{content.decision}", firm=content.firm.name))]
     if words := paragraphs(content.words):
         body += [heading(texts(f"firm_decision.words.{content.decision}")), *words]
@@ -199,32 +203,32 @@ def firm_decision(content: FirmDecisionContent, texts: BoundTexts) -> list[Block
 
 
 def paragraph(text: str) -> Block:
-    """One paragraph; its line breaks stay."""
+    """Return a paragraph block that preserves line breaks."""
     return {"kind": "paragraph", "lines": text.strip().splitlines()}
 
 
 def paragraphs(text: str) -> list[Block]:
-    """What somebody wrote, cut at blank lines."""
+    """Split user-written text into paragraph blocks at blank lines."""
     return [paragraph(part) for part in _BLANK_LINES.split(text.replace("\r", "")) if part.strip()]
 
 
 def heading(text: str) -> Block:
-    """A heading below the title."""
+    """Return a section heading block."""
     return {"kind": "heading", "text": text}
 
 
 def key_line(text: str) -> Block:
-    """The one line a reader must not miss: a deadline, an outcome."""
+    """Return a highlighted block for a letter's key fact, such as a deadline or an outcome."""
     return {"kind": "key_line", "text": text}
 
 
 def note(text: str) -> Block:
-    """A remark in a box of its own."""
+    """Return a boxed note block."""
     return {"kind": "note", "text": text}
 
 
 def table(columns: Iterable[str], rows: Iterable[Iterable[str]], *, narrow: bool = False) -> Block:
-    """Two columns; `narrow` keeps the first as wide as its longest word needs."""
+    """Return a two-column table block. `narrow` shrinks the first column to fit its content."""
     return {
         "kind": "table",
         "columns": list(columns),
@@ -234,10 +238,10 @@ def table(columns: Iterable[str], rows: Iterable[Iterable[str]], *, narrow: bool
 
 
 def numbered(points: Iterable[str]) -> Block:
-    """A list with numbers to refer to."""
+    """Return a numbered list block."""
     return {"kind": "numbered", "points": [point.strip().splitlines() for point in points]}
 
 
 def framed(title: str, texts: Iterable[str]) -> Block:
-    """A heading and its paragraphs, kept together and set apart."""
+    """Return a framed block with a heading and paragraphs that stay on one page."""
     return {"kind": "framed", "title": title, "texts": list(texts)}

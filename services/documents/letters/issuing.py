@@ -1,4 +1,4 @@
-"""How letters get into the journal: ordered from the inspector, or entered before they are set."""
+"""Issuing of letters: queueing them for the inspector, and entering them in the journal."""
 
 from __future__ import annotations
 
@@ -20,7 +20,7 @@ from services.documents.store.inspector_calls import call_inspector
 
 
 def order(work: Work, case: LockedCase, content: LetterContent, revision: int) -> None:
-    """Have the inspector write it, once for each revision of the case."""
+    """Queue a letter for the inspector to render, at most once per kind and case revision."""
     is_new = letters.order(
         work.session,
         id=new_id(),
@@ -37,10 +37,10 @@ def order(work: Work, case: LockedCase, content: LetterContent, revision: int) -
 
 
 def issue_receipt(work: Work, case: LockedCase, content: ReceiptContent, revision: int) -> None:
-    """Enter it in the journal at once, every word of it fixed; few are ever opened.
+    """Enter a receipt in the journal immediately, with its text fixed but no PDF yet.
 
-    The PDF is made when somebody first opens it, or when the machine has time
-    (`typeset_receipt`).
+    Few receipts are ever opened, so `typeset_receipt` renders the PDF on first access or when the
+    machine is idle.
     """
     if case.sender is None:
         order(work, case, content, revision)
@@ -66,9 +66,9 @@ def issue_receipt(work: Work, case: LockedCase, content: ReceiptContent, revisio
 def enter(
     work: Work, letter: Letter, document_id: str, case_id: str, *, sha256: str | None, size: int
 ) -> None:
-    """Put the letter in the journal, with the next number, and publish that it is there.
+    """Enter a letter in the journal under the next number and publish that it was issued.
 
-    Raises NoSuchObject when its bytes are gone: it is to be written again.
+    Raises NoSuchObject if its PDF has been deleted and must be rendered again.
     """
     if sha256 is not None:
         ensure_stored(work.session, sha256)
@@ -105,10 +105,10 @@ def enter(
 
 
 def typeset_receipt(work: Work, document: Document) -> None:
-    """Make the PDF of an entered receipt, unless somebody has since the document was read.
+    """Render and store a receipt's PDF, unless another transaction has already done so.
 
-    Whoever else opens it meanwhile waits. From here on the bytes are those in the store; a process
-    that dies before the commit leaves the same bytes for the next to make again.
+    Concurrent readers wait on the row lock. Rendering is deterministic, so a retry after a crash
+    produces the same bytes.
     """
     work.session.refresh(document, with_for_update=True)
     if document.sha256 is None:

@@ -1,4 +1,4 @@
-"""Composing a letter: content and wording become one sheet, which is set as PDF when needed."""
+"""Composition of letter data and translations into a sheet, the JSON input of a Typst layout."""
 
 from __future__ import annotations
 
@@ -36,31 +36,34 @@ BODIES: dict[LetterKind, Callable[[Any, BoundTexts], list[Block]]] = {
 
 @lru_cache(maxsize=1)
 def catalogue() -> Catalogue:
-    """The wording of every letter, read once."""
+    """Load and cache the letters' translations."""
     return Catalogue.load([Path(__file__).with_name("texts")])
 
 
 @dataclass(frozen=True)
 class Letter:
-    """A letter as it goes into the journal."""
+    """A composed letter, ready to be entered in the journal."""
 
     kind: LetterKind
     document_kind: str
     title: str
     filename: str
     sheet: dict[str, Any]
-    """Every word of it, its date and the version of its layout: all that the PDF depends on."""
+    """The layout's input: all text, the date and the layout version.
+
+    It fully determines the PDF.
+    """
     replaces: bool = False
-    """It takes the place of the newest letter of its kind."""
+    """Whether this letter supersedes the case's latest letter of the same kind."""
 
     @cached_property
     def pdf(self) -> bytes:
-        """Typeset when it is first asked for."""
+        """The letter's PDF, rendered on first access."""
         return typeset(self.sheet)
 
 
 def compose(content: LetterContent, language: Language, sender: str) -> Letter:
-    """The same content gives the same letter; `sender` is the utility's name."""
+    """Compose a letter deterministically from its data. `sender` is the utility's name."""
     texts = catalogue().bound(language)
     title = texts(content.title_key)
     if isinstance(content, DecisionContent) and content.corrected:
@@ -90,7 +93,7 @@ def compose(content: LetterContent, language: Language, sender: str) -> Letter:
 
 
 def marked_as_preview(sheet: dict[str, Any]) -> dict[str, Any]:
-    """The same sheet, that says at the foot of each page that it was not sent."""
+    """Return a copy of the sheet with a "not sent" notice in the footer."""
     not_sent = catalogue().text("common.not_sent", sheet["language"])
     return {**sheet, "footer": f"{sheet['footer']} · {not_sent}"}
 
@@ -115,7 +118,10 @@ def _firm(content: LetterContent, texts: BoundTexts) -> list[str]:
 
 
 def _format(show: Callable[[str], str], number: str) -> str:
-    """Grouped for reading; a malformed number is shown as it is and does not stop the letter."""
+    """Format a number for display.
+
+    A malformed one is returned unchanged so as not to block the letter.
+    """
     try:
         return show(number)
     except ValueError:
@@ -137,7 +143,7 @@ def _references(content: LetterContent, texts: BoundTexts) -> list[list[str]]:
 
 
 def _client(content: LetterContent, texts: BoundTexts) -> str:
-    """The party the firm acts for, with its number when it has one."""
+    """Return the client's name, with its organisation number if it has one."""
     client = content.client
     if client is None or not client.orgnr:
         return client.name if client else ""

@@ -1,4 +1,4 @@
-"""Markdown as blocks that a layout sets: the manual is written in it."""
+"""Conversion of the manual's Markdown to blocks for the Typst layout."""
 
 from __future__ import annotations
 
@@ -12,14 +12,15 @@ from markdown_it.tree import SyntaxTreeNode
 Block = dict[str, Any]
 Run = dict[str, Any]
 PICTURE = "bilde:"
-"""Begins the address of a picture of the page's own, on a line by itself."""
+"""The URL prefix of a chapter's own images. Such an image must be alone in its paragraph."""
 _LISTS = {"bullet_list": False, "ordered_list": True}
 
 
 def blocks_of(source: str, *, home: str, below: int) -> list[Block]:
-    """Headings begin a level `below` the one above the text, and none is left out on the way down.
+    """Convert Markdown to layout blocks.
 
-    Addresses of the portal's own pages begin with `home` where there is no portal around them.
+    Headings are nested under level `below` without skipping a level. Links that start with `/` are
+    prefixed with the base URL `home`.
     """
     blocks = [
         block
@@ -60,7 +61,7 @@ def _of(node: SyntaxTreeNode, home: str) -> Iterator[Block]:
 
 
 def _picture(node: SyntaxTreeNode) -> Block | None:
-    """A paragraph that holds a picture of the page's own, and no more."""
+    """Return an image block if the paragraph contains only one of the chapter's own images."""
     parts = node.children[0].children if node.children else []
     if len(parts) != 1 or parts[0].type != "image":
         return None
@@ -70,7 +71,7 @@ def _picture(node: SyntaxTreeNode) -> Block | None:
 
 
 def _runs(node: SyntaxTreeNode, home: str, **look: Any) -> list[Run]:
-    """The words of a line, with how they look and where they lead."""
+    """Flatten inline Markdown into text runs with their emphasis and link targets."""
     runs: list[Run] = []
     for part in node.children:
         if part.type in ("strong", "em"):

@@ -15,13 +15,16 @@ from services.documents.letters.glyphs import missing_glyphs, printable, with_sq
 
 LAYOUTS = Path(__file__).with_name("layouts")
 LAYOUT = 2
-"""The layout of new letters. Stored sheets name their layout, so add one instead of editing one."""
+"""The layout version of new letters.
+
+Stored sheets name their layout, so add one instead of editing one.
+"""
 CONTENTS, MANUAL = "contents", "manual"
-"""Layouts whose sheets are never stored; these may change."""
+"""Layouts whose input is never stored, and which may therefore be edited."""
 FALLBACK_FONTS = tuple(
     Path("/usr/share/fonts/truetype", folder) for folder in ("noto", "wqy", "ancient-scripts")
 )
-"""Installed by Debian's fonts-noto-core, fonts-wqy-microhei and fonts-symbola. All are optional."""
+"""Optional font folders, from Debian's fonts-noto-core, fonts-wqy-microhei and fonts-symbola."""
 
 
 class Typesetter:

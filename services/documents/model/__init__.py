@@ -1,4 +1,4 @@
-"""Tables of documents."""
+"""ORM models of the documents service."""
 
 from services.documents.model.base import Base
 from services.documents.model.contents import PagePicture, StoreCheck, StoreFault, VirusCheck

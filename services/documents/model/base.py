@@ -1,4 +1,4 @@
-"""What all tables of documents have in common."""
+"""The declarative base of the documents service's models."""
 
 from __future__ import annotations
 
@@ -11,7 +11,7 @@ from services.chassis.db.base import COLUMN_TYPES, new_metadata
 
 
 class Base(DeclarativeBase):
-    """The tables of this service."""
+    """Base class of the documents service's ORM models."""
 
     metadata = new_metadata()
     type_annotation_map = {**COLUMN_TYPES, Literal: Text()}

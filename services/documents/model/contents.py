@@ -1,4 +1,4 @@
-"""What is known of a file's bytes, whichever documents have them."""
+"""Models keyed by content hash (virus scans, previews, faults), and the integrity check's state."""
 
 from __future__ import annotations
 
@@ -14,22 +14,22 @@ from services.documents.model.base import Base
 
 
 class VirusCheck(Base):
-    """What the virus scanner said of a content last; one row for all utilities that have it."""
+    """The latest virus scan result for a content hash, shared by all utilities."""
 
     __tablename__ = "virus_check"
 
     sha256: Mapped[str] = mapped_column(primary_key=True)
     signatures: Mapped[str]
-    """What the scanner knew then; it is asked again when it knows something else."""
+    """The signature version used. The content is rescanned when the version changes."""
     reason: Mapped[RejectionReason | None]
-    """Why it is refused; None when nothing was found."""
+    """The rejection reason, or None if the content is clean."""
     finding: Mapped[str]
-    """What the scanner calls it."""
+    """The scanner's name for the finding."""
     checked_at: Mapped[datetime]
 
 
 class PagePicture(Base):
-    """A page of a file, by its bytes, as a picture in the store; equal files share them."""
+    """A cached page preview, keyed by content hash so that identical files share it."""
 
     __tablename__ = "page_picture"
 
@@ -37,34 +37,40 @@ class PagePicture(Base):
     page: Mapped[int] = mapped_column(primary_key=True)
     size: Mapped[PageSize] = mapped_column(primary_key=True)
     key: Mapped[str]
-    """Where it is; of a smaller picture when this one was too much, empty when all were."""
+    """The object store key.
+
+    A smaller image's key if this size failed to render; empty if all did.
+    """
     width: Mapped[int]
     height: Mapped[int]
-    """Of the page itself: in points for a PDF, in pixels for a picture."""
+    """The original page's dimensions: points for a PDF, pixels for an image."""
     is_blank: Mapped[bool | None]
-    """Nothing is visible on it. None for a picture from before this check; it is drawn again."""
+    """Whether the page is blank.
+
+    None for an image that predates this check and must be re-rendered.
+    """
 
 
 class StoreCheck(Base):
-    """How far the store has been compared with the journal, and moved; there is one row."""
+    """The single row that tracks the progress of the integrity check and of store migration."""
 
     __tablename__ = "store_check"
 
     id: Mapped[int] = mapped_column(primary_key=True)
     round: Mapped[int]
-    """How many rounds have ended; each reads another share of the files."""
+    """The number of completed rounds. Each round re-hashes a different share of the files."""
     position: Mapped[str]
-    """The last SHA-256 this round has come to; empty at its beginning."""
+    """The last SHA-256 checked in this round, or empty at its start."""
     due_at: Mapped[datetime]
-    """When it goes on; whoever works on it has moved this ahead."""
+    """When the next batch is due. A worker leases a batch by moving this forward."""
     ended_at: Mapped[datetime | None]
     to_move: Mapped[int | None]
-    """Files left in the former store when they were last counted."""
+    """The number of files left in the old store at the last count."""
     to_move_bytes: Mapped[int | None] = mapped_column(BigInteger)
 
 
 class StoreFault(Base):
-    """Bytes that are not as documents say, since they were first found so."""
+    """A missing, damaged or orphaned object, and when the fault was first found."""
 
     __tablename__ = "store_fault"
 

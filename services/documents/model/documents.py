@@ -1,4 +1,4 @@
-"""Files and letters of cases, and who sees them; their rows show themselves."""
+"""Models of documents, uploads, shieldings and case access."""
 
 from __future__ import annotations
 
@@ -29,9 +29,9 @@ from services.documents.model.base import Base
 
 
 class CaseAccess(Base):
-    """Read model of a case, or a firm's own folder: whose it is and where it stands.
+    """Read model of a case or folder: its owner, parties and status.
 
-    As of `revision`, the newest event of it that has come.
+    It reflects the newest event received, whose revision is `revision`.
     """
 
     __tablename__ = "case_access"
@@ -40,26 +40,26 @@ class CaseAccess(Base):
     utility: Mapped[str]
     firm_id: Mapped[str]
     parties: Mapped[dict[str, Any]] = mapped_column(default=dict)
-    """Other firms on it -> `read` or `contribute`."""
+    """The other firms on the case, each mapped to `read` or `contribute`."""
     previous_firms: Mapped[list[Any]] = mapped_column("formers", default=list)
-    """Firms it was taken from: each still sees the files it sent itself."""
+    """Firms that were replaced on the case. Each still sees the files that it submitted."""
     revision: Mapped[int]
     number: Mapped[str | None]
     status: Mapped[Status]
     waiting_on: Mapped[WaitingOn] = mapped_column("ball")
     duties_open: Mapped[bool] = mapped_column(default=False)
-    """The firm has yet to do something after the approval, and sends files for it."""
+    """Whether the firm has open permit obligations, for which it may upload files."""
     received: Mapped[bool]
-    """In the utility's journal: its documents are numbered."""
+    """Whether the utility has received the case, so that its documents get journal numbers."""
     journal_length: Mapped[int]
-    """The last journal number given."""
+    """The last journal number assigned."""
     contact: Mapped[dict[str, Any] | None]
-    """The zone that handles it (`ZoneView`), for its letters; as of `contact_revision`."""
+    """The handling zone's contact details (`ZoneView`) for letters, as of `contact_revision`."""
     contact_revision: Mapped[int]
 
 
 class Upload(Base):
-    """A file announced, arriving in parts under the keys of `contract/parts.py`."""
+    """A multipart upload, whose parts are stored under the keys defined in `contract/parts.py`."""
 
     __tablename__ = "upload"
     __table_args__ = (
@@ -75,7 +75,7 @@ class Upload(Base):
     case_id: Mapped[str]
     journal_type: Mapped[JournalType]
     firm_id: Mapped[str | None]
-    """Whose person sends it; None for the utility's."""
+    """The uploader's firm, or None for the utility's staff."""
     uploader_id: Mapped[str]
     uploader_name: Mapped[str]
     filename: Mapped[str]
@@ -84,20 +84,20 @@ class Upload(Base):
     sha256: Mapped[str | None]
     answers: Mapped[str | None]
     entry: Mapped[dict[str, Any] | None]
-    """How the utility enters it in the journal (`Entry`)."""
+    """The journal entry (`Entry`) to create, for a staff upload."""
     survey_case: Mapped[dict[str, Any] | None]
-    """What a survey file is checked against (`SurveyCase`)."""
+    """The case details (`SurveyCase`) that a survey file is validated against."""
     taken: Mapped[dict[str, Any] | None] = mapped_column(JSONB(none_as_null=True))
-    """When and where a photo of an incident was taken (`Taken`); None for all other files."""
+    """When and where an incident photo was taken (`Taken`). None for other files."""
     part_size: Mapped[int]
     created_at: Mapped[datetime]
     expires_at: Mapped[datetime]
     document_id: Mapped[str | None]
     cleared_at: Mapped[datetime | None]
-    """When its parts were removed from the store."""
+    """When the upload's parts were deleted from the object store."""
 
     def view(self, arrived: list[int]) -> UploadView:
-        """As its sender sees it; `arrived` are the numbers of its whole parts."""
+        """Return the upload's view. `arrived` lists the numbers of the parts received."""
         return UploadView(
             upload_id=self.id,
             case_id=self.case_id,
@@ -112,7 +112,7 @@ class Upload(Base):
 
 
 class Document(Base):
-    """A file or letter of a case; an entry of its journal from the moment it is sent."""
+    """A case's file or letter. It becomes a journal entry when it is submitted."""
 
     __tablename__ = "document"
     __table_args__ = (
@@ -163,7 +163,7 @@ class Document(Base):
     upload_id: Mapped[str | None]
     journal_type: Mapped[JournalType]
     firm_id: Mapped[str | None]
-    """The firm that sent it; None for the utility's."""
+    """The firm that uploaded the document, or None for the utility."""
     filename: Mapped[str]
     title: Mapped[str]
     dated_on: Mapped[date]
@@ -174,49 +174,58 @@ class Document(Base):
     uploader_name: Mapped[str]
     created_at: Mapped[datetime]
     sent_at: Mapped[datetime | None]
-    """Since when it belongs to the case; None while only its writer has it."""
+    """When the document was submitted to the case. None while it is private to its author."""
     removed_at: Mapped[datetime | None]
-    """When it was removed: nobody sees it, and the next sweep erases it."""
+    """When the document was soft-deleted. A periodic task then erases it."""
     journal_number: Mapped[int | None]
     replaced_by: Mapped[str | None]
-    """The document that is its next version."""
+    """The id of the document's next version."""
     redacts: Mapped[str | None]
-    """The shielded document whose place and number it has for firms."""
+    """The id of the shielded original that this redacted copy replaces for firms."""
     state: Mapped[DocumentState]
     reason: Mapped[RejectionReason | None]
     size: Mapped[int] = mapped_column(BigInteger)
     sha256: Mapped[str | None]
-    """What was promised while in quarantine, what was measured after; None with size 0 for a
-    receipt whose PDF nobody has needed yet."""
+    """The declared hash while quarantined, and the measured hash afterwards.
+
+    None, with size 0, for a receipt whose PDF has not been rendered yet.
+    """
     media_type: Mapped[str | None]
     inspected_at: Mapped[datetime | None]
     attempts: Mapped[int]
-    """Inspections begun; one that kills its inspector is not begun for ever."""
+    """The number of inspections started, which limits retries of a file that crashes the
+    inspector.
+    """
     leased_until: Mapped[datetime]
     publication: Mapped[Literal["waiting", "told"] | None]
-    """Whether firms have been told that the utility put it on the case; None: they never are."""
+    """Whether firms have been notified that the utility added the document.
+
+    None if they never will be.
+    """
     shielding_revision: Mapped[int]
-    """Grows with each change of its shielding."""
+    """A counter incremented on each change to the document's shielding."""
     followed_up_at: Mapped[datetime | None]
     followed_up_by: Mapped[str | None]
     pages: Mapped[int | None]
-    """How many can be seen as pictures; None until somebody has looked (`PagePicture`)."""
+    """The number of previewable pages, or None until the first is rendered (see `PagePicture`)."""
     public_since: Mapped[datetime | None]
-    """Since when anybody may read it, as a file of something the utility publishes."""
+    """The time from which the file is public, as part of a page that the utility publishes."""
     public_revision: Mapped[int | None] = mapped_column(BigInteger)
-    """Grows with each change of that; None for what is on no page of the utility's."""
+    """The revision of `public_since`, for ordering events. None if the file was never on a page."""
     survey: Mapped[dict[str, Any] | None]
-    """What a survey file holds (`SurveyView`)."""
+    """A survey file's report (`SurveyView`)."""
     survey_shapes: Mapped[list[Any] | None] = mapped_column(deferred=True)
-    """Its points and lines (`SurveyShape`); read for the map alone."""
+    """A survey's points and lines (`SurveyShape`). Loaded only for the map."""
 
     @property
     def direction(self) -> Direction:
-        """To the utility, from it, or within it."""
+        """Whether the document is incoming, outgoing or internal, from the utility's point of
+        view.
+        """
         return DIRECTIONS[self.journal_type]
 
     def view(self, shielding: Shielding | None = None) -> DocumentView:
-        """As it is listed, with the shielding that holds, if any."""
+        """Return the document's view, with its active shielding if given."""
         return DocumentView(
             document_id=self.id,
             case_id=self.case_id,
@@ -249,7 +258,10 @@ class Document(Base):
 
 
 class Shielding(Base):
-    """Why a document is hidden from firms; one that was lifted stays as history."""
+    """A record of why a document is hidden from firms.
+
+    Lifted shieldings are retained as history.
+    """
 
     __tablename__ = "shielding"
     __table_args__ = (
@@ -270,9 +282,11 @@ class Shielding(Base):
     public_title: Mapped[str]
     ends_on: Mapped[date | None]
     ends_at: Mapped[datetime | None]
-    """The midnight after `ends_on`."""
+    """The expiry instant: midnight after `ends_on`."""
     along: Mapped[bool] = mapped_column(default=False)
-    """A letter that was hidden along with a document it names, and is shown again with it."""
+    """Whether this letter was hidden because it mentions a shielded file, and reappears with that
+    file.
+    """
     shielded_at: Mapped[datetime]
     shielded_by_id: Mapped[str]
     shielded_by_name: Mapped[str]
@@ -282,7 +296,7 @@ class Shielding(Base):
     lifted_because: Mapped[str | None]
 
     def view(self) -> ShieldingView:
-        """As staff see it."""
+        """Return the shielding's view for staff."""
         return ShieldingView(
             basis=self.basis,
             restriction=legal_bases.restriction(self.basis),

@@ -1,4 +1,4 @@
-"""Letters, and who writes to whom in which language."""
+"""Models of letter jobs, and read models of the utilities and firms that exchange letters."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ from services.documents.model.base import Base
 
 
 class LetterJob(Base):
-    """A letter, ordered once for each revision of its case or firm."""
+    """A job to render a letter, unique per letter kind and revision of the case or firm."""
 
     __tablename__ = "letter_job"
     __table_args__ = (
@@ -28,30 +28,31 @@ class LetterJob(Base):
     revision: Mapped[int]
     language: Mapped[str]
     content: Mapped[dict[str, Any]]
-    """The facts it states (`LetterContent`); of a receipt entered before it was typeset, its whole
-    sheet (`Letter.sheet`)."""
+    """The letter's data (`LetterContent`), or the whole `Letter.sheet` for a receipt that was
+    journalled before being rendered.
+    """
     created_at: Mapped[datetime]
     attempts: Mapped[int]
     leased_until: Mapped[datetime]
     done_at: Mapped[datetime | None]
-    """When it was entered in the journal."""
+    """When the letter was entered in the journal."""
     document_id: Mapped[str | None]
 
 
 class Utility(Base):
-    """The sender of letters and receiver of surveys, as identity publishes it."""
+    """Read model of a utility's name and coordinate system, from the identity service's events."""
 
     __tablename__ = "utility"
 
     utility_id: Mapped[str] = mapped_column(primary_key=True)
     name: Mapped[str]
     coordinate_system: Mapped[int]
-    """What surveys are delivered in, as an EPSG code."""
+    """The EPSG code of the coordinate system that the utility uses for surveys."""
     sequence: Mapped[int] = mapped_column(BigInteger)
 
 
 class Firm(Base):
-    """The language a firm is written to in, as identity publishes it."""
+    """Read model of a firm's letter language, from the identity service's events."""
 
     __tablename__ = "firm"
 

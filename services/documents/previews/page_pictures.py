@@ -1,4 +1,4 @@
-"""Pages of accepted files as pictures: drawn when somebody asks, or when the machine is idle."""
+"""Rendering and caching of page previews, on request or when the machine is idle."""
 
 from __future__ import annotations
 
@@ -31,30 +31,36 @@ TOGETHER: dict[PageSize, tuple[PageSize, ...]] = {
     "large": ("large",),
     "text": ("text",),
 }
-"""Who sees a page in a list opens it next; few look closer, or have it read aloud."""
+"""The sizes rendered together.
+
+A thumbnail is usually opened next; zoom and text are rarely needed.
+"""
 
 
 class Source(NamedTuple):
-    """The bytes that pages are drawn from."""
+    """The stored file from which previews are rendered."""
 
     key: str
-    """Empty when there are none."""
+    """The object store key, or empty if conversion to PDF failed."""
     format: str
 
 
 class Drawn(Message):
-    """What the process says before the pictures; the file may have taken it over."""
+    """The header of the renderer's reply.
+
+    Untrusted, as the file may have compromised the renderer.
+    """
 
     pages: int = Field(ge=1)
     width: int = Field(ge=1, lt=2**31)
     height: int = Field(ge=1, lt=2**31)
     lengths: list[int]
-    """Of the pictures, in bytes."""
+    """The length of each image in bytes."""
     is_blank: bool
 
 
 def can_be_shown(row: Document) -> bool:
-    """It has pages, and this machine has what shows them."""
+    """Return whether the document's format has pages and this machine can render them."""
     format = kinds.format_of(row.filename) or ""
     return kinds.has_pages(format) and (
         not kinds.is_converted(format) or as_pdf.is_possible(format)
@@ -62,9 +68,9 @@ def can_be_shown(row: Document) -> bool:
 
 
 def source_of(work: Work, row: Document) -> Source:
-    """The file itself, or the PDF that is made of an Office file or a DXF when it is first seen.
+    """Return the file to render: the original, or the cached PDF of an Office or DXF file.
 
-    Raises InspectionFailed when that did not end.
+    The PDF is created on first use. Raises InspectionFailed if the conversion times out.
     """
     sha256, format = row.sha256 or "", kinds.format_of(row.filename) or ""
     if not kinds.is_converted(format):
@@ -98,11 +104,11 @@ def _copied(key: str) -> Iterator[BinaryIO]:
 
 
 def draw_page(work: Work, row: Document, page: int, size: PageSize) -> None:
-    """Make the picture and keep it beside the file's bytes.
+    """Render a page and cache the image in the object store.
 
-    A page that is too much for its reader is not tried again: a smaller picture stands for a large
-    one, and a file whose first page cannot be drawn is only downloaded. Raises InspectionFailed
-    when the process did not end, and then nothing is known; nor is it where LibreOffice is missing.
+    Failures are cached too: a large image falls back to a smaller one, and a file whose first page
+    fails becomes download-only. Nothing is cached if LibreOffice is needed but missing, or on a
+    timeout, which raises InspectionFailed.
     """
     if not can_be_shown(row):
         return
@@ -112,7 +118,7 @@ def draw_page(work: Work, row: Document, page: int, size: PageSize) -> None:
     drawn, pictures = _draw(work, row, page, size)
     lock_content(work.session, sha256)
     if not documents.is_content_used(work.session, sha256):
-        return  # removed meanwhile, and erased with its pictures
+        return  # the file and its previews were erased meanwhile
     if drawn is None:
         _enter_failure(work, sha256, page, size)
         return
@@ -127,7 +133,7 @@ def draw_page(work: Work, row: Document, page: int, size: PageSize) -> None:
 
 
 def _draw(work: Work, row: Document, page: int, size: PageSize) -> tuple[Drawn | None, list[bytes]]:
-    """None and nothing when it could not."""
+    """Render a page in the sandbox. Return `(None, [])` on failure."""
     source = source_of(work, row)
     if not source.key:
         return None, []
@@ -142,7 +148,7 @@ def _draw(work: Work, row: Document, page: int, size: PageSize) -> tuple[Drawn |
         return None, []
     ends = list(accumulate(drawn.lengths, initial=0))
     if (ends[-1], len(drawn.lengths)) != (len(painted), len(TOGETHER[size])):
-        return None, []  # ended while it answered
+        return None, []  # the reply was truncated
     return drawn, [painted[start:end] for start, end in pairwise(ends)]
 
 

@@ -1,4 +1,4 @@
-"""A survey's objects from metres of its coordinate system to degrees, as maps want them."""
+"""Conversion of a survey's objects from projected metres to GeoJSON in degrees."""
 
 from __future__ import annotations
 
@@ -13,13 +13,13 @@ from services.documents.contract.surveys import (
 )
 
 _DECIMALS = 8
-"""A millimetre."""
+"""Decimal places of a degree, giving about one millimetre of precision."""
 
 
 def survey_map(coordinate_system: str | None, shapes: Sequence[SurveyShape]) -> SurveyMap:
-    """GeoJSON of the shapes; coordinates in degrees stay as they are.
+    """Return the shapes as GeoJSON. Coordinates already in degrees are unchanged.
 
-    Empty when nobody knows the system: the points could be anywhere.
+    The result is empty if the coordinate system is unknown.
     """
     if coordinate_system is None:
         return SurveyMap(features=[])

@@ -1,4 +1,4 @@
-"""Periodic tasks of previews."""
+"""Periodic clean-up of merged case PDFs."""
 
 from __future__ import annotations
 
@@ -11,7 +11,7 @@ BOUND_KEPT = timedelta(hours=1)
 
 
 def clear_bound(work: Work) -> int:
-    """Remove PDF files of whole cases that nobody removed when they had been sent."""
+    """Delete merged case PDFs that the gateway failed to delete after serving them."""
     left = [each.key for each in objects().walk(BOUND) if each.written_at < work.now - BOUND_KEPT]
     for key in left:
         objects().delete(key)

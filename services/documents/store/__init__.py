@@ -1,1 +1,1 @@
-"""Finding and changing rows; who may see them is decided here, once, in SQL."""
+"""Database queries and object store access shared by the features, including SQL access rules."""

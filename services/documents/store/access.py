@@ -1,4 +1,4 @@
-"""The one rule of who sees a case's documents; used by every look-up and every list."""
+"""SQL conditions for access to cases and documents, used by every lookup and list."""
 
 from __future__ import annotations
 
@@ -14,28 +14,27 @@ from services.documents.contract.folders import ISSUE
 from services.documents.model import CaseAccess, Document, Shielding
 
 FOLDER_READERS = ("firm_registrar", "administrator", "auditor")
-"""Who looks at what a firm has proven."""
+"""The staff roles that may read a firm's own documents."""
 FOLDER = "foretak"
-"""Stands where a case's number does, for a firm's own folder."""
+"""The placeholder case number of a firm's folder."""
 INCIDENT_READERS = ("duty_officer", "administrator")
-"""The duty centre."""
+"""The staff roles that may see incident photos."""
 ISSUE_READERS = ("administrator",)
-"""Who sees to what does not work in the portal itself."""
+"""The staff roles that may see images attached to problem reports about the portal."""
 PUBLISHERS = ("editor", "administrator")
-"""Who sees what is to be published before anybody may."""
+"""The staff roles that may see public files before they are published."""
 PUBLISHED = "publisert"
-"""Stands where a case's number does, for the utility's public files."""
+"""The placeholder case number of a utility's folder of public files."""
 _IS_REPORT = CaseAccess.number == CaseAccess.case_id
-"""Pictures of an incident, or of a fault of the portal, lie under its reference, which is what it
-is called as well."""
+"""Matches the folders of incidents and problem reports, whose reference is both id and number."""
 _IS_ISSUE = and_(_IS_REPORT, CaseAccess.case_id.startswith(ISSUE))
 
 
 def visible_to(actor: Actor) -> ColumnElement[bool]:
-    """The cases of a firm and those it is on, at the utility it acts towards; to staff, their
-    utility's.
+    """Filter to the cases and folders that the actor may see at their current utility.
 
-    A draft is its firms' alone: the utility sees a case from the submit, when it has a number.
+    A firm sees its own cases and those it is a party to. Staff see a case once it is submitted and
+    has a number, so drafts are private to their firms.
     """
     if _is_firm(actor):
         on_it = or_(CaseAccess.firm_id == actor.firm_id, CaseAccess.parties.has_key(actor.firm_id))
@@ -46,10 +45,7 @@ def visible_to(actor: Actor) -> ColumnElement[bool]:
 
 
 def _shown_to_staff(actor: Actor) -> ColumnElement[bool]:
-    """Cases with a number to those who handle them, firms' own papers to those who let firms in,
-    photos of incidents to the duty centre, pictures of what does not work in the portal to
-    administrators, what is to be published to editors.
-    """
+    """Filter to the submitted cases and the kinds of folder that the staff member's roles allow."""
     cases = CaseAccess.number.not_in((FOLDER, PUBLISHED)) & ~_IS_REPORT
     shown: list[ColumnElement[bool]] = [cases] if actor.has(*STAFF_READERS) else []
     if actor.has(*FOLDER_READERS):
@@ -64,7 +60,7 @@ def _shown_to_staff(actor: Actor) -> ColumnElement[bool]:
 
 
 def previously_had_by(actor: Actor) -> ColumnElement[bool]:
-    """Cases that were taken from the actor's firm."""
+    """Filter to the cases on which the actor's firm was replaced."""
     if not _is_firm(actor):
         return false()
     had = CaseAccess.previous_firms.contains([actor.firm_id])
@@ -72,10 +68,10 @@ def previously_had_by(actor: Actor) -> ColumnElement[bool]:
 
 
 def readable_by(actor: Actor) -> ColumnElement[bool]:
-    """Documents of visible cases; of a case one had, those one's own firm sent.
+    """Filter to the documents that the actor may read.
 
-    To firms the journal less internal and shielded entries, whoever sent them. What nobody has sent
-    yet, its writer alone reads.
+    These are the documents of visible cases, plus a replaced firm's own submissions. Firms never
+    see internal or shielded entries, even their own. Unsubmitted files are private to their author.
     """
     own = and_(previously_had_by(actor), Document.firm_id == actor.firm_id)
     seen = or_(visible_to(actor), own)
@@ -86,14 +82,15 @@ def readable_by(actor: Actor) -> ColumnElement[bool]:
 
 
 def is_public(at: datetime) -> ColumnElement[bool]:
-    """On a page of the utility's that anybody may read."""
+    """Filter to the accepted files that are public at the given time."""
     return and_(Document.public_since <= at, Document.state == "accepted")
 
 
 def is_unsent_of(actor: Actor) -> ColumnElement[bool]:
-    """Chosen for a form, an answer or a message that the actor has not sent yet.
+    """Filter to files that the actor has attached to a form, reply or message but not yet
+    submitted.
 
-    A draft is written by the firm together, and its files are the firm's.
+    A draft is shared within its firm, and so are the draft's files.
     """
     unsent = and_(Document.sent_at.is_(None), Document.removed_at.is_(None))
     own = Document.uploader_id == actor.user_id
@@ -104,13 +101,17 @@ def is_unsent_of(actor: Actor) -> ColumnElement[bool]:
 
 
 def is_on_side_of(actor: Actor, firm_id: InstrumentedAttribute[str | None]) -> ColumnElement[bool]:
-    """What firms sent to firms, and to staff what the utility put there itself."""
+    """Filter to the actor's side: firms' uploads for a firm user, the utility's uploads for
+    staff.
+    """
     by_firm = firm_id.is_not(None)
     return by_firm if actor.audience == "contractor" else ~by_firm
 
 
 def shown_to_firms() -> ColumnElement[bool]:
-    """What the utility put there is shown when it has passed inspection; their own at once."""
+    """Filter to unshielded documents that firms see: their own at once, the utility's once
+    accepted.
+    """
     theirs = and_(Document.journal_type == "I", Document.firm_id.is_not(None))
     sent = and_(Document.journal_type.in_(("I", "U")), Document.state == "accepted")
     return and_(or_(theirs, sent), ~_is_shielded(Document.id), _has_a_place())
@@ -121,7 +122,7 @@ def _is_shielded(document_id: InstrumentedAttribute[Any]) -> ColumnElement[bool]
 
 
 def _has_a_place() -> ColumnElement[bool]:
-    """A redacted edition is seen while its original is shielded, and the newest alone."""
+    """Filter out redacted copies that are superseded or whose original is no longer shielded."""
     newest = and_(Document.replaced_by.is_(None), _is_shielded(Document.redacts))
     return or_(Document.redacts.is_(None), newest)
 

@@ -1,4 +1,4 @@
-"""Read models of cases, firms' own folders among them, and the running numbers of journals."""
+"""Queries for the read models of cases and folders, and for journal numbering."""
 
 from __future__ import annotations
 
@@ -91,23 +91,29 @@ _NEXT_NUMBER = text(
 
 
 class LockedCase(NamedTuple):
-    """What letters need to know of a case or a folder; locked until the transaction ends."""
+    """The case or folder details needed for letters.
+
+    The row is locked until the transaction ends.
+    """
 
     case_id: str
     utility: str
     firm_id: str
     is_received: bool
-    """Its documents are numbered."""
+    """Whether the utility has received the case, so that its documents get journal numbers."""
     has_empty_journal: bool
     contact: dict[str, Any] | None
     sender: str | None
-    """The utility's name; None until identity has published it."""
+    """The utility's name, or None until the identity service has published it."""
     language: Language
-    """The firm's."""
+    """The firm's language."""
 
 
 def find(session: Session, actor: Actor, case_id: str, *, or_previous: bool = False) -> CaseAccess:
-    """The case, if the actor may see it, or with `or_previous` had it once. Raises CaseUnknown."""
+    """Return a case that the actor may see. Raises CaseUnknown.
+
+    `or_previous` includes cases on which the actor's firm was replaced.
+    """
     seen = or_(visible_to(actor), previously_had_by(actor)) if or_previous else visible_to(actor)
     found = session.scalars(
         select(CaseAccess).where(CaseAccess.case_id == case_id, seen)
@@ -118,10 +124,10 @@ def find(session: Session, actor: Actor, case_id: str, *, or_previous: bool = Fa
 
 
 def upsert_from_event(session: Session, event: CaseEvent, utility: str) -> LockedCase:
-    """Take over what the event says of the case, unless something newer is known.
+    """Update and lock the case's read model from an event, unless a newer revision is stored.
 
-    The journal opens with the first event that shows that the case was received, in whatever order
-    they come: what was sent before is numbered from 1, oldest first, less what was rejected.
+    Events may arrive in any order. The first that shows the case as received opens the journal:
+    files already submitted and not rejected are numbered from 1, oldest first.
     """
     contact, contact_revision = None, 0
     if isinstance(event, CaseReceived | CaseRouted):
@@ -148,13 +154,13 @@ def upsert_from_event(session: Session, event: CaseEvent, utility: str) -> Locke
 
 
 def upsert_brought(session: Session, utility: str, brought: Sequence[BroughtCase]) -> None:
-    """Many cases of an earlier system at once; one that something newer is known of stays."""
+    """Upsert a batch of imported legacy cases, skipping any with a newer stored revision."""
     given = {"utility": utility, "cases": json.dumps([each.model_dump() for each in brought])}
     session.execute(_UPSERT_BROUGHT, given)
 
 
 def list_numbers(session: Session, utility: str) -> dict[str, str]:
-    """Every received case by its number: number -> id."""
+    """Return the ids of the utility's received cases, keyed by case number."""
     rows = session.execute(
         select(CaseAccess.number, CaseAccess.case_id).where(
             CaseAccess.utility == utility, CaseAccess.received, CaseAccess.number != FOLDER
@@ -164,21 +170,21 @@ def list_numbers(session: Session, utility: str) -> dict[str, str]:
 
 
 def number_sent(session: Session, case_id: str) -> None:
-    """Give what was sent the next numbers of a received, locked case; a rejected file has none."""
+    """Assign journal numbers to a received, locked case's submitted files, except rejected ones."""
     session.execute(_NUMBER_WAITING, {"case_id": case_id})
 
 
 def lock_folder(session: Session, firm_id: str, utility: str) -> LockedCase:
-    """The folder of a firm's own papers at a utility, made when it is new."""
+    """Lock the folder for a firm's own documents at a utility, creating it if needed."""
     return _lock_without_case(
         session, firm_folder(firm_id, utility), utility, firm_id=firm_id, number=FOLDER
     )
 
 
 def lock_report(session: Session, reference: str, utility: str) -> LockedCase:
-    """Where the pictures of an incident, or of a fault of the portal, lie; made for the first.
+    """Lock the image folder of an incident or problem report, creating it if needed.
 
-    Raises CaseUnknown for another utility's.
+    Raises CaseUnknown if it belongs to another utility.
     """
     found = _lock_without_case(session, reference, utility, firm_id="", number=reference)
     if found.utility != utility:
@@ -187,7 +193,7 @@ def lock_report(session: Session, reference: str, utility: str) -> LockedCase:
 
 
 def lock_public_folder(session: Session, utility: str) -> LockedCase:
-    """Where the files of what a utility publishes lie, made for the first."""
+    """Lock the utility's folder of public files, creating it if needed."""
     return _lock_without_case(
         session, public_folder(utility), utility, firm_id="", number=PUBLISHED
     )
@@ -219,7 +225,7 @@ def _upsert(session: Session, **values: Any) -> LockedCase:
 
 
 def move_folder(session: Session, merged: str, into: str, utility: str) -> None:
-    """The folder of a firm that was merged is read by the other from now on."""
+    """Transfer a merged firm's folder to the firm that it was merged into."""
     session.execute(
         update(CaseAccess)
         .where(
@@ -232,9 +238,10 @@ def move_folder(session: Session, merged: str, into: str, utility: str) -> None:
 
 
 def take_journal_number(session: Session, case_id: str) -> int | None:
-    """The next number of a received case, None before that; locks the case.
+    """Lock the case and return its next journal number, or None if it is not received yet.
 
-    So a document that is entered while the journal opens is numbered by one of the two.
+    The lock ensures that a document added while the journal is being opened is numbered exactly
+    once.
     """
     number: int | None = session.execute(_NEXT_NUMBER, {"case_id": case_id}).scalar_one()
     return number

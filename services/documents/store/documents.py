@@ -1,4 +1,4 @@
-"""Entries of journals, and what shields them."""
+"""Queries for documents and their shieldings."""
 
 from __future__ import annotations
 
@@ -22,7 +22,7 @@ SHIELDINGS_AT_ONCE = 50
 def find(
     session: Session, actor: Actor, document_id: str, *, public_at: datetime | None = None
 ) -> Document:
-    """The document, if the actor may read it, or with `public_at` anybody may then.
+    """Return a document that the actor may read, or that is public at `public_at`.
 
     Raises DocumentNotFound.
     """
@@ -40,7 +40,7 @@ def find(
 
 
 def list_for_case(session: Session, actor: Actor, case_id: str) -> Sequence[Document]:
-    """Those of the case's documents that the actor may read, in the order they were sent."""
+    """List the case's documents that the actor may read, in order of submission."""
     return session.scalars(
         select(Document)
         .join(CaseAccess, CaseAccess.case_id == Document.case_id)
@@ -50,7 +50,7 @@ def list_for_case(session: Session, actor: Actor, case_id: str) -> Sequence[Docu
 
 
 def list_numbers(session: Session, case_id: str) -> dict[str, int]:
-    """The numbers of the case's documents in its journal, by id."""
+    """Return the case's journal numbers, keyed by document id."""
     numbered = select(Document.id, Document.journal_number).where(
         Document.case_id == case_id, Document.journal_number.is_not(None)
     )
@@ -60,10 +60,10 @@ def list_numbers(session: Session, case_id: str) -> dict[str, int]:
 def list_accepted(
     session: Session, actor: Actor, case_id: str, *, for_appeal: bool = False
 ) -> Sequence[Document]:
-    """Those of them that can be opened.
+    """List the case's accepted documents that the actor may read.
 
-    The appeal body gets the letter to it first, and neither what is internal, nor a letter that was
-    written anew, nor redacted editions of what it gets whole.
+    With `for_appeal` the cover letter comes first, and internal documents, superseded cover letters
+    and redacted copies are omitted.
     """
     accepted = [each for each in list_for_case(session, actor, case_id) if each.state == "accepted"]
     if not for_appeal:
@@ -74,15 +74,15 @@ def list_accepted(
 
 
 def mark_sent(session: Session, case_id: str, ids: Collection[str] | None, at: datetime) -> bool:
-    """They belong to the case from now on, dated the day they were sent; False for nothing new.
+    """Mark files as submitted and date them accordingly. Return False if none changed.
 
-    None stands for all its files.
+    `ids=None` selects all of the case's unsubmitted files.
     """
     return _update_unsent(session, case_id, ids, sent_at=at, dated_on=at.astimezone(OSLO).date())
 
 
 def mark_replaced(session: Session, case_id: str, replaced: Mapping[str, str]) -> None:
-    """Each has a newer version from now on."""
+    """Link documents to their newer versions. `replaced` maps old ids to new ids."""
     for old, new in replaced.items():
         session.execute(
             update(Document)
@@ -92,9 +92,9 @@ def mark_replaced(session: Session, case_id: str, replaced: Mapping[str, str]) -
 
 
 def find_shielded(session: Session, actor: Actor, case_id: str, document_id: str) -> Document:
-    """A document of the case that is kept from firms on a ground in law.
+    """Return a shielded document of the case.
 
-    Raises DocumentNotFound, and NotShielded for what firms see or never would.
+    Raises DocumentNotFound, and NotShielded if the document is unshielded or internal.
     """
     found = find(session, actor, document_id)
     if found.case_id != case_id:
@@ -105,7 +105,7 @@ def find_shielded(session: Session, actor: Actor, case_id: str, document_id: str
 
 
 def take_place(session: Session, edition: Document) -> None:
-    """A redacted edition gets its original's number, and earlier ones are seen by no firm."""
+    """Give a redacted copy its original's journal number, and supersede earlier copies."""
     original = session.get_one(Document, edition.redacts)
     edition.journal_number = original.journal_number
     session.execute(
@@ -116,14 +116,17 @@ def take_place(session: Session, edition: Document) -> None:
 
 
 def mark_removed(session: Session, case_id: str, ids: Collection[str], at: datetime) -> bool:
-    """Nobody sees them any more, and the next sweep erases them; what was sent stays."""
+    """Soft-delete unsubmitted files for a periodic task to erase.
+
+    Submitted files are unaffected.
+    """
     return _update_unsent(session, case_id, ids, removed_at=at)
 
 
 def remove_folder(
     session: Session, utility: str, folder: str, at: datetime, *, only: str = ""
 ) -> None:
-    """The same with all that lies there, sent or not, or with one document."""
+    """Soft-delete all documents in a folder, submitted or not, or just the document `only`."""
     theirs = [Document.case_id == folder, Document.utility == utility]
     if only:
         theirs.append(Document.id == only)
@@ -149,7 +152,7 @@ def _update_unsent(
 
 
 def lock_removed(session: Session, limit: int) -> Sequence[Document]:
-    """What waits to be erased; a file in quarantine is left until the inspector is through."""
+    """Lock soft-deleted documents for erasure, skipping those still in quarantine."""
     return session.scalars(
         select(Document)
         .where(Document.removed_at.is_not(None), Document.state != "quarantined")
@@ -159,25 +162,31 @@ def lock_removed(session: Session, limit: int) -> Sequence[Document]:
 
 
 def is_content_used(session: Session, sha256: str) -> bool:
-    """True while an accepted document has these bytes: equal files are stored once."""
+    """Return whether any accepted document has this hash.
+
+    Identical files share one stored object.
+    """
     used = select(Document.id).where(Document.sha256 == sha256, Document.state == "accepted")
     return session.scalars(used.limit(1)).first() is not None
 
 
 def is_accepted() -> ColumnElement[bool]:
-    """They may be read."""
+    """Filter to accepted documents."""
     return Document.state == "accepted"
 
 
 def is_withdrawn() -> ColumnElement[bool]:
-    """They were accepted once; what is refused at once never gets a media type."""
+    """Filter to documents rejected after acceptance.
+
+    Only those have both that state and a media type.
+    """
     return and_(Document.state == "rejected", Document.media_type.is_not(None))
 
 
 def lock_with_content(
     session: Session, sha256: str, which: ColumnElement[bool]
 ) -> Sequence[Document]:
-    """Those documents with these bytes, at all utilities."""
+    """Lock the matching documents with this hash, across all utilities."""
     return session.scalars(
         select(Document)
         .where(Document.sha256 == sha256, which)
@@ -187,12 +196,12 @@ def lock_with_content(
 
 
 def find_shielding(session: Session, document_id: str) -> Shielding | None:
-    """The shielding that holds now."""
+    """Return the document's active shielding, if any."""
     return find_shieldings(session, [document_id]).get(document_id)
 
 
 def find_shieldings(session: Session, document_ids: Collection[str]) -> dict[str, Shielding]:
-    """Those that hold now, by document."""
+    """Return the documents' active shieldings, keyed by document id."""
     rows = session.scalars(
         select(Shielding).where(
             Shielding.document_id.in_(document_ids), Shielding.lifted_at.is_(None)
@@ -202,7 +211,7 @@ def find_shieldings(session: Session, document_ids: Collection[str]) -> dict[str
 
 
 def lock_quarantined(session: Session, document_id: str) -> Document | None:
-    """None when it has been inspected already."""
+    """Lock a quarantined document, or return None if it has already been inspected."""
     return session.scalars(
         select(Document)
         .where(Document.id == document_id, Document.state == "quarantined")
@@ -211,10 +220,11 @@ def lock_quarantined(session: Session, document_id: str) -> Document | None:
 
 
 def lock_next_to_inspect(session: Session, now: datetime, most_of_one: int) -> Document | None:
-    """The document that has waited longest and that no inspector works on.
+    """Lock the longest-waiting quarantined document that is not leased.
 
-    Passed over are those of a sender of whom `most_of_one` are being inspected: who sends files
-    that take long makes nobody else wait. Strangers are one sender, apart from the utility's staff.
+    Senders that already have `max_per_sender` files under inspection are skipped, so that one
+    sender's slow files cannot delay others. A utility's anonymous uploaders count as one sender,
+    separate from its staff.
     """
     is_stranger = Document.uploader_id.startswith(SENDERS)
     sender = tuple_(Document.utility, func.coalesce(Document.firm_id, ""), is_stranger)
@@ -235,7 +245,7 @@ def lock_next_to_inspect(session: Session, now: datetime, most_of_one: int) -> D
 
 
 def lock_next_to_typeset(session: Session) -> Document | None:
-    """The oldest receipt whose PDF nobody has needed yet."""
+    """Lock the oldest receipt that has no PDF yet."""
     return session.scalars(
         select(Document)
         .where(Document.state == "accepted", Document.sha256.is_(None))
@@ -246,7 +256,7 @@ def lock_next_to_typeset(session: Session) -> Document | None:
 
 
 def lock_ended_shieldings(session: Session, now: datetime) -> Sequence[tuple[Shielding, Document]]:
-    """Shieldings whose last day has passed, with their documents; the next round takes the rest."""
+    """Lock a batch of expired shieldings with their documents."""
     rows = session.execute(
         select(Shielding, Document)
         .join(Document, Document.id == Shielding.document_id)
@@ -263,6 +273,6 @@ def lock_ended_shieldings(session: Session, now: datetime) -> Sequence[tuple[Shi
 
 
 def count_quarantined(session: Session) -> int:
-    """How many files wait for a verdict."""
+    """Count the files in quarantine."""
     waiting = select(func.count()).select_from(Document).where(Document.state == "quarantined")
     return session.scalar(waiting) or 0

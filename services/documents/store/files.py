@@ -1,4 +1,4 @@
-"""The object store of this process, and where it works on a file."""
+"""Access to the object store, content locks and local temporary files."""
 
 from __future__ import annotations
 
@@ -22,39 +22,39 @@ from services.chassis.objects import (
 from services.documents.settings import documents_settings
 
 BOUND = "bound"
-"""Below it lie PDF files made of a case's documents, until they have been sent."""
+"""The key prefix of merged case PDFs, which are stored until they have been served."""
 _LOCK = text("SELECT pg_advisory_xact_lock(hashtextextended('content:' || :sha256, 0))")
 
 
 @lru_cache(maxsize=1)
 def objects() -> ObjectStore:
-    """Opened once, at the address in OBJECT_STORE."""
+    """Return the process's object store client, configured by OBJECT_STORE."""
     return store_from(documents_settings().object_store)
 
 
 def staging_file() -> BinaryIO:
-    """A file of this machine without a name: nothing stays behind when the process is killed."""
+    """Return an unnamed temporary file, which leaves nothing behind if the process is killed."""
     folder = documents_settings().staging_dir
     folder.mkdir(parents=True, exist_ok=True)
     return cast(BinaryIO, tempfile.TemporaryFile(dir=folder))
 
 
 def staging_folder() -> tempfile.TemporaryDirectory[str]:
-    """A folder of this machine that is gone after use."""
+    """Return a temporary directory in the staging folder."""
     folder = documents_settings().staging_dir
     folder.mkdir(parents=True, exist_ok=True)
     return tempfile.TemporaryDirectory(dir=folder)
 
 
 def store_content(content: bytes) -> str:
-    """Store the bytes under their SHA-256 and return that in hex; twice is the same as once."""
+    """Store content under its SHA-256 and return the hex digest. Idempotent."""
     sha256 = hashlib.sha256(content).hexdigest()
     objects().put(content_key(sha256), [content], len(content))
     return sha256
 
 
 def last_backup() -> datetime | None:
-    """When everything was last saved; whoever saves it leaves the time in the store."""
+    """Return the time of the latest backup, which the backup job writes to the object store."""
     try:
         told = json.loads(b"".join(objects().get(LAST_BACKUP)))
     except NoSuchObject:
@@ -63,14 +63,14 @@ def last_backup() -> datetime | None:
 
 
 def lock_content(session: Session, sha256: str) -> None:
-    """Nobody else begins or ceases to use these bytes until the transaction ends."""
+    """Lock a content hash against concurrent use or deletion until the transaction ends."""
     session.execute(_LOCK, {"sha256": sha256})
 
 
 def ensure_stored(session: Session, sha256: str) -> None:
-    """The bytes are there, and stay until the transaction ends.
+    """Lock a content hash until the transaction ends and check that its object exists.
 
-    Raises NoSuchObject when they were erased, since nobody had them, after they were stored.
+    Raises NoSuchObject if the object was deleted as unused after being stored.
     """
     lock_content(session, sha256)
     if objects().head(content_key(sha256)) is None:

@@ -1,6 +1,6 @@
-"""Telling the inspector, a process of its own, that a file or a letter waits (LISTEN, NOTIFY).
+"""Waking the inspector process with PostgreSQL LISTEN/NOTIFY when a file or letter is queued.
 
-Transactions that notify commit one after the other, so what every submission does must not.
+Transactions that NOTIFY commit serially, so avoid it on the path that every submission takes.
 """
 
 from __future__ import annotations
@@ -19,12 +19,14 @@ PAUSE_SECONDS = 1.0
 
 
 def call_inspector(session: Session) -> None:
-    """It hears it when the transaction commits."""
+    """Wake the inspector when the current transaction commits."""
     session.connection().exec_driver_sql("NOTIFY inspector")
 
 
 def hear_calls(on_call: Callable[[], None]) -> NoReturn:
-    """Whenever something waits, and once at the beginning; through every loss of the database."""
+    """Invoke `on_call` on connecting and on each notification, reconnecting after database
+    errors.
+    """
     while True:
         try:
             _listen(on_call)
@@ -35,7 +37,7 @@ def hear_calls(on_call: Callable[[], None]) -> NoReturn:
 def _listen(on_call: Callable[[], None]) -> NoReturn:
     lent = engine().raw_connection()
     connection: Any = lent.driver_connection
-    lent.detach()  # from the pool: nobody else is to have a connection that listens
+    lent.detach()  # a listening connection must not return to the pool
     try:
         connection.autocommit = True
         connection.cursor().execute("LISTEN inspector")

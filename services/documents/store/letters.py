@@ -1,4 +1,4 @@
-"""Letters ordered and entered, and who writes to whom in which language."""
+"""Queries for letter jobs, letters' journal entries, and utility and firm read models."""
 
 from __future__ import annotations
 
@@ -42,19 +42,19 @@ _ENTER = text(
 
 
 def order(session: Session, *, content: dict[str, Any], **values: Any) -> bool:
-    """Store the job; False when the same letter of that revision of the case was ordered before."""
+    """Insert a letter job. Return False if one exists for this letter kind and case revision."""
     values = {"done_at": None, "document_id": None, **values}
     written = json.dumps(content, ensure_ascii=False)
     return session.execute(_ORDER, {**values, "content": written}).first() is not None
 
 
 def enter(session: Session, **values: Any) -> None:
-    """Store the letter's entry in the journal."""
+    """Insert a letter's journal entry."""
     session.execute(_ENTER, values)
 
 
 def replace_newest(session: Session, case_id: str, kind: LetterKind, document_id: str) -> None:
-    """The letter of that kind that the case had last is replaced by this one."""
+    """Mark the case's previous letter of this kind as replaced by `document_id`."""
     earlier = (
         select(Document.id)
         .where(
@@ -74,9 +74,10 @@ def replace_newest(session: Session, case_id: str, kind: LetterKind, document_id
 
 
 def lock_next(session: Session, now: datetime) -> tuple[LetterJob, str] | None:
-    """The job that has waited longest and the utility's name.
+    """Lock the longest-waiting letter job and return it with the utility's name.
 
-    A letter of a utility that identity has not published yet waits for its letterhead.
+    Jobs wait until the identity service has published their utility, whose name is in the
+    letterhead.
     """
     found = session.execute(
         select(LetterJob, Utility.name)
@@ -90,7 +91,7 @@ def lock_next(session: Session, now: datetime) -> tuple[LetterJob, str] | None:
 
 
 def lock_unwritten(session: Session, job_id: str) -> LetterJob | None:
-    """None when the letter is in the journal already."""
+    """Lock a letter job, or return None if it is already done."""
     return session.scalars(
         select(LetterJob)
         .where(LetterJob.id == job_id, LetterJob.done_at.is_(None))
@@ -99,25 +100,27 @@ def lock_unwritten(session: Session, job_id: str) -> LetterJob | None:
 
 
 def language_and_sender(session: Session, firm_id: str, utility_id: str) -> tuple[Language, str]:
-    """The language the firm is written to in, and the utility's name."""
+    """Return the firm's letter language and the utility's name."""
     firm, utility = session.get(Firm, firm_id), session.get(Utility, utility_id)
     return as_language(firm.language if firm else ""), utility.name if utility else ""
 
 
 def get_content(session: Session, document_id: str) -> dict[str, Any]:
-    """What the job of an entered letter holds."""
+    """Return the stored job content of a journalled letter."""
     job = session.scalars(select(LetterJob).where(LetterJob.document_id == document_id)).one()
     return job.content
 
 
 def coordinate_system_of(session: Session, utility_id: str) -> int:
-    """What its surveys are delivered in; UTM zone 32 until identity has published it."""
+    """Return the utility's EPSG code for surveys, defaulting to UTM zone 32 until it is
+    published.
+    """
     known = select(Utility.coordinate_system).where(Utility.utility_id == utility_id)
     return session.scalar(known) or UTM_32
 
 
 def upsert_utility(session: Session, utility_id: str, sequence: int, **facts: Any) -> None:
-    """What holds of it; an older event never overwrites a newer."""
+    """Update the utility's read model, unless a newer event has been applied."""
     new = insert(Utility).values(utility_id=utility_id, sequence=sequence, **facts)
     session.execute(
         new.on_conflict_do_update(
@@ -129,7 +132,7 @@ def upsert_utility(session: Session, utility_id: str, sequence: int, **facts: An
 
 
 def upsert_language(session: Session, firm_id: str, language: str, revision: int) -> None:
-    """The language the firm is written to in, as of that revision of the firm."""
+    """Store the firm's letter language, unless a newer revision is stored."""
     new = insert(Firm).values(firm_id=firm_id, language=language, revision=revision)
     session.execute(
         new.on_conflict_do_update(

@@ -1,4 +1,4 @@
-"""Pictures of pages: which there are, and where."""
+"""Queries for cached page previews."""
 
 from __future__ import annotations
 
@@ -16,24 +16,24 @@ from services.documents.model import Document, PagePicture
 
 Kept = PageSize | Literal["pdf"]
 PDF: tuple[int, Kept] = (0, "pdf")
-"""Where a page and its size would stand, for the PDF that a whole file is seen by."""
+"""The pseudo page number and size under which a file's converted PDF is cached."""
 NEW = timedelta(days=30)
-"""Files as old as this are drawn only when somebody asks for them."""
+"""The age beyond which files are rendered only on request, not in the background."""
 
 
 def page_key(sha256: str, page: int, size: Kept) -> str:
-    """Where the picture lies in the store."""
+    """Return the object store key of a page preview."""
     return f"pages/{content_key(sha256)}/{page}-{size}"
 
 
 def find(session: Session, sha256: str, page: int, size: Kept) -> PagePicture | None:
-    """None when the page has not been drawn, or must be drawn again."""
+    """Return a cached page preview, or None if it is missing or must be re-rendered."""
     found = session.get(PagePicture, (sha256, page, size), populate_existing=True)
     return found if found and found.is_blank is not None else None
 
 
 def keep(session: Session, *, is_blank: bool = False, **values: Any) -> None:
-    """Record a picture. An existing row is replaced only if it was due to be drawn again."""
+    """Record a page preview. An existing row is replaced only if it was due to be re-rendered."""
     values["is_blank"] = is_blank
     session.execute(
         insert(PagePicture)
@@ -47,13 +47,13 @@ def keep(session: Session, *, is_blank: bool = False, **values: Any) -> None:
 
 
 def count(session: Session, sha256: str, pages: int) -> None:
-    """So many pages can be seen of every document with these bytes."""
+    """Set the number of previewable pages on every accepted document with this hash."""
     same = (Document.sha256 == sha256, Document.state == "accepted")
     session.execute(update(Document).where(*same).values(pages=pages))
 
 
 def remove(session: Session, sha256: str) -> Sequence[str]:
-    """Forget all pictures of a file; gives their keys."""
+    """Delete a file's preview rows and return their object store keys."""
     gone = delete(PagePicture).where(PagePicture.sha256 == sha256).returning(PagePicture.key)
     return sorted({key for key in session.scalars(gone) if key})
 
@@ -61,7 +61,7 @@ def remove(session: Session, sha256: str) -> Sequence[str]:
 def find_next_to_draw(
     session: Session, now: datetime, *, but: Sequence[str] = ()
 ) -> Document | None:
-    """The newest file that nobody has looked at; none of the media types in `but`."""
+    """Return the newest recent upload without a preview, excluding the media types in `but`."""
     return session.scalars(
         select(Document)
         .where(

@@ -1,4 +1,4 @@
-"""What documents stores of one person, and what the chains of the audit trail are called."""
+"""Personal data export and audit log configuration of the documents service."""
 
 from __future__ import annotations
 
@@ -19,7 +19,7 @@ NUMBER = func.coalesce(CaseAccess.number, "").label("about")
 
 
 def files(actor: Actor) -> Rows:
-    """Entries of journals that the actor sent and may see; the bytes are read where the case is."""
+    """Select metadata, without content, of the documents that the actor uploaded and may see."""
     sent = [Document.uploader_id == actor.user_id, is_on_side_of(actor, Document.firm_id)]
     if actor.audience == "contractor":
         sent.append(shown_to_firms())
@@ -42,7 +42,7 @@ def files(actor: Actor) -> Rows:
 
 
 def uploads(actor: Actor) -> Rows:
-    """Announced by the actor, and never whole."""
+    """Select the uploads that the actor started but never completed."""
     sent = Upload.uploader_id == actor.user_id, is_on_side_of(actor, Upload.firm_id)
     return (
         select(
@@ -60,14 +60,14 @@ def uploads(actor: Actor) -> Rows:
 
 
 def sent_cases_only() -> ColumnElement[bool]:
-    """Entries the utility may read: a draft's files are its firm's alone, in the trail as well."""
+    """Filter out audit entries about drafts, whose files are private to the firm."""
     case_id = func.split_part(Audit.chain, ":", 2)
     sent = exists().where(CaseAccess.case_id == case_id, CaseAccess.number.is_not(None))
     return or_(~Audit.chain.startswith("case:") & ~Audit.chain.startswith("reads:"), sent)
 
 
 def chain_names(session: Session, utility: str, chains: Sequence[str]) -> Mapping[str, str]:
-    """The case's number, for what happened to its files and for who read them."""
+    """Map the audit chains of document changes and reads to their case numbers."""
     ids = ids_of(chains, "case", "reads")
     known = select(CaseAccess.case_id, CaseAccess.number).where(
         CaseAccess.case_id.in_(ids.values()), CaseAccess.utility == utility
@@ -81,4 +81,7 @@ RECORDS = Records(
     chain_names,
     (sent_cases_only(),),
 )
-"""Which files the actor has read is in their activity, the entries of the audit trail."""
+"""The service's personal data export.
+
+Files that the user has read appear in the activity section.
+"""

@@ -1,4 +1,4 @@
-"""Files of what utilities publish: who may read them since when, and which nobody needs."""
+"""Queries for the publication and removal of a utility's public files."""
 
 from __future__ import annotations
 
@@ -15,10 +15,10 @@ from services.documents.model import Document, Utility
 def set_public(
     session: Session, utility: str, ids: Collection[str], since: datetime | None, revision: int
 ) -> None:
-    """Anybody may read them from then on; None: nobody but editors.
+    """Make files public from `since`, or visible only to editors if it is None.
 
-    `revision` grows with each change: what is older changes nothing. Of other files than the
-    utility's public ones none is ever touched.
+    An older `revision` than the stored one is ignored. Only files in the utility's public folder
+    are affected.
     """
     older = or_(Document.public_revision.is_(None), Document.public_revision <= revision)
     session.execute(
@@ -34,13 +34,13 @@ def set_public(
 
 
 def remove(session: Session, utility: str, ids: Collection[str], at: datetime) -> None:
-    """Nobody reads them any more, and the next sweep erases them."""
+    """Unpublish and soft-delete public files, for a periodic task to erase."""
     theirs = Document.case_id == public_folder(utility), Document.id.in_(ids)
     session.execute(update(Document).where(*theirs).values(removed_at=at, public_since=None))
 
 
 def remove_unused(session: Session, uploaded_before: datetime, at: datetime) -> int:
-    """Those that never came onto a page; how many there were."""
+    """Soft-delete public files that were never used on a page, and return the count."""
     folders = select(literal(public_folder("")) + Utility.utility_id)
     unused = (
         Document.case_id.in_(folders),

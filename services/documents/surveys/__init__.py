@@ -1,6 +1,6 @@
-"""As-built surveys (innmåling): parse, check and map them.
+"""Parsing, validation and mapping of as-built surveys (innmåling).
 
-Each format has a parser with `recognises` and `read`; `survey.py` runs the steps. The package
-runs in the confined inspection process, so it uses no settings and opens no file after
-`survey.load()`.
+Each format has a parser with `recognises` and `read`; `survey.py` runs the steps. The package runs
+in the sandboxed inspection process, so it uses no settings and opens no file after `survey.load()`.
+It may import no other feature.
 """

@@ -14,7 +14,7 @@ _COLLINEAR = 1e-6
 
 
 def path_of(line: Line) -> list[Point]:
-    """The vertices that draw the line. Every measured point is among them."""
+    """Return the vertices that draw the line, including every measured point."""
     points = [line.points[0], line.via, line.points[-1]] if line.via else line.points
     is_closed = line.form in ("closed", "circle") and points[0][1:3] != points[-1][1:3]
     centre = _centre(points) if line.form in ("arc", "circle") and len(points) == 3 else None
@@ -28,7 +28,7 @@ def path_of(line: Line) -> list[Point]:
 
 
 def middle_by_radius(start: Point, end: Point, radius: float, *, is_major: bool) -> Point | None:
-    """The middle of an arc; a positive radius curves to the right. None if no such arc exists."""
+    """Return an arc's midpoint, or None if no such arc exists. A positive radius curves right."""
     east, north = end.east - start.east, end.north - start.north
     chord = hypot(east, north)
     if not _COLLINEAR < chord <= 2 * abs(radius):
@@ -45,7 +45,7 @@ def _position(point: Point) -> complex:
 
 
 def _centre(points: list[Point]) -> complex | None:
-    """Of the circle through three points; None when they are on a straight line."""
+    """Return the centre of the circle through three points, or None if they are collinear."""
     first, second, third = map(_position, points)
     b, c = second - first, third - first
     area = (b.conjugate() * c).imag
@@ -55,7 +55,10 @@ def _centre(points: list[Point]) -> complex | None:
 
 
 def _segment(start: Point, end: Point, centre: complex, turn: int) -> list[Point]:
-    """From `start` up to but excluding `end`; `turn` is 1 for anticlockwise, -1 for clockwise."""
+    """Return arc points from `start` to just before `end`.
+
+    `turn` is 1 anticlockwise, -1 clockwise.
+    """
     spoke = _position(start) - centre
     angle = turn * (phase(_position(end) - centre) - phase(spoke)) % tau
     steps = ceil(angle / _STEP)

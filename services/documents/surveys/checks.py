@@ -14,26 +14,28 @@ from services.documents.surveys.reading import Point, Reading, Surface
 from services.documents.surveys.systems import Coordinates, in_norway, name_of, transform
 
 LOWEST, HIGHEST = -500.0, 2500.0
-"""Metres: from the deepest outlet to Galdhøpiggen."""
+"""The range of plausible heights in metres, from the deepest outfall to Norway's highest peak."""
 LONGEST_NAME = 40
 
 
 @dataclass(frozen=True)
 class Expected:
-    """What the file is checked against."""
+    """The requirements that a survey file is validated against."""
 
     coordinate_system: int
-    """The utility's, as an EPSG code."""
+    """The EPSG code of the utility's coordinate system."""
     places: list[list[float]] = field(default_factory=list)
-    """Easting and northing of the case's properties in that system; empty when none is known."""
+    """Easting and northing of the case's properties in the utility's system. Empty if unknown."""
     metres: float = 0.0
-    """The greatest allowed distance from the nearest of them."""
+    """The maximum distance of a point from the nearest property."""
     objects: list[str] = field(default_factory=list)
-    """Kinds that must occur at least once."""
+    """The object kinds that must occur at least once."""
 
 
 def check(reading: Reading, expected: Expected) -> int | None:
-    """Add faults to the reading. Return the system that its coordinates were taken to be in."""
+    """Validate a parsed survey, adding faults to it, and return the EPSG code used for its
+    coordinates.
+    """
     if reading.stopped_early:
         return reading.coordinate_system
     points = reading.every_point()
@@ -53,7 +55,7 @@ def check(reading: Reading, expected: Expected) -> int | None:
 
 
 def count_objects(reading: Reading) -> dict[str, int]:
-    """The number of objects per kind; a line counts once, however many points it has."""
+    """Count the objects of each kind. A line counts once, however many points it has."""
     kinds = Counter(kind_of(point.code) for point in reading.points)
     kinds.update(kind_of(line.code, is_line=True) for line in reading.lines)
     kinds.update(kind_of(surface.code) for surface in known_surfaces(reading))
@@ -61,22 +63,24 @@ def count_objects(reading: Reading) -> dict[str, int]:
 
 
 def known_surfaces(reading: Reading) -> list[Surface]:
-    """A surface of unknown kind adds nothing to its boundary lines, which are objects already."""
+    """Return the surfaces of a known kind. Others add nothing to their boundary lines."""
     return [surface for surface in reading.surfaces if kind_of(surface.code) != OTHER]
 
 
 def coordinates_of(points: list[Point]) -> Coordinates:
-    """Eastings and northings."""
+    """Return the points' eastings and northings as two lists."""
     return [point.east for point in points], [point.north for point in points]
 
 
 def printable(text: str, longest: int) -> str:
-    """Text from a file, shortened and without the characters that PostgreSQL or JSON refuse."""
+    """Truncate text from a file and remove characters that PostgreSQL or JSON reject."""
     return "".join(filter(str.isprintable, text[:longest]))
 
 
 def _settle_system(reading: Reading, expected: Expected, points: list[Point]) -> int | None:
-    """The named system, else the utility's, provided that it puts most points in Norway."""
+    """Return the declared coordinate system, or the utility's if that puts most points in
+    Norway.
+    """
     wanted = name_of(expected.coordinate_system)
     if reading.coordinate_system:
         return reading.coordinate_system

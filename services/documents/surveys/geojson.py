@@ -18,9 +18,11 @@ from services.documents.surveys.reading import Line, Point, Reading
 from services.documents.surveys.systems import WGS84, in_words
 
 _DECODER = json.JSONDecoder(parse_int=float)
-"""Python refuses integers with thousands of digits; as floats they are merely too large."""
+"""A decoder that reads integers as floats, since Python rejects integers with thousands of
+digits.
+"""
 _BLANK = re.compile(r"[ \t\n\x1e]*")
-"""Includes the record separator of GeoJSON text sequences (RFC 8142)."""
+"""JSON whitespace, plus the record separator of GeoJSON text sequences (RFC 8142)."""
 _MEMBERS = frozenset({"crs", "geometry", "properties"})
 """Members whose value is an object but not a layer."""
 _DEPTHS = {
@@ -31,13 +33,15 @@ _DEPTHS = {
     "Polygon": 2,
     "MultiPolygon": 3,
 }
-"""How many arrays enclose the positions of a geometry."""
+"""The array nesting depth of each geometry type's positions."""
 _LARGEST = 1e9
 
 
 @dataclass
 class _Scanner:
-    """Walks the outer objects and arrays; the JSON library decodes everything within them."""
+    """A JSON scanner that walks the outer structure to track line numbers, and decodes the rest
+    with `json`.
+    """
 
     text: str
     reading: Reading
@@ -52,7 +56,7 @@ class _Scanner:
         return self.text[self.at : self.at + 1]
 
     def take_document(self, layer: str = "") -> None:
-        """A collection, a feature, a geometry, or an object or array of those."""
+        """Parse a collection, feature or geometry, or an object or array that contains them."""
         if self.next_character() == "[":
             self._each("[]", lambda: self.take_document(layer))
             return
@@ -108,7 +112,7 @@ class _Scanner:
 
 
 def recognises(text: str) -> bool:
-    """True when the text begins with a JSON object or an array of objects."""
+    """Return whether the text begins with a JSON object or an array of objects."""
     return text.lstrip(" \t\n\x1e[").startswith("{")
 
 
@@ -166,7 +170,7 @@ def _take_geometry(geometry: Any, line: int, code: str, reading: Reading) -> Non
 
 
 def _paths(coordinates: Any, depth: int) -> list[list[Any]]:
-    """The lists of positions: one per line or ring."""
+    """Flatten nested coordinates into one list of positions per line or ring."""
     if not isinstance(coordinates, list):
         return [[]]
     if depth <= 1:
@@ -187,7 +191,7 @@ def _is_number(value: Any) -> TypeGuard[float]:
 
 
 def _take_system(members: dict[str, Any], line: int, reading: Reading) -> None:
-    """`crs` is text, or an object with the name or the EPSG code among its properties."""
+    """Record the coordinate system in `crs`: a string, or an object with a name or EPSG code."""
     named = members.get("crs")
     if isinstance(named, dict) and isinstance(properties := named.get("properties"), dict):
         code = properties.get("code")

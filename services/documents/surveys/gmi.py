@@ -16,7 +16,7 @@ from services.documents.surveys.text import lines_of
 
 _START, _END = "[GMIFILE_ASCII]", "[END]"
 _DIMENSIONS = {"/XYZ": 3, "/XYH": 2, "/XY": 2}
-"""`/XYH` is followed by one height for the whole object."""
+"""Values per coordinate line for each marker. `/XYH` gives one height for the whole object."""
 _PROPERTIES = ("/", "_", "GUID")
 _OBJECT_SECTIONS = ("[+P_]", "[+L_]", "[+Y_]")
 
@@ -27,7 +27,7 @@ class _Object:
     is_closed: bool
     code: str = ""
     dimensions: int = 0
-    """Of the coordinate lines that follow; 0 when none are expected."""
+    """The number of values on each following coordinate line, or 0 if none is expected."""
     height: float | None = None
     points: list[Point] = field(default_factory=list)
 
@@ -96,7 +96,7 @@ class _GmiFile:
 
 
 def recognises(text: str) -> bool:
-    """True when the text begins with GMI's signature."""
+    """Return whether the text begins with the GMI signature."""
     return text.lstrip().startswith(_START)
 
 

@@ -17,9 +17,9 @@ _RECORD = re.compile(r" [0-9]{2}(?:[\s_]|$)")
 _CODE, _FIRST, _SECOND = slice(15, 23), slice(24, 36), slice(37, 48)
 _HEIGHT, _CALCULATION = slice(49, 57), slice(58, 60)
 _GAPS = (23, 36, 48, 57)
-"""Columns of a point (05), and the blanks between them."""
+"""The blank columns between the fields of a point record (05)."""
 _SYSTEM = slice(30, 37)
-"""Column of the header (01)."""
+"""The columns of the coordinate system in a header record (01)."""
 _HEADER_END = re.compile(r" [0-9]{8}\s{1,9}[0-9]{1,3}\s{1,9}([0-9]{1,7})\s{1,9}[0-9]{1,4} \$")
 """Date, version, system and municipality of a header that ignores the columns."""
 _EAST_FIRST = " $2"
@@ -27,26 +27,28 @@ _PROGRAM = re.compile(r" 09[\s_]{1,9}([0-9]{2})(?![0-9])")
 _SINGLE_POINT = "37"
 """The calculation code of a point that is not part of the open line."""
 _SAW, _WAVE = range(72, 80), range(82, 90)
-"""Start 2 to 9 parallel lines, measured ABC ABC (saw) or ABC CBA (wave)."""
+"""Program codes that start 2 to 9 parallel lines, measured ABC ABC (saw) or ABC CBA (wave)."""
 _STRAIGHT, _SPLINE, _ARC, _SWARM, _CLOSE, _END = 91, 92, 93, 94, 96, 99
 _OBSERVATIONS = frozenset({"03", "04", "06", "33", "35", "43", "45", "50"})
-"""Raw measurements, and positions that are not in the map plane or have ellipsoidal heights."""
+"""Record types of raw measurements, and of positions off the map plane or with ellipsoidal
+heights.
+"""
 _LEAST_NORTH = 900_000
-"""Northings are larger and eastings smaller, in UTM and NTM."""
+"""A threshold that separates northings (above) from eastings (below) in UTM and NTM."""
 _ABOVE_CODES = 10_000
-"""Object codes and heights are smaller."""
+"""A threshold that separates coordinates (above) from object codes and heights (below)."""
 
 
 @dataclass
 class _OpenLines:
-    """One line, or several parallel ones, being measured."""
+    """A polyline, or several parallel ones, whose points are still being parsed."""
 
     line: int
     program: int
     points: list[Point] = field(default_factory=list)
 
     def finish(self, *, is_closed: bool) -> list[Line]:
-        """Deal the points out to their lines; the first code on a line names it."""
+        """Distribute the points among the parallel lines. Each line takes its first point code."""
         count = self.program % 10 if self.program < _STRAIGHT else 1
         lines: list[list[Point]] = [[] for _ in range(count)]
         for at, point in enumerate(self.points):
@@ -76,7 +78,7 @@ class _KofFile:
         self.is_east_first = _EAST_FIRST in row
 
     def take_point(self, at: int, row: str) -> None:
-        """`bad_number` for a record without both coordinates."""
+        """Parse a point record, reporting `bad_number` if a coordinate is missing."""
         parsed = _by_columns(row) or _by_words(row, is_east_first=self.is_east_first)
         if parsed is None:
             self.reading.add_fault("bad_number", at)
@@ -90,7 +92,10 @@ class _KofFile:
             self.open.points.append(point)
 
     def take_program(self, at: int, row: str) -> None:
-        """Start or end lines. Starting one also ends the previous one."""
+        """Handle a program record (09), which starts or ends lines.
+
+        Starting one ends the previous one.
+        """
         found = _PROGRAM.match(row)
         program = int(found[1]) if found else 0
         starts = program in (*_SAW, *_WAVE, _STRAIGHT, _SPLINE, _ARC)
@@ -136,9 +141,9 @@ def _by_words(row: str, *, is_east_first: bool) -> _Record | None:
 
 
 def _rank(words: list[str], values: list[float | None], place: int, *, is_east_first: bool) -> int:
-    """How surely two adjacent words are the coordinates; 0 if they cannot be.
+    """Score how likely two adjacent words are to be the coordinates, 0 meaning impossible.
 
-    Names and codes may be numbers too, and a missing coordinate must not be replaced by them.
+    Names and codes may be numbers too, and must not be mistaken for a missing coordinate.
     """
     first, second, height = values[place : place + 3]
     if first is None or second is None:
@@ -152,13 +157,18 @@ def _rank(words: list[str], values: list[float | None], place: int, *, is_east_f
 
 
 def _rows(lines: list[str]) -> list[tuple[int, str]]:
-    """Numbered rows with the record type in columns 2 and 3; a leading minus disables a row."""
+    """Return numbered rows with the record type in columns 2 and 3.
+
+    A leading minus disables a row.
+    """
     numbered = enumerate(map(str.strip, lines), start=1)
     return [(at, f" {row}") for at, row in numbered if row and row[0] not in "-!#"]
 
 
 def recognises(text: str) -> bool:
-    """True when the first row is a record, or a point follows a title."""
+    """Return whether the text looks like KOF: it starts with a record, or has a point after a
+    title.
+    """
     rows = [row for _, row in _rows(text.split("\n"))]
     if rows and _RECORD.match(rows[0]):
         return True

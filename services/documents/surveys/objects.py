@@ -21,7 +21,7 @@ _LONGEST_CODE = 100
 
 
 class Names(NamedTuple):
-    """The codes and word endings of one kind."""
+    """The codes and word endings that identify one kind of survey object."""
 
     points: frozenset[str]
     lines: frozenset[str]
@@ -30,7 +30,7 @@ class Names(NamedTuple):
 
 @lru_cache(maxsize=1)
 def table() -> dict[str, Names]:
-    """The kinds, in the order they are tried."""
+    """Load and cache the object kinds, in matching order."""
     read = yaml.safe_load(Path(__file__).with_name("objects.yaml").read_text(encoding="utf-8"))
     return {
         kind: Names(
@@ -44,7 +44,9 @@ def table() -> dict[str, Names]:
 
 @lru_cache(maxsize=4096)
 def kind_of(code: str, *, is_line: bool = False) -> str:
-    """`SP 160PE` is a pipe and `VL_Kum` a manhole; `annet` when nothing matches."""
+    """Classify an object code: `SP 160PE` is a pipe, `VL_Kum` a manhole, and no match gives
+    `annet`.
+    """
     code = code[:_LONGEST_CODE]
     whole = code.strip().upper()
     for kind, names in table().items():
@@ -61,6 +63,6 @@ def kind_of(code: str, *, is_line: bool = False) -> str:
 
 
 def code_among(attributes: Mapping[str, str], fallbacks: Iterable[str] = ()) -> str:
-    """The first code that has a known kind, else the first at all. Keys are in upper case."""
+    """Return the first object code of a known kind, or else the first code. Keys are upper case."""
     codes = [code for code in (*map(attributes.get, CODE_FIELDS), *fallbacks) if code]
     return next((code for code in codes if kind_of(code) != OTHER), codes[0] if codes else "")

@@ -7,23 +7,26 @@ from dataclasses import dataclass, field
 from typing import Any, Literal, NamedTuple
 
 MOST_OF_A_KIND = 10
-"""Lines listed per fault code; the last one carries the count of the rest."""
+"""The number of faults listed per fault code. The last one carries the count of the rest."""
 LONGEST_NUMBER = 30
 LARGEST_NUMBER = 1e15
-"""Above any coordinate in any unit, and small enough that arithmetic cannot overflow."""
+"""A magnitude limit above any coordinate in any unit, but too small for arithmetic to overflow."""
 Form = Literal["open", "closed", "arc", "circle"]
 """How a line's points are joined. An arc or circle passes through exactly three points."""
 
 
 @dataclass
 class Fault:
-    """A finding; `line` counts from 1 and is None when it concerns the whole file."""
+    """A survey validation finding.
+
+    `line` counts from 1 and is None if it concerns the whole file.
+    """
 
     line: int | None
     code: str
     facts: dict[str, Any]
     more: int = 0
-    """Further lines with the same fault."""
+    """The number of additional lines with the same fault."""
     severity: Literal["error", "notice"] = "error"
 
 
@@ -64,9 +67,9 @@ class Reading:
     coordinate_system: int | None = None
     """Horizontal EPSG code; None when the file names no supported system."""
     unknown_system: str = ""
-    """The file's own words for a system that is not supported."""
+    """The name of an unsupported coordinate system, as written in the file."""
     stopped_early: bool = False
-    """The parser stopped at a fault, so nothing can be said about what is missing."""
+    """Whether the parser stopped at a fault, so that completeness cannot be checked."""
     points: list[Point] = field(default_factory=list)
     lines: list[Line] = field(default_factory=list)
     surfaces: list[Surface] = field(default_factory=list)
@@ -87,18 +90,18 @@ class Reading:
             self.faults.append(Fault(line, code, facts))
 
     def add_notice(self, code: str, **facts: Any) -> None:
-        """Something the user should know about the whole file; the survey still passes."""
+        """Add a finding about the whole file that does not fail the survey."""
         self.faults.append(Fault(None, code, facts, severity="notice"))
 
     def ordered_faults(self) -> list[Fault]:
-        """Faults of the whole file first, then by line."""
+        """Return the faults, with whole-file faults first and the rest by line number."""
         last = {fault.code: fault for fault in self.faults}
         for code, fault in last.items():
             fault.more = max(0, self._counts[code] - MOST_OF_A_KIND)
         return sorted(self.faults, key=lambda fault: fault.line or 0)
 
     def every_point(self) -> list[Point]:
-        """Single points and the points of lines."""
+        """Return all points, both standalone and within lines."""
         return [*self.points, *(point for line in self.lines for point in line.points)]
 
 

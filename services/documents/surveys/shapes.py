@@ -12,7 +12,7 @@ from services.documents.surveys.reading import Line, Reading
 from services.documents.surveys.systems import in_norway, is_geographic, transform
 
 MOST_ON_MAP = 5000
-"""Vertices that are stored for the map."""
+"""The maximum number of vertices stored for the map."""
 LONGEST_CODE = 40
 
 
@@ -39,7 +39,7 @@ def shapes_of(reading: Reading, source: int, target: int) -> tuple[list[dict[str
 
 
 def _objects(reading: Reading) -> Iterator[tuple[Line, str]]:
-    """Each object as a line, with its kind. A surface is drawn as its boundary."""
+    """Yield each object as a line, with its kind. A surface is drawn as its boundary."""
     for line in reading.lines:
         yield line, kind_of(line.code, is_line=True)
     for point in reading.points:

@@ -29,7 +29,7 @@ _TOKEN = re.compile(r""""[^"]*"|'[^']*'|!.*|[^\s!]+""")
 _ELEMENT = re.compile(r"(\.{1,9})([^\W\d]\S*)")
 _REFERENCE = re.compile(r":-?([0-9]{1,12})")
 _SECONDS = 3600
-"""Per degree; geographic coordinates may be given in arc seconds."""
+"""Arc seconds per degree. Geographic coordinates may be given in arc seconds."""
 
 
 class _Element(NamedTuple):
@@ -96,7 +96,7 @@ class _SosiFile:
             self._add_object(group)
 
     def resolve_surfaces(self) -> None:
-        """Run last: a surface may refer to curves that come after it."""
+        """Resolve surfaces' boundaries. Runs last, as a surface may refer to later curves."""
         for group in self.surfaces:
             serials = dict.fromkeys(group.references)
             boundary = [self.by_serial[each] for each in serials if each in self.by_serial]
@@ -176,7 +176,7 @@ def _unit(attributes: dict[str, str], name: str) -> float | None:
 
 
 def _via(group: _Group, points: list[Point]) -> Point | None:
-    """The middle of a `.BUE`, which gives its two ends and a radius."""
+    """Return the midpoint of a `.BUE` arc, which is given as two ends and a radius."""
     if group.kind != "BUE" or len(points) != 2:
         return None
     radius = number(group.attributes.get("RADIUS", "")) or 0.0
@@ -203,7 +203,7 @@ def _elements(line: str) -> list[_Element]:
 
 
 def recognises(text: str) -> bool:
-    """True when the first element is `.HODE`."""
+    """Return whether the text's first element is the SOSI header `.HODE`."""
     first = next((each for line in text.split("\n") for each in _elements(line)), None)
     return first is not None and (first.level, first.name.rstrip(":")) == (1, "HODE")
 

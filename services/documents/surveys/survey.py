@@ -1,4 +1,4 @@
-"""From the bytes of a survey file to its report."""
+"""The survey pipeline: decode, parse and validate a file, and build its report."""
 
 from __future__ import annotations
 
@@ -15,31 +15,33 @@ from services.documents.surveys.text import decode, load_character_sets
 
 
 class Parser(Protocol):
-    """What the module of each format provides."""
+    """The interface of a survey format's parser module."""
 
     def recognises(self, text: str) -> bool:
-        """Whether the text, which may be only the start of a file, is in this format."""
+        """Return whether the text, which may be only the start of a file, is in this format."""
 
     def read(self, text: str, reading: Reading) -> None:
         """Add the objects and syntax faults to the reading. Never raises on bad input."""
 
 
 READERS: dict[str, Parser] = {"sosi": sosi, "kof": kof, "gmi": gmi, "geojson": geojson}
-"""By the format's name in the catalogue."""
+"""The survey parsers, keyed by format name in `kinds.yaml`."""
 MOST_BYTES = 32 * 1024 * 1024
-"""A larger file is stored but not read. 50,000 objects with attributes take 10 to 25 MiB."""
+"""The size above which a survey is stored but not parsed. 50,000 objects take 10 to 25 MiB."""
 _BINARY = re.compile(r"[\x00-\x08\x0e-\x19\x1b-\x1d\x1f]")
 
 
 def load() -> None:
-    """Read from disk everything that the first survey would otherwise need."""
+    """Preload the codecs, tables and projections that the sandboxed process could not read from
+    disk.
+    """
     load_character_sets()
     table()
     to_degrees(UTM + 32, ([0.0], [0.0]))
 
 
 def recognises(head: bytes, format: str) -> bool:
-    """Whether a file that begins with these bytes is text in the given format."""
+    """Return whether a file that begins with these bytes is text in the given format."""
     text = decode(head, Reading())
     is_markup = text.lstrip().startswith("<")
     return not is_markup and not _BINARY.search(text) and READERS[format].recognises(text)

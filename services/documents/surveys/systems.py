@@ -15,14 +15,14 @@ from pyproj.enums import TransformDirection
 
 WGS84, EUREF89, WEB_MERCATOR = 4326, 4258, 3857
 UTM, WGS84_UTM, ED50_UTM, NTM, NGO = 25800, 32600, 23000, 5100, 27390
-"""Add the zone or axis to get the EPSG code: 25832 is EUREF89 UTM zone 32."""
+"""Base numbers to which the zone or axis is added to get an EPSG code: 25832 is UTM zone 32."""
 UTM_ZONES, NTM_ZONES = range(31, 37), range(5, 31)
 Coordinates = tuple[Sequence[float], Sequence[float]]
 """Eastings and northings, or longitudes and latitudes."""
 
 _OSLO_MERIDIAN = 10 + 43 / 60 + 22.5 / 3600
 _NGO_AXES = dict(enumerate((-28, -14, 0, 15, 37, 61, 85, 110), start=1))
-"""Central meridians, in sixths of a degree from Oslo."""
+"""The central meridian of each NGO 1948 axis, in sixths of a degree from Oslo."""
 _BESSEL_MODIFIED = "+a=6377492.018 +rf=299.1528128"
 _NGO_SHIFT = "+x=278.3 +y=93 +z=474.5 +rx=7.889 +ry=0.05 +rz=-6.61 +s=6.21"
 _ED50_SHIFT = "+x=-87 +y=-95 +z=-120"
@@ -38,7 +38,7 @@ def _old_datum(projection: str, ellipsoid: str, shift: str) -> str:
 
 
 def _definitions() -> dict[int, str]:
-    """Pipeline steps from each system to longitude and latitude in radians.
+    """Return PROJ pipeline steps from each system to longitude and latitude in radians.
 
     EUREF89 and WGS 84 are treated as equal, as EPSG does; they differ by less than a metre.
     """
@@ -64,7 +64,9 @@ HORIZONTAL_PART: dict[int, int] = {
     **dict.fromkeys((5942, 6144, 4937), EUREF89),
     4979: WGS84,
 }
-"""Codes that add heights (NN2000, NN54, ellipsoidal) or an axis order to a supported system."""
+"""EPSG codes that add heights (NN2000, NN54, ellipsoidal) or an axis order, mapped to the base
+system.
+"""
 _SOSI_CODES: dict[int, int] = {
     **{axis: NGO + axis for axis in _NGO_AXES},
     **{zone - 10: UTM + zone for zone in UTM_ZONES},
@@ -79,23 +81,25 @@ _LONGEST_REMARK = 1000
 
 
 def name_of(epsg: int) -> str:
-    """For example `EPSG:25832`."""
+    """Format an EPSG code as `EPSG:25832`."""
     return f"EPSG:{epsg}"
 
 
 def of_epsg(code: str) -> int | None:
-    """The supported horizontal system that an EPSG code denotes."""
+    """Return the supported horizontal system that an EPSG code denotes, or None."""
     value = int(code) if code.isdecimal() and len(code) <= 5 else 0
     return value if value in SUPPORTED else HORIZONTAL_PART.get(value)
 
 
 def of_sosi(code: str) -> int | None:
-    """The system that SOSI and KOF denote by a number of their own (`KOORDSYS`)."""
+    """Return the EPSG code for a SOSI or KOF `KOORDSYS` number, or None."""
     return _SOSI_CODES.get(int(code)) if code.isdecimal() and len(code) <= 3 else None
 
 
 def in_words(text: str) -> int | None:
-    """The system named in free text: `EUR89 32`, `ETRS_1989_NTM_Zone_10`, `urn:…:EPSG::5972`."""
+    """Return the EPSG code named in free text: `EUR89 32`, `ETRS_1989_NTM_Zone_10`,
+    `urn:…:EPSG::5972`.
+    """
     words = _WORD.findall(text[:_LONGEST_REMARK].upper())
     utm = ED50_UTM if "ED" in words else WGS84_UTM if "WGS" in words else UTM
     for at, word in enumerate(words):
@@ -119,17 +123,20 @@ def _zone(base: int, words: list[str]) -> int | None:
 
 
 def is_geographic(epsg: int | None) -> bool:
-    """True when coordinates are degrees."""
+    """Return whether the system's coordinates are in degrees."""
     return epsg in (WGS84, EUREF89)
 
 
 def to_degrees(epsg: int, coordinates: Coordinates) -> Coordinates:
-    """Longitudes and latitudes; infinity for a point that the system cannot represent."""
+    """Convert to longitudes and latitudes.
+
+    A point that the system cannot represent gives infinity.
+    """
     return _transformer(epsg).transform(*coordinates)
 
 
 def transform(source: int, target: int, coordinates: Coordinates) -> Coordinates:
-    """From one supported system to another."""
+    """Transform coordinates between two supported systems."""
     if source == target:
         return coordinates
     degrees = to_degrees(source, coordinates)
@@ -137,7 +144,7 @@ def transform(source: int, target: int, coordinates: Coordinates) -> Coordinates
 
 
 def in_norway(epsg: int, coordinates: Coordinates) -> list[bool]:
-    """For each point, whether it is within a generous box that includes Svalbard and Jan Mayen."""
+    """Return for each point whether it is in a box around Norway, Svalbard and Jan Mayen."""
     longitudes, latitudes = to_degrees(epsg, coordinates)
     return [
         -10 <= lon <= 34 and 57 <= lat <= 81.5 and abs(north) < 2e7  # projections wrap around

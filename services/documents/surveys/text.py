@@ -10,7 +10,7 @@ from services.documents.surveys.reading import Reading
 
 Family = Literal["ascii", "utf-8", "utf-16", "latin", "dos"]
 LONGEST_LINE = 10_000
-"""Characters; a line of SOSI, KOF or GMI has a few hundred at most."""
+"""The line length limit in characters. SOSI, KOF and GMI lines have a few hundred at most."""
 DEFAULT_CODECS: dict[Family, str] = {
     "ascii": "ascii",
     "utf-8": "utf-8-sig",
@@ -27,7 +27,9 @@ DECLARED: dict[str, tuple[Family, str]] = {
 }
 """SOSI's 8-bit character sets (`..TEGNSETT`), with the codec for each."""
 _SEVEN_BIT = str.maketrans("[\\]{|}", "ÆØÅæøå")
-"""SOSI's ND7 and DECN7 put the Norwegian letters in these places of ASCII."""
+"""Translation of SOSI's ND7 and DECN7 character sets, which put Norwegian letters in ASCII
+positions.
+"""
 _SEVEN_BIT_ORIGIN = b"...ORIGO-N\\"
 _HEAD = 16 * 1024
 _DECLARATION = re.compile(rb"\.\.TEGNSETT[ \t]{1,80}[\"']?([A-Za-z0-9-]{1,20})")

@@ -1,1 +1,1 @@
-"""Files: RPC operations."""
+"""RPC operations for uploads and the storage integrity report."""

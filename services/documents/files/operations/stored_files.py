@@ -1,4 +1,4 @@
-"""How the files in the object store do, for whoever runs the portal."""
+"""The object store's integrity report for administrators."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ from services.documents.store.files import objects
 
 
 def get_stored_files(request: GetStoredFiles, work: Work) -> StoredFiles:
-    """What the inspector has found and moved so far. Refuses RoleMissing."""
+    """Return the inspector's integrity findings and migration progress. Raises RoleMissing."""
     del request
     if not work.actor.has("administrator"):
         raise RoleMissing(needs=["administrator"])

@@ -1,4 +1,4 @@
-"""A file's way in: announced, sent in parts, complete."""
+"""Operations that start, resume and complete multipart uploads."""
 
 from __future__ import annotations
 
@@ -36,9 +36,9 @@ _KIND = re.compile(r"[A-Z][A-Z0-9_]{1,39}")
 
 
 def start_upload(request: StartUpload, work: Work) -> UploadView:
-    """Make room for its parts; nothing of it is in the case before the upload is complete.
+    """Start an upload to a case. No document exists until the upload is completed.
 
-    Refuses RoleMissing for what belongs to no case: that begins otherwise.
+    Raises RoleMissing for a folder that is not a case, as folders have their own operations.
     """
     case = cases.find(work.session, work.actor, request.case_id)
     if not is_case(case.case_id):
@@ -61,7 +61,7 @@ def start_upload(request: StartUpload, work: Work) -> UploadView:
 
 
 def start_firm_upload(request: StartFirmUpload, work: Work) -> UploadView:
-    """It goes into the firm's folder at the utility, by the same inspection as a case's files."""
+    """Start an upload to the firm's folder at the utility. It is inspected like a case's files."""
     if not work.actor.has("firm_admin") or not work.actor.firm_id:
         raise RoleMissing
     folder = cases.lock_folder(work.session, work.actor.firm_id, work.actor.utility)
@@ -69,10 +69,10 @@ def start_firm_upload(request: StartFirmUpload, work: Work) -> UploadView:
 
 
 def start_photo(request: StartPhoto, work: Work) -> UploadView:
-    """It lies with the report, as an internal document, and goes the way of all files.
+    """Start uploading a photo, stored as an internal document under the report's reference.
 
-    Strangers send a limited number. Refuses RoleMissing for whoever is logged in and not on duty,
-    and CaseUnknown for another utility's incident.
+    Anonymous uploads are subject to quotas. Raises RoleMissing for a logged-in user who is not a
+    duty officer, and CaseUnknown for another utility's incident.
     """
     sender = work.actor
     if sender.audience == "public":
@@ -100,9 +100,9 @@ def start_photo(request: StartPhoto, work: Work) -> UploadView:
 
 
 def start_public_file(request: StartPublicFile, work: Work) -> UploadView:
-    """It lies with what the utility publishes, and editors alone see it until its page is public.
+    """Start an upload to the utility's public folder. Raises RoleMissing.
 
-    Refuses RoleMissing.
+    Only editors see the file until its page is published.
     """
     if work.actor.audience != "operator" or not work.actor.has("editor"):
         raise RoleMissing(needs="editor")
@@ -118,18 +118,19 @@ def start_public_file(request: StartPublicFile, work: Work) -> UploadView:
 
 
 def get_upload(request: GetUpload, work: Work) -> UploadView:
-    """Which parts have arrived whole. Refuses UploadNotFound."""
+    """Return the upload with the parts received so far. Raises UploadNotFound."""
     upload = uploads.lock(work.session, work.actor, request.upload_id, work.now)
     return upload.view(uploads.arrived_parts(upload))
 
 
 def complete_upload(request: CompleteUpload, work: Work) -> DocumentView:
-    """Put it in quarantine, once; the inspector takes it from there.
+    """Quarantine a complete upload for inspection. Idempotent.
 
-    What the utility enters itself and a firm's own papers are sent with it. All else is its
-    writer's alone until cases says that it was sent.
+    Staff journal entries and a firm's own documents count as submitted immediately. Other files are
+    private to their author until the cases service reports them as submitted.
 
-    Refuses UploadNotFound, PartsMissing, and InvalidRequest for another SHA-256 than announced.
+    Raises UploadNotFound, PartsMissing, and InvalidRequest if the SHA-256 differs from the one
+    given at the start.
     """
     upload = uploads.lock(work.session, work.actor, request.upload_id, work.now)
     if upload.document_id:
@@ -153,9 +154,9 @@ def _start(
     survey_case: SurveyCase | None = None,
     taken: Taken | None = None,
 ) -> UploadView:
-    """Sent by the caller, when nobody else is named.
+    """Validate the file and create its upload row. `sender` defaults to the caller.
 
-    Refuses FileTypeNotAllowed, FileEmpty, FileTooLarge.
+    Raises FileTypeNotAllowed, FileEmpty, FileTooLarge.
     """
     sender = sender or work.actor
     kind = kind if _KIND.fullmatch(kind) else kinds.ANY_KIND
@@ -186,9 +187,9 @@ def _start(
 
 
 def _checked(work: Work, case_id: str, entry: Entry) -> Entry:
-    """The entry as it is written; a redacted edition stands as the document it was made of.
+    """Validate a journal entry. A redacted copy takes its original's type and date.
 
-    Raises RoleMissing for firms, and what shielding refuses with.
+    Raises RoleMissing for firms, and the errors of the shielding checks.
     """
     if work.actor.audience == "contractor":
         raise RoleMissing

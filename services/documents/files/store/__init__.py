@@ -1,1 +1,1 @@
-"""Files: database queries."""
+"""Database queries for uploads, virus scan results and storage integrity."""

@@ -1,4 +1,4 @@
-"""What documents say of the bytes in the object store, and what is known to be wrong with them."""
+"""Queries for the object store's integrity check: referenced hashes, progress and faults."""
 
 from __future__ import annotations
 
@@ -36,53 +36,60 @@ _NAMED_AFTER = text(
     GROUP BY sha256 ORDER BY sha256 USING ~<~ LIMIT :limit
     """
 )
-"""`~>~` and `~<~` compare letter by letter: in Norwegian order `aa` comes after `z`."""
+"""`~>~` and `~<~` compare bytewise. The Norwegian collation would sort `aa` after `z`."""
 
 _FAULTS = text("SELECT sha256, fault FROM store_fault WHERE sha256 ~>~ :after AND sha256 ~<=~ :end")
 
 
 def claim_step(session: Session, now: datetime, until: datetime) -> tuple[int, str] | None:
-    """Round and position to go on from, nobody else's until then; None when nothing is due."""
+    """Lease the integrity check's next step and return its round and position, or None if not
+    due.
+    """
     found = session.execute(_GO_ON, {"now": now, "until": until}).one_or_none()
     return (found.round, found.position) if found else None
 
 
 def lock_check(session: Session) -> StoreCheck:
-    """How far it is."""
+    """Lock and return the row that tracks the integrity check's progress."""
     return session.get_one(StoreCheck, 1, with_for_update=True, populate_existing=True)
 
 
 def set_to_move(session: Session, now: datetime, files: int, size: int) -> None:
-    """So much is left in the former store."""
+    """Record the number and total size of files left to migrate from the old store."""
     session.execute(_TO_MOVE, {"now": now, "files": files, "bytes": size})
 
 
 def named_after(session: Session, after: str, limit: int) -> Mapping[str, bool]:
-    """The next hashes that documents name, in order -> whether an accepted one has those bytes."""
+    """Return the next referenced hashes in order, each mapped to whether an accepted file has
+    it.
+    """
     return dict(session.execute(_NAMED_AFTER, {"after": after, "limit": limit}).all())
 
 
 def is_named(session: Session, sha256: str) -> bool:
-    """True while any document has that hash: one that was rejected or still waits counts too."""
+    """Return whether any document has this hash, including rejected and quarantined ones."""
     named = select(Document.id).where(Document.sha256 == sha256)
     return session.scalars(named.limit(1)).first() is not None
 
 
 def with_content(session: Session, sha256: str) -> Sequence[Document]:
-    """Accepted documents with these bytes, at all utilities."""
+    """Return the accepted documents with this hash, across all utilities."""
     same = Document.sha256 == sha256, Document.state == "accepted"
     return session.scalars(select(Document).where(*same).order_by(Document.id)).all()
 
 
 def faults(session: Session, after: str, end: str) -> Mapping[str, StoreFaultKind]:
-    """What is known to be wrong with the hashes that come after the one, up to the other."""
+    """Return the recorded faults for hashes greater than `after`, up to and including `end`."""
     return dict(session.execute(_FAULTS, {"after": after, "end": end}).all())
 
 
 def replace_fault(
     session: Session, sha256: str, fault: StoreFaultKind | None, at: datetime
 ) -> StoreFaultKind | None:
-    """Note what is wrong, since now when it is news; gives what was known before."""
+    """Set or clear a hash's fault and return the previous one.
+
+    `found_at` changes only if it differs.
+    """
     known = session.get(StoreFault, sha256)
     before = known.fault if known else None
     if fault == before:
@@ -97,7 +104,7 @@ def replace_fault(
 
 
 def count_faults(session: Session) -> Mapping[StoreFaultKind, int]:
-    """How many there are of each kind."""
+    """Count the recorded faults by kind."""
     kinds = select(StoreFault.fault, func.count()).group_by(StoreFault.fault)
     return dict(session.execute(kinds).all())
 
@@ -105,7 +112,9 @@ def count_faults(session: Session) -> Mapping[StoreFaultKind, int]:
 def faulty_documents(
     session: Session, actor: Actor
 ) -> tuple[list[tuple[Document, FileFault, datetime]], int]:
-    """Those the actor may read, newest first, and how many more the actor's utility has."""
+    """Return the faulty documents the actor may read, newest first, and a count of the utility's
+    rest.
+    """
     readable = readable_by(actor)
     theirs = (
         select(Document, StoreFault.fault, StoreFault.found_at)

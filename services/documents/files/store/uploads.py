@@ -17,17 +17,16 @@ from services.documents.store.access import is_on_side_of, shown_to_firms, visib
 from services.documents.store.files import objects
 
 LIFETIME = timedelta(hours=24)
-"""How long an announced file may take to arrive."""
+"""The time allowed to complete an upload."""
 GRACE = timedelta(hours=1)
-"""A part that was on its way when the upload expired has landed by then."""
+"""The delay before an expired upload is cleaned up, so that parts in flight can finish."""
 
 
 def lock(session: Session, actor: Actor, upload_id: str, now: datetime) -> Upload:
-    """The upload, until it expires, for those who see its case and are on the side that sends it.
+    """Lock and return an unexpired or completed upload. Raises UploadNotFound.
 
-    A stranger's photo is finished by whoever knows the upload's id, which the gateway tells nobody.
-
-    Raises UploadNotFound.
+    The actor must see the case and be on the uploading side (firm or utility). An anonymous photo
+    upload needs only its id, which the gateway never discloses.
     """
     found = session.scalars(
         select(Upload)
@@ -48,7 +47,7 @@ def lock(session: Session, actor: Actor, upload_id: str, now: datetime) -> Uploa
 
 
 def _is_seen_by(actor: Actor) -> ColumnElement[bool]:
-    """A firm's uploads are gone for it when what became of them is shielded."""
+    """Filter to the actor's side's uploads, hiding from firms those whose document is shielded."""
     own = is_on_side_of(actor, Upload.firm_id)
     if actor.audience != "contractor":
         return own
@@ -62,7 +61,7 @@ def _is_stranger_with_photo(actor: Actor) -> ColumnElement[bool]:
 def count_strangers_photos(
     session: Session, utility: str, reference: str, sender: str, since: datetime
 ) -> Sent:
-    """What people without a login have announced to the utility since then."""
+    """Count the anonymous photo uploads started at the utility after `since`."""
     counted = select(
         func.count().filter(Upload.case_id == reference),
         func.count().filter(Upload.uploader_id == sender),
@@ -77,7 +76,7 @@ def count_strangers_photos(
 
 
 def arrived_parts(upload: Upload) -> list[int]:
-    """Numbers of the parts that are whole in the store; all of them once it is complete."""
+    """Return the numbers of the parts stored in full, or all numbers if the upload is complete."""
     numbers = range(1, part_count(upload.size, upload.part_size) + 1)
     if upload.document_id:
         return list(numbers)
@@ -90,13 +89,13 @@ def _has_arrived(upload: Upload, number: int) -> bool:
 
 
 def part_keys(upload: Upload) -> list[str]:
-    """Where the parts lie, in order."""
+    """Return the object store keys of the upload's parts, in order."""
     count = part_count(upload.size, upload.part_size)
     return [part_key(upload.id, number) for number in range(1, count + 1)]
 
 
 def lock_to_clear(session: Session, now: datetime, limit: int) -> Sequence[Upload]:
-    """Uploads whose parts nobody needs: expired without a claim, or inspected."""
+    """Lock uploads whose parts can be deleted: expired before completion, or already inspected."""
     return session.scalars(
         select(Upload)
         .outerjoin(Document, Document.id == Upload.document_id)
@@ -113,7 +112,7 @@ def lock_to_clear(session: Session, now: datetime, limit: int) -> Sequence[Uploa
 
 
 def forget_uploader(session: Session, person_id: str) -> None:
-    """Uploads that never became documents keep no name; a document's is the archive's."""
+    """Erase the person's name from unfinished uploads. Documents retain it as archive records."""
     session.execute(
         update(Upload)
         .where(Upload.uploader_id == person_id, Upload.document_id.is_(None))

@@ -1,4 +1,4 @@
-"""What the virus scanner said of each content last, whoever sent it and however often."""
+"""Cache of the latest virus scan result for each content hash."""
 
 from __future__ import annotations
 
@@ -13,12 +13,15 @@ from services.documents.model import Document, VirusCheck
 from services.documents.store.documents import is_accepted, is_withdrawn
 
 REMEMBERED = timedelta(days=1)
-"""A content that no document has: the inspector may be about to accept it, and whoever sends a
-refused file again and again has it looked at once."""
+"""Retention of scan results that no accepted document refers to.
+
+It covers files about to be accepted, and avoids rescanning a rejected file that is uploaded
+repeatedly.
+"""
 
 
 def find(session: Session, sha256: str, signatures: str) -> Verdict | None:
-    """What these signatures said of it; None when it was not looked at with them."""
+    """Return the cached verdict for a hash, or None if it was not scanned with these signatures."""
     known = session.get(VirusCheck, sha256)
     if known is None or known.signatures != signatures:
         return None
@@ -26,15 +29,17 @@ def find(session: Session, sha256: str, signatures: str) -> Verdict | None:
 
 
 def keep(session: Session, sha256: str, signatures: str, verdict: Verdict, at: datetime) -> None:
-    """In place of what was said before."""
+    """Store a scan verdict, replacing any earlier one for the hash."""
     said = {"signatures": signatures, "checked_at": at, **verdict._asdict()}
     row = insert(VirusCheck).values(sha256=sha256, **said)
     session.execute(row.on_conflict_do_update(index_elements=["sha256"], set_=said))
 
 
 def find_next(session: Session, signatures: str, after: str) -> str | None:
-    """The next content of a file that was accepted, in the order of their hashes, that others than
-    these signatures judged; or that holds a virus, found when nobody could be told of it.
+    """Return the next hash after `after` that is due for a rescan.
+
+    A hash is due if its file was accepted and last scanned with other signatures, or if it is known
+    to be infected but its document has not been withdrawn yet.
     """
     is_due = or_(
         and_(VirusCheck.signatures != signatures, _was_accepted()),
@@ -49,7 +54,7 @@ def find_next(session: Session, signatures: str, after: str) -> str | None:
 
 
 def forget_unused(session: Session, now: datetime) -> int:
-    """What no document has any more, or never had; returns how many."""
+    """Delete old scan results that no document refers to, and return the count."""
     old = VirusCheck.checked_at < now - REMEMBERED
     forgotten = delete(VirusCheck).where(old, ~_was_accepted()).returning(VirusCheck.sha256)
     return len(session.scalars(forgotten).all())

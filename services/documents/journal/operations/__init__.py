@@ -1,1 +1,1 @@
-"""Journal: RPC operations."""
+"""RPC operations for reading the journal and shielding documents."""

@@ -1,4 +1,4 @@
-"""Reading the journal of a case or the letters of a firm, and following up what is in it."""
+"""Operations that read a case's journal or a firm's letters, and settle follow-ups."""
 
 from __future__ import annotations
 
@@ -37,10 +37,10 @@ from services.documents.store.bundles import select_bundle
 
 
 def list_documents(request: ListDocuments, work: Work) -> DocumentList:
-    """The case's journal, oldest first: to staff all of it, to its firms less internal and shielded
-    entries, to a firm that had it what it sent itself.
+    """List a case's journal, oldest first. Raises CaseUnknown.
 
-    Refuses CaseUnknown.
+    Staff see every entry. Firms do not see internal or shielded entries, and a firm that was
+    replaced on the case sees only its own submissions.
     """
     cases.find(work.session, work.actor, request.case_id, or_previous=True)
     rows = documents.list_for_case(work.session, work.actor, request.case_id)
@@ -49,9 +49,9 @@ def list_documents(request: ListDocuments, work: Work) -> DocumentList:
 
 
 def list_journal(request: ListJournal, work: Work) -> JournalPage:
-    """What entered the journals lately, what is shown to firms soon, or what waits for somebody.
+    """List recent entries, expiring shieldings or pending follow-ups across cases.
 
-    Raises InvalidRequest for a cursor that is none of ours.
+    Raises InvalidRequest for an invalid cursor.
     """
     rows, following = journals.page_entries(work, request)
     items = [
@@ -62,14 +62,17 @@ def list_journal(request: ListJournal, work: Work) -> JournalPage:
 
 
 def list_firm_letters(request: ListFirmLetters, work: Work) -> DocumentList:
-    """Newest first; only those the caller may read, so nothing of a firm of others."""
+    """List the letters in a firm's folder that the caller may read, newest first."""
     folder = firm_folder(request.firm_id or work.actor.firm_id, work.actor.utility)
     rows = documents.list_for_case(work.session, work.actor, folder)
     return DocumentList(items=[row.view() for row in reversed(rows) if row.letter])
 
 
 def get_document(request: GetDocument, work: Work) -> DocumentView:
-    """Its state, and which letters name it, for who may shield it. Refuses DocumentNotFound."""
+    """Return a document. Raises DocumentNotFound.
+
+    Callers who may shield it also get the letters that mention it.
+    """
     row = documents.find(work.session, work.actor, request.document_id)
     view = row.view(documents.find_shielding(work.session, row.id))
     if not work.actor.has(*SHIELDERS):
@@ -80,10 +83,10 @@ def get_document(request: GetDocument, work: Work) -> DocumentView:
 
 
 def open_content(request: OpenContent, work: Work) -> OpenDocument:
-    """Where its bytes are; who read it when is recorded in the case's trail of reads.
+    """Return a file's storage key and record the read in the case's audit log.
 
-    Of a public picture nobody has the file, which may say where it was taken: it is only seen.
-    Refuses DocumentNotFound, NotAccepted.
+    A public picture's original is never served, because its metadata may reveal where it was taken.
+    Raises DocumentNotFound, NotAccepted.
     """
     row = documents.find(work.session, work.actor, request.document_id, public_at=work.now)
     if row.kind == kinds.PUBLIC["picture"]:
@@ -103,7 +106,7 @@ def open_content(request: OpenContent, work: Work) -> OpenDocument:
 def open_case_files(request: OpenCaseFiles, work: Work) -> CaseFiles:
     """Return the accepted documents that the caller may read, each with its shielding.
 
-    Refuses CaseUnknown.
+    Raises CaseUnknown.
     """
     cases.find(work.session, work.actor, request.case_id, or_previous=True)
     bundle = select_bundle(work, request)
@@ -116,14 +119,14 @@ def open_case_files(request: OpenCaseFiles, work: Work) -> CaseFiles:
 
 
 def _open(work: Work, row: Document) -> None:
-    """Its bytes are there, and the read is noted."""
+    """Render a receipt that has no PDF yet, and record the read in the audit log."""
     if row.sha256 is None:
         typeset_receipt(work, row)
     record_read(work, row)
 
 
 def settle_follow_up(request: SettleFollowUp, work: Work) -> DocumentView:
-    """It waits for nobody any more. Refuses DocumentNotFound, RoleMissing, NothingToFollowUp."""
+    """Mark a document as followed up. Raises DocumentNotFound, RoleMissing, NothingToFollowUp."""
     document = LockedDocument.load(work, request.document_id)
     if not work.actor.has(*STAFF_ROLES):
         raise RoleMissing

@@ -1,4 +1,4 @@
-"""Hiding documents from firms on a ground in law, and showing them again."""
+"""Operations that shield documents (hide them from firms on a legal basis) and lift shieldings."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ from services.documents.journal.store import naming_letters
 
 
 def list_legal_bases(request: ListLegalBases, work: Work) -> LegalBases:
-    """Every ground that is offered, with the law it stands in and the restriction it gives."""
+    """List the selectable legal bases, each with its act and access restriction."""
     del request, work
     restrictions = legal_bases.table().restrictions
     return LegalBases(
@@ -36,10 +36,10 @@ def list_legal_bases(request: ListLegalBases, work: Work) -> LegalBases:
 
 
 def shield_document(request: ShieldDocument, work: Work) -> DocumentView:
-    """From now on no firm sees it, nor letters that name it; anew, ground and end change.
+    """Hide a document and the letters that mention it from firms, or update its shielding.
 
-    Refuses DocumentNotFound, RoleMissing, NotAccepted, and InvalidRequest for a basis that is not
-    on the list, a last day that has passed, or what the firm was sent, unless that is meant.
+    Raises DocumentNotFound, RoleMissing, NotAccepted, and InvalidRequest for an unknown basis, a
+    past end date, or a document already sent to the firm unless `sure` is set.
     """
     document = LockedDocument.load(work, request.document_id)
     ensure_may_shield(work.actor)
@@ -59,9 +59,9 @@ def shield_document(request: ShieldDocument, work: Work) -> DocumentView:
 
 
 def lift_shielding(request: LiftShielding, work: Work) -> DocumentView:
-    """Its firms see it again at once, and the letters that were hidden for its sake.
+    """Make a document visible to firms again, along with the letters hidden because of it.
 
-    Refuses DocumentNotFound, RoleMissing, NotAccepted, NotShielded.
+    Raises DocumentNotFound, RoleMissing, NotAccepted, NotShielded.
     """
     document = LockedDocument.load(work, request.document_id)
     ensure_may_shield(work.actor)

@@ -1,1 +1,1 @@
-"""Journal: database queries."""
+"""Database queries for journal listings and for letters that mention shielded files."""

@@ -1,4 +1,4 @@
-"""Entries of the journals of all cases at a utility."""
+"""Queries for journal entries across all of a utility's cases."""
 
 from __future__ import annotations
 
@@ -18,11 +18,11 @@ from services.documents.store.access import visible_to
 
 SOON = timedelta(days=30)
 Entry = tuple[Document, Shielding | None, str | None]
-"""With the shielding that holds, and the number of its case."""
+"""A document with its active shielding and its case number."""
 
 
 def page_entries(work: Work, wanted: ListJournal) -> tuple[Sequence[Entry], str | None]:
-    """Those the actor sees, and where the next page begins. Raises InvalidRequest."""
+    """Return a page of entries visible to the actor, and the next cursor. Raises InvalidRequest."""
     at = Shielding.ends_at if wanted.view == "ending" else Document.sent_at
     holds = and_(Shielding.document_id == Document.id, Shielding.lifted_at.is_(None))
     entries = (

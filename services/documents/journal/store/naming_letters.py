@@ -1,4 +1,4 @@
-"""Letters that tell firms of a shielded document by naming its file."""
+"""Queries for letters that would reveal a shielded document by mentioning its file name."""
 
 from __future__ import annotations
 
@@ -13,7 +13,10 @@ from services.documents.store.access import shown_to_firms
 
 
 def list_telling(session: Session, document: Document) -> list[Document]:
-    """Letters firms see that name the file; none while they see another file of that name."""
+    """List the letters visible to firms that mention the document's file name.
+
+    The list is empty if firms can see another file with the same name.
+    """
     others = _names(session, document.case_id, Document.id != document.id, shown_to_firms())
     if document.filename in others:
         return []
@@ -25,7 +28,7 @@ def list_telling(session: Session, document: Document) -> list[Document]:
 
 
 def list_harmless(session: Session, case_id: str) -> list[Document]:
-    """Letters hidden along with a document that name no file any more that firms may not see."""
+    """List the letters hidden along with a document that no longer mention any hidden file."""
     kept = _names(session, case_id, Document.letter.is_(None), _shielded())
     secret = kept - _names(session, case_id, shown_to_firms())
     return [
@@ -38,7 +41,7 @@ def list_harmless(session: Session, case_id: str) -> list[Document]:
 def _letters(
     session: Session, case_id: str, which: ColumnElement[bool]
 ) -> list[Row[Document, dict[str, Any]]]:
-    """Each with what it says."""
+    """Return the case's matching letters, each with its content."""
     query = (
         select(Document, LetterJob.content)
         .join(LetterJob, LetterJob.document_id == Document.id)

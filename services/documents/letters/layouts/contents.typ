@@ -1,4 +1,4 @@
-// The list of contents in front of a case's documents. All text comes as JSON and is shown as text.
+// The table of contents of a merged case PDF. All text arrives as JSON and is never interpreted as markup.
 #import "wrapping.typ": wrap-long-words
 #let sheet = json(bytes(sys.inputs.sheet))
 #let soft = rgb("#51626d")
@@ -14,7 +14,7 @@
 = #sheet.title
 #v(3mm)
 
-// The first document follows the last page of this list.
+// Page numbers start after the last page of the table of contents.
 #context {
   let next = counter(page).final().first() + 1
   let rows = ()

@@ -1,4 +1,5 @@
-// The user manual: a page of contents, then each part with its chapters. All text comes as JSON and is shown as text.
+// The user manual: a table of contents, then the parts and their chapters. All text arrives as JSON and is never
+// interpreted as markup.
 #let sheet = json(bytes(sys.inputs.sheet))
 #let soft = rgb("#51626d")
 #let water = rgb("#0b5c80")

@@ -1,1 +1,1 @@
-"""Letters: RPC operations."""
+"""RPC operations for letter previews and the printed manual."""

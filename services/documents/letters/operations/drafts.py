@@ -1,4 +1,4 @@
-"""Letters before they are sent."""
+"""PDF previews of letters that have not been sent."""
 
 from __future__ import annotations
 
@@ -18,9 +18,9 @@ from services.documents.store import cases, documents, letters
 
 
 def preview_letter(request: PreviewLetter, work: Work) -> LetterPreview:
-    """As the firm would get it, but for a remark at the foot of each page.
+    """Render a case letter as the firm would receive it, marked "not sent" in the footer.
 
-    Refuses CaseUnknown, and InvalidRequest for an event no letter follows from.
+    Raises CaseUnknown, and InvalidRequest for an event that triggers no letter.
     """
     case = cases.find(work.session, work.actor, request.case_id)
     if request.event not in EVENTS:
@@ -32,7 +32,7 @@ def preview_letter(request: PreviewLetter, work: Work) -> LetterPreview:
 
 
 def preview_firm_letter(request: PreviewFirmLetter, work: Work) -> LetterPreview:
-    """The same of a decision about a firm, signed by whoever asks. Raises RoleMissing."""
+    """Render a preview of a decision about a firm, signed by the caller. Raises RoleMissing."""
     if not work.actor.has("firm_registrar"):
         raise RoleMissing
     firm = FirmRef(firm_id=request.firm_id, name=request.name, orgnr=request.orgnr)

@@ -1,4 +1,4 @@
-"""The user manual as one PDF, set as letters are."""
+"""Rendering of the user manual as one PDF with Typst."""
 
 from __future__ import annotations
 
@@ -16,11 +16,11 @@ from services.documents.letters.typesetting import LAYOUTS, MANUAL, typeset
 from services.documents.store.files import staging_folder
 
 CHAPTER_LEVEL = 3
-"""Above it stand the manual's own title and the part's."""
+"""The heading level of a chapter title, below the manual's title and the part's."""
 
 
 def print_manual(request: PrintManual, work: Work) -> PrintedManual:
-    """Contents with page numbers, then every chapter. What it says is the caller's to know."""
+    """Render the caller's chapters as a PDF with a table of contents."""
     sheet = {
         "layout": MANUAL,
         "timestamp": int(work.now.timestamp()),
@@ -46,7 +46,7 @@ def print_manual(request: PrintManual, work: Work) -> PrintedManual:
 
 
 def _typeset(sheet: dict[str, Any], pictures: dict[str, str]) -> bytes:
-    """Pictures lie beside the layout while they are needed."""
+    """Render the manual in a temporary folder that holds the layout and the images."""
     with staging_folder() as made:
         folder = Path(made)
         shutil.copy(LAYOUTS / f"{MANUAL}.typ", folder)

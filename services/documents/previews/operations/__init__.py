@@ -1,1 +1,1 @@
-"""Previews: RPC operations."""
+"""RPC operations for page previews, merged case PDFs and surveys."""

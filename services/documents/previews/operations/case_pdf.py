@@ -1,4 +1,4 @@
-"""All that can be seen of a case as one PDF, for who prints it or keeps it in another archive."""
+"""Merging of a case's documents into one PDF, for printing or external archiving."""
 
 from __future__ import annotations
 
@@ -34,7 +34,7 @@ from services.documents.store.files import BOUND, objects, staging_file
 MOST_BYTES = 100 * 1024 * 1024
 MOST_PARTS = 300
 LONGEST_NAME = 100
-"""As a screen reader says it."""
+"""The maximum length of a document name used as alternative text for screen readers."""
 CHUNK = 256 * 1024
 
 
@@ -54,7 +54,7 @@ def bind_case_files(request: BindCaseFiles, work: Work) -> BoundFiles:
     A document that has no pages or is too large is listed as a separate file. A shielded one is
     marked in the table and on each page, or left out and listed with its legal basis.
 
-    Refuses CaseUnknown, Busy, TooMuchForOnePdf.
+    Raises CaseUnknown, Busy, TooMuchForOnePdf.
     """
     case = cases.find(work.session, work.actor, request.case_id, or_previous=True)
     bundle = select_bundle(work, request)
@@ -104,7 +104,7 @@ def _gather(work: Work, row: Document, file: BinaryIO, name: str) -> list[Part]:
 
 
 def _pictures(work: Work, row: Document, file: BinaryIO, name: str) -> Iterator[Part]:
-    """Of each page of a photo or a scan, without the place where it was taken."""
+    """Append each page of a photo or scan as a preview image, which has no GPS metadata."""
     number = 1
     while number <= (row.pages or 1):
         if pages.find(work.session, row.sha256 or "", number, "page") is None or row.pages is None:
@@ -118,19 +118,22 @@ def _pictures(work: Work, row: Document, file: BinaryIO, name: str) -> Iterator[
 
 
 def _count(file: BinaryIO, parts: list[Part]) -> Mapping[Part, int]:
-    """Pages of each part; 0 for what cannot be read. Raises TooMuchForOnePdf."""
+    """Return each part's page count, 0 if unreadable. Raises TooMuchForOnePdf."""
     if len(parts) > MOST_PARTS:
         raise TooMuchForOnePdf
     file.flush()
     said = read_isolated({"parts": [asdict(part) for part in parts], "only_count": True}, file)
     try:
         return dict(zip(parts, json.loads(said), strict=True))
-    except ValueError:  # the reader died
+    except ValueError:  # the sandboxed process crashed
         raise TooMuchForOnePdf from None
 
 
 def _bind(file: BinaryIO, parts: list[Part], bound: BinaryIO) -> int:
-    """Bytes of the PDF. Raises TooMuchForOnePdf when it does not come to its end."""
+    """Merge the parts and return the size in bytes.
+
+    Raises TooMuchForOnePdf if the output is truncated.
+    """
     file.flush()
     copy_isolated({"parts": [asdict(part) for part in parts]}, file, bound, 2 * MOST_BYTES)
     size = cut_to_content(bound)
@@ -146,7 +149,9 @@ def _contents(
     counts: Mapping[Part, int],
     names: Mapping[str, str],
 ) -> dict[str, Any]:
-    """The sheet of the list: number, name and date of each document, and how many pages it has."""
+    """Build the table of contents' layout input: each document's number, name, date and page
+    count.
+    """
     texts = catalogue().bound(work.actor.language)
     return {
         "layout": CONTENTS,

@@ -1,4 +1,4 @@
-"""Looking at documents page by page, without their files."""
+"""Operations that serve page previews of documents."""
 
 from __future__ import annotations
 
@@ -17,15 +17,18 @@ from services.documents.store import documents, pages
 
 
 def open_page(request: OpenPage, work: Work) -> OpenedPage:
-    """The picture of a page, if it has been drawn; who read it is recorded, as for the file.
+    """Return a page's cached preview, if any, and record the read in the audit log.
 
-    Refuses DocumentNotFound, NotAccepted.
+    Raises DocumentNotFound, NotAccepted.
     """
     return _open(request, work, _find(request, work))
 
 
 def draw_page(request: DrawPage, work: Work) -> OpenedPage:
-    """The same, drawn now if nobody has yet. Refuses DocumentNotFound, NotAccepted, Busy."""
+    """Return a page's preview, rendering it if needed.
+
+    Raises DocumentNotFound, NotAccepted, Busy.
+    """
     row = _find(request, work)
     if row.sha256 is None:
         typeset_receipt(work, row)
@@ -47,7 +50,7 @@ def _find(request: OpenPage, work: Work) -> Document:
 
 
 def _open(request: OpenPage, work: Work, row: Document) -> OpenedPage:
-    """Nothing can be read in the smallest, which stands in lists."""
+    """Look up a preview and audit the read, except for thumbnails, which are illegible."""
     opened = _look_up(request, work, row)
     if opened.key and request.size != "small":
         record_read(work, row)
@@ -58,7 +61,7 @@ def _look_up(request: OpenPage, work: Work, row: Document) -> OpenedPage:
     found = pages.find(work.session, row.sha256 or "", request.page, request.size)
     if found is None:
         return OpenedPage(pages=row.pages, is_new=row.pages is None or request.page <= row.pages)
-    was_another = row.pages is None and bool(found.key)  # with the same bytes; this one is new
+    was_another = row.pages is None and bool(found.key)  # cached for an identical file
     return OpenedPage(
         key=found.key,
         pages=row.pages,

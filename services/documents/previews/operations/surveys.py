@@ -1,4 +1,4 @@
-"""Survey files: checked before anything is sent, and shown on a map."""
+"""Operations that validate a survey file before submission and show a survey on a map."""
 
 from __future__ import annotations
 
@@ -34,10 +34,10 @@ from services.documents.store.files import staging_file
 
 
 def check_survey(request: CheckSurvey, work: Work) -> SurveyView:
-    """What the file holds and what is wrong with it; nothing of it is kept.
+    """Validate a survey file and return its report without storing anything.
 
-    Refuses FileTypeNotAllowed, FileEmpty, FileTooLarge, InvalidRequest for what is not base64, and
-    Busy when others' files take all places.
+    Raises FileTypeNotAllowed, FileEmpty, FileTooLarge, InvalidRequest for invalid base64, and Busy
+    if no parsing slot is free.
     """
     if not is_survey(request.filename):
         raise FileTypeNotAllowed(allowed=sorted(ending[1:] for ending in SURVEY_ENDINGS))
@@ -59,9 +59,9 @@ def check_survey(request: CheckSurvey, work: Work) -> SurveyView:
 
 
 def get_survey_map(request: GetSurveyMap, work: Work) -> SurveyMap:
-    """Its objects as GeoJSON; who read it is recorded, as for the file itself.
+    """Return a survey's objects as GeoJSON and record the read in the audit log.
 
-    Refuses DocumentNotFound, NotAccepted, NotASurvey.
+    Raises DocumentNotFound, NotAccepted, NotASurvey.
     """
     row = documents.find(work.session, work.actor, request.document_id)
     if row.state != "accepted":
@@ -86,7 +86,7 @@ def _decode(content: str) -> bytes:
 
 
 def _read(subject: Subject) -> SurveyView:
-    """A file that is none of its name's format is told so as any other fault."""
+    """Parse a survey. Content that does not match the extension is reported as a fault."""
     try:
         report = inspect_isolated(subject)
     except Rejected as no:

@@ -1,1 +1,1 @@
-"""Updates: event handlers."""
+"""Event handlers, with one module per publishing service."""

@@ -1,4 +1,4 @@
-"""Cases: the state of each, and the letters that follow from what happened."""
+"""Handlers for the cases service's events: update case state and queue letters."""
 
 from __future__ import annotations
 
@@ -14,17 +14,19 @@ from services.documents.store import cases, documents
 
 
 def follow_case(event: CaseEvent, work: Work) -> None:
-    """Whose the case is, who else is on it and what stage it has reached."""
+    """Update the case's read model: owner, parties and status."""
     cases.upsert_from_event(work.session, event, work.actor.utility)
 
 
 def on_legacy_cases_brought(event: LegacyCasesBrought, work: Work) -> None:
-    """Whose they are: their files can come, and be read."""
+    """Create read models for imported legacy cases, so that their files can be imported and
+    read.
+    """
     cases.upsert_brought(work.session, work.actor.utility, event.cases)
 
 
 def on_files_sent(event: SentWithFiles, work: Work) -> None:
-    """The files with it belong to the case from now on, and get their numbers in the journal."""
+    """Mark the event's files as submitted and assign their journal numbers."""
     case = cases.upsert_from_event(work.session, event, work.actor.utility)
     sent_at = work.cause.at if work.cause else work.now
     is_new = documents.mark_sent(work.session, event.case_id, event.document_ids, sent_at)
@@ -35,22 +37,22 @@ def on_files_sent(event: SentWithFiles, work: Work) -> None:
 
 
 def on_files_removed(event: FilesRemoved, work: Work) -> None:
-    """They are seen by nobody from now on, and erased."""
+    """Soft-delete the event's unsubmitted files, for a periodic task to erase."""
     cases.upsert_from_event(work.session, event, work.actor.utility)
     documents.mark_removed(work.session, event.case_id, event.document_ids, work.now)
 
 
 def on_case_received(event: CaseReceived, work: Work) -> None:
-    """The journal opens with the files of the form, and the firm gets a receipt."""
+    """Open the case's journal with the form's files and issue a receipt to the firm."""
     documents.mark_sent(work.session, event.case_id, event.document_ids, event.received_at)
     case = cases.upsert_from_event(work.session, event, work.actor.utility)
-    if not case.has_empty_journal:  # another event came first and opened it
+    if not case.has_empty_journal:  # an earlier event already opened the journal
         cases.number_sent(work.session, event.case_id)
     issuing.issue_receipt(work, case, receipt_of(event, case.contact), event.revision)
 
 
 def order_letter(event: CaseEvent, work: Work) -> None:
-    """The letter that follows from the event, in the firm's language."""
+    """Queue the letter that the case event triggers, in the firm's language."""
     case = cases.upsert_from_event(work.session, event, work.actor.utility)
     told_at = work.cause.at if work.cause else work.now
     files = documents.list_numbers(work.session, event.case_id)

@@ -1,4 +1,4 @@
-"""Identity: who sends letters, in which language firms read them, and who may no longer call."""
+"""Handlers for the identity service's events: utilities, firms, erasure and ended sessions."""
 
 from __future__ import annotations
 
@@ -27,54 +27,51 @@ from services.identity.contract.events.utilities import UtilityConfigured
 
 
 def on_utility_configured(event: UtilityConfigured, work: Work) -> None:
-    """The sender of letters, and what surveys are delivered in.
-
-    The event's place in its sequence tells old from new.
-    """
+    """Store the utility's name and coordinate system, unless a newer event has been applied."""
     facts = {"name": event.name, "coordinate_system": event.coordinate_system}
     sequence = work.cause.sequence if work.cause else 0
     letters.upsert_utility(work.session, event.utility_id, sequence, **facts)
 
 
 def on_firm_registered(event: FirmRegistered, work: Work) -> None:
-    """The language it reads."""
+    """Store the new firm's letter language."""
     letters.upsert_language(work.session, event.firm_id, event.language, event.revision)
 
 
 def on_firm_changed(event: FirmChanged, work: Work) -> None:
-    """Perhaps the language it reads."""
+    """Update the firm's letter language if the event includes one."""
     if event.language is not None:
         letters.upsert_language(work.session, event.firm_id, event.language, event.revision)
 
 
 def on_firm_approved(event: FirmApproved, work: Work) -> None:
-    """Its first letter says so."""
+    """Store the firm's language and queue its approval letter."""
     letters.upsert_language(work.session, event.firm_id, event.language, event.revision)
     _order_letter(work, event, "approved", event.note)
 
 
 def on_firm_rejected(event: FirmRejected, work: Work) -> None:
-    """The letter says why."""
+    """Store the firm's language and queue a rejection letter with the reason."""
     letters.upsert_language(work.session, event.firm_id, event.language, event.revision)
     _order_letter(work, event, "rejected", event.reason)
 
 
 def on_firm_suspended(event: FirmSuspended, work: Work) -> None:
-    """The letter says why."""
+    """Store the firm's language and queue a suspension letter with the reason."""
     letters.upsert_language(work.session, event.firm_id, event.language, event.revision)
     _order_letter(work, event, "suspended", event.reason)
 
 
 def on_suspension_lifted(event: SuspensionLifted, work: Work) -> None:
-    """The letter says that the firm may go on."""
+    """Store the firm's language and queue a letter saying that its suspension is lifted."""
     letters.upsert_language(work.session, event.firm_id, event.language, event.revision)
     _order_letter(work, event, "lifted", "")
 
 
 def _order_letter(work: Work, event: FirmEvent, decision: FirmDecision, words: str) -> None:
-    """Into the firm's own folder, signed by whoever decided.
+    """Queue a decision letter for the firm's folder, signed by the decision maker.
 
-    A firm the system brought in, known from before, was not decided about and gets none.
+    Firms imported by the system get no letter, as no decision was made.
     """
     if work.cause is None or work.cause.actor.get("audience") == "system":
         return
@@ -86,24 +83,27 @@ def _order_letter(work: Work, event: FirmEvent, decision: FirmDecision, words: s
 
 
 def on_firm_merged(event: FirmMerged, work: Work) -> None:
-    """Its own folder is the other's; its cases follow what cases publishes of each."""
+    """Transfer the merged firm's folder.
+
+    Its cases are updated by the cases service's own events.
+    """
     cases.move_folder(work.session, event.firm_id, event.into, work.actor.utility)
 
 
 def on_person_erased(event: PersonErased, work: Work) -> None:
-    """Uploads that never became documents lose the name; the journal keeps it, as the archive must.
+    """Erase the person's name from unfinished uploads, and their data from received events.
 
-    What was received about the person is emptied too.
+    Journal entries retain the name, as archiving rules require.
     """
     uploads.forget_uploader(work.session, event.person_id)
     inbox.forget(work.session, event.person_id)
 
 
 def on_session_ended(event: SessionEnded, work: Work) -> None:
-    """Its service tokens are refused while one of them could still live."""
+    """Reject the ended session's service tokens until they would have expired."""
     ended_sessions.end(work.session, event.session_id, work.now)
 
 
 def on_practice_erased(event: PracticeErased, work: Work) -> None:
-    """Nothing of it is kept but the trail."""
+    """Erase all of a practice utility's data except its audit log."""
     practice.erase(work.session, event.utility_id, work.now)

@@ -1,6 +1,4 @@
-"""Notify: which files stand on the pages of a utility, which pictures nobody needs, and
-files that came by mail.
-"""
+"""Handlers for the notify service's events: public files, removed images and e-mail attachments."""
 
 from __future__ import annotations
 
@@ -22,11 +20,11 @@ from services.notify.contract.events.public_files import PublicFilesChanged
 
 
 class NotHeardOfYet(Exception):
-    """The case is not known yet; the event is tried again."""
+    """The event's case is not in the read model yet, so the event will be retried."""
 
 
 def on_public_files_changed(event: PublicFilesChanged, work: Work) -> None:
-    """Whoever may read the page may read its files; what was taken off it is erased."""
+    """Give a page's files the page's visibility, and erase files that were removed from it."""
     revision = work.cause.sequence if work.cause else 0
     utility = work.actor.utility
     public_files.set_public(work.session, utility, event.document_ids, event.public_since, revision)
@@ -34,22 +32,23 @@ def on_public_files_changed(event: PublicFilesChanged, work: Work) -> None:
 
 
 def on_issue_forgotten(event: IssueForgotten, work: Work) -> None:
-    """Its pictures are erased: they may show more than the fault."""
+    """Erase a purged problem report's screenshots, which may show unrelated data."""
     documents.remove_folder(work.session, work.actor.utility, event.reference, work.now)
 
 
 def on_incident_photo_removed(event: IncidentPhotoRemoved, work: Work) -> None:
-    """The duty centre did not want to keep it: it is erased."""
+    """Erase an incident photo that the duty centre removed."""
     folder, photo = event.reference, event.document_id
     documents.remove_folder(work.session, work.actor.utility, folder, work.now, only=photo)
 
 
 def on_file_mailed(event: FileMailed, work: Work) -> None:
-    """Store the part, and send the file to inspection once all parts are there, in any order.
+    """Store one part of an e-mail attachment, and quarantine the file once all parts have arrived.
 
-    The file is treated as an upload for a message. Raises NotHeardOfYet until the case is known.
+    Parts may arrive in any order. The file is treated as an upload for a message. Raises
+    CaseNotKnownYet until the case is known.
     """
-    if work.session.get(Document, event.document_id):  # the mail was read twice
+    if work.session.get(Document, event.document_id):  # the e-mail was processed twice
         return
     content = b64decode(event.content)
     upload = work.session.get(Upload, event.document_id)

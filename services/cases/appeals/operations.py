@@ -1,4 +1,4 @@
-"""Appeals of decisions (klage, forvaltningsloven chapter VI)."""
+"""Operations for appeals against decisions (klage, forvaltningsloven chapter VI)."""
 
 from __future__ import annotations
 
@@ -23,7 +23,7 @@ from services.chassis.db.work import Work
 
 
 def appeal_decision(request: AppealDecision, work: Work) -> CaseView:
-    """The firm appeals, also in a freeze; an appeal that is late waits for a leader.
+    """Appeal a decision, also during a freeze. A late appeal must be admitted by an approver.
 
     Raises CaseNotFound, RoleMissing, ActionNotOpen, NothingToAppeal, DocumentNotReady.
     """
@@ -35,7 +35,7 @@ def appeal_decision(request: AppealDecision, work: Work) -> CaseView:
 
 
 def withdraw_appeal(request: WithdrawAppeal, work: Work) -> CaseView:
-    """The firm takes its appeal back; the decision stands.
+    """Withdraw the firm's appeal; the decision remains in force.
 
     Raises CaseNotFound, RoleMissing, ActionNotOpen, AppealElsewhere.
     """
@@ -46,7 +46,7 @@ def withdraw_appeal(request: WithdrawAppeal, work: Work) -> CaseView:
 
 
 def admit_appeal(request: AdmitAppeal, work: Work) -> CaseView:
-    """A leader lets a late appeal in, as if it had come in time (forvaltningsloven section 31).
+    """Admit a late appeal as if it were on time (forvaltningsloven section 31).
 
     Raises CaseNotFound, RoleMissing, ActionNotOpen, AppealElsewhere.
     """
@@ -56,9 +56,9 @@ def admit_appeal(request: AdmitAppeal, work: Work) -> CaseView:
 
 
 def reject_appeal(request: RejectAppeal, work: Work) -> CaseView:
-    """A leader rejects an appeal without trying it; the decision stands.
+    """Dismiss an appeal without considering its merits; the decision remains in force.
 
-    Raises CaseNotFound, RoleMissing, ActionNotOpen, AppealElsewhere once it was sent on.
+    Raises CaseNotFound, RoleMissing, ActionNotOpen, and AppealElsewhere once it is forwarded.
     """
     case = LockedCase.load(work, request.case_id)
     handle_appeal(case, "reject_appeal", "rejected", request.reason, settled_at=work.now)
@@ -66,10 +66,9 @@ def reject_appeal(request: RejectAppeal, work: Work) -> CaseView:
 
 
 def prepare_appeal(request: PrepareAppeal, work: Work) -> CaseView:
-    """The utility keeps its decision; the letter to the appeal body is written, to go with the
-    documents of the case.
+    """Maintain the decision and write the cover letter for forwarding to the appeal body.
 
-    Raises CaseNotFound, RoleMissing, ActionNotOpen, AppealElsewhere for a late one.
+    Raises CaseNotFound, RoleMissing, ActionNotOpen, and AppealElsewhere for a late appeal.
     """
     case = LockedCase.load(work, request.case_id)
     steps.prepare_appeal(case, request.letter, request.reason)
@@ -77,15 +76,15 @@ def prepare_appeal(request: PrepareAppeal, work: Work) -> CaseView:
 
 
 def preview_appeal_letter(request: PreviewAppealLetter, work: Work) -> AppealPrepared:
-    """The letter as `prepare_appeal` would tell it now; raises what that does."""
+    """Return the event that `prepare_appeal` would publish, without saving; same errors."""
     return work.rehearse(lambda: prepare_appeal(request.move, work), AppealPrepared)
 
 
 def send_on_appeal(request: SendOnAppeal, work: Work) -> CaseView:
-    """Somebody has sent the appeal to the appeal body; the clock stops.
+    """Record that the appeal was forwarded to the appeal body, and stop the clock.
 
-    Raises CaseNotFound, RoleMissing, ActionNotOpen until the letter is written, AppealElsewhere for
-    a late one.
+    Raises CaseNotFound, RoleMissing, ActionNotOpen until the cover letter is written, and
+    AppealElsewhere for a late appeal.
     """
     case = LockedCase.load(work, request.case_id)
     reason = request.reason or (case.appeal.reason if case.appeal else "")
@@ -95,9 +94,9 @@ def send_on_appeal(request: SendOnAppeal, work: Work) -> CaseView:
 
 
 def overturn_decision(request: OverturnDecision, work: Work) -> CaseView:
-    """The utility or the appeal body sets the decision aside, and a new one is to be made.
+    """Record that the utility or the appeal body overturned the decision; a new one is required.
 
-    Raises CaseNotFound, RoleMissing, ActionNotOpen, AppealElsewhere for a late one.
+    Raises CaseNotFound, RoleMissing, ActionNotOpen, and AppealElsewhere for a late appeal.
     """
     case = LockedCase.load(work, request.case_id)
     handle_appeal(case, "overturn_decision", "overturned", request.reason, settled_at=work.now)
@@ -105,7 +104,7 @@ def overturn_decision(request: OverturnDecision, work: Work) -> CaseView:
 
 
 def uphold_decision(request: UpholdDecision, work: Work) -> CaseView:
-    """The appeal body has found that the decision stands.
+    """Record that the appeal body upheld the decision.
 
     Raises CaseNotFound, RoleMissing, ActionNotOpen, AppealElsewhere.
     """

@@ -1,7 +1,7 @@
-"""The steps of an appeal (klage), on the decided case and on the case the appeal may be.
+"""State changes of an appeal (klage).
 
-An appeal is made on the decided case's page, or sent in as a case of its own. The second kind
-takes the decided case along: what is decided about it is written on both.
+An appeal is filed on the decided case or submitted as a separate case. For a separate case, each
+step is applied to both cases.
 """
 
 from __future__ import annotations
@@ -19,7 +19,7 @@ from services.cases.model import Case
 from services.cases.orders.locked_order import LockedOrder
 
 RESTORING = frozenset({"withdraw_appeal", "reject_appeal", "uphold_decision"})
-"""After these the decision stands: the case has its status from before the appeal again."""
+"""Actions that leave the decision in force and restore the case's status from before the appeal."""
 
 
 def start_appeal(
@@ -29,9 +29,9 @@ def start_appeal(
     *,
     appeal_case: LockedCase | None = None,
 ) -> None:
-    """The decision is appealed now; late when its time to appeal had ended.
+    """File an appeal against the case's decision, marked as late if the deadline has passed.
 
-    `appeal_case` is the case the appeal was sent in as. Raises what `LockedCase.apply` raises.
+    `appeal_case` is the separate case, if any. Raises the same errors as `LockedCase.apply`.
     """
     row, work = case.row, case.work
     status_before = row.status
@@ -39,7 +39,7 @@ def start_appeal(
     late = appeal_until is not None and appeal_until <= work.now
     case.apply("appeal", facts={"late": late})
     if appeal_case is not None:
-        row.expected_by = appeal_case.row.expected_by  # it is answered there
+        row.expected_by = appeal_case.row.expected_by  # it is answered on the appeal case
     row.appeal = AppealView(
         text=text,
         document_ids=list(document_ids),
@@ -64,7 +64,7 @@ def start_appeal(
 
 
 def start_appeal_by_case(decided: LockedCase, appeal_case: LockedCase) -> None:
-    """The appeal was sent in as a case of its own: its texts say why."""
+    """File an appeal submitted as a separate case, using its long-text answers as the grounds."""
     form = appeal_case.row.form
     texts = [
         str(form[name])
@@ -75,9 +75,9 @@ def start_appeal_by_case(decided: LockedCase, appeal_case: LockedCase) -> None:
 
 
 def prepare_appeal(case: LockedCase, letter: str, view: str) -> None:
-    """Write the letter that the appeal goes on with; a second one takes the first one's place.
+    """Store the cover letter to the appeal body, replacing any earlier one.
 
-    Raises what `LockedCase.apply` raises.
+    Raises the same errors as `LockedCase.apply`.
     """
     work = case.work
     case.apply("prepare_appeal")
@@ -105,10 +105,10 @@ def prepare_appeal(case: LockedCase, letter: str, view: str) -> None:
 def handle_appeal(
     case: LockedCase, action: str, step: AppealStep, reason: str, **changes: Any
 ) -> None:
-    """Take a step on the case and, when it is an appeal, on the decided case it is about.
+    """Apply an appeal action to the case and, if it is an appeal case, to the appealed case.
 
-    `changes` are those of the appeal itself. Raises what `LockedCase.apply` raises on either: a
-    late appeal waits for a leader on the decided case.
+    `changes` updates the stored appeal. Raises the errors of `LockedCase.apply` for either case;
+    for example, a late appeal must first be admitted on the appealed case.
     """
     row = case.row
     restores = action in RESTORING and row.appeal is not None and row.lifecycle != "appeal"
@@ -127,12 +127,12 @@ def handle_appeal(
 def handle_on_appealed_case(
     case: LockedCase, action: str, step: AppealStep, reason: str, **changes: Any
 ) -> None:
-    """Take the step on the decided case that this case is the appeal of, if it is one."""
+    """Apply an appeal action to the case that `case` appeals, if there is one."""
     row = _lock_appealed_case(case)
     if row is None:
         return
     decided = LockedCase(case.work, row)
-    # The appeal's own case takes this step, so that it is open hinders nothing.
+    # The action comes from the appeal case, so that case being open must not block it.
     decided.stored_context = replace(decided.stored_context, appeal_case_open=False)
     handle_appeal(decided, action, step, reason, **changes)
     if row.appeal is not None:

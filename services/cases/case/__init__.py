@@ -1,1 +1,4 @@
-"""Case."""
+"""The case aggregate: loading, guards, views and state changes shared by all features.
+
+May import `store`, `model`, `catalogue`, `domain` and `contract`, but no feature.
+"""

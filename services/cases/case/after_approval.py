@@ -1,4 +1,4 @@
-"""What follows when a case is approved: orders to place, work to document, duties to keep."""
+"""The state of a case after approval: work orders, final documentation and permit obligations."""
 
 from __future__ import annotations
 
@@ -24,7 +24,7 @@ from services.cases.store import completion, duties, orders
 
 
 class AfterApproval:
-    """Nothing where `terms` is None: then no work follows the type's approval."""
+    """The post-approval state of one case. `terms` is None if its type involves no work."""
 
     def __init__(
         self, session: Session, row: Case, case_type: CaseType, terms: WorkTerms | None
@@ -32,7 +32,7 @@ class AfterApproval:
         self.session, self.row, self.type, self.terms = session, row, case_type, terms
 
     def add_to(self, context: GuardContext) -> GuardContext:
-        """What guards look at while an approval holds."""
+        """Return the guard context extended with the post-approval state."""
         row = self.row
         return replace(
             context,
@@ -46,7 +46,7 @@ class AfterApproval:
         )
 
     def checklist(self) -> Checklist:
-        """The parts of the final documentation and the decision's conditions, as they stand now."""
+        """Return the current checklist: final documentation items and the decision's conditions."""
         row = self.row
         approved = row.work_status in {*APPROVED, *BUILDING} or row.completed_on is not None
         if self.terms is None or not approved:
@@ -65,29 +65,27 @@ class AfterApproval:
 
     @property
     def must_mend(self) -> bool:
-        """The utility found something wrong, in what was delivered or in the open trench, and the
-        firm has not answered it.
-        """
+        """Whether the firm must still fix a returned documentation item or a failed inspection."""
         returned = any(each.status == "returned" for each in self.checklist().items)
         return returned or is_to_inspect_again(self._list_orders())
 
     @property
     def delivered_anew_at(self) -> datetime | None:
-        """Since when something the utility had looked at waits to be looked at again."""
+        """When the oldest redelivered item that awaits another check was delivered, or None."""
         parts = [each for each in self.checklist().items if each.status == "delivered"]
         anew = [each.delivered_at for each in parts if each.checked_at and each.delivered_at]
         return min(anew, default=None)
 
     @cached_property
     def water_left_off(self) -> bool:
-        """The work is over, the water is off, and nobody is to turn it on.
+        """Whether the work has ended with the water shut off and no turn-on order placed.
 
-        Remembered: the order that turns it on is placed before the move that needs this is made.
+        Cached, because the turn-on order is placed before the transition whose guard reads this.
         """
         return self.row.work_status in RESTING and Water(self._list_orders()).is_forgotten
 
     def list_orders_first(self) -> list[OrderKind]:
-        """What an approved case still needs of the utility before its work may start."""
+        """Return the kinds of order that must still be placed before the work may start."""
         terms = self.terms if self.row.work_status in APPROVED else None
         if terms is None or not terms.orders_first:
             return []
@@ -99,12 +97,12 @@ class AfterApproval:
 
     @cached_property
     def duties(self) -> list[Duty]:
-        """What the approval obliges the firm to, by when it is due; done ones too."""
+        """The case's permit obligations, open and fulfilled, by due date."""
         return duties.list_of_case(self.session, self.row.id)
 
     @property
     def duties_open(self) -> bool:
-        """Some of it is still to be done."""
+        """Whether any permit obligation is unfulfilled."""
         return any(not duty.answered_at for duty in self.duties)
 
     def _list_orders(self) -> Sequence[WorkOrder]:

@@ -1,4 +1,4 @@
-"""A case with what decides what may be done to it: its type, and what the guards look at."""
+"""A case together with its type and the context that the lifecycle guards evaluate."""
 
 from __future__ import annotations
 
@@ -34,28 +34,31 @@ from services.chassis.messages import Actor
 
 
 class GuardedCase:
-    """A case's row, and what belongs to it: each is fetched when it is first asked for."""
+    """A case row with lazily loaded related data and its guard context."""
 
     def __init__(self, work: Work, row: Case, *, actor: Actor | None = None) -> None:
         self.work, self.row = work, row
         self.actor = actor or work.actor
         self._named: dict[str, Case | None] = {}
         self.urgent_order = False
-        """What is being ordered cannot wait, whatever the case is about."""
+        """Whether the order being placed is urgent, even if the case is not."""
 
     @classmethod
     def load(cls, work: Work, case_id: str) -> Self:
-        """The case, to be read. Raises CaseNotFound, also for one the actor may not see."""
+        """Load a case for reading.
+
+        Raises CaseNotFound if it is missing or hidden from the actor.
+        """
         return cls(work, cases.get(work, case_id))
 
     @property
     def by_firm(self) -> bool:
-        """Somebody of a firm looks at it."""
+        """Whether the actor is a firm user."""
         return self.actor.audience == "contractor"
 
     @property
     def context(self) -> GuardContext:
-        """What the guards look at: gathered once, with the row as it stands now."""
+        """The guard context: `stored_context` updated with the row's current values."""
         row, stored = self.row, self.stored_context
         own_appeal = row.appeal.state if row.appeal else None
         proposed_by = row.proposal.proposed_by if row.proposal else None
@@ -74,7 +77,7 @@ class GuardedCase:
 
     @cached_property
     def stored_context(self) -> GuardContext:
-        """What is asked of the database once; `context` adds what has changed on the row since."""
+        """The part of the guard context that needs database queries, loaded once."""
         row, work, by_firm = self.row, self.work, self.by_firm
         appealed = self.find_appealed_case()
         its_appeal = appealed.appeal if appealed else None
@@ -109,12 +112,12 @@ class GuardedCase:
 
     @cached_property
     def type(self) -> CaseType:
-        """The version of the case type the case keeps."""
+        """The case type version that the case is pinned to."""
         return case_types.get(self.work.session, self.row.type, self.row.type_version)
 
     @cached_property
     def newer_type(self) -> CaseType | None:
-        """The version new cases begin with, when a draft has another."""
+        """The current version of the case type if this is a draft on another version, else None."""
         row, own = self.row, self.type
         if row.status != "draft":
             return None
@@ -123,8 +126,9 @@ class GuardedCase:
 
     @cached_property
     def work_terms(self) -> WorkTerms | None:
-        """What may be ordered and must be documented: by the case's own version of the type, or by
-        today's where that says nothing of work.
+        """The rules for work orders and final documentation.
+
+        They come from the case's own type version, or from the newest if that version has none.
         """
         row, work, terms = self.row, self.work, self.type.definition.work
         if terms is None and row.status != "draft":
@@ -134,23 +138,27 @@ class GuardedCase:
 
     @property
     def order_kinds(self) -> list[OrderKind]:
-        """What may be ordered; for work that is over, that the water is turned on."""
+        """The kinds of order that may be placed; only "turn_on" if ended work left the water
+        off.
+        """
         if self.row.status in IN_FORCE and self.after_approval.water_left_off:
             return ["turn_on"]
         return self.work_terms.orders if self.work_terms else []
 
     @cached_property
     def after_approval(self) -> AfterApproval:
-        """What follows, once the case is approved."""
+        """The post-approval state of the case."""
         return AfterApproval(self.work.session, self.row, self.type, self.work_terms)
 
     @property
     def can_be_appealed(self) -> bool:
-        """There is a decision, and the actor's side may appeal it now."""
+        """Whether the case has a decision that the actor may appeal now."""
         return self.row.may_be_appealed and lifecycle.is_open(self.context, "appeal")
 
     def find_problems(self) -> list[FieldProblem]:
-        """What is missing or half in the form, and which files and named cases cannot be used."""
+        """Return the form's problems: missing or incomplete answers, unusable files and
+        references.
+        """
         row, shown = self.row, self.type.visible(self.row.form)
         return [
             *self.type.find_problems(row.form, row.unfinished),
@@ -159,7 +167,9 @@ class GuardedCase:
         ]
 
     def _reference_problems(self, shown: dict[str, Any]) -> Iterator[FieldProblem]:
-        """References to no case the firm sees, or to one whose status does not allow it."""
+        """Yield a problem for each reference to a case that is not visible or has the wrong
+        status.
+        """
         for field in self.type.fields.values():
             if field.type != "case" or field.name not in shown:
                 continue
@@ -168,13 +178,16 @@ class GuardedCase:
                 yield FieldProblem(field=field.name, code=code, step=step)
 
     def _find_named(self, number: str) -> Case | None:
-        """The case of that number, if the actor sees it."""
+        """Return the visible case with this number, caching the lookup."""
         if number not in self._named:
             self._named[number] = cases.find_by_number(self.work, number)
         return self._named[number]
 
     def _file_problems(self, attached: dict[str, FieldView]) -> Iterator[FieldProblem]:
-        """What a file of the field's own kind may be, documents decided when it was uploaded."""
+        """Yield a problem for each attachment that was rejected or has a disallowed media type.
+
+        A file uploaded as the field's own kind was already checked by the documents service.
+        """
         found = documents.find(self.work.session, self.row.id, attached)
         for document_id, document in found.items():
             field = attached[document_id]
@@ -192,12 +205,14 @@ class GuardedCase:
             yield FieldProblem(field=field.name, code=code, step=step, facts=facts)
 
     def find_followed_case(self) -> Case | None:
-        """The case its form names, if the actor sees it; None when its type asks for none."""
+        """Return the case that the form refers to, or None if there is none or it is not
+        visible.
+        """
         number = self.row.form.get(self.type.case_field)
         return self._find_named(number) if number else None
 
     def find_appealed_case(self) -> Case | None:
-        """The decided case this one is the appeal of; None for others, and once it is settled."""
+        """Return the case whose pending appeal this case is, or None."""
         row = self.row
         decided = self.find_followed_case() if row.lifecycle == "appeal" else None
         if decided is None or decided.status != "appealed" or decided.appeal is None:

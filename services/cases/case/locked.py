@@ -1,4 +1,4 @@
-"""A case that is being changed: status, history, clock and what is published go together."""
+"""State changes of a case, which update its status, history and clock and publish events."""
 
 from __future__ import annotations
 
@@ -39,14 +39,17 @@ class LockedCase(VisibleCase):
 
     @classmethod
     def load(cls, work: Work, case_id: str) -> Self:
-        """The case, to be changed. Raises CaseNotFound, also for one the actor may not see."""
+        """Lock a case for changing.
+
+        Raises CaseNotFound if it is missing or hidden from the actor.
+        """
         return cls(work, cases.lock(work, case_id))
 
     def ensure_open(self, action: str, *, seen: datetime | None = None) -> None:
-        """Raises what `apply` would: ActionNotOpen, or the refusal of the first closed guard.
+        """Check that `action` is allowed now, without performing it.
 
-        Raises CaseChanged when the firm has sent something, or another decision was proposed, since
-        the case was as it was `seen`.
+        Raises ActionNotOpen or the first failing guard's error, like `apply`. Raises CaseChanged if
+        the firm has sent something, or another decision was proposed, after the time `seen`.
         """
         lifecycle.ensure_open(self.context, action)
         proposed_at = self.row.proposal.proposed_at if self.row.proposal else None
@@ -55,14 +58,17 @@ class LockedCase(VisibleCase):
             raise CaseChanged
 
     def ensure_applicant(self) -> None:
-        """Raises NotYourPart, RoleMissing: what commits the applicant is done by its writers."""
+        """Require a user of the applicant firm with write access.
+
+        Raises NotYourPart, RoleMissing.
+        """
         standing = access.standing_of(self.row, self.actor)
         if standing != "applicant":
             raise NotYourPart(standing=standing)
         ensure_role(self.actor, *FIRM_WRITERS)
 
     def ensure_version(self, version: int) -> None:
-        """Raises StaleVersion, naming who saved in between and when."""
+        """Raise StaleVersion, with the last editor and time, unless `version` is current."""
         if version == self.row.version:
             return
         edited = self.row.last_edit
@@ -78,10 +84,10 @@ class LockedCase(VisibleCase):
         facts: dict[str, Any] | None = None,
         actor: Actor | None = None,
     ) -> Transition:
-        """Make the transition, if the guards let the actor: status, history and clock together.
+        """Perform a lifecycle transition, updating status, history and clock together.
 
-        Raises ActionNotOpen, or what the first closed guard refuses with. The database refuses a
-        status without its entry in the history.
+        Raises ActionNotOpen or the first failing guard's error. The database rejects a status
+        change without a history entry.
         """
         context = replace(self.context, actor=actor) if actor else self.context
         before = self.row.status
@@ -90,14 +96,14 @@ class LockedCase(VisibleCase):
         if transition.target and before in transition.sources:
             self.row.status = transition.target
             if lifecycle.waiting_on(self.row.lifecycle, before) == "nobody":
-                self.row.due_at = None  # of a question, which has no date of its own any more
+                self.row.due_at = None  # clear the due date set by an open question
             self._give_turn()
             obligations.update_for_status(self, before)
-        elif transition.target and self.row.appeal:  # it comes back to where the work is by then
+        elif transition.target and self.row.appeal:  # under appeal: update the status to resume
             changes = {"status_before": transition.target}
             self.row.appeal = self.row.appeal.model_copy(update=changes)
         self._write_history(action, facts or {}, context.actor, internal=transition.internal)
-        self.refresh_names()  # a case that is opened again has the names of today
+        self.refresh_names()  # a reopened case gets the current names
         if transition.clock != "untouched":
             rule = self.type.definition.deadline
             clocks.advance(self.work.session, self.row, rule, transition.clock, self.work.now)
@@ -105,12 +111,13 @@ class LockedCase(VisibleCase):
 
     @property
     def has_open_question(self) -> bool:
-        """The firm has asked something, and nobody has answered."""
+        """Whether the firm has asked a question that is still unanswered."""
         return self.row.asked_at is not None
 
     def ensure_no_question(self, *, sure: bool, **doubts: bool) -> None:
-        """Raises InvalidRequest while the firm waits for an answer, or for another of the doubts,
-        unless the move is meant all the same.
+        """Require confirmation (`sure`) if a question is unanswered or any of `doubts` is true.
+
+        Raises InvalidRequest with one error code per reason.
         """
         doubts = {"question_open": self.has_open_question, **doubts}
         codes = [code for code, holds in doubts.items() if holds]
@@ -118,19 +125,20 @@ class LockedCase(VisibleCase):
             raise InvalidRequest(errors=[FieldError(field="sure", code=code) for code in codes])
 
     def await_answer(self) -> None:
-        """The firm asks something, or asks again."""
+        """Record that the firm is waiting for an answer to a question."""
         self.row.asked_at = self.row.asked_at or self.work.now
         self.update_waiting_on()
 
     def settle_question(self) -> None:
-        """It is answered, or needs no answer."""
+        """Record that the firm's question is answered or needs no answer."""
         self.row.asked_at = None
         self.update_waiting_on()
 
     def update_waiting_on(self) -> None:
-        """Where no move is waited for, a question waits for the utility, the oldest first; else the
-        firm has the next step while something it builds must be mended, and then the utility, which
-        is to look at it again.
+        """Set whose turn it is when the status itself waits on neither side.
+
+        In order of priority: the utility if a question is open, the firm if it must fix something,
+        and the utility if a redelivered item awaits another check.
         """
         row = self.row
         if lifecycle.waiting_on(row.lifecycle, row.status) != "nobody":
@@ -144,7 +152,7 @@ class LockedCase(VisibleCase):
             row.waiting_on, row.due_at = "utility", since
 
     def _give_turn(self) -> None:
-        """To the side with the next step."""
+        """Set `waiting_on` to the side that must act in the new status."""
         row, side = self.row, lifecycle.waiting_on(self.row.lifecycle, self.row.status)
         if row.status == "completion_reported" and self.after_approval.checklist().owed:
             side = "firm"
@@ -152,12 +160,11 @@ class LockedCase(VisibleCase):
         self.update_waiting_on()
 
     def refresh_names(self) -> None:
-        """Write down what its people are called now, and take over the firm's new name or the firm
-        it was merged into; the history tells both. A case keeps the names it ends with.
+        """Store the current names of the case's people, and apply a firm rename or merger.
 
-        Other services are told of another firm alone: they know a firm by its id, not by its name.
-        Of a case that has ended only who may read it changes. A late call of the firm that was
-        merged does not take the case away from itself.
+        Renames and mergers are recorded in the history. Only a merger is published, because other
+        services identify firms by id. An ended case retains its names; only its access changes. A
+        late request from the merged firm does not trigger the reassignment.
         """
         row, before, after = self.row, self.row.stored_firm, self.row.firm
         row.store_current_names()
@@ -172,15 +179,15 @@ class LockedCase(VisibleCase):
             self.emit(FirmReplaced, actor=system, before=before, why="merged")
 
     def note(self, action: str, facts: dict[str, Any], *, actor: Actor | None = None) -> None:
-        """An entry in the history without a transition: the timeline shows it."""
+        """Add a history entry, shown in the timeline, without a transition."""
         self._write_history(action, facts, actor or self.actor)
 
     def emit(self, event: type[E], *, actor: Actor | None = None, **facts: Any) -> None:
-        """Publish the event, with what all events of a case have in common."""
+        """Publish a case event, filling in the fields common to all case events."""
         self.work.emit(self.event(event, **facts), utility=self.row.utility, by=actor or self.actor)
 
     def event(self, event: type[E], **facts: Any) -> E:
-        """The event as it would be published now."""
+        """Build a case event from the current state without publishing it."""
         row = self.row
         return event(
             case_id=row.id,
@@ -203,26 +210,30 @@ class LockedCase(VisibleCase):
         )
 
     def remove_files(self, ids: Collection[str]) -> None:
-        """Have those of the files erased that nobody has sent."""
+        """Remove the unsubmitted files among `ids` and publish `FilesRemoved`."""
         removed = documents.remove(self.work, self.row.id, ids)
         if removed:
             self.emit(FilesRemoved, document_ids=removed)
 
     def erase_draft(self) -> None:
-        """Erase what a draft says: it may name people, and is no part of the archive."""
+        """Erase a draft's title, answers and files, which may hold personal data and are not
+        archived.
+        """
         self.row.title = ""
         self.set_form({})
         self.remove_files(documents.list_unsent(self.work.session, self.row.id))
 
     def mark_news(self, by: Actor) -> None:
-        """The other side has something to look at; the system speaks for the utility."""
+        """Flag the case as having unread changes for the other side; the system counts as the
+        utility.
+        """
         if by.audience == "contractor":
             self.row.utility_news_at = self.work.now
         else:
             self.row.firm_news_at = self.work.now
 
     def set_form(self, form: dict[str, Any], unfinished: dict[str, Any] | None = None) -> None:
-        """Replace all answers, and what lists and search show of them."""
+        """Replace all form answers and update the derived list and search columns."""
         self.row.form, self.row.unfinished = form, unfinished or {}
         self.row.answers_text = self.type.free_text(form)
         self.row.urgent = self.type.is_urgent(form)
@@ -236,7 +247,9 @@ class LockedCase(VisibleCase):
             )
 
     def move_to_zone(self, code: str) -> None:
-        """Its contact is shown from now on; one nobody has taken yet gets the zone's caseworker."""
+        """Set the case's zone; a case not yet in progress also gets the zone's default
+        caseworker.
+        """
         row, session = self.row, self.work.session
         row.zone, self.zone = code, zones.find(session, row.utility, code)
         if row.status in {"submitted", "received"}:
@@ -244,8 +257,9 @@ class LockedCase(VisibleCase):
             row.caseworker = identity.find_caseworker(session, row.utility, person_id)
 
     def route(self, zone: str, reason: str = "") -> None:
-        """Another zone has the case from now on, and the timeline says so; `LockedOrder.route_all`
-        gives it the orders as well.
+        """Route the case to another zone, recording it in the timeline and publishing `CaseRouted`.
+
+        Use `LockedOrder.route_all` to move its orders too.
         """
         row = self.row
         facts = {"from": row.zone, "to": zone, "reason": reason}
@@ -254,12 +268,12 @@ class LockedCase(VisibleCase):
         self.emit(CaseRouted, zone=self.zone_contact)
 
     def schedule_interim_answer(self) -> None:
-        """The firm is to get an interim answer in a month, where the type gives one."""
+        """Schedule an interim answer in one month, if the case type requires one."""
         interim = self.type.definition.interim_answer
         self.row.interim_due_at = interim_due(self.work.now) if interim else None
 
     def set_decision_aside(self) -> None:
-        """The decision no longer holds; it can still be read, and a new one is to be made."""
+        """Move the decision to `earlier_decisions` so that a new decision can be made."""
         row = self.row
         if row.decision is not None:
             row.earlier_decisions = [*row.earlier_decisions, row.decision]
@@ -268,7 +282,7 @@ class LockedCase(VisibleCase):
         self.schedule_interim_answer()
 
     def step_of(self, target: str) -> str:
-        """The form step of what a letter's item is aimed at."""
+        """Return the form step that contains the target of a deficiency letter item."""
         return self.type.step_of(target, self.row.form)
 
     def _write_history(

@@ -1,4 +1,4 @@
-"""A case before it is sent in: its firm writes it, and every save can be taken back."""
+"""Creating and saving a draft case; every save is recorded so that it can be undone."""
 
 from __future__ import annotations
 
@@ -20,9 +20,9 @@ class LockedDraft(LockedCase):
 
     @classmethod
     def load_for(cls, work: Work, case_id: str, action: str) -> Self:
-        """The draft, for an action of its firm.
+        """Lock a draft for an action by its firm.
 
-        Raises CaseNotFound, NotYourPart, RoleMissing, ActionNotOpen after submit.
+        Raises CaseNotFound, NotYourPart, RoleMissing, or ActionNotOpen if it is already submitted.
         """
         draft = cls.load(work, case_id)
         draft.ensure_applicant()
@@ -43,7 +43,7 @@ class LockedDraft(LockedCase):
         origin: Origin | None = None,
         continues: str | None = None,
     ) -> Self:
-        """A new draft, with its first entry in the history."""
+        """Create a draft with its first history entry."""
         row = Case(
             id=new_id(),
             utility=work.actor.utility,
@@ -74,7 +74,7 @@ class LockedDraft(LockedCase):
         return draft
 
     def set_type(self, case_type: CaseType) -> None:
-        """The version of the type the case keeps from now on."""
+        """Pin the draft to a case type version."""
         definition, row = case_type.definition, self.row
         row.type, row.type_version = definition.code, definition.version
         row.type_title, row.type_text = definition.title, " ".join(definition.title.values())
@@ -82,9 +82,10 @@ class LockedDraft(LockedCase):
         self.type, self.newer_type = case_type, None
 
     def save(self, written: dict[str, Any], *, page: str = "") -> None:
-        """A new version with this in its fields; `page` names the open page that saved.
+        """Save `written` as the draft's next version; `page` identifies the browser page that
+        saved.
 
-        Raises InvalidForm for unknown fields, and for what nobody can have typed.
+        Raises InvalidForm for unknown fields and for values that the form cannot produce.
         """
         row, before = self.row, self.row.written
         answers, unfinished = self.type.read_draft(written)

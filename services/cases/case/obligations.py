@@ -1,4 +1,4 @@
-"""The duties of a case that is being changed: they begin, repeat and end with its approval."""
+"""Create, repeat and delete a case's permit obligations (`Duty`) as its status changes."""
 
 from __future__ import annotations
 
@@ -18,9 +18,9 @@ from services.chassis.norway import add_months
 
 
 def update_for_status(case: GuardedCase, before: Status) -> None:
-    """Duties begin when the case comes to what they follow from; open ones go with the approval.
+    """Create the obligations that the new status triggers, or delete open ones if approval ends.
 
-    What is done once and was done is not asked for again when the case is approved anew.
+    A fulfilled one-off obligation is not created again when the case is approved again.
     """
     status = case.row.status
     if status not in IN_FORCE:
@@ -41,7 +41,7 @@ def update_for_status(case: GuardedCase, before: Status) -> None:
 
 
 def find_open(case: GuardedCase, duty_id: str) -> Duty:
-    """One that is still to be done. Raises DutyNotFound."""
+    """Return an unfulfilled permit obligation of the case. Raises DutyNotFound."""
     for duty in case.after_approval.duties:
         if duty.id == duty_id and duty.answered_at is None:
             return duty
@@ -49,7 +49,9 @@ def find_open(case: GuardedCase, duty_id: str) -> Duty:
 
 
 def repeat(case: GuardedCase, done: Duty) -> Duty | None:
-    """The next time, counted from the last day of the one that is done; None for what is over."""
+    """Create the next occurrence of a recurring obligation, counted from its due date; else
+    None.
+    """
     every = done.terms.every_months
     return _add(case, done.terms, add_months(done.due_on, every)) if every else None
 

@@ -9,5 +9,5 @@ from services.chassis.messages import Actor
 
 
 def lock_as_system(work: Work, row: Case) -> LockedCase:
-    """A case the sweep has locked; the system acts, at the case's own utility."""
+    """Wrap a row locked by a periodic task, with the system as the actor at the case's utility."""
     return LockedCase(work, row, actor=Actor.system("cases", row.utility))

@@ -1,4 +1,4 @@
-"""Work that could not wait: the firm finds a draft of what it has to send in afterwards."""
+"""Creation of the draft application that a firm must submit after emergency work."""
 
 from __future__ import annotations
 
@@ -18,7 +18,9 @@ MOST_OF_WHY = 1000
 
 
 def application_after(work: Work, kind: OrderKind | None = None) -> CaseType | None:
-    """What a firm sends in afterwards, for work with such an order; None when there is nothing."""
+    """Return the case type to submit after emergency work, optionally for an order kind; or
+    None.
+    """
     for case_type in case_types.list_newest(work.session, work.actor.utility, work.now):
         terms = case_type.definition.work
         if terms and terms.after_urgent_work and (kind is None or kind in terms.orders):
@@ -27,7 +29,7 @@ def application_after(work: Work, kind: OrderKind | None = None) -> CaseType | N
 
 
 def documentation_after(application: CaseType) -> list[Texts]:
-    """What must be documented of work that could not wait."""
+    """Return the labels of the documentation required after emergency work."""
     terms = application.definition.work or WorkTerms()
     shown = application.visible(application.normalise(terms.urgent_answers))
     parts = [part for part in terms.documentation if part.required]
@@ -44,7 +46,7 @@ def begin_draft(
     origin: Origin,
     zone: str = "",
 ) -> LockedDraft:
-    """With what follows from its haste answered, for the firm to look over."""
+    """Create a draft prefilled with the answers for emergency work, for the firm to review."""
     terms = application.definition.work or WorkTerms()
     why = {terms.urgent_why: description[:MOST_OF_WHY]} if terms.urgent_why else {}
     answers = application.normalise({**terms.urgent_answers, **why})

@@ -1,4 +1,4 @@
-"""A case as one actor sees it."""
+"""Views of a case, filtered by what the actor may see."""
 
 from __future__ import annotations
 
@@ -46,26 +46,31 @@ from services.chassis.messages import Actor
 
 
 class VisibleCase(GuardedCase):
-    """A case as the actor may see it."""
+    """A case that can build its view for the current actor."""
 
     @cached_property
     def zone(self) -> Zone | None:
-        """Who handles the area; None before the case is received, and for the fallback zone."""
+        """The case's zone; None before the case is received and for the manual routing queue."""
         return zones.find(self.work.session, self.row.utility, self.row.zone)
 
     @property
     def zone_contact(self) -> ZoneView | None:
-        """Whom to reach about the case."""
+        """The contact details of the case's zone."""
         return self.zone.view() if self.zone else None
 
     @property
     def appeal(self) -> AppealView | None:
-        """Of the decision; of a case that is an appeal, as it stands with the case it is about."""
+        """The appeal of this case's decision or, if this case is an appeal, of the appealed
+        case.
+        """
         appealed = self.find_appealed_case()
         return appealed.appeal if appealed else self.row.appeal
 
     def ensure_own_draft(self, action: str) -> None:
-        """Raises NotYourPart for a firm that only takes part, ActionNotOpen after submit."""
+        """Require the actor's own draft.
+
+        Raises NotYourPart, or ActionNotOpen if it is submitted.
+        """
         standing = access.standing_of(self.row, self.actor)
         if standing != "applicant":
             raise NotYourPart(standing=standing)
@@ -73,7 +78,7 @@ class VisibleCase(GuardedCase):
             raise ActionNotOpen(action=action, status=self.row.status, reason="status")
 
     def view(self) -> CaseView:
-        """The case page; a proposal is the utility's own until it is decided."""
+        """Build the view for the case page. A proposed decision is shown to staff only."""
         row, session, after = self.row, self.work.session, self._after_approval_fields()
         listed, applicant = shared_fields(row), self._applicant()
         prepared, newer = self._prepared_letter(), self._newer_version()
@@ -124,7 +129,7 @@ class VisibleCase(GuardedCase):
         )
 
     def _after_approval_fields(self) -> dict[str, Any]:
-        """The checklist, and what must be ordered before the work starts."""
+        """Return the view fields for the checklist and the orders required before work starts."""
         if self.row.status not in IN_FORCE:
             return {}
         first = self.after_approval.list_orders_first()
@@ -153,16 +158,16 @@ class VisibleCase(GuardedCase):
 
     @cached_property
     def absences(self) -> Sequence[Absence]:
-        """Approvers who are away now."""
+        """The current absences of the utility's approvers."""
         return absences.list_running(self.work.session, self.row.utility, self.work.now)
 
     def other_approvers(self, author: str) -> set[str]:
-        """Who may decide what the author proposes, away or not."""
+        """Return the ids of all approvers except `author`, including absent ones."""
         approvers = identity.list_staff(self.work.session, self.row.utility, "approver")
         return {each.person_id for each in approvers} - {author}
 
     def all_away(self, approvers: set[str]) -> bool:
-        """None of them is there now; there are some."""
+        """Return whether `approvers` is not empty and every approver in it is absent."""
         return bool(approvers) and approvers <= {each.person_id for each in self.absences}
 
     def _waits_for_absent(self) -> bool:
@@ -173,13 +178,13 @@ class VisibleCase(GuardedCase):
         return self.all_away(self.other_approvers(author))
 
     def _away(self) -> list[AbsenceView]:
-        """For staff alone, and only while somebody is to decide."""
+        """Return the current absences, for staff only and only while the case awaits approval."""
         if self.by_firm or self.row.status != "awaiting_approval":
             return []
         return [absences.view(self.work.session, each) for each in self.absences]
 
     def _prepared_letter(self) -> PreparedLetter | None:
-        """For staff alone, and only where a letter may be sent."""
+        """Return the deficiency letter draft, for staff only and only when a letter can be sent."""
         if self.by_firm or self.row.status not in {"in_progress", "supplemented"}:
             return None
         return letters.get_prepared(self.work.session, self.row.id)
@@ -200,13 +205,15 @@ class VisibleCase(GuardedCase):
         )
 
     def _other_parties(self) -> list[PartyView]:
-        """Who has not answered is not shown to other parties."""
+        """Return the parties; only the applicant and staff see unanswered invitations."""
         sees_all = access.standing_of(self.row, self.actor) in {"applicant", "utility"}
         others = parties.list_current(self.work.session, self.row.id)
         return [party.view() for party in others if sees_all or party.state == "active"]
 
     def _exemptions(self) -> list[ExemptionView]:
-        """Those of a firm that takes part are shown to that firm alone."""
+        """Return the applicable freeze exemptions; a party's exemption is shown only to that
+        party.
+        """
         firm_id = self.actor.firm_id or self.row.firm_id
         valid = exemptions.list_for_case(self.work.session, self.row, firm_id, self.work.now)
         return [exemption.view() for exemption in valid]
@@ -217,7 +224,7 @@ class VisibleCase(GuardedCase):
 
 
 def shared_fields(case: Case) -> dict[str, Any]:
-    """The fields that a list and the case page have in common."""
+    """Return the view fields that case lists and the case page have in common."""
     return {
         "case_id": case.id,
         "number": case.number,
@@ -242,7 +249,9 @@ def shared_fields(case: Case) -> dict[str, Any]:
 
 
 def case_row(listed: ListedCase, actor: Actor, unread: int = 0, found_in: str = "") -> CaseRow:
-    """A case in a list, marked when the other side has done something since the reader looked."""
+    """Build a list row, flagged if the other side changed the case since the user last viewed
+    it.
+    """
     case, seen_at = listed.case, listed.seen_at
     news_at = case.firm_news_at if actor.audience == "contractor" else case.utility_news_at
     return CaseRow(

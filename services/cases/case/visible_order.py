@@ -1,4 +1,4 @@
-"""An order as one actor sees it."""
+"""The view of a work order for the current actor."""
 
 from __future__ import annotations
 
@@ -16,14 +16,14 @@ from services.chassis.db.work import Work
 
 
 class VisibleOrder:
-    """An order with the rules that decide what may be done to it."""
+    """A work order together with the utility's rules, which determine the allowed actions."""
 
     def __init__(self, work: Work, row: WorkOrder, rules: OrderRules) -> None:
         self.work, self.row, self.rules = work, row, rules
 
     @property
     def change_until(self) -> datetime | None:
-        """Until when the firm may change it by itself; None for one without a window."""
+        """The deadline for the firm to change the order itself; None if it is unscheduled."""
         if self.row.starts_at is None:
             return None
         rule = next(each for each in self.rules.kinds if each.kind == self.row.kind)
@@ -31,7 +31,7 @@ class VisibleOrder:
 
     @property
     def crew_name(self) -> str:
-        """What people call the crew that comes."""
+        """The display name of the assigned crew."""
         row = self.row
         named = (
             crew.name for crew in self.rules.crews if (crew.zone, crew.code) == (row.zone, row.crew)
@@ -40,13 +40,13 @@ class VisibleOrder:
 
     @property
     def lacks_crew(self) -> bool:
-        """The zone has crews, and none of them is to come."""
+        """Whether the zone has crews but none of them is assigned to this order."""
         crews = {crew.code for crew in self.rules.crews if crew.zone == self.row.zone}
         return bool(crews) and self.row.crew not in crews
 
     @property
     def context(self) -> OrderContext:
-        """What decides which moves are open."""
+        """The context that determines which order actions are allowed."""
         return OrderContext(
             actor=self.work.actor,
             at=self.work.now,
@@ -62,7 +62,7 @@ class VisibleOrder:
 
     @property
     def shown_window(self) -> OrderTime | None:
-        """When somebody comes, as people read it."""
+        """The scheduled time window as a local date and times, or None."""
         row = self.row
         if row.starts_at is None or row.ends_at is None:
             return None
@@ -70,7 +70,7 @@ class VisibleOrder:
 
     @property
     def told_wrong_time(self) -> bool:
-        """Those affected were told of another time than it has now, and nobody has gone out yet."""
+        """Whether affected residents were notified of an outdated time and work has not started."""
         told = [entry.window for entry in self.row.log if entry.action == "report_told"]
         if not told or told[-1] is None or self.row.status not in {*COMING, "postponed"}:
             return False
@@ -78,12 +78,12 @@ class VisibleOrder:
 
     @property
     def is_own(self) -> bool:
-        """The actor's firm ordered it or has its case, or took over a firm that did."""
+        """Whether the actor's firm, or one merged into it, placed the order or is the applicant."""
         firms, actor = {self.row.firm_id, self.row.applicant_id}, self.work.actor
         return actor.firm_id in firms or identity.has_taken_over(self.work.session, actor, firms)
 
     def view(self) -> OrderView:
-        """The order with what can be done now."""
+        """Build the order's view, including the actions available now."""
         row = self.row
         return OrderView(
             order_id=row.id,

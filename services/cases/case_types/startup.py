@@ -1,4 +1,4 @@
-"""What must hold before cases takes its first call."""
+"""Start-up task that runs before the cases service accepts requests."""
 
 from __future__ import annotations
 
@@ -9,10 +9,10 @@ from services.chassis.db.work import Work
 
 
 def publish_catalogue(work: Work) -> int:
-    """Publish new types and versions of the files; returns how many.
+    """Publish new case type versions from the YAML files and return their count.
 
-    Raises CatalogueInvalid when a file makes no sense, or a published version has other content
-    now: the process does not start, and what runs goes on with what is published.
+    Raises CatalogueInvalid if a file is invalid or a published version's content has changed. The
+    process then fails to start, and running processes continue with the published versions.
     """
     types = [CaseType(source) for source in read_types()]
     return case_types.publish(work.session, types, work.now)

@@ -1,4 +1,4 @@
-"""Periodic tasks of approved work."""
+"""Periodic tasks for approved cases: reminders and lapsing approvals."""
 
 from __future__ import annotations
 
@@ -22,7 +22,7 @@ from services.chassis.db.work import Work
 
 
 def remind_of_documentation(work: Work) -> int:
-    """Remind firms three working days before papers are due, and once more when they are late."""
+    """Remind firms three working days before final documentation is due, and once when overdue."""
     handled = 0
     for row in due.lock_owing_documentation(work.session, work.now):
         if row.due_at is None or remind_from(row.due_at) > work.now:
@@ -37,7 +37,7 @@ def remind_of_documentation(work: Work) -> int:
 
 
 def remind_of_duties(work: Work) -> int:
-    """Remind firms of what a permit obliges them to, before it is due and once it is late."""
+    """Remind firms of a permit obligation before it is due, and once when it is overdue."""
     rows = due.lock_duties(work.session, work.now)
     for duty, row in rows:
         case, late = lock_as_system(work, row), duty.due_at <= work.now
@@ -48,9 +48,9 @@ def remind_of_duties(work: Work) -> int:
 
 
 def lapse_approvals(work: Work) -> int:
-    """Warn twice of approvals nobody uses, and let them lapse after three years.
+    """Warn twice about unused approvals, and let them lapse after three years.
 
-    Never without both warnings, however late the sweep is.
+    An approval never lapses before the warnings are recorded, however late this task runs.
     """
     handled = 0
     for row in due.lock_lapsing(work.session, work.now):
@@ -71,7 +71,7 @@ def lapse_approvals(work: Work) -> int:
 
 
 def _warn_of_lapse(work: Work, row: Case, warnings: int) -> None:
-    """The last warning gives two weeks, also when it comes late."""
+    """Send a lapse warning. The last warning always leaves two weeks, even if it is late."""
     case = lock_as_system(work, row)
     case.apply("warn_of_lapse")
     row.lapse_warnings = warnings

@@ -1,4 +1,4 @@
-"""What a decision must hold to be one."""
+"""Validation rules for decisions and their corrections."""
 
 from __future__ import annotations
 
@@ -11,9 +11,9 @@ from services.chassis.messages import FieldError, InvalidRequest
 
 
 def ensure_conditions_fit(outcome: Outcome | Literal["statement"], conditions: list[str]) -> None:
-    """Conditions belong to an approval with conditions, and to nothing else.
+    """Require conditions for an approval with conditions, and forbid them for other outcomes.
 
-    Raises ConditionsMissing, also for one that says nothing.
+    Raises ConditionsMissing, also for an empty condition.
     """
     expected = outcome == "approved_with_conditions"
     if bool(conditions) != expected or not all(conditions):
@@ -22,9 +22,10 @@ def ensure_conditions_fit(outcome: Outcome | Literal["statement"], conditions: l
 
 
 def ensure_is_correction(before: DecisionView, after: DecisionView) -> None:
-    """It says the same otherwise; each condition keeps its place, as the firm has documented some.
+    """Require a correction to change the wording but not the number of conditions.
 
-    Raises ConditionsMissing, and InvalidRequest for more or fewer conditions, or no change.
+    The firm's documentation refers to conditions by position. Raises ConditionsMissing, and
+    InvalidRequest if the number of conditions differs or nothing changed.
     """
     ensure_conditions_fit(after.outcome, after.all_conditions)
     for name in ("conditions", "undocumented"):

@@ -15,9 +15,9 @@ from services.chassis.db.work import Work
 
 
 def give_interim_answers(work: Work) -> int:
-    """Tell firms that have waited a month when they can expect an answer (foreløpig svar).
+    """Send an interim answer (foreløpig svar) with the expected date to firms after one month.
 
-    Once, and only while the case waits on the utility (forvaltningsloven section 11 a).
+    It is sent once, and only while the case waits on the utility (forvaltningsloven section 11 a).
     """
     rows = due.lock_interim_answers(work.session, work.now)
     for row in rows:
@@ -34,7 +34,9 @@ def give_interim_answers(work: Work) -> int:
 
 
 def tell_stand_ins(work: Work) -> int:
-    """Approvers who are away from today on: whoever stands in is told what waits."""
+    """Notify the stand-ins of absences that have just begun, with the count of pending
+    proposals.
+    """
     begun = absences.lock_begun(work.session, work.now)
     for absence in begun:
         absence.told_at = work.now

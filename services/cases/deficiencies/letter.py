@@ -1,4 +1,4 @@
-"""The deficiency letter of a case that is being changed: sent, given a day, and closed."""
+"""Sending and closing a locked case's deficiency letter, and validating its due date and items."""
 
 from __future__ import annotations
 
@@ -20,10 +20,10 @@ from services.chassis.norway import end_of_day, working_days_between
 def send(
     case: LockedCase, missing: Sequence[MissingItem], *, due_on: date | None, severity: Severity
 ) -> tuple[Letter, list[LetterItem]]:
-    """One numbered letter; a minor gap pauses the clock, a major one restarts it.
+    """Send a numbered deficiency letter; "minor" pauses the clock and "major" resets it.
 
-    Its date moves out of a freeze of supplements. Raises what `apply` raises, DateInThePast,
-    UnknownTarget.
+    The due date is postponed past any supplement freeze. Raises DateInThePast, UnknownTarget and
+    the errors of `LockedCase.apply`.
     """
     row, session, now = case.row, case.work.session, case.work.now
     case.ensure_open("request_information")
@@ -43,12 +43,12 @@ def send(
 
 
 def publish(case: LockedCase, letter: Letter, items: Sequence[LetterItem]) -> None:
-    """Emit what the letter asks for now."""
+    """Publish `InformationRequested` with the letter's current items."""
     case.emit(InformationRequested, **letter.facts(items), about=_name_targets(case, items))
 
 
 def _name_targets(case: LockedCase, items: Sequence[LetterItem]) -> dict[str, Texts]:
-    """By the item's id; a file the firm does not see is not named."""
+    """Return the label of each item's target by item id, omitting files hidden from the firm."""
     fields, session = case.type.fields, case.work.session
     files = documents.find(session, case.row.id, {each.target for each in items if each.target})
     names: dict[str, Texts] = {}
@@ -62,7 +62,10 @@ def _name_targets(case: LockedCase, items: Sequence[LetterItem]) -> dict[str, Te
 
 
 def ensure_day_to_answer(case: LockedCase, due_on: date | None, *, sure: bool) -> None:
-    """Raises DateInThePast, and InvalidRequest for a day far ahead or near unless it is meant."""
+    """Validate a letter's due date.
+
+    Raises DateInThePast, and InvalidRequest for a date very near or far ahead unless `sure`.
+    """
     due_at(case, due_on)
     if due_on is None or sure:
         return
@@ -74,7 +77,7 @@ def ensure_day_to_answer(case: LockedCase, due_on: date | None, *, sure: bool) -
 
 
 def due_at(case: LockedCase, due_on: date | None) -> datetime:
-    """The end of the chosen day, or of the time the type gives. Raises DateInThePast."""
+    """Return the end of `due_on`, or the case type's default deadline. Raises DateInThePast."""
     if due_on is None:
         return answer_within(case.work.now, case.type.definition.answer_weeks)
     if due_on < local_day(case.work.now):
@@ -83,8 +86,9 @@ def due_at(case: LockedCase, due_on: date | None) -> datetime:
 
 
 def ensure_targets_exist(case: LockedCase, missing: Sequence[MissingItem]) -> None:
-    """Each item is aimed at nothing, a field of the form, or a file, and a place that is marked
-    is on a file the firm sees. Raises UnknownTarget.
+    """Require each item's target to be a form field or a case file. Raises UnknownTarget.
+
+    The target is optional. A marked position must be in a file that the firm can see.
     """
     fields = case.type.fields
     others = {item.target for item in missing if item.target and item.target not in fields}
@@ -105,9 +109,9 @@ def ensure_targets_exist(case: LockedCase, missing: Sequence[MissingItem]) -> No
 
 
 def close(case: LockedCase, *, accepted: bool = False) -> Letter | None:
-    """Close the open letter, if there is one; its open items are cancelled, never deleted.
+    """Close the open deficiency letter, if any, and cancel its open items.
 
-    Answered items are accepted when the caseworker is satisfied, and stay answered otherwise.
+    Answered items become accepted if `accepted` is true, and otherwise stay answered.
     """
     letter = letters.find_open(case.work.session, case.row.id)
     if letter is None:

@@ -21,9 +21,9 @@ from services.chassis.db.work import Work
 
 
 def remind_of_letters(work: Work) -> int:
-    """Remind firms before a deficiency letter's date, and announce closing after it.
+    """Remind firms before a deficiency letter is due, and announce closing once it is overdue.
 
-    Once for each date a letter has had: one that was moved is reminded of anew.
+    Each is sent once per due date, so a changed date gets a new reminder.
     """
     handled = 0
     for letter, row in due.lock_unanswered_letters(work.session, work.now):
@@ -39,7 +39,7 @@ def remind_of_letters(work: Work) -> int:
 
 
 def _is_reminder_due(letter: Letter, work: Work) -> bool:
-    """Not for a letter so short that the reminder would follow on its heels."""
+    """Return whether the reminder is due; a letter sent after the reminder time gets none."""
     remind_at = remind_from(letter.due_at)
     return remind_at <= work.now and letter.sent_at < remind_at
 

@@ -1,4 +1,4 @@
-"""Whether the utility already has an open case of the same type on the same property."""
+"""Query for duplicates: open cases of the same type on the same property."""
 
 from __future__ import annotations
 
@@ -15,7 +15,9 @@ MOST = 5
 
 
 def find_duplicates(work: Work, case: Case, case_type: CaseType) -> list[Duplicate]:
-    """The firm's own by name; of others' only that there is one (decision 13)."""
+    """Return the firm's own duplicates, and one anonymous entry if others have any (decision
+    13).
+    """
     keys = sorted({place.plot for place in case_type.properties(case.form)})
     if not keys:
         return []

@@ -17,9 +17,9 @@ from services.chassis.db.work import Work
 
 
 def expire_drafts(work: Work) -> int:
-    """Warn of drafts nobody writes in, and take them away two weeks later; a save starts anew.
+    """Warn about idle drafts and erase them two weeks later; a save restarts the period.
 
-    The saves of drafts that have been sent in are deleted too: they were working copies.
+    Also deletes the save history of submitted drafts, which is only working data.
     """
     old = due.lock_old_drafts(work.session, work.now)
     expired = due.lock_expired_drafts(work.session, work.now)
@@ -38,9 +38,9 @@ def expire_drafts(work: Work) -> int:
 
 
 def remove_forgotten_files(work: Work) -> int:
-    """Have files erased that somebody chose for an answer or a message and never sent.
+    """Erase files that were uploaded for an answer or a message but never sent.
 
-    A draft's stay for as long as the draft.
+    A draft's files are retained as long as the draft.
     """
     rows = due.lock_with_forgotten_files(work.session, work.now)
     for row in rows:

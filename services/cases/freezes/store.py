@@ -1,4 +1,4 @@
-"""Unanswered letters of firms that a freeze will soon keep from answering."""
+"""Queries for reminding firms of unanswered deficiency letters before a freeze."""
 
 from __future__ import annotations
 
@@ -10,14 +10,14 @@ from sqlalchemy.orm import Session
 from services.cases.model import Case, FreezeReminder, FreezeWindow, Letter
 
 AHEAD = timedelta(days=7)
-"""How long before the freeze; one announced later than that is reminded of at once."""
+"""How long before a freeze the reminder is sent; immediately if it is announced later."""
 AT_ONCE = 50
 
 
 def lock_due(session: Session, at: datetime) -> list[tuple[FreezeWindow, Letter, Case]]:
-    """Announced freezes of supplements that begin soon, with the letters they concern.
+    """Lock the cases with an unanswered letter that an upcoming supplement freeze will block.
 
-    The condition is read in the transaction that reminds, and notify asks again before it sends.
+    The condition is read in the reminding transaction, and notify checks it again before sending.
     """
     reminded = and_(
         FreezeReminder.freeze_id == FreezeWindow.id,
@@ -47,7 +47,7 @@ def lock_due(session: Session, at: datetime) -> list[tuple[FreezeWindow, Letter,
 
 
 def add(session: Session, window: FreezeWindow, letter: Letter, at: datetime) -> None:
-    """The firm was reminded."""
+    """Record that the firm was reminded of this letter before this freeze."""
     reminder = FreezeReminder(
         freeze_id=window.id, case_id=letter.case_id, letter=letter.number, at=at
     )

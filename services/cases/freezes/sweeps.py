@@ -11,7 +11,7 @@ from services.chassis.db.work import Work
 
 
 def announce_freezes(work: Work) -> int:
-    """Publish freezes that were announced, began or ended; guards look at the instants anyway."""
+    """Publish the state changes of freeze windows. Guards check the times, not this state."""
     windows = freezes.lock_changed(work.session, work.now)
     for window in windows:
         publish_state(work, window)
@@ -19,9 +19,9 @@ def announce_freezes(work: Work) -> int:
 
 
 def remind_before_freezes(work: Work) -> int:
-    """Remind firms with an unanswered letter before supplements are stopped for a while.
+    """Remind firms with an unanswered deficiency letter before a freeze blocks supplements.
 
-    Once for each letter and freeze.
+    One reminder is sent per letter and freeze.
     """
     reminders = store.lock_due(work.session, work.now)
     for window, letter, row in reminders:

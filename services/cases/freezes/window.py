@@ -1,4 +1,4 @@
-"""A freeze window (nedetid) that is being changed, and what is published of it."""
+"""Locking a freeze window (nedetid) and publishing its state."""
 
 from __future__ import annotations
 
@@ -11,7 +11,7 @@ from services.chassis.db.work import Work
 
 
 def lock_open(work: Work, freeze_id: str, action: str) -> FreezeWindow:
-    """One that is neither over nor cancelled. Raises FreezeNotFound, ActionNotOpen."""
+    """Lock a freeze window that is not ended or cancelled. Raises FreezeNotFound, ActionNotOpen."""
     window = freezes.lock(work.session, work.actor.utility, freeze_id)
     state = state_at(window, work.now)
     if state in {"ended", "cancelled"}:
@@ -20,7 +20,7 @@ def lock_open(work: Work, freeze_id: str, action: str) -> FreezeWindow:
 
 
 def publish_state(work: Work, window: FreezeWindow) -> None:
-    """Publish how the window stands now, and remember that it was."""
+    """Publish the freeze window's current state and record it as published."""
     window.revision += 1
     window.published_state = state_at(window, work.now)
     work.emit(

@@ -1,8 +1,8 @@
-"""Cases of an earlier system become cases here, a few at a time, so that nobody waits for them.
+"""Import legacy cases in small batches, so that other requests are not blocked.
 
-A row of the file is read, and stopped when something is wrong with it. What is ready is brought
-over once an administrator says so: the case keeps its number, and a row that comes again changes
-its case as long as nobody has worked on that in the portal. Nobody is notified of any of it.
+Each staged row is validated and becomes "ready" or "stopped". Ready rows are imported once an
+administrator starts the import. A case retains its number, and a re-uploaded row updates its case
+unless the case has been changed in the portal. No notifications are sent.
 """
 
 from __future__ import annotations
@@ -33,14 +33,14 @@ from services.chassis.norway import start_of_day
 
 READ_AT_ONCE = 500
 BROUGHT_AT_ONCE = 250
-"""A transaction of about a second at most, which holds nothing that others want."""
+"""Rows imported per transaction: about a second at most, with no contended locks."""
 CHANGED_HERE = LegacyProblem(column="number", code="changed_here", keeps_out=False)
 NUMBER_TAKEN = LegacyProblem(column="number", code="number_taken", keeps_out=True)
 ROLES: tuple[PartyRole, PartyRole] = ("PRO", "UTF")
 
 
 def read_next(work: Work) -> int:
-    """See what is wrong with the next rows; returns how many."""
+    """Validate the next batch of staged rows and return its size."""
     rows = imports.lock_due(work.session, "unread", READ_AT_ONCE)
     if not rows:
         return 0
@@ -55,14 +55,14 @@ def read_next(work: Work) -> int:
 
 
 def _read(row: StagedCase, words: Vocabulary, work: Work) -> LegacyCase | None:
-    """The case it is, None when something keeps it out; the row knows what is wrong with it."""
+    """Parse a staged row and store its problems on it; return None if any blocks the import."""
     today = local_day(work.now)
     case, row.problems = read_row(row.number, row.said, words, today=today, repeated=row.repeated)
     return case
 
 
 def bring_next(work: Work) -> int:
-    """Make or change the cases of the next rows; returns how many rows."""
+    """Create or update the cases for the next batch of ready rows and return its size."""
     rows = imports.lock_due(work.session, "ready", BROUGHT_AT_ONCE)
     if not rows:
         imports.rest_where_done(work.session)
@@ -74,9 +74,7 @@ def bring_next(work: Work) -> int:
 
 
 def find_firms_next(work: Work) -> int:
-    """Give cases to firms that were let in after them, and a part in those they were on; returns
-    how many.
-    """
+    """Link imported cases to applicants and parties approved since; return the number of cases."""
     found = _give_to_applicants(work) or _let_parties_in(work)
     for row in found:
         row.version += 1
@@ -96,7 +94,7 @@ def _let_parties_in(work: Work) -> list[Case]:
     found = firms.lock_joined(work.session, BROUGHT_AT_ONCE)
     for awaited, row, firm in found:
         work.session.delete(awaited)
-        others = parties.list_current(work.session, row.id)  # somebody may have invited it here
+        others = parties.list_current(work.session, row.id)  # it may already be invited
         if firm.firm_id not in {row.firm_id, *(each.firm_id for each in others)}:
             work.session.add(_party(row, firm, awaited.role))
     return list({row.id: row for _, row, _ in found}.values())
@@ -122,7 +120,7 @@ def _publish(work: Work, utility: str, rows: Sequence[Case]) -> None:
 
 
 class _Batch:
-    """Rows of one utility, with all that they name looked up together."""
+    """A batch of one utility's staged rows, with their related data loaded in bulk."""
 
     def __init__(self, work: Work, rows: Sequence[StagedCase]) -> None:
         self.work, self.rows = work, rows
@@ -148,7 +146,7 @@ class _Batch:
         self.new: list[tuple[Case, LegacyCase]] = []
 
     def bring(self) -> list[Case]:
-        """Those that are new or changed."""
+        """Import the rows and return the cases that were created or changed."""
         brought = [self._one(row) for row in self.rows]
         self._add_new()
         return [case for case in brought if case is not None]
@@ -167,7 +165,7 @@ class _Batch:
             row.state, row.problems = "stopped", [*row.problems, NUMBER_TAKEN]
             return None
         case = self.known.get(row.case_id) if row.case_id else self._begin(row)
-        if case is None:  # somebody is at it: next time
+        if case is None:  # locked by another transaction: retry in a later batch
             return None
         row.state = "done"
         if case.moves > row.moves:
@@ -195,7 +193,7 @@ class _Batch:
         )
 
     def _write(self, row: Case, legacy: LegacyCase) -> None:
-        """All that the file says of a case, with an entry in its history."""
+        """Copy the imported values to the case and add a history entry."""
         work = self.work
         case_type = case_types.get_newest(work.session, self.utility, legacy.type, work.now)
         case = LockedDraft(work, row, actor=Actor.system("cases", self.utility))
@@ -218,7 +216,7 @@ class _Batch:
         self._write_history(row, legacy)
 
     def _firm(self, legacy: LegacyCase) -> FirmRef:
-        """One that is not here sees its cases when it has been let in."""
+        """Return the applicant; an unapproved firm has no id until it is approved and linked."""
         firm = self.firms.get(legacy.orgnr)
         return firm.ref if firm else FirmRef(firm_id="", name=legacy.firm, orgnr=legacy.orgnr)
 
@@ -240,11 +238,13 @@ class _Batch:
         self.work.append(entry)
 
     def _add_new(self) -> None:
-        """New cases together, with further firms, and a clock where the utility owes an answer."""
+        """Insert the new cases and their parties; start the clock where it is the utility's
+        turn.
+        """
         session = self.work.session
         further = [each for row, legacy in self.new for each in self._further_firms(row, legacy)]
         session.add_all(row for row, _ in self.new)
-        session.flush()  # what follows names the cases
+        session.flush()  # the rows below reference the cases
         session.add_all(further)
         for row, _ in self.new:
             if row.waiting_on == "utility" and row.received_at:
@@ -253,7 +253,7 @@ class _Batch:
                 clocks.advance(session, row, rule, "start", row.received_at)
 
     def _further_firms(self, row: Case, legacy: LegacyCase) -> Iterator[CaseParty | AwaitedParty]:
-        """Each once, and not the applicant again."""
+        """Yield a party for the designer and the builder, skipping duplicates and the applicant."""
         named = dict(zip((legacy.designer, legacy.builder), ROLES, strict=True))
         for orgnr, role in named.items():
             firm = self.firms.get(orgnr)
@@ -264,7 +264,7 @@ class _Batch:
 
 
 def _party(row: Case, firm: KnownFirm, role: PartyRole) -> CaseParty:
-    """A firm that was on the case; it may contribute while that goes on."""
+    """Add a firm as an active party: a contributor on an open case, a reader on an ended one."""
     right: PartyRight = "read" if row.status in ENDED else "contribute"
     row.parties = {**row.parties, firm.firm_id: right}
     return CaseParty(
@@ -283,7 +283,7 @@ def _party(row: Case, firm: KnownFirm, role: PartyRole) -> CaseParty:
 
 
 def _form(case_type: CaseType, legacy: LegacyCase) -> dict[str, Any]:
-    """What the type's form has room for."""
+    """Build form answers from the imported values that the case type has fields for."""
     fields = case_type.fields
     form: dict[str, Any] = {}
     if legacy.place and case_type.property_field:
@@ -299,7 +299,7 @@ def _form(case_type: CaseType, legacy: LegacyCase) -> dict[str, Any]:
 
 
 def _decision(legacy: LegacyCase, ended: datetime | None) -> DecisionView | None:
-    """That there was one, and when; its words are in the old system's letter."""
+    """Build a decision with outcome and date only; its text is in the old system's letter."""
     if ended is None or legacy.status not in DECIDED:
         return None
     by = PersonRef(person_id="", name=legacy.caseworker) if legacy.caseworker else None

@@ -1,4 +1,4 @@
-"""Bringing in the cases of the system that was there before."""
+"""RPC operations for importing cases from a utility's previous system."""
 
 from __future__ import annotations
 
@@ -47,7 +47,7 @@ LONGEST_NUMBER = 60
 
 
 def stage_legacy_cases(request: StageLegacyCases, work: Work) -> StagedRows:
-    """Store the rows; a sweep validates them within seconds.
+    """Stage uploaded rows; a periodic task validates them within seconds.
 
     Raises RoleMissing, UnreadableLegacyFile.
     """
@@ -86,30 +86,30 @@ def _cells_by_field(request: StageLegacyCases) -> Iterator[tuple[int, dict[Legac
 
 
 def get_legacy_columns(request: GetLegacyColumns, work: Work) -> ColumnSpec:
-    """Raises RoleMissing."""
+    """Return the columns that an import file may have. Raises RoleMissing."""
     del request
     ensure_role(work.actor, "administrator")
     return column_spec()
 
 
 def get_legacy_import(request: GetLegacyImport, work: Work) -> LegacyImport:
-    """Counted each time, so it is what holds. Raises RoleMissing."""
+    """Return the status of the import, with freshly computed counts. Raises RoleMissing."""
     del request
     ensure_role(work.actor, "administrator")
     return _view(work)
 
 
 def list_legacy_rows(request: ListLegacyRows, work: Work) -> LegacyRows:
-    """In the order of the file. Raises RoleMissing."""
+    """List staged rows in file order. Raises RoleMissing."""
     ensure_role(work.actor, "administrator")
     rows, following = imports.list_page(work.session, work.actor.utility, request)
     return LegacyRows(items=[row.view() for row in rows], next=following)
 
 
 def mend_legacy_row(request: MendLegacyRow, work: Work) -> LegacyRow:
-    """Read again at once by the sweep; a number that stands twice counts as looked at.
+    """Correct the cells of a staged row and queue it for validation.
 
-    Raises RoleMissing, LegacyRowNotFound.
+    This also clears the row's duplicate-number flag. Raises RoleMissing, LegacyRowNotFound.
     """
     ensure_role(work.actor, "administrator")
     row = imports.lock(work.session, work.actor.utility, request.number)
@@ -124,7 +124,10 @@ def mend_legacy_row(request: MendLegacyRow, work: Work) -> LegacyRow:
 
 
 def explain_legacy_word(request: ExplainLegacyWord, work: Work) -> Nothing:
-    """Raises RoleMissing, and InvalidRequest for what is no type or status here."""
+    """Map a type or status name from the old system to one in the portal.
+
+    Raises RoleMissing, and InvalidRequest if the target type or status does not exist.
+    """
     ensure_role(work.actor, "administrator")
     if request.means not in _meanings(work)[request.column]:
         raise InvalidRequest(errors=[FieldError(field="means", code="literal_error")])
@@ -136,7 +139,10 @@ def explain_legacy_word(request: ExplainLegacyWord, work: Work) -> Nothing:
 
 
 def bring_over_legacy_cases(request: BringOverLegacyCases, work: Work) -> LegacyImport:
-    """It goes on by itself until nothing is ready, also after a restart. Raises RoleMissing."""
+    """Start or pause the import.
+
+    Once started, it runs until no row is ready, also after a restart. Raises RoleMissing.
+    """
     ensure_role(work.actor, "administrator")
     by = PersonRef(person_id=work.actor.user_id, name=work.actor.name)
     imports.begin(work.session, work.actor.utility, by, work.now, go=request.go)
@@ -146,7 +152,7 @@ def bring_over_legacy_cases(request: BringOverLegacyCases, work: Work) -> Legacy
 
 
 def discard_legacy_rows(request: DiscardLegacyRows, work: Work) -> Nothing:
-    """Cases that were made stay. Raises RoleMissing."""
+    """Delete the staged rows that have no case; imported cases remain. Raises RoleMissing."""
     ensure_role(work.actor, "administrator")
     imports.discard(work.session, work.actor.utility, request.upload)
     work.record("legacy_rows_discarded", chain=_chain(work), facts={})

@@ -1,4 +1,4 @@
-"""Periodic tasks of the import of old cases."""
+"""Periodic tasks of the legacy import."""
 
 from __future__ import annotations
 
@@ -7,10 +7,10 @@ from services.chassis.db.work import Work
 
 
 def bring_legacy_cases(work: Work) -> int:
-    """Look at rows of an earlier system's file, and make cases of those that are ready."""
+    """Validate the next staged rows or, if there are none, import the next ready rows."""
     return importer.read_next(work) or importer.bring_next(work)
 
 
 def find_firms_of_legacy_cases(work: Work) -> int:
-    """A firm that was let in later sees the cases it had before."""
+    """Link imported cases to firms that were approved after the import."""
     return importer.find_firms_next(work)

@@ -1,4 +1,4 @@
-"""Messages between firm and utility about a case."""
+"""Operations for messages between a firm and the utility about a case."""
 
 from __future__ import annotations
 
@@ -23,14 +23,14 @@ from services.chassis.messages import Nothing
 
 
 def list_messages(request: ListMessages, work: Work) -> Dialogue:
-    """The newest page or, from a cursor, older ones. Raises CaseNotFound."""
+    """Return the latest page of a case's messages, or older ones by cursor. Raises CaseNotFound."""
     cases.get(work, request.case_id)
     messages, older = dialogue.list_page(work.session, work.actor, request)
     return Dialogue(items=_entries(work, messages), next=older)
 
 
 def send_message(request: SendMessage, work: Work) -> DialogueEntry:
-    """Write to the other side, which is notified after a quiet moment; or an internal note.
+    """Send a message, or add an internal note. The other side is notified after a short delay.
 
     Raises CaseNotFound, RoleMissing, NotYourPart, ActionNotOpen, InvalidRequest, DocumentNotReady.
     """
@@ -38,7 +38,7 @@ def send_message(request: SendMessage, work: Work) -> DialogueEntry:
 
 
 def settle_question(request: SettleQuestion, work: Work) -> CaseView:
-    """Somebody at the utility says that it needs no answer, or has had one by telephone.
+    """Close the firm's question without a written answer, for example after a phone call.
 
     Raises CaseNotFound, RoleMissing.
     """
@@ -51,10 +51,10 @@ def settle_question(request: SettleQuestion, work: Work) -> CaseView:
 
 
 def read_messages(request: ReadMessages, work: Work) -> Nothing:
-    """Mark messages as read; when the reader's side has read all, its notice is cancelled.
+    """Mark messages as read, and cancel the pending notification once the side has read all.
 
-    Staff who cannot answer leave no mark: the firm would think that somebody handles it. Raises
-    CaseNotFound.
+    Staff who cannot reply leave no read receipt, which would suggest to the firm that the message
+    is being handled. Raises CaseNotFound.
     """
     case, side = cases.get(work, request.case_id), dialogue.side_of(work.actor)
     if side == "utility" and not work.actor.has(*STAFF_CORRESPONDENTS):
@@ -66,7 +66,7 @@ def read_messages(request: ReadMessages, work: Work) -> Nothing:
 
 
 def _entries(work: Work, messages: Sequence[CaseMessage]) -> list[DialogueEntry]:
-    """Each with its read marks; one statement for all marks."""
+    """Build message views with their read receipts, which are loaded in one query."""
     marks = dialogue.list_readings(work.session, messages)
     return [_entry(message, marks[message.id], work.actor.user_id) for message in messages]
 

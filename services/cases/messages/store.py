@@ -1,4 +1,4 @@
-"""Which side of a case is to be notified of messages it has not read, and when."""
+"""Storage of pending, debounced notifications about unread case messages."""
 
 from __future__ import annotations
 
@@ -12,14 +12,14 @@ from services.cases.contract.types.dialogue import Side
 from services.cases.model import Case, MessageNotice
 
 QUIET = timedelta(seconds=60)
-"""Messages closer than this are notified of together."""
+"""Debounce period: messages closer together than this share one notification."""
 LONGEST = timedelta(minutes=10)
-"""The most a notice waits, however long somebody goes on writing."""
+"""Maximum delay of a notification while new messages continue to arrive."""
 AT_ONCE = 100
 
 
 def schedule(session: Session, case: Case, side: Side, at: datetime) -> None:
-    """Notify the side of one more message, unless it reads it first."""
+    """Schedule, or postpone, a notification to a side about unread messages."""
     session.execute(
         insert(MessageNotice)
         .values(case_id=case.id, side=side, first_at=at, last_at=at)
@@ -28,14 +28,14 @@ def schedule(session: Session, case: Case, side: Side, at: datetime) -> None:
 
 
 def cancel(session: Session, case: Case, side: Side) -> None:
-    """The side has read them."""
+    """Cancel a side's pending notification because it has read the messages."""
     session.execute(delete(MessageNotice).filter_by(case_id=case.id, side=side))
 
 
 def lock_due(session: Session, at: datetime) -> list[tuple[MessageNotice, Case]]:
-    """Notices that are due, with their case; both locked, longest waiting first.
+    """Lock the due notifications and their cases, longest waiting first.
 
-    A case somebody else has locked is skipped: a new message postpones its notice anyway.
+    Locked cases are skipped: a new message would postpone the notification anyway.
     """
     rows = session.execute(
         select(MessageNotice, Case)

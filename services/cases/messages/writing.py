@@ -1,4 +1,4 @@
-"""A message to the other side of a case, written in the portal or as an answer to a mail."""
+"""Adding a message to a case, from the portal or from an email reply."""
 
 from __future__ import annotations
 
@@ -18,14 +18,14 @@ from services.chassis.db.work import Work
 from services.chassis.messages import Actor, FieldError, InvalidRequest
 
 MOST_MAILED = 20
-"""Messages a person may send to a case by mail within a day: who has the mail has the address."""
+"""Daily limit on emailed messages per person and case, since a reply address can leak."""
 A_DAY = timedelta(days=1)
 
 
 def write(work: Work, request: SendMessage, *, by_mail: bool = False) -> CaseMessage:
-    """Write as the actor; the other side is notified after a quiet moment, unless it is a note.
+    """Add the actor's message and, unless it is an internal note, schedule a notification.
 
-    Who answers has read what came before. Raises CaseNotFound, RoleMissing, NotYourPart,
+    Writing marks the earlier messages as read. Raises CaseNotFound, RoleMissing, NotYourPart,
     ActionNotOpen, InvalidRequest, DocumentNotReady.
     """
     case = LockedCase.load(work, request.case_id)
@@ -49,9 +49,9 @@ def write(work: Work, request: SendMessage, *, by_mail: bool = False) -> CaseMes
 
 
 def writer_by_mail(work: Work, case_id: str, person_id: str) -> Actor | None:
-    """Somebody who writes for the case's firm now, as that firm; None for anybody else.
+    """Return an actor for an email's sender if they may write for the case's firm, else None.
 
-    Staff write in the portal alone: in the utility's name a mail proves too little.
+    Staff must use the portal: email is too weakly authenticated to speak for the utility.
     """
     session = work.session
     case = cases.lock_for_event(session, case_id, work.actor.utility)

@@ -1,4 +1,4 @@
-"""An order that is being changed: status, window, log and what is told of it go together."""
+"""State changes of a work order, which update its status, window and log and publish events."""
 
 from __future__ import annotations
 
@@ -40,7 +40,7 @@ from services.chassis.messages import FieldError
 
 
 class LockedOrder(VisibleOrder):
-    """An order under the lock of its case."""
+    """A work order that may be changed because its case is locked."""
 
     def __init__(self, case: LockedCase, row: WorkOrder) -> None:
         super().__init__(case.work, row, order_rules.get(case.work.session, row.utility))
@@ -48,16 +48,16 @@ class LockedOrder(VisibleOrder):
 
     @classmethod
     def load(cls, work: Work, order_id: str, *, seen: int | None = None) -> Self:
-        """The order, to be changed.
+        """Load an order for changing and lock its case.
 
-        Raises OrderNotFound, and OrderMoved when it has got another time since its log was as long
-        as it was `seen`.
+        `seen` is the length of the order's log when the caller read it. Raises OrderNotFound, and
+        OrderMoved if the order has been rescheduled since.
         """
         row = orders.get(work, order_id)
         case = cases.lock_for_event(work.session, row.case_id, row.utility)
         if case is None:
             raise OrderNotFound
-        work.session.refresh(row)  # another may have changed it while we waited for the case
+        work.session.refresh(row)  # it may have changed while waiting for the case lock
         if seen is not None and any(entry.action in RETIMING for entry in row.log[seen:]):
             raise OrderMoved
         return cls(LockedCase(work, case), row)
@@ -71,7 +71,10 @@ class LockedOrder(VisibleOrder):
         *,
         for_firm: FirmRef | None = None,
     ) -> Self:
-        """A new order, told of by `tell`; the utility has accepted what it places for a firm."""
+        """Create an order; the caller publishes the event.
+
+        Orders placed `for_firm` start accepted.
+        """
         work, row, actor = case.work, case.row, case.work.actor
         contact = None if for_firm else PersonRef(person_id=actor.user_id, name=actor.name)
         own = FirmRef(firm_id=actor.firm_id, name=actor.firm_name, orgnr=actor.firm_orgnr)
@@ -105,9 +108,9 @@ class LockedOrder(VisibleOrder):
 
     @classmethod
     def end_all(cls, case: LockedCase, reason: str) -> None:
-        """Nobody comes any more for a case that has ended, or is to be decided anew.
+        """Cancel the pending orders of a case that has ended or is to be decided again.
 
-        But water that is off is turned on as ordered.
+        A turn-on order remains if the water is currently off.
         """
         placed = orders.list_of_case(case.work.session, case.row.id)
         needed = "turn_on" if Water(placed).is_off else None
@@ -117,9 +120,9 @@ class LockedOrder(VisibleOrder):
 
     @classmethod
     def route_all(cls, case: LockedCase) -> None:
-        """The case's new zone comes instead, and has yet to say when and with whom.
+        """Move the case's pending orders to its new zone, which must plan them again.
 
-        A crew that is already there finishes.
+        Orders already in progress are not moved.
         """
         for row in orders.list_of_case(case.work.session, case.row.id):
             if row.status in {*COMING, "postponed"}:
@@ -135,8 +138,9 @@ class LockedOrder(VisibleOrder):
         self.emit(OrderRouted, zone_email=self.zone_email)
 
     def call_off_needless_turn_on(self, reason: str) -> None:
-        """With the shutting off given up there is nothing to turn on. Left open, such an order
-        would hide later that water is off and nobody has ordered it on.
+        """Cancel the turn-on orders that are left after their shut-off order was abandoned.
+
+        Left open, such an order would hide a later shut-off that has no turn-on order.
         """
         placed = orders.list_of_case(self.work.session, self.row.case_id)
         if self.row.kind != "shut_off" or not Water(placed).leaves_nothing_to_turn_on:
@@ -147,9 +151,9 @@ class LockedOrder(VisibleOrder):
 
     @classmethod
     def call_off_work(cls, case: LockedCase) -> None:
-        """The work is done without what was ordered for it; whoever ordered is told.
+        """Cancel the pending orders for work that was completed without them, notifying the firm.
 
-        Raises ChangeTooLate when the crew may be on its way.
+        Raises ChangeTooLate if the crew may already be on its way.
         """
         for order in cls.list_coming_for_work(case):
             limit = order.change_until
@@ -160,7 +164,7 @@ class LockedOrder(VisibleOrder):
 
     @classmethod
     def list_coming_for_work(cls, case: LockedCase) -> list[Self]:
-        """What was ordered for the work itself; nobody has gone out yet."""
+        """Return the orders for the construction work itself that have not been started."""
         placed = orders.list_of_case(case.work.session, case.row.id)
         coming = {*COMING, "postponed"}
         return [cls(case, row) for row in placed if row.kind in FOR_WORK and row.status in coming]
@@ -178,11 +182,15 @@ class LockedOrder(VisibleOrder):
         )
 
     def ensure_open(self, action: str) -> OrderMove:
-        """Raises what `apply` would."""
+        """Check that `action` is allowed without performing it.
+
+        Raises the same errors as `apply`.
+        """
         return order_moves.choose(self.context, action)
 
     def apply(self, action: str, *, reason: str = "", status: OrderStatus | None = None) -> None:
-        """Make the move; the case's timeline tells it. `status` stands instead of the move's own.
+        """Perform an order action and record it in the case timeline; `status` overrides the
+        target.
 
         Raises ActionNotOpen, RoleMissing, ChangeTooLate.
         """
@@ -193,10 +201,10 @@ class LockedOrder(VisibleOrder):
         self.case.update_waiting_on()
 
     def reopen(self, reason: str) -> None:
-        """It goes on from where it was before it was said to be done.
+        """Restore the status that the order had before it was marked as done.
 
-        The zone plans it anew when its crew has got another order then. Raises RoleMissing, and
-        ActionNotOpen after a day or when something has followed.
+        If its crew has since been booked for that time, the zone must plan it again. Raises
+        RoleMissing, and ActionNotOpen after a day or if later events have superseded the order.
         """
         self.ensure_open("reopen")
         if self._is_followed:
@@ -208,8 +216,9 @@ class LockedOrder(VisibleOrder):
 
     @property
     def _is_followed(self) -> bool:
-        """The water was turned on or off again since, or nobody comes for the case any more; but
-        water that is off is turned on whatever has become of the case.
+        """Whether the water was turned on or off again since, or the case has ended.
+
+        The end of the case does not supersede a turn-on order.
         """
         if self.row.kind == "turn_on":
             return self.water.is_off
@@ -226,7 +235,7 @@ class LockedOrder(VisibleOrder):
         return any(each.crew == row.crew for each in booked)
 
     def facts(self) -> dict[str, Any]:
-        """What the case's timeline says of it."""
+        """Return the order's details for an entry in the case timeline."""
         row = self.row
         return {
             "order": row.number,
@@ -235,48 +244,53 @@ class LockedOrder(VisibleOrder):
         }
 
     def open_book(self) -> OrderBook:
-        """The windows it may have instead of its own. Raises KindNotOffered."""
+        """Lock the order rules and return an `OrderBook` for rescheduling.
+
+        Raises KindNotOffered.
+        """
         row = self.row
         rules = order_rules.view(order_rules.lock(self.work.session, row.utility))
         return OrderBook(self.work, rules, zone=row.zone, kind=row.kind, besides=row.id)
 
     def book(self, booked: Booked) -> None:
-        """Its window from now on."""
+        """Assign the booked time window and crew to the order."""
         row = self.row
         row.starts_at, row.ends_at = booked.at.starts_at, booked.at.ends_at
         row.crew = booked.crew
 
     @property
     def water(self) -> Water:
-        """How it stands on the case, with this order as it is now."""
+        """The case's water supply state, derived from all its orders including this one."""
         return Water(orders.list_of_case(self.work.session, self.row.case_id))
 
     @property
     def leaves_water_off(self) -> bool:
-        """Given up, it was to turn on water that is off, and nobody else is to."""
+        """Whether this is an abandoned turn-on order that leaves the water off with no other
+        order.
+        """
         return self.row.kind == "turn_on" and self.water.is_forgotten
 
     def ensure_water_in_order(self) -> None:
-        """Raises NoWorkThatDay when the water would be turned on before it is shut off."""
+        """Raise NoWorkThatDay if the water would be turned on before it is shut off."""
         if self.row.kind in {"shut_off", "turn_on"} and self.water.is_planned_backwards:
             code = "before_shut_off" if self.row.kind == "turn_on" else "after_turn_on"
             raise NoWorkThatDay(errors=[FieldError(field="wanted.date", code=code)])
 
     @property
     def window(self) -> OrderWindow | None:
-        """When somebody comes, as events tell it."""
+        """The scheduled time window in the form used by events, or None."""
         row = self.row
         if row.starts_at is None or row.ends_at is None:
             return None
         return OrderWindow(starts_at=row.starts_at, ends_at=row.ends_at)
 
     def give_up_window(self) -> None:
-        """Others may have it."""
+        """Release the order's time window and crew for other orders."""
         self.row.starts_at = self.row.ends_at = None
         self.row.crew = ""
 
     def emit(self, event: type[OrderEvent], **facts: Any) -> None:
-        """Publish the event with the order as it stands."""
+        """Publish an order event with the order's current state."""
         row = self.row
         order = OrderFacts(
             order_id=row.id,
@@ -296,7 +310,7 @@ class LockedOrder(VisibleOrder):
 
     @property
     def zone_email(self) -> str:
-        """Where the zone reads of its orders."""
+        """The email address at which the zone receives order notifications."""
         return self.case.zone.email if self.case.zone else ""
 
     def _write(self, action: str, reason: str) -> None:
@@ -312,6 +326,6 @@ class LockedOrder(VisibleOrder):
         row.log = [*row.log, entry]
 
     def view(self) -> OrderView:
-        """As the actor sees it."""
+        """Flush pending changes and build the order's view for the actor."""
         self.work.session.flush()
         return super().view()

@@ -1,4 +1,4 @@
-"""Gives windows away: one order after the other, so that nobody gets what another has."""
+"""Allocation of time windows and crews to orders, one order at a time to avoid double booking."""
 
 from __future__ import annotations
 
@@ -41,19 +41,19 @@ from services.chassis.norway import end_of_day, is_working_day, start_of_day
 
 @dataclass(frozen=True)
 class Booked:
-    """A window, and the crew that comes; none in a zone that plans by hand."""
+    """A booked time window and its crew; the crew is empty in a zone that plans manually."""
 
     at: Interval
     crew: str
 
 
 class OrderBook:
-    """The windows of one zone for one kind of work."""
+    """The bookable time windows of one zone for one kind of order."""
 
     def __init__(
         self, work: Work, rules: OrderRules, *, zone: str, kind: OrderKind, besides: str = ""
     ) -> None:
-        """To look things up in; `besides` is an order that gives up the window it has.
+        """Prepare the lookup, ignoring the current booking of the order `besides`.
 
         Raises KindNotOffered.
         """
@@ -64,11 +64,11 @@ class OrderBook:
 
     @property
     def earliest(self) -> date:
-        """The first day one that is ordered now may have."""
+        """The earliest day that an order placed now can be booked for."""
         return self.rule.lead.earliest_day(self.work.now, self.rules.closed)
 
     def days(self, first: date, last: date) -> list[OrderDay]:
-        """Those one can still order for, as far ahead as a firm may."""
+        """Return the bookable days from `first` to `last`, limited to the booking horizon."""
         today = local_day(self.work.now)
         first, last = max(first, today), min(last, today + AHEAD)
         bookings = self._bookings(Interval(start_of_day(first), end_of_day(last)))
@@ -84,7 +84,7 @@ class OrderBook:
         )
 
     def take_for_firm(self, wanted: WantedTime) -> Booked:
-        """A window of the rules. Raises OrderTooLate, NoWorkThatDay, WindowTaken."""
+        """Pick a standard window for a firm. Raises OrderTooLate, NoWorkThatDay, WindowTaken."""
         day, closed = wanted.day, self.rules.closed
         if day - local_day(self.work.now) > AHEAD or not is_working_day(day, closed):
             raise NoWorkThatDay(errors=[FieldError(field="wanted.date", code="no_work_that_day")])
@@ -99,7 +99,7 @@ class OrderBook:
         raise WindowTaken(next=self._next_free(day))
 
     def take_for_zone(self, wanted: WantedTime, crew: str) -> Booked:
-        """Any time from today on that the zone says, with the crew it names.
+        """Pick a window for the zone, which may choose any time from today on and name the crew.
 
         Raises NoSuchCrew, NoWorkThatDay, WindowTaken.
         """
@@ -119,7 +119,9 @@ class OrderBook:
         raise WindowTaken(next=self._next_free(wanted.day))
 
     def is_odd(self, at: Interval) -> bool:
-        """At night, on a day off, or later than a firm may order: a slip is soon made."""
+        """Return whether the time is a likely typo: at night, on a day off or beyond the
+        horizon.
+        """
         time = at.shown()
         far_ahead = time.day - local_day(self.work.now) > AHEAD
         by_day = DAYTIME.from_ <= time.from_ < time.to <= DAYTIME.to
@@ -139,11 +141,11 @@ class OrderBook:
         return Booked(at, found.code) if found else None
 
     def _crews_called(self, code: str) -> list[Crew]:
-        """The zone's crew of that code, which another zone may use as well."""
+        """Return this zone's crews with the code; codes are unique only within a zone."""
         return [each for each in self.rules.crews if (each.zone, each.code) == (self.zone, code)]
 
     def _next_free(self, after: date) -> dict[str, str] | None:
-        """The first free window from that day on, as a firm would order it."""
+        """Return the first free standard window on or after a day, as JSON, or None."""
         for day in self.days(after, after + timedelta(days=21)):
             for window in day.windows:
                 if window.free:

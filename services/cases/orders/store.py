@@ -1,4 +1,4 @@
-"""Which cases stand in a calendar: for a planned start, or what their firm is to do by a day."""
+"""Calendar queries: cases with a planned start or a firm's deadline in a period."""
 
 from __future__ import annotations
 
@@ -17,14 +17,14 @@ from services.chassis.db.work import Work
 from services.chassis.norway import end_of_day, start_of_day
 
 MOST = 2000
-"""Of each kind; a week of the largest utility has some hundred."""
+"""Maximum calendar entries of each kind; the largest utility has a few hundred a week."""
 SHOWN = (*search.SHOWN, Case.started_at, Case.moves)
-"""What any list shows, whether the work has begun, and the entry's revision."""
+"""Columns loaded for the calendar: the list columns, the start time and the entry's revision."""
 _STARTS_ON = literal_column(PLANNED_START, Text)
 
 
 def list_starting(work: Work, first: date, last: date, zone: str = "") -> list[tuple[Case, date]]:
-    """Approved cases whose firm means to begin within the days, with the day."""
+    """Return the approved cases with a planned start in the period, each with its start date."""
     found: list[tuple[Case, date]] = []
     for shared in _halves(work):
         rows = work.session.execute(
@@ -44,7 +44,7 @@ def list_starting(work: Work, first: date, last: date, zone: str = "") -> list[t
 
 
 def list_owing(work: Work, first: date, last: date) -> list[Case]:
-    """The firm's cases with a letter to answer, or work to document, by one of the days."""
+    """Return the firm's cases with a letter answer or final documentation due in the period."""
     owing = or_(
         Case.status == "information_requested",
         and_(Case.status.in_(BUILDING), Case.waiting_on == "firm"),
@@ -67,7 +67,7 @@ def list_owing(work: Work, first: date, last: date) -> list[Case]:
 
 
 def list_duties(work: Work, first: date, last: date) -> list[tuple[Duty, Case]]:
-    """What permits oblige the firm to by one of the days, as far as it is not done."""
+    """Return the firm's unfulfilled permit obligations that are due in the period."""
     found: list[tuple[Duty, Case]] = []
     for shared in _halves(work):
         rows = work.session.execute(
@@ -88,5 +88,5 @@ def list_duties(work: Work, first: date, last: date) -> list[tuple[Duty, Case]]:
 
 
 def _halves(work: Work) -> Sequence[bool]:
-    """A firm's own cases and those it takes part in are read off indexes of their own."""
+    """Return the `shared` values to query: a firm's own and shared cases use separate indexes."""
     return (False, True) if side_of(work.actor) == "firm" else (False,)

@@ -8,9 +8,9 @@ from services.cases.search.store import place_words
 from services.chassis.db.work import Work
 
 LEARNED_FROM = timedelta(days=1)
-"""Cases sent in so lately are looked through for new words; more than a restart takes."""
+"""How far back submitted cases are scanned for new address words; longer than a restart."""
 
 
 def learn_place_words(work: Work) -> int:
-    """Remember the streets of new cases, for searches that are nearly spelled right."""
+    """Add the street names of new cases to the dictionary that corrects misspelled searches."""
     return place_words.learn(work.session, work.now - LEARNED_FROM)

@@ -1,1 +1,4 @@
-"""Reads and writes of cases' own tables; nothing else speaks SQL."""
+"""Database queries shared by the features of the cases service.
+
+May import `model`, `catalogue`, `domain` and `contract`, but neither `case` nor a feature.
+"""

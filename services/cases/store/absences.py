@@ -1,4 +1,4 @@
-"""Approvers who are away, with those who stand in for them."""
+"""Queries for approvers' absences and their stand-ins."""
 
 from __future__ import annotations
 
@@ -15,31 +15,31 @@ from services.chassis.clock import OSLO
 
 
 def list_after(session: Session, utility: str, at: datetime) -> Sequence[Absence]:
-    """Those that run then, or are to come."""
+    """Return the absences that are ongoing at `at` or start later."""
     found = select(Absence).where(Absence.utility == utility, Absence.ends_at > at)
     return session.scalars(found.order_by(Absence.starts_at, Absence.person_id)).all()
 
 
 def list_running(session: Session, utility: str, at: datetime) -> Sequence[Absence]:
-    """Those that run then."""
+    """Return the absences that are ongoing at `at`."""
     return [each for each in list_after(session, utility, at) if each.starts_at <= at]
 
 
 def remove(session: Session, utility: str, person_id: str) -> None:
-    """They are not away any more."""
+    """Delete an approver's absence at a utility."""
     session.execute(
         delete(Absence).where(Absence.utility == utility, Absence.person_id == person_id)
     )
 
 
 def forget_person(session: Session, person_id: str) -> None:
-    """Neither away nor a stand-in."""
+    """Delete every absence in which the person is the absentee or the stand-in."""
     theirs = or_(Absence.person_id == person_id, Absence.stand_in_id == person_id)
     session.execute(delete(Absence).where(theirs))
 
 
 def lock_begun(session: Session, at: datetime) -> Sequence[Absence]:
-    """Those whose stand-in has not been told yet, at every utility."""
+    """Lock the ongoing absences, at all utilities, whose stand-in has not been notified yet."""
     return session.scalars(
         select(Absence)
         .where(Absence.told_at.is_(None), Absence.starts_at <= at, Absence.ends_at > at)
@@ -48,19 +48,19 @@ def lock_begun(session: Session, at: datetime) -> Sequence[Absence]:
 
 
 def count_waiting(session: Session, utility: str) -> int:
-    """Proposals that wait for an approver."""
+    """Count the proposed decisions that await an approver."""
     waiting = select(func.count()).where(Case.utility == utility)
     return session.scalar(waiting.where(Case.status == "awaiting_approval")) or 0
 
 
 def name(session: Session, person_id: str) -> PersonRef:
-    """Somebody as they are called now."""
+    """Return a reference to the person, with their current name."""
     person = session.get(KnownPerson, person_id)
     return PersonRef(person_id=person_id, name=person.name if person else "")
 
 
 def view(session: Session, absence: Absence) -> AbsenceView:
-    """With names and days."""
+    """Build the view of an absence, with people's names and its first and last day in Oslo time."""
     return AbsenceView(
         person=name(session, absence.person_id),
         stand_in=name(session, absence.stand_in_id),

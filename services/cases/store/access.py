@@ -1,10 +1,10 @@
-"""Who sees which cases, as one SQL predicate made of parts that lists use by themselves.
+"""Access control for cases, expressed as SQL predicates.
 
-`visible` is for one case: it is what single fetch, changes and their events ask. A list asks for
-`in_list`, the firm's own cases or those it only takes part in, so that each is read off an index of
-its own. `visible` is the two together and what a firm had that was merged into one's own: the lists
-get those a few at a time (`case_updates.py`). A firm a case was transferred from sees a snapshot
-(`store/previous_firms.py`), never the case.
+`visible` is used to fetch or change a single case. Lists use `in_list`, which selects either the
+firm's own cases or the cases it is a party to, so that each list can use its own index. `visible`
+covers both, plus the cases of firms merged into the actor's firm; those reach the lists as
+`updates/batches.py` reassigns them. A firm that a case was transferred from sees only a snapshot
+(`store/previous_firms.py`).
 """
 
 from __future__ import annotations
@@ -20,11 +20,13 @@ from services.chassis.messages import Actor
 
 Side = Literal["firm", "staff", "nobody"]
 Value = str | BindParameter[str]
-"""Known now, or a parameter of a statement that is built once."""
+"""A literal string, or a bind parameter of a cached statement."""
 
 
 def side_of(actor: Actor) -> Side:
-    """On which side of a utility's cases somebody is; nobody reads them without a role there."""
+    """Return whether the actor reads cases as a firm or as staff; "nobody" without a reader
+    role.
+    """
     if is_firm_reader(actor):
         return "firm"
     is_staff = actor.audience == "operator" and bool(actor.utility) and actor.has(*STAFF_READERS)
@@ -32,13 +34,13 @@ def side_of(actor: Actor) -> Side:
 
 
 def is_firm_reader(actor: Actor) -> bool:
-    """Somebody of a firm who may read its cases, acting at a utility."""
+    """Return whether the actor is a firm user with a role that may read its cases at a utility."""
     named = bool(actor.utility and actor.firm_id)
     return actor.audience == "contractor" and named and actor.has(*FIRM_READERS)
 
 
 def standing_of(case: Case, actor: Actor) -> Standing:
-    """What the actor's side is on a case they may see."""
+    """Return the actor's access level on a visible case: utility, applicant or a party's right."""
     if actor.audience != "contractor":
         return "utility"
     if actor.firm_id in {case.firm_id, case.firm.firm_id}:
@@ -47,18 +49,24 @@ def standing_of(case: Case, actor: Actor) -> Standing:
 
 
 def visible(actor: Actor) -> ColumnElement[bool]:
-    """A firm's people see its cases and those it is on, at the utility they act for; staff what
-    was sent to theirs."""
+    """Return the SQL condition for the cases that the actor may see.
+
+    Firm users see their firm's cases and those it is a party to, at the utility they act for. Staff
+    see the cases submitted to their utility.
+    """
     return visible_to(side_of(actor), actor.utility, actor.firm_id)
 
 
 def in_list(actor: Actor, *, shared: bool = False) -> ColumnElement[bool]:
-    """Half of `visible`: with `shared` the cases of other firms that one's own takes part in."""
+    """Return the SQL condition for the actor's case list.
+
+    With `shared`, it selects other firms' cases that the actor's firm is a party to.
+    """
     return _in_list(side_of(actor), actor.utility, actor.firm_id, shared=shared)
 
 
 def visible_to(side: Side, utility: Value, firm_id: Value) -> ColumnElement[bool]:
-    """`visible` for whoever acts on that side, at the utility, for the firm."""
+    """Return the `visible` condition for a given side, utility and firm instead of an actor."""
     own, shared = (_in_list(side, utility, firm_id, shared=each) for each in (False, True))
     if side != "firm":
         return own

@@ -1,4 +1,4 @@
-"""Published versions of case types: never changed, so compiled once a process."""
+"""Storage of published case type versions, which are immutable and so cached per process."""
 
 from __future__ import annotations
 
@@ -16,15 +16,15 @@ from services.cases.model import CaseTypeVersion
 
 _compiled: dict[tuple[str, int], CaseType] = {}
 _newest: dict[tuple[str, str], tuple[datetime, CaseType]] = {}
-"""By utility and code, with the instant it was asked for."""
+"""Cache of the newest case type version by utility and code, with the time of the lookup."""
 REMEMBERED = timedelta(seconds=1)
-"""How long another process's new version may go unseen."""
+"""Lifetime of a cache entry: how long a version published by another process can go unnoticed."""
 
 
 def publish(session: Session, types: Iterable[CaseType], at: datetime) -> int:
-    """Publish what is new; returns how many.
+    """Publish the case type versions that are not stored yet and return their count.
 
-    Raises CatalogueInvalid when a published version has other content now: cases were begun with
+    Raises CatalogueInvalid if the content of a published version has changed: existing cases use
     it, so a change needs a new version number.
     """
     forget_newest()
@@ -52,12 +52,12 @@ def publish(session: Session, types: Iterable[CaseType], at: datetime) -> int:
 
 
 def forget_newest() -> None:
-    """A version was published here: this process asks anew."""
+    """Clear this process's cache of the newest case type versions."""
     _newest.clear()
 
 
 def get(session: Session, code: str, version: int) -> CaseType:
-    """One version of a type, as a case began with it. Raises NoSuchCaseType."""
+    """Return a specific version of a case type. Raises NoSuchCaseType."""
     key = (code, version)
     if key not in _compiled:
         source = session.scalar(
@@ -70,7 +70,7 @@ def get(session: Session, code: str, version: int) -> CaseType:
 
 
 def get_newest(session: Session, utility: str, code: str, at: datetime) -> CaseType:
-    """The version a new case begins with at the instant. Raises NoSuchCaseType."""
+    """Return the case type version that a case created at `at` uses. Raises NoSuchCaseType."""
     asked_at, remembered = _newest.get((utility, code), (None, None))
     if remembered and asked_at and timedelta(0) <= at - asked_at < REMEMBERED:
         return remembered
@@ -84,7 +84,7 @@ def get_newest(session: Session, utility: str, code: str, at: datetime) -> CaseT
 
 
 def find_newest(session: Session, utility: str, code: str, at: datetime) -> CaseType | None:
-    """The same; None for a type that is not there."""
+    """Return the newest valid version of a case type, or None if the type does not exist."""
     try:
         return get_newest(session, utility, code, at)
     except NoSuchCaseType:
@@ -92,7 +92,7 @@ def find_newest(session: Session, utility: str, code: str, at: datetime) -> Case
 
 
 def list_newest(session: Session, utility: str, at: datetime) -> list[CaseType]:
-    """The newest version of every type, in the order of the catalogue."""
+    """Return the newest valid version of every case type, in catalogue order."""
     rows = session.execute(_newest_valid(utility, at)).all()
     types = [get(session, row.code, row.version) for row in rows]
     return sorted(
@@ -101,7 +101,7 @@ def list_newest(session: Session, utility: str, at: datetime) -> list[CaseType]:
 
 
 def get_visible(session: Session, utility: str, code: str, version: int) -> CaseType:
-    """One version, unless it is another utility's own. Raises NoSuchCaseType."""
+    """Return a case type version. Raises NoSuchCaseType if it is missing or another utility's."""
     row = session.get(CaseTypeVersion, (code, version))
     if row is None or row.utility not in {"", utility}:
         raise NoSuchCaseType
@@ -109,7 +109,7 @@ def get_visible(session: Session, utility: str, code: str, version: int) -> Case
 
 
 def _newest_valid(utility: str, at: datetime) -> Select[str, int]:
-    """Per type the newest valid version: of the utility's own, when it has any."""
+    """Select the newest valid version of each type, preferring the utility's own versions."""
     return (
         select(CaseTypeVersion.code, CaseTypeVersion.version)
         .ext(distinct_on(CaseTypeVersion.code))

@@ -1,4 +1,4 @@
-"""Finds, locks and numbers cases, and reads their history."""
+"""Queries to find, lock and number cases, and to read their history."""
 
 from __future__ import annotations
 
@@ -40,11 +40,11 @@ INSERT INTO case_number (utility, year, last) VALUES (%(utility)s, %(year)s, 1)
 ON CONFLICT (utility, year) DO UPDATE SET last = case_number.last + 1 RETURNING last
 """
 LONGEST_HISTORY = 500
-"""A case has a few dozen entries; the newest of more than this are left out."""
+"""Maximum history entries returned; newer ones are omitted. A typical case has a few dozen."""
 
 
 def get(work: Work, case_id: str) -> Case:
-    """The case, if the actor may see it. Raises CaseNotFound."""
+    """Return a case that the actor may see. Raises CaseNotFound."""
     case = find(work, case_id)
     if case is None:
         raise CaseNotFound
@@ -52,17 +52,17 @@ def get(work: Work, case_id: str) -> Case:
 
 
 def find(work: Work, case_id: str) -> Case | None:
-    """The case, if the actor may see it."""
+    """Return the case, or None if it does not exist or the actor may not see it."""
     return _select_visible(work, case_id, lock=False)
 
 
 def find_by_number(work: Work, number: str) -> Case | None:
-    """The same, by the number people use."""
+    """Return the case with this case number, or None unless the actor may see it."""
     return work.session.scalar(select(Case).where(Case.number == number, visible(work.actor)))
 
 
 def lock(work: Work, case_id: str) -> Case:
-    """The case, locked until the transaction ends. Raises CaseNotFound."""
+    """Lock and return a case that the actor may see. Raises CaseNotFound."""
     case = _select_visible(work, case_id, lock=True)
     if case is None:
         raise CaseNotFound
@@ -77,7 +77,7 @@ def _select_visible(work: Work, case_id: str, *, lock: bool) -> Case | None:
 
 @cache
 def _one_visible(side: Side, *, lock: bool) -> Select[Case]:
-    """Built once for each side: nearly every call begins with it."""
+    """Build the query for one visible case; cached because nearly every request runs it."""
     utility, firm_id = bindparam("utility", type_=Text), bindparam("firm_id", type_=Text)
     is_visible = visible_to(side, utility, firm_id)
     one = select(Case).where(Case.id == bindparam("case_id"), is_visible)
@@ -86,12 +86,12 @@ def _one_visible(side: Side, *, lock: bool) -> Select[Case]:
 
 
 def lock_for_event(session: Session, case_id: str, utility: str) -> Case | None:
-    """The case an event of that utility names; None when there is no such case here."""
+    """Lock the case that an event refers to; return None if the utility has no such case."""
     return session.scalar(_ONE_OF_UTILITY, {"case_id": case_id, "utility": utility})
 
 
 def lock_free(session: Session, case_ids: Sequence[str]) -> Sequence[Case]:
-    """Those of the cases that nobody else has locked."""
+    """Lock and return the given cases, skipping any that another transaction has locked."""
     return session.scalars(
         select(Case)
         .where(Case.id.in_(case_ids))
@@ -102,7 +102,7 @@ def lock_free(session: Session, case_ids: Sequence[str]) -> Sequence[Case]:
 
 
 def find_status_before_end(session: Session, case_id: str) -> Status | None:
-    """What it was before it was closed; an appeal since then changed nothing."""
+    """Return the status that a case had before it was closed, ignoring any later appeal."""
     return session.scalar(
         select(CaseHistory.status)
         .where(CaseHistory.case_id == case_id, CaseHistory.status.not_in(RESTING))
@@ -112,12 +112,12 @@ def find_status_before_end(session: Session, case_id: str) -> Status | None:
 
 
 def get_status(session: Session, case_id: str) -> Status | None:
-    """Where a case stands, whoever asks."""
+    """Return the status of a case, without an access check."""
     return session.scalar(select(Case.status).where(Case.id == case_id))
 
 
 def get_link(session: Session, case_id: str | None) -> CaseLink | None:
-    """What a case that builds on another shows of it: nothing but its number."""
+    """Return a link to a related case, which exposes only its id and number."""
     if case_id is None:
         return None
     number = session.scalar(select(Case.number).where(Case.id == case_id))
@@ -125,20 +125,20 @@ def get_link(session: Session, case_id: str | None) -> CaseLink | None:
 
 
 class RelatedRows(NamedTuple):
-    """True where there may be something to fetch; fetching it decides what the reader may see."""
+    """Flags for which tables may hold rows related to a case; access is checked on fetching."""
 
     letters: bool
     parties: bool
     messages: bool
     exemptions: bool
-    """Of any case of the utility: they are few, and mostly there are none."""
+    """Whether the utility has any valid freeze exemption, for any case; usually it has none."""
     orders: bool
     duties: bool
 
 
 def find_related(work: Work, case: Case) -> RelatedRows:
-    """What other tables hold of a case, asked in one statement: mostly nothing."""
-    if work.session.autoflush:  # what was added a moment ago counts
+    """Check in one query which tables hold rows for the case, so that empty ones can be skipped."""
+    if work.session.autoflush:  # include rows added in this transaction
         work.session.flush()
     asked = {"case_id": case.id, "utility": case.utility, "at": work.now}
     found = work.session.connection().exec_driver_sql(_FIND_RELATED, asked, PLANNED)
@@ -146,9 +146,9 @@ def find_related(work: Work, case: Case) -> RelatedRows:
 
 
 def next_number(session: Session, utility: str, at: datetime) -> str:
-    """`VA-2026-000123`; the year is Oslo's.
+    """Allocate the next case number, such as `VA-2026-000123`; the year is in Oslo time.
 
-    The counter is locked until the transaction ends, so no number is lost.
+    The counter stays locked until the transaction ends, so the sequence has no gaps.
     """
     counter = {"utility": utility, "year": local_day(at).year}
     last = session.connection().exec_driver_sql(_NEXT_NUMBER, counter, PLANNED).scalar_one()
@@ -156,7 +156,7 @@ def next_number(session: Session, utility: str, at: datetime) -> str:
 
 
 def list_history(session: Session, case_id: str) -> Sequence[CaseHistory]:
-    """Every entry of a case, oldest first."""
+    """Return the history entries of a case, oldest first."""
     return session.scalars(
         select(CaseHistory)
         .where(CaseHistory.case_id == case_id)

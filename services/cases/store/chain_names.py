@@ -1,4 +1,4 @@
-"""What the chains of cases' trail are about, as people call it."""
+"""Display names and visibility for the audit log's chains (one chain per audited object)."""
 
 from __future__ import annotations
 
@@ -13,13 +13,13 @@ from services.chassis.db.trail import ids_of
 
 
 def sent_cases_only() -> ColumnElement[bool]:
-    """Entries the utility may read: a draft is its firm's alone, in the trail as well."""
+    """Return the SQL condition that hides the audit entries of unsubmitted drafts from staff."""
     sent = exists().where(Case.id == func.substr(Audit.chain, 6), Case.submitted_at.is_not(None))
     return or_(~Audit.chain.startswith("case:"), sent)
 
 
 def names(session: Session, utility: str, chains: Sequence[str]) -> Mapping[str, str]:
-    """A case by its number, an exemption by the firm it is for."""
+    """Map audit chains to display names: the number of a case, or the firm of an exemption."""
     cases = ids_of(chains, "case")
     exemptions = ids_of(chains, "exemption")
     numbered = select(Case.id, Case.number).where(

@@ -1,4 +1,4 @@
-"""The clock of a case: intervals of whose turn it was, never a count of days left."""
+"""The processing clock of a case, stored as intervals of whose turn it was, not as days left."""
 
 from __future__ import annotations
 
@@ -36,10 +36,10 @@ _INTERVALS = (
 
 
 def advance(session: Session, case: Case, rule: DeadlineRule, clock: Clock, at: datetime) -> None:
-    """Start, pause or stop the clock, and compute anew when the answer is to be expected.
+    """Start, pause or stop the processing clock and recompute the case's `expected_by`.
 
-    A start after an end counts from now: what was counted before does not. A case that
-    was not received yet has no clock to look at.
+    Restarting a stopped clock discards the time counted before. A case that has not been received
+    yet has no intervals to load.
     """
     intervals = _intervals(session, case) if case.received_at else []
     if intervals:
@@ -60,7 +60,7 @@ def advance(session: Session, case: Case, rule: DeadlineRule, clock: Clock, at: 
 
 
 def extend(work: Work, case: Case, rule: DeadlineRule, until: date, reason: str) -> datetime | None:
-    """Give the utility more time; the new end, or None when the day adds nothing."""
+    """Extend the utility's deadline to `until`; return the new deadline, or None if no later."""
     session = work.session
     turns, before = _as_turns(_intervals(session, case)), _extensions(session, case)
     added = added_until(turns, rule, before, until)
@@ -84,14 +84,16 @@ def extend(work: Work, case: Case, rule: DeadlineRule, until: date, reason: str)
 
 
 def undo_reset(session: Session, case: Case) -> None:
-    """The firm's present turn is only deducted: what it was asked for was not needed after all."""
+    """Turn the current clock reset into a pause, because the requested information was not
+    needed.
+    """
     intervals = _intervals(session, case)
     if intervals:
         intervals[-1].resets = False
 
 
 def running_since(session: Session, case: Case) -> datetime | None:
-    """When the present turn began."""
+    """Return when the current clock interval began, or None if the case has no clock."""
     intervals = _intervals(session, case)
     return intervals[-1].since if intervals else None
 

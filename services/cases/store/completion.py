@@ -1,4 +1,4 @@
-"""What has been delivered of a case's final documentation."""
+"""Queries for the delivered items of a case's final documentation."""
 
 from __future__ import annotations
 
@@ -21,13 +21,13 @@ from services.chassis.db.work import Work
 
 
 def list_deliveries(session: Session, case_id: str) -> dict[str, DeliveredItem]:
-    """By part; those nobody has touched are not among them."""
+    """Return the case's documentation rows by item; an untouched item has no row."""
     rows = session.scalars(select(DeliveredItem).where(DeliveredItem.case_id == case_id))
     return {row.item: row for row in rows}
 
 
 def page_owed(work: Work, wanted: ListOwedDocumentation) -> tuple[Sequence[Case], str | None]:
-    """Cases the actor sees that wait for their firm's papers, and where the next page begins."""
+    """Return a page of visible cases whose firm owes final documentation, and the next cursor."""
     owing = select(Case).where(visible(work.actor), OWING, Case.due_at.is_not(None))
     place = cursors.read_time(wanted.cursor)
     if place is not None:
@@ -43,8 +43,9 @@ def page_owed(work: Work, wanted: ListOwedDocumentation) -> tuple[Sequence[Case]
 def page_unchecked(
     work: Work, wanted: ListUncheckedDocumentation
 ) -> tuple[Sequence[tuple[Case, datetime]], str | None]:
-    """Cases the actor sees with parts that wait to be looked at, each since when, and where the
-    next page begins; what was delivered for a case that has ended waits for nobody.
+    """Return a page of visible cases with unchecked documentation, and the next cursor.
+
+    Each case comes with the time of its oldest unchecked delivery. Ended cases are excluded.
     """
     delivered = (
         select(DeliveredItem.case_id, func.min(DeliveredItem.delivered_at).label("since"))
@@ -68,7 +69,7 @@ def page_unchecked(
 
 
 def take_out(session: Session, case_id: str, document_id: str) -> bool:
-    """A delivered file that cannot be used is as one that never came; False for no such file."""
+    """Remove an unusable file from its delivered item; return False if no item has the file."""
     for row in list_deliveries(session, case_id).values():
         if row.status == "delivered" and document_id in row.document_ids:
             row.document_ids = [each for each in row.document_ids if each != document_id]
@@ -80,7 +81,7 @@ def take_out(session: Session, case_id: str, document_id: str) -> bool:
 
 
 def get_or_add(session: Session, case_id: str, item: str) -> DeliveredItem:
-    """The row of a part of the locked case."""
+    """Return the row of a documentation item, creating it if needed. The case must be locked."""
     row = session.get(DeliveredItem, (case_id, item))
     if row is None:
         row = DeliveredItem(

@@ -1,4 +1,4 @@
-"""Messages of a case, who has read them, and what a reader has not read yet."""
+"""Queries for case messages, read receipts and unread counts."""
 
 from __future__ import annotations
 
@@ -32,12 +32,12 @@ from services.chassis.messages import Actor, Audience
 
 
 def side_of(actor: Actor) -> Side:
-    """The side somebody writes and reads for."""
+    """Return the actor's side in a case conversation: "firm" or "utility"."""
     return "firm" if actor.audience == "contractor" else "utility"
 
 
 def readable_by(audience: Audience) -> ColumnElement[bool]:
-    """Of a case one sees, the messages one may read: internal notes are the utility's own."""
+    """Return the SQL condition for readable messages: internal notes are for staff only."""
     if audience == "operator":
         return CaseMessage.id.is_not(None)
     return CaseMessage.kind != "internal_note"
@@ -46,7 +46,7 @@ def readable_by(audience: Audience) -> ColumnElement[bool]:
 def list_page(
     session: Session, actor: Actor, wanted: ListMessages
 ) -> tuple[Sequence[CaseMessage], str | None]:
-    """The newest before the cursor, oldest first, and the cursor of older ones."""
+    """Return the latest messages before the cursor, oldest first, and the cursor for older ones."""
     query = select(CaseMessage).where(
         CaseMessage.case_id == wanted.case_id, readable_by(actor.audience)
     )
@@ -60,7 +60,7 @@ def list_page(
 
 
 def add(work: Work, case: Case, request: SendMessage, *, by_mail: bool = False) -> CaseMessage:
-    """The next message of a locked case."""
+    """Add a message with the next sequence number. The case must be locked."""
     actor = work.actor
     last = select(func.coalesce(func.max(CaseMessage.number), 0)).filter_by(case_id=case.id)
     firm = actor.audience == "contractor"
@@ -87,7 +87,7 @@ def add(work: Work, case: Case, request: SendMessage, *, by_mail: bool = False) 
 
 
 def mark_read(work: Work, case: Case, up_to: int) -> int:
-    """The reader has read all they may up to the number; returns how many were new to them."""
+    """Mark the messages up to number `up_to` as read by the actor; return how many were unread."""
     actor = work.actor
     unread = select(CaseMessage.id).where(
         CaseMessage.case_id == case.id,
@@ -116,7 +116,7 @@ def mark_read(work: Work, case: Case, up_to: int) -> int:
 def list_readings(
     session: Session, messages: Collection[CaseMessage]
 ) -> dict[str, list[MessageReading]]:
-    """Who has read each, earliest first."""
+    """Return the read receipts of each message, earliest first."""
     readings: dict[str, list[MessageReading]] = {message.id: [] for message in messages}
     rows = session.scalars(
         select(MessageReading)
@@ -129,9 +129,9 @@ def list_readings(
 
 
 def count_unread(session: Session, actor: Actor, case_ids: Collection[str]) -> dict[str, int]:
-    """How many messages of each case the reader has not read; cases without any are left out.
+    """Count the actor's unread messages per case, omitting cases that have none.
 
-    Of the utility's people it is enough that the caseworker has read what a firm wrote.
+    For staff, a message also counts as read once the caseworker has read it.
     """
     if not case_ids:
         return {}
@@ -141,7 +141,7 @@ def count_unread(session: Session, actor: Actor, case_ids: Collection[str]) -> d
 
 @cache
 def _unread_by_case(audience: Audience) -> Select[str, int]:
-    """Built once for each side: every list asks it."""
+    """Build the query for unread counts; cached because every case list runs it."""
     reader = bindparam("reader", type_=Text)
     read = _read_by(reader)
     if audience == "operator":
@@ -160,7 +160,7 @@ def _unread_by_case(audience: Audience) -> Select[str, int]:
 
 
 def count_unread_by_side(session: Session, case: Case, side: Side) -> int:
-    """How many messages of the other side nobody on this side has read."""
+    """Count the messages from the other side that no user on `side` has read."""
     reading = aliased(MessageReading)
     read = exists().where(reading.message_id == CaseMessage.id, reading.side == side)
     return (
@@ -179,7 +179,7 @@ def count_unread_by_side(session: Session, case: Case, side: Side) -> int:
 
 
 def count_mailed(session: Session, case_id: str, person_id: str, since: datetime) -> int:
-    """How many of the case's messages somebody has sent by mail since then."""
+    """Count the messages that a person has sent to a case by email after `since`."""
     mailed = select(func.count()).where(
         CaseMessage.case_id == case_id,
         CaseMessage.by_id == person_id,

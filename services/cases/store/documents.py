@@ -1,4 +1,4 @@
-"""Read model of the files attached to cases; the files are documents' own."""
+"""Read model of the files attached to cases. The documents service owns the files."""
 
 from __future__ import annotations
 
@@ -22,7 +22,7 @@ from services.documents.contract.events import (
 )
 
 RETRY_SECONDS = 1
-"""A file's event may still be on its way; the caller tries again."""
+"""Suggested retry delay when a file's upload event has not arrived yet."""
 
 _ADD_LETTER = text(
     """
@@ -38,7 +38,10 @@ _ADD_LETTER = text(
 def upsert_from_event(
     work: Work, event: DocumentEvent, state: str, **facts: str | bool | None
 ) -> None:
-    """A verdict is never overwritten by the upload before it, and what was removed stays so."""
+    """Store a file's state from an event.
+
+    A late upload event never overwrites an inspection result, and a removed file stays removed.
+    """
     unsent = isinstance(event, DocumentUploaded) and event.unsent
     row = insert(CaseDocument).values(
         document_id=event.document_id,
@@ -64,13 +67,13 @@ def upsert_from_event(
 
 
 def add_letter(work: Work, event: LetterIssued) -> bool:
-    """A letter of the utility; False when it is known already."""
+    """Record a letter issued by the utility; return False if it is already recorded."""
     values = {**event.model_dump(), "at": work.now}
     return work.session.execute(_ADD_LETTER, values).first() is not None
 
 
 def upsert_shielding(work: Work, event: DocumentShielded | ShieldingLifted) -> None:
-    """Whether firms see it, as of the newest change."""
+    """Store whether a document is shielded (hidden from firms), ignoring older revisions."""
     facts = {
         "shielded": isinstance(event, DocumentShielded),
         "shielding_revision": event.revision,
@@ -98,7 +101,7 @@ def upsert_shielding(work: Work, event: DocumentShielded | ShieldingLifted) -> N
 
 
 def list_shielded(session: Session, case_id: str) -> frozenset[str]:
-    """Ids of the case's documents that no firm sees now."""
+    """Return the ids of the case's documents that are shielded (hidden from firms)."""
     return frozenset(
         session.scalars(
             select(CaseDocument.document_id).where(
@@ -109,13 +112,13 @@ def list_shielded(session: Session, case_id: str) -> frozenset[str]:
 
 
 def is_published(session: Session, document_id: str) -> bool:
-    """True when the timeline says already that the utility put it on the case."""
+    """Return whether the timeline already records that the utility published the document."""
     published = select(CaseDocument.published).where(CaseDocument.document_id == document_id)
     return bool(session.scalar(published))
 
 
 def find(session: Session, case_id: str, ids: Collection[str]) -> dict[str, CaseDocument]:
-    """Those of the ids that are this case's."""
+    """Return the documents among `ids` that belong to the case, by id."""
     if not ids:
         return {}
     rows = session.scalars(
@@ -127,10 +130,10 @@ def find(session: Session, case_id: str, ids: Collection[str]) -> dict[str, Case
 
 
 def mark_submitted(work: Work, case_id: str, ids: Collection[str]) -> dict[str, CaseDocument]:
-    """Those files of the locked case belong to it from now on; being inspected is good enough.
+    """Mark files as submitted with the locked case; files still being inspected are accepted.
 
-    Raises DocumentNotReady for one that was rejected or removed, with `retry_after` for one whose
-    event may still be on its way.
+    Raises DocumentNotReady for a rejected or removed file, and with `retry_after` for a file whose
+    upload event may not have arrived yet.
     """
     documents = find(work.session, case_id, ids)
     for document_id in ids:
@@ -150,9 +153,9 @@ def mark_submitted(work: Work, case_id: str, ids: Collection[str]) -> dict[str, 
 
 
 def remove(work: Work, case_id: str, ids: Collection[str]) -> list[str]:
-    """Files of the locked case are gone, except those that were sent; returns which.
+    """Mark unsubmitted files of the locked case as removed, and return their ids.
 
-    One nobody has told of yet is gone when its event comes. Of each only the id is left.
+    A file whose upload event has not arrived gets a tombstone row. Only the id is retained.
     """
     rows = [
         {
@@ -184,7 +187,9 @@ def remove(work: Work, case_id: str, ids: Collection[str]) -> list[str]:
 
 
 def list_unsent(session: Session, case_id: str, before: datetime | None = None) -> Sequence[str]:
-    """Ids of the case's files that nobody has sent; with `before`, of those chosen by then."""
+    """Return the ids of the case's unsubmitted files, optionally only those uploaded by
+    `before`.
+    """
     unsent = select(CaseDocument.document_id).where(
         CaseDocument.case_id == case_id,
         CaseDocument.sent_at.is_(None),
@@ -196,7 +201,7 @@ def list_unsent(session: Session, case_id: str, before: datetime | None = None) 
 
 
 def list_removed(session: Session, case_id: str) -> frozenset[str]:
-    """Ids of the case's files that were removed."""
+    """Return the ids of the case's removed files."""
     return frozenset(
         session.scalars(
             select(CaseDocument.document_id).where(

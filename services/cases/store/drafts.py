@@ -1,4 +1,4 @@
-"""What each save of a draft changed, for as long as it is a draft; and answers to begin with."""
+"""Queries for the save history of drafts, and for earlier answers used to prefill a form."""
 
 from __future__ import annotations
 
@@ -21,11 +21,11 @@ SELECT form FROM (
 WHERE contact_id = %(person_id)s AND submitted_at IS NOT NULL AND form ?| %(fields)s
 LIMIT 1
 """
-"""Looked for in the firm's newest cases alone."""
+"""Query for a person's latest submitted form, limited to the firm's 200 most recent cases."""
 
 
 def add_change(work: Work, case: Case, before: dict[str, Any], page: str) -> None:
-    """The save that made the case's present version."""
+    """Record which answers changed in the save that produced the draft's current version."""
     after = case.written
     names = sorted(name for name in {*before, *after} if before.get(name) != after.get(name))
     work.append(
@@ -43,7 +43,7 @@ def add_change(work: Work, case: Case, before: dict[str, Any], page: str) -> Non
 
 
 def list_changes(session: Session, case_id: str, after_version: int = 0) -> Sequence[DraftChange]:
-    """The saves after a version, oldest first."""
+    """Return the draft's saves after `after_version`, oldest first."""
     return session.scalars(
         select(DraftChange)
         .where(DraftChange.case_id == case_id, DraftChange.version > after_version)
@@ -52,7 +52,9 @@ def list_changes(session: Session, case_id: str, after_version: int = 0) -> Sequ
 
 
 def delete_ended(session: Session) -> int:
-    """Erase the saves of what is no draft any more; returns of how many cases."""
+    """Delete the save history of a batch of cases that are no longer drafts; return the case
+    count.
+    """
     ended = (
         select(DraftChange.case_id)
         .join(Case, Case.id == DraftChange.case_id)
@@ -67,7 +69,7 @@ def delete_ended(session: Session) -> int:
 
 
 def find_last_form(work: Work, fields: Collection[str]) -> dict[str, Any]:
-    """The newest form the actor sent in that answers any of the fields; empty without one."""
+    """Return the actor's latest submitted form that answers any of `fields`, or an empty dict."""
     actor = work.actor
     asked = {
         "utility": actor.utility,

@@ -1,4 +1,4 @@
-"""What is due by the clock; each round locks a handful of cases and skips those others have."""
+"""Queries for periodic tasks: each locks a batch of due cases and skips locked rows."""
 
 from __future__ import annotations
 
@@ -21,13 +21,13 @@ from services.cases.model import Case, CaseDocument, Duty, Letter, WorkOrder
 from services.cases.model.case_indexes import OWING
 
 AT_ONCE = 50
-"""Cases a round takes; the next round takes the rest."""
+"""Maximum cases per run of a periodic task; the next run takes the rest."""
 AHEAD = timedelta(days=21)
-"""Longer than the working days before a letter's date, over Christmas and Easter."""
+"""Look-ahead for reminders; longer than their notice in working days, even over holidays."""
 
 
 def lock_interim_answers(session: Session, at: datetime) -> Sequence[Case]:
-    """Cases that have waited a month and are the utility's now."""
+    """Lock the cases due an interim answer: a month has passed and it is the utility's turn."""
     return session.scalars(
         select(Case)
         .where(
@@ -41,7 +41,7 @@ def lock_interim_answers(session: Session, at: datetime) -> Sequence[Case]:
 
 
 def lock_lapsing(session: Session, at: datetime) -> Sequence[Case]:
-    """Unused approvals whose next warning, or end, has come."""
+    """Lock the unused approvals that are due to lapse or to get their next lapse warning."""
     horizon = at + timedelta(days=100)
     approvals = session.scalars(
         select(Case)
@@ -60,7 +60,7 @@ def _is_due(case: Case, at: datetime) -> bool:
 
 
 def lock_unanswered_letters(session: Session, at: datetime) -> list[tuple[Letter, Case]]:
-    """Letters that wait for their firm and end soon, or have ended."""
+    """Return unanswered deficiency letters that are due soon or overdue, locking their cases."""
     rows = session.execute(
         select(Letter, Case)
         .join(Case, Case.id == Letter.case_id)
@@ -81,7 +81,7 @@ def lock_unanswered_letters(session: Session, at: datetime) -> list[tuple[Letter
 
 
 def lock_owing_documentation(session: Session, at: datetime) -> Sequence[Case]:
-    """Completed work whose papers are due soon or late, and whose firm was not told so."""
+    """Lock the cases whose final documentation is due soon or overdue and needs a reminder."""
     late_untold = and_(Case.due_at <= at, Case.reminded_at < Case.due_at)
     return session.scalars(
         select(Case)
@@ -93,7 +93,7 @@ def lock_owing_documentation(session: Session, at: datetime) -> Sequence[Case]:
 
 
 def lock_duties(session: Session, at: datetime) -> list[tuple[Duty, Case]]:
-    """Duties whose reminder has come, each with its case; both locked, as an answer may come."""
+    """Lock the permit obligations due a reminder, and their cases, against concurrent answers."""
     rows = session.execute(
         select(Duty, Case)
         .join(Case, Case.id == Duty.case_id)
@@ -106,7 +106,7 @@ def lock_duties(session: Session, at: datetime) -> list[tuple[Duty, Case]]:
 
 
 def lock_old_drafts(session: Session, at: datetime) -> Sequence[Case]:
-    """Drafts whose firm is to be warned, not warned yet."""
+    """Lock the idle drafts whose firm is due a warning that they will expire."""
     return session.scalars(
         select(Case)
         .where(
@@ -122,7 +122,7 @@ def lock_old_drafts(session: Session, at: datetime) -> Sequence[Case]:
 
 
 def lock_with_forgotten_files(session: Session, at: datetime) -> Sequence[Case]:
-    """Cases, no drafts, with files that nobody has sent for weeks."""
+    """Lock the cases, other than drafts, with files uploaded weeks ago and never submitted."""
     forgotten = select(CaseDocument.case_id).where(
         CaseDocument.sent_at.is_(None),
         CaseDocument.state != "removed",
@@ -137,7 +137,7 @@ def lock_with_forgotten_files(session: Session, at: datetime) -> Sequence[Case]:
 
 
 def lock_expired_drafts(session: Session, at: datetime) -> Sequence[Case]:
-    """Drafts whose time is over since their firm was warned."""
+    """Lock the drafts that have expired and whose warning period has passed."""
     return session.scalars(
         select(Case)
         .where(
@@ -153,6 +153,6 @@ def lock_expired_drafts(session: Session, at: datetime) -> Sequence[Case]:
 
 
 def _is_after_the_work() -> ColumnElement[bool]:
-    """Work was done before it was applied for: that draft stays until it is sent in."""
+    """Match drafts for work already done as an emergency; such drafts never expire."""
     incident = type_coerce(Case.origin, JSONB)["incident"].astext
     return exists().where(WorkOrder.case_id == Case.id) | (func.coalesce(incident, "") != "")

@@ -1,4 +1,4 @@
-"""Finds and lists the duties that follow permits."""
+"""Queries for permit obligations (`Duty`)."""
 
 from __future__ import annotations
 
@@ -15,13 +15,13 @@ from services.chassis.db.work import Work
 
 
 def list_of_case(session: Session, case_id: str) -> list[Duty]:
-    """Open and answered, by when they are due."""
+    """Return a case's permit obligations, open and fulfilled, by due date."""
     duties = select(Duty).where(Duty.case_id == case_id).order_by(Duty.due_at, Duty.id)
     return list(session.scalars(duties))
 
 
 def page(work: Work, wanted: ListDuties) -> tuple[Sequence[tuple[Duty, Case]], str | None]:
-    """Open ones of the cases the actor sees, and where the next page begins."""
+    """Return a page of open permit obligations on visible cases, and the next cursor."""
     conditions = [Duty.answered_at.is_(None), visible(work.actor)]
     if wanted.overdue:
         conditions.append(Duty.due_at <= work.now)

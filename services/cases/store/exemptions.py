@@ -1,4 +1,4 @@
-"""Who is let through a freeze."""
+"""Queries for exemptions, which let a firm or a case through a freeze window."""
 
 from __future__ import annotations
 
@@ -14,17 +14,17 @@ from services.chassis.db.work import Work
 
 
 def is_valid_at(at: datetime) -> ColumnElement[bool]:
-    """Neither revoked nor over at the instant."""
+    """Return the SQL condition for exemptions that are neither revoked nor expired at `at`."""
     return and_(FreezeExemption.revoked_at.is_(None), FreezeExemption.ends_at > at)
 
 
 def list_for_case(
     session: Session, case: Case, firm_id: str, at: datetime
 ) -> list[FreezeExemption]:
-    """Those that let a case through, or everything of its firm or of the firm that acts on it.
+    """Return the valid exemptions for the case, for its applicant or for the acting firm.
 
-    An exemption of a case goes with the case, whichever firm has it; none outlives its freeze when
-    that is cancelled.
+    A case's exemption follows the case to another firm. Exemptions from a cancelled freeze are
+    excluded.
     """
     cancelled = select(FreezeWindow.id).where(
         FreezeWindow.id == FreezeExemption.freeze_id, FreezeWindow.cancelled_at.is_not(None)
@@ -47,7 +47,7 @@ def list_for_case(
 
 
 def list_for_freezes(session: Session, freeze_ids: Collection[str]) -> list[FreezeExemption]:
-    """All that were granted and not revoked, oldest first."""
+    """Return the unrevoked exemptions from the given freeze windows, oldest first."""
     return list(
         session.scalars(
             select(FreezeExemption)
@@ -58,7 +58,7 @@ def list_for_freezes(session: Session, freeze_ids: Collection[str]) -> list[Free
 
 
 def lock(work: Work, exemption_id: str) -> FreezeExemption:
-    """One that is valid now. Raises ExemptionNotFound."""
+    """Lock and return a currently valid exemption. Raises ExemptionNotFound."""
     exemption = work.session.scalar(
         select(FreezeExemption)
         .where(

@@ -1,4 +1,4 @@
-"""What narrows a list of cases, beside who may see them."""
+"""SQL conditions for the filters of a case list. Access control is in `access.py`."""
 
 from __future__ import annotations
 
@@ -18,15 +18,15 @@ DAYS = {"week": 7, "month": 30}
 
 
 def narrows(wanted: ListCases) -> bool:
-    """Whether anything but words narrows the list."""
+    """Return whether the request has any filter other than the search text."""
     exact = (wanted.type, wanted.zone, wanted.status, wanted.waiting_on, wanted.assignee)
     return any((*exact, wanted.urgent, wanted.due, wanted.shared))
 
 
 def conditions(work: Work, wanted: ListCases) -> list[ColumnElement[bool]]:
-    """A condition for each filter asked for; drafts that were deleted are in no list.
+    """Return one SQL condition per requested filter; deleted drafts are always excluded.
 
-    Raises InvalidRequest for a day that is none.
+    Raises InvalidRequest for an invalid date.
     """
     exact: dict[Any, str] = {Case.type: wanted.type, Case.zone: wanted.zone}
     filters: list[ColumnElement[bool]] = [c == v for c, v in exact.items() if v]
@@ -48,7 +48,7 @@ def conditions(work: Work, wanted: ListCases) -> list[ColumnElement[bool]]:
 
 
 def due_before(due: str, now: datetime) -> datetime:
-    """The instant that bounds it: now, some days ahead, or the end of a day in Oslo."""
+    """Return the cut-off of a `due` filter: now, some days ahead, or the end of a day in Oslo."""
     if due == "overdue":
         return now
     if due in DAYS:

@@ -1,4 +1,4 @@
-"""Freeze windows of a utility, and the dates that follow them."""
+"""Queries for freeze windows (periods of closed intake) and the due dates they postpone."""
 
 from __future__ import annotations
 
@@ -30,9 +30,9 @@ SELECT
 
 
 def find_hindrances(work: Work, case: Case, actor: Actor) -> FirmHindrances:
-    """As they stand now, asked of three tables in one statement.
+    """Return what currently blocks the firm: its status, the utility's opening date and freezes.
 
-    A firm that was merged is stopped, the one that has its cases is not.
+    One query reads all three. A merged firm is blocked; the firm that took over its cases is not.
     """
     own = access.standing_of(case, actor) == "applicant"
     applicant = actor.firm_id if own else case.firm.firm_id
@@ -46,9 +46,9 @@ def find_hindrances(work: Work, case: Case, actor: Actor) -> FirmHindrances:
 def frozen_until(
     session: Session, case: Case, firm_id: str, at: datetime
 ) -> dict[Switch, datetime]:
-    """What is blocked for somebody of a firm on a case at the instant, and until when.
+    """Return the functions frozen for a firm on a case at `at`, each with the end of its freeze.
 
-    A window that the firm or the case is exempted from does not stop them.
+    Windows that the firm or the case is exempt from are ignored.
     """
     windows = session.scalars(select(FreezeWindow).where(*is_running(case.utility, at))).all()
     if not windows:
@@ -58,7 +58,7 @@ def frozen_until(
 
 
 def is_running(utility: str, at: datetime) -> tuple[ColumnElement[bool], ...]:
-    """Windows that are open at the instant; a cancelled one may be among them."""
+    """Return the SQL conditions for freeze windows that span `at`, including cancelled ones."""
     return (
         FreezeWindow.utility == utility,
         FreezeWindow.ends_at > at,
@@ -69,7 +69,10 @@ def is_running(utility: str, at: datetime) -> tuple[ColumnElement[bool], ...]:
 def list_windows(
     session: Session, utility: str, *, after: datetime | None = None
 ) -> Sequence[FreezeWindow]:
-    """The utility's windows, soonest first; with `after`, those that have not ended by then."""
+    """Return the utility's freeze windows by start time.
+
+    With `after`, windows that are cancelled or have ended by then are omitted.
+    """
     query = select(FreezeWindow).where(FreezeWindow.utility == utility)
     if after is not None:
         query = query.where(FreezeWindow.ends_at > after, FreezeWindow.cancelled_at.is_(None))
@@ -77,7 +80,7 @@ def list_windows(
 
 
 def lock(session: Session, utility: str, freeze_id: str) -> FreezeWindow:
-    """One to change. Raises FreezeNotFound."""
+    """Lock and return a freeze window. Raises FreezeNotFound."""
     window = session.scalar(
         select(FreezeWindow)
         .where(FreezeWindow.utility == utility, FreezeWindow.id == freeze_id)
@@ -89,7 +92,7 @@ def lock(session: Session, utility: str, freeze_id: str) -> FreezeWindow:
 
 
 def move_out_of_freezes(session: Session, utility: str, due_at: datetime) -> datetime:
-    """A firm's date, moved out of the freezes it falls into."""
+    """Return a firm's due date, postponed past any freeze windows that it falls in."""
     windows = session.scalars(
         select(FreezeWindow).where(
             FreezeWindow.utility == utility,
@@ -101,9 +104,9 @@ def move_out_of_freezes(session: Session, utility: str, due_at: datetime) -> dat
 
 
 def move_due_dates(session: Session, utility: str, at: datetime) -> int:
-    """After a freeze was planned, moved or cancelled: every open date follows. Returns how many.
+    """Recompute open due dates after a freeze window changed, and return how many moved.
 
-    Nobody is asked for documentation earlier than they were told, so those dates only move on.
+    Due dates for final documentation only move later, never earlier than the firm was notified.
     """
     windows = list_windows(session, utility)
     letters = session.execute(
@@ -133,7 +136,7 @@ def move_due_dates(session: Session, utility: str, at: datetime) -> int:
 
 
 def lock_changed(session: Session, at: datetime) -> list[FreezeWindow]:
-    """Windows whose state has changed since it was published; locked."""
+    """Lock the freeze windows whose state has changed since it was last published."""
     running = session.scalars(
         select(FreezeWindow)
         .where(FreezeWindow.published_state.not_in(["ended", "cancelled"]))

@@ -1,4 +1,4 @@
-"""Read models of what identity publishes; an older revision never overwrites a newer."""
+"""Read models of the identity service's firms, people and utilities; the newest revision wins."""
 
 from __future__ import annotations
 
@@ -21,7 +21,7 @@ STOPPED = ("rejected", "suspended", "merged")
 def upsert_firm(
     session: Session, firm_id: str, utility: str, revision: int, facts: dict[str, Any]
 ) -> bool:
-    """What holds of a firm at a utility; True when it was news."""
+    """Store a firm's details at a utility; return False if the revision is not newer."""
     defaults = {"name": "", "orgnr": "", "status": "waiting", "language": "nb", "professions": []}
     written = session.execute(
         insert(KnownFirm)
@@ -37,9 +37,9 @@ def upsert_firm(
 
 
 def record_merger(session: Session, utility: str, firm_id: str, into: FirmRef) -> None:
-    """All that was the firm's is the other's, also what others brought into it before.
+    """Record that a firm, and every firm merged into it earlier, is now merged into `into`.
 
-    The mergers of a chain may be heard in any order.
+    The events of a chain of mergers may arrive in any order.
     """
     upsert_firm(session, into.firm_id, utility, 0, {"name": into.name, "orgnr": into.orgnr})
     further = session.scalar(
@@ -56,7 +56,7 @@ def record_merger(session: Session, utility: str, firm_id: str, into: FirmRef) -
 
 
 def upsert_person(session: Session, person_id: str, revision: int, facts: dict[str, Any]) -> bool:
-    """What holds of a person; True when it was news."""
+    """Store a person's details; return False if the revision is not newer."""
     written = session.execute(
         insert(KnownPerson)
         .values(person_id=person_id, revision=revision, **facts)
@@ -73,7 +73,7 @@ def upsert_person(session: Session, person_id: str, revision: int, facts: dict[s
 def upsert_utility(
     session: Session, utility: str, sequence: int, *, training: bool, professions: list[str]
 ) -> None:
-    """What holds of a utility; the sequence of the event tells older from newer."""
+    """Store a utility's details, unless an event with a later sequence number is already stored."""
     facts = {"sequence": sequence, "training": training, "professions": professions}
     session.execute(
         insert(KnownUtility)
@@ -87,29 +87,29 @@ def upsert_utility(
 
 
 def find_firm(session: Session, firm_id: str, utility: str) -> KnownFirm | None:
-    """The firm at the utility, as it was published last."""
+    """Return the latest known details of a firm at a utility, or None."""
     return session.get(KnownFirm, (firm_id, utility), populate_existing=True)
 
 
 def get_firm(session: Session, firm_id: str, utility: str) -> KnownFirm:
-    """The same, for one that is known."""
+    """Return the latest known details of a firm that must exist at the utility."""
     return session.get_one(KnownFirm, (firm_id, utility), populate_existing=True)
 
 
 def is_training_utility(session: Session, utility: str) -> bool:
-    """True for a utility that is there for practice."""
+    """Return whether the utility is a training utility."""
     training = select(KnownUtility.training).where(KnownUtility.utility == utility)
     return bool(session.scalar(training))
 
 
 def list_professions(session: Session, utility: str) -> list[str]:
-    """What firms may call themselves at the utility; empty: every profession."""
+    """Return the professions that firms may choose at the utility; empty means all."""
     chosen = select(KnownUtility.professions).where(KnownUtility.utility == utility)
     return session.scalar(chosen) or []
 
 
 def is_firm_stopped(session: Session, firm_id: str, utility: str) -> bool:
-    """True when the firm is rejected, suspended or merged at the utility."""
+    """Return whether the firm is rejected, suspended or merged at the utility."""
     status = session.scalar(
         select(KnownFirm.status).where(KnownFirm.firm_id == firm_id, KnownFirm.utility == utility)
     )
@@ -117,7 +117,7 @@ def is_firm_stopped(session: Session, firm_id: str, utility: str) -> bool:
 
 
 def has_taken_over(session: Session, actor: Actor, firm_ids: Collection[str | None]) -> bool:
-    """One of the firms was merged into the actor's."""
+    """Return whether any of the firms was merged into the actor's firm."""
     if not actor.firm_id:
         return False
     merged = select(KnownFirm.firm_id).where(
@@ -129,7 +129,7 @@ def has_taken_over(session: Session, actor: Actor, firm_ids: Collection[str | No
 
 
 def get_firm_language(session: Session, firm_id: str, utility: str) -> Language:
-    """The language the firm reads; bokmål until it has chosen."""
+    """Return the firm's preferred language, bokmål by default."""
     chosen = session.scalar(
         select(KnownFirm.language).where(KnownFirm.firm_id == firm_id, KnownFirm.utility == utility)
     )
@@ -137,13 +137,13 @@ def get_firm_language(session: Session, firm_id: str, utility: str) -> Language:
 
 
 def find_approved_firm(session: Session, utility: str, orgnr: str) -> KnownFirm | None:
-    """The firm of that number, if it is approved at the utility."""
+    """Return the firm with this organisation number if it is approved at the utility, else None."""
     wanted = {"utility": utility, "orgnr": orgnr, "status": "approved"}
     return session.scalar(select(KnownFirm).filter_by(**wanted))
 
 
 def get_approved_firm(session: Session, utility: str, orgnr: str) -> KnownFirm:
-    """The firm of that number. Raises FirmCannotTakePart unless it is approved at the utility."""
+    """Return the approved firm with this organisation number. Raises FirmCannotTakePart."""
     firm = session.scalar(select(KnownFirm).filter_by(utility=utility, orgnr=orgnr))
     if firm is None or firm.status != "approved":
         raise FirmCannotTakePart(reason="not_approved" if firm else "unknown")
@@ -151,7 +151,7 @@ def get_approved_firm(session: Session, utility: str, orgnr: str) -> KnownFirm:
 
 
 def list_people_of(session: Session, firm_id: str, utility: str) -> list[PersonRef]:
-    """Those who may act for the firm there now, by name."""
+    """Return the active users who may act for the firm at the utility, sorted by name."""
     people = session.scalars(
         select(KnownPerson)
         .where(KnownPerson.active, KnownPerson.works_for.contains([f"{firm_id}@{utility}"]))
@@ -161,7 +161,7 @@ def list_people_of(session: Session, firm_id: str, utility: str) -> list[PersonR
 
 
 def find_caseworker(session: Session, utility: str, person_id: str | None) -> PersonRef | None:
-    """Somebody who handles cases at the utility now; None when they do not, or nobody is named."""
+    """Return the person if they currently handle cases at the utility, else None."""
     person = session.get(KnownPerson, person_id) if person_id else None
     if person is None or not person.handles_cases_at(utility):
         return None
@@ -169,7 +169,7 @@ def find_caseworker(session: Session, utility: str, person_id: str | None) -> Pe
 
 
 def list_staff(session: Session, utility: str, role: str) -> list[PersonRef]:
-    """Who has the role at the utility now, by name."""
+    """Return the active staff who have the role at the utility, sorted by name."""
     people = session.scalars(
         select(KnownPerson)
         .where(

@@ -1,4 +1,4 @@
-"""Deficiency letters, their items, and the one that is being written."""
+"""Queries for deficiency letters, their items and unsent letter drafts."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ from services.chassis.ids import new_id
 def add(
     session: Session, case: Case, severity: Severity, asked_due_at: datetime, at: datetime
 ) -> Letter:
-    """A new letter without items, numbered within the case."""
+    """Add an empty deficiency letter with the case's next letter number."""
     last = session.scalar(select(func.max(Letter.number)).where(Letter.case_id == case.id))
     letter = Letter(
         case_id=case.id,
@@ -41,9 +41,9 @@ def add_items(
     missing: Iterable[MissingItem],
     step_of: Callable[[str], str],
 ) -> list[LetterItem]:
-    """Items of a letter, numbered on from the last of the case.
+    """Add items to a letter, continuing the case's item numbering.
 
-    `step_of` gives the form step of what an item is aimed at.
+    `step_of` returns the form step that contains an item's target.
     """
     last = session.scalar(
         select(func.max(LetterItem.number)).where(LetterItem.case_id == letter.case_id)
@@ -73,7 +73,7 @@ def add_items(
 
 
 def find_open(session: Session, case_id: str) -> Letter | None:
-    """The letter the firm is to answer, or whose answers are to be checked; at most one."""
+    """Return the case's open deficiency letter (awaiting answers or their review), or None."""
     return session.scalar(
         select(Letter)
         .where(Letter.case_id == case_id, Letter.closed_at.is_(None))
@@ -83,14 +83,14 @@ def find_open(session: Session, case_id: str) -> Letter | None:
 
 
 def get_open(session: Session, case_id: str) -> Letter:
-    """The letter a case waits for an answer to, which its status says there is."""
+    """Return the open deficiency letter of a case whose status guarantees that it has one."""
     return session.scalars(
         select(Letter).where(Letter.case_id == case_id, Letter.closed_at.is_(None))
     ).one()
 
 
 def list_items(session: Session, letter: Letter) -> list[LetterItem]:
-    """The items of one letter, in order."""
+    """Return the items of a deficiency letter, in order."""
     return list(
         session.scalars(
             select(LetterItem)
@@ -101,7 +101,7 @@ def list_items(session: Session, letter: Letter) -> list[LetterItem]:
 
 
 def asks_to_replace(session: Session, case_id: str, document_id: str) -> bool:
-    """True when an item already asks for a replacement of the document."""
+    """Return whether a letter item already asks for a replacement of the document."""
     asking = select(LetterItem.id).filter_by(
         case_id=case_id, code="replace_document", target=document_id
     )
@@ -109,7 +109,7 @@ def asks_to_replace(session: Session, case_id: str, document_id: str) -> bool:
 
 
 def is_answered_with(session: Session, case_id: str, document_id: str) -> bool:
-    """True when the firm answered an item with the document."""
+    """Return whether the firm answered a letter item with the document."""
     answered = select(LetterItem.id).where(
         LetterItem.case_id == case_id, LetterItem.document_ids.contains([document_id])
     )
@@ -117,7 +117,7 @@ def is_answered_with(session: Session, case_id: str, document_id: str) -> bool:
 
 
 def list_views(session: Session, case_id: str) -> list[DeficiencyView]:
-    """Every letter of the case with its items, oldest first; one statement."""
+    """Return the case's deficiency letters with their items, oldest first, in one query."""
     rows = session.execute(
         select(Letter, LetterItem)
         .join(
@@ -143,19 +143,19 @@ def list_views(session: Session, case_id: str) -> list[DeficiencyView]:
 
 
 def get_prepared(session: Session, case_id: str) -> PreparedContent | None:
-    """The letter that is being written."""
+    """Return the case's unsent draft of a deficiency letter, or None."""
     row = session.get(PreparedLetter, case_id)
     return row.content if row else None
 
 
 def save_prepared(session: Session, case_id: str, content: PreparedContent) -> None:
-    """Replace what was written before."""
+    """Save the draft of a deficiency letter, replacing any earlier draft."""
     session.merge(PreparedLetter(case_id=case_id, content=content))
     session.flush()
 
 
 def delete_prepared(session: Session, case_id: str) -> None:
-    """It was sent, or thrown away."""
+    """Delete the draft of a deficiency letter after it was sent or discarded."""
     row = session.get(PreparedLetter, case_id)
     if row is not None:
         session.delete(row)

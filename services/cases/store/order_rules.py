@@ -1,4 +1,4 @@
-"""How a utility takes orders: its own rules where it has set some, else the catalogue's."""
+"""A utility's rules for work orders: its own overrides on top of the catalogue defaults."""
 
 from __future__ import annotations
 
@@ -16,12 +16,12 @@ from services.cases.model import OrderSetup
 
 
 def get(session: Session, utility: str) -> OrderRules:
-    """As they stand; for reading."""
+    """Return the utility's current order rules, without locking."""
     return view(session.get(OrderSetup, utility))
 
 
 def lock(session: Session, utility: str) -> OrderSetup:
-    """The utility's row, locked: windows are given away one order after the other."""
+    """Lock the utility's order setup row, so that time windows are booked one order at a time."""
     session.execute(
         insert(OrderSetup)
         .values(utility=utility, kinds={}, closed=[], crews=[], year=0, last=0)
@@ -36,7 +36,7 @@ def lock(session: Session, utility: str) -> OrderSetup:
 
 
 def view(setup: OrderSetup | None) -> OrderRules:
-    """Every kind with the rule that holds for it."""
+    """Build the effective order rules: catalogue defaults with the utility's overrides applied."""
     own: dict[Any, Any] = dict(setup.kinds) if setup else {}
     kinds = [
         kind.model_copy(update=dict(own[kind.kind])) if kind.kind in own else kind
@@ -48,9 +48,12 @@ def view(setup: OrderSetup | None) -> OrderRules:
 
 
 def next_number(setup: OrderSetup, at: datetime) -> str:
-    """`B-2026-000012` (bestilling); the year is Oslo's, and the locked row counts."""
+    """Allocate the next order number, such as `B-2026-000012` (B for bestilling).
+
+    The year is in Oslo time. `setup` holds the counter and must be locked.
+    """
     year = local_day(at).year
-    if year > setup.year:  # one that began before midnight may come after the first of a new year
+    if year > setup.year:  # a request begun before New Year can commit after a later one
         setup.year, setup.last = year, 0
     setup.last += 1
     return f"B-{setup.year}-{setup.last:06d}"

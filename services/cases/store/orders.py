@@ -1,4 +1,4 @@
-"""Finds and lists orders."""
+"""Queries for work orders."""
 
 from __future__ import annotations
 
@@ -21,15 +21,15 @@ from services.chassis.messages import Actor
 from services.chassis.norway import end_of_day, start_of_day
 
 MOST = 2000
-"""In a calendar; ten crews are out six hundred times in a month."""
+"""Maximum orders in a calendar; ten crews handle about 600 a month."""
 UNPLANNED_AT = datetime.min.replace(tzinfo=UTC)
-"""Where a cursor stands among orders without a time, which come before all others."""
+"""Cursor position of unscheduled orders, which sort before all others."""
 WATER_WATCHED = timedelta(days=30)
-"""Water that is off for longer was turned on by somebody who did not say so here."""
+"""How long a shut-off is flagged; after that the water is assumed to be on again, unrecorded."""
 
 
 def _visible(actor: Actor) -> ColumnElement[bool]:
-    """A utility's people see all of its orders; a firm those of the cases it sees."""
+    """Match visible orders: all of the utility's for staff, those of visible cases for a firm."""
     own = WorkOrder.utility == actor.utility
     if side_of(actor) != "firm":
         return own if side_of(actor) == "staff" else WorkOrder.id.is_(None)
@@ -37,7 +37,7 @@ def _visible(actor: Actor) -> ColumnElement[bool]:
 
 
 def get(work: Work, order_id: str) -> WorkOrder:
-    """One the actor may see. Raises OrderNotFound."""
+    """Return an order that the actor may see. Raises OrderNotFound."""
     order = work.session.scalar(
         select(WorkOrder).where(WorkOrder.id == order_id, _visible(work.actor))
     )
@@ -47,7 +47,7 @@ def get(work: Work, order_id: str) -> WorkOrder:
 
 
 def list_of_case(session: Session, case_id: str) -> Sequence[WorkOrder]:
-    """By time, those without one last."""
+    """Return a case's orders by start time, unscheduled orders last."""
     return session.scalars(
         select(WorkOrder)
         .where(WorkOrder.case_id == case_id)
@@ -58,7 +58,7 @@ def list_of_case(session: Session, case_id: str) -> Sequence[WorkOrder]:
 def list_bookings(
     session: Session, utility: str, zone: str, during: Interval, besides: str = ""
 ) -> list[Booking]:
-    """When the zone's crews are out in that time; `besides` leaves out one order."""
+    """Return the zone's crew bookings that overlap `during`, except for the order `besides`."""
     rows = session.execute(
         select(WorkOrder.crew, WorkOrder.starts_at, WorkOrder.ends_at).where(
             WorkOrder.utility == utility,
@@ -74,7 +74,7 @@ def list_bookings(
 
 
 def list_between(work: Work, first: date, last: date, zone: str = "") -> Sequence[WorkOrder]:
-    """Those with a window on one of the days, also when nobody comes any more."""
+    """Return the visible orders scheduled from `first` to `last`, including cancelled orders."""
     return work.session.scalars(
         select(WorkOrder)
         .where(
@@ -89,7 +89,7 @@ def list_between(work: Work, first: date, last: date, zone: str = "") -> Sequenc
 
 
 def hand_over(session: Session, case: Case, firm_id: str) -> None:
-    """What a firm that has left the case had ordered is the applicant's from now on."""
+    """Reassign the open orders of a firm that has left the case to the applicant."""
     session.execute(
         update(WorkOrder)
         .where(
@@ -102,7 +102,10 @@ def hand_over(session: Session, case: Case, firm_id: str) -> None:
 
 
 def move_to_zone(session: Session, case_id: str, zone: str) -> None:
-    """The duty centre sent a crew before anybody knew whose it was; this zone's, it turns out."""
+    """Move a case's open orders to another zone and clear their crews.
+
+    Needed when the duty centre dispatched a crew before the right zone was known.
+    """
     session.execute(
         update(WorkOrder)
         .where(WorkOrder.case_id == case_id, WorkOrder.zone != zone, WorkOrder.status.in_(OPEN))
@@ -116,7 +119,9 @@ def _changed_at(order: type[WorkOrder]) -> ColumnElement[datetime]:
 
 
 def _leaves_water_off(now: datetime) -> ColumnElement[bool]:
-    """It shut the water off, and nobody has turned it on since or is to: `Water.is_forgotten`."""
+    """Match completed shut-offs with no open or later turn-on order; mirrors
+    `domain.water.Water`.
+    """
     on = aliased(WorkOrder)
     done_since = and_(on.status == "done", _changed_at(on) > _changed_at(WorkOrder))
     turned_on = select(on.id).where(
@@ -133,7 +138,10 @@ def _leaves_water_off(now: datetime) -> ColumnElement[bool]:
 
 
 def page(work: Work, wanted: ListOrders) -> tuple[Sequence[WorkOrder], str | None]:
-    """By time; those that somebody must still plan come first, whatever days are asked for."""
+    """Return a page of orders by start time, and the next cursor.
+
+    Unscheduled orders come first, regardless of the date filter.
+    """
     conditions = [_visible(work.actor)]
     if wanted.status:
         conditions.append(WorkOrder.status.in_(wanted.status))

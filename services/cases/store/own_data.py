@@ -1,7 +1,8 @@
-"""What cases keeps of one person: each kind with the rule of whose it is.
+"""Queries for the personal data export: one per kind of record stored about a person.
 
-A person is given what they did on this side of this utility. What they wrote under their own name
-goes with them; the content of a form is the firm's, so only who still sees the case is given it.
+The export covers the person's activity in the current portal and utility. Text written under their
+own name is always included. Form content belongs to the firm, so it is included only while the
+person can still see the case.
 """
 
 from __future__ import annotations
@@ -48,12 +49,12 @@ def _side(actor: Actor) -> str:
 
 
 def _in_firm(actor: Actor) -> ColumnElement[bool]:
-    """Nobody does it for the utility."""
+    """Match all rows for a firm user and none for staff."""
     return true() if actor.audience == "contractor" else false()
 
 
 def _key(case_id: Any, number: Any) -> ColumnElement[str]:
-    """Sorts by case, and within it by number."""
+    """Build a key that sorts by case, then by number."""
     return func.concat(case_id, "/", func.lpad(cast(number, Text), 9, "0")).label("key")
 
 
@@ -62,13 +63,13 @@ def _while_seen(actor: Actor, content: Any, name: str) -> ColumnElement[Any]:
 
 
 def _current_firm_name() -> ColumnElement[Any]:
-    """NULL for a case that has ended: it keeps the name it ended under."""
+    """Select the firm's current name; NULL for an ended case, which retains the name it had."""
     name = Case.current_firm.op("->>", return_type=Text())(literal("name", Text()))
     return case((Case.waiting_on != "nobody", name), else_=None)
 
 
 def on_cases(actor: Actor) -> Rows:
-    """Cases where the actor is the firm's contact, or the utility's caseworker."""
+    """Select the cases where the actor is the firm's contact or the utility's caseworker."""
     named = Case.contact_id if actor.audience == "contractor" else Case.caseworker_id
     part = "contact" if actor.audience == "contractor" else "caseworker"
     return select(
@@ -83,7 +84,7 @@ def on_cases(actor: Actor) -> Rows:
 
 
 def messages(actor: Actor) -> Rows:
-    """Written by the actor."""
+    """Select the case messages that the actor wrote."""
     written = CaseMessage.by_id == actor.user_id, CaseMessage.side == _side(actor)
     return (
         select(
@@ -101,7 +102,7 @@ def messages(actor: Actor) -> Rows:
 
 
 def readings(actor: Actor) -> Rows:
-    """Messages the actor has read, as the other side sees it."""
+    """Select the actor's read receipts, which the other side can see."""
     read = MessageReading.person_id == actor.user_id, MessageReading.side == _side(actor)
     return (
         select(
@@ -117,7 +118,7 @@ def readings(actor: Actor) -> Rows:
 
 
 def submissions(actor: Actor) -> Rows:
-    """Sent in by the actor."""
+    """Select the submissions that the actor made."""
     return (
         select(
             _key(Submission.case_id, Submission.version),
@@ -134,7 +135,7 @@ def submissions(actor: Actor) -> Rows:
 
 
 def saves(actor: Actor) -> Rows:
-    """Saves of drafts that are still drafts."""
+    """Select the actor's saves of cases that are still drafts."""
     return (
         select(
             _key(DraftChange.case_id, DraftChange.version),
@@ -150,7 +151,7 @@ def saves(actor: Actor) -> Rows:
 
 
 def seen(actor: Actor) -> Rows:
-    """When the actor last looked at each case."""
+    """Select when the actor last viewed each case."""
     return (
         select(CaseSeen.case_id.label("key"), CaseSeen.at.label("at"), NUMBER)
         .join(Case, Case.id == CaseSeen.case_id)
@@ -159,7 +160,7 @@ def seen(actor: Actor) -> Rows:
 
 
 def views(actor: Actor) -> Rows:
-    """Filters the actor has given a name."""
+    """Select the actor's saved views (named list filters)."""
     return select(
         SavedView.id.label("key"),
         SavedView.created_at.label("at"),
@@ -174,7 +175,7 @@ def views(actor: Actor) -> Rows:
 
 
 def orders(actor: Actor) -> Rows:
-    """Work ordered by the actor."""
+    """Select the work orders that the actor placed."""
     return select(
         WorkOrder.id.label("key"),
         WorkOrder.created_at.label("at"),
@@ -186,7 +187,7 @@ def orders(actor: Actor) -> Rows:
 
 
 def deliveries(actor: Actor) -> Rows:
-    """Parts of the final documentation that the actor delivered, or checked for the utility."""
+    """Select the final documentation items that the actor delivered, or checked as staff."""
     by_firm = actor.audience == "contractor"
     at = DeliveredItem.delivered_at if by_firm else DeliveredItem.checked_at
     said = DeliveredItem.text if by_firm else DeliveredItem.reason
@@ -208,7 +209,7 @@ def deliveries(actor: Actor) -> Rows:
 
 
 def duties(actor: Actor) -> Rows:
-    """What permits oblige to, as the actor answered that it was done."""
+    """Select the permit obligations that the actor reported as fulfilled."""
     return (
         select(
             Duty.id.label("key"),
@@ -224,7 +225,7 @@ def duties(actor: Actor) -> Rows:
 
 
 def _is(actor: Actor, *, firm: Any, staff: Any = None) -> ColumnElement[bool]:
-    """The person whom the column of the actor's side names; nobody where there is none."""
+    """Match rows whose `firm` or `staff` column, depending on the actor's side, is the actor."""
     column = firm if actor.audience == "contractor" else staff
     if column is None:
         return false()

@@ -1,4 +1,4 @@
-"""Firms on a case besides its applicant: invited, taking part, gone again."""
+"""Queries for parties: the firms on a case other than the applicant."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ CURRENT = ("invited", "active")
 
 
 def list_current(session: Session, case_id: str) -> Sequence[CaseParty]:
-    """Those invited and those taking part, oldest first."""
+    """Return the invited and active parties of a case, oldest first."""
     return session.scalars(
         select(CaseParty)
         .where(CaseParty.case_id == case_id, CaseParty.state.in_(CURRENT))
@@ -26,7 +26,7 @@ def list_current(session: Session, case_id: str) -> Sequence[CaseParty]:
 
 
 def is_invited(actor: Actor) -> ColumnElement[bool]:
-    """The actor's firm is asked onto the case, and has not answered."""
+    """Return the SQL condition for unanswered case invitations to the actor's firm."""
     return and_(
         CaseParty.utility == actor.utility,
         CaseParty.firm_id == actor.firm_id,
@@ -35,7 +35,7 @@ def is_invited(actor: Actor) -> ColumnElement[bool]:
 
 
 def list_invitations(session: Session, actor: Actor) -> Sequence[tuple[CaseParty, Case]]:
-    """Invitations the actor's firm has not answered, newest first."""
+    """Return the case invitations that the actor's firm has not answered, newest first."""
     if not is_firm_reader(actor):
         return []
     rows = session.execute(
@@ -48,9 +48,9 @@ def list_invitations(session: Session, actor: Actor) -> Sequence[tuple[CaseParty
 
 
 def lock(work: Work, party_id: str) -> tuple[CaseParty, Case]:
-    """A current party and its case, both locked. Raises CaseInvitationNotFound.
+    """Lock and return an invited or active party and its case. Raises CaseInvitationNotFound.
 
-    The case first, as everything that changes it does.
+    The case is locked first, as in every other operation that changes it.
     """
     case_id = work.session.scalar(
         select(CaseParty.case_id).where(
@@ -65,7 +65,7 @@ def lock(work: Work, party_id: str) -> tuple[CaseParty, Case]:
 
 
 def list_of_firm(session: Session, firm: KnownFirm, case_ids: Sequence[str]) -> Sequence[CaseParty]:
-    """Where the firm is invited or takes part, among locked cases."""
+    """Return the firm's invited and active party rows on the given locked cases."""
     return session.scalars(
         select(CaseParty).where(
             CaseParty.case_id.in_(case_ids),
@@ -76,7 +76,7 @@ def list_of_firm(session: Session, firm: KnownFirm, case_ids: Sequence[str]) -> 
 
 
 def copy_to_case(session: Session, case: Case) -> None:
-    """Let the case's own list of firms, which decides who sees it, follow its parties."""
+    """Copy the active parties to `Case.parties`, the column that access control reads."""
     session.flush()
     taking_part = (party for party in list_current(session, case.id) if party.state == "active")
     case.parties = {party.firm_id: party.right for party in taking_part}

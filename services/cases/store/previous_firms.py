@@ -1,4 +1,4 @@
-"""Firms a case was transferred from, each with a snapshot of the case as it saw it last."""
+"""Firms that a case was transferred from, each with a snapshot taken at the transfer."""
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ from services.chassis.messages import Actor
 
 
 def save(work: Work, case: Case, snapshot: CaseView) -> None:
-    """The applicant leaves the case: what it sees now is what it will see."""
+    """Store the snapshot that the outgoing applicant will see after the transfer."""
     work.session.merge(
         PreviousFirm(
             case_id=case.id,
@@ -30,7 +30,7 @@ def save(work: Work, case: Case, snapshot: CaseView) -> None:
 
 
 def delete(session: Session, case: Case, firm_id: str) -> None:
-    """A firm that had left has the case again."""
+    """Delete a firm's snapshot because the case has returned to that firm."""
     previous = session.get(PreviousFirm, (case.id, firm_id))
     if previous is not None:
         session.delete(previous)
@@ -38,7 +38,7 @@ def delete(session: Session, case: Case, firm_id: str) -> None:
 
 
 def get(work: Work, case_id: str) -> PreviousFirm:
-    """The actor's firm as a previous one of the case. Raises CaseNotFound."""
+    """Return the snapshot of a case transferred from the actor's firm. Raises CaseNotFound."""
     previous = work.session.scalar(
         select(PreviousFirm).where(PreviousFirm.case_id == case_id, _is_own(work.actor))
     )
@@ -48,14 +48,14 @@ def get(work: Work, case_id: str) -> PreviousFirm:
 
 
 def list_own(session: Session, actor: Actor) -> Sequence[PreviousFirm]:
-    """Every case transferred from the actor's firm, the latest first."""
+    """Return the snapshots of all cases transferred from the actor's firm, latest first."""
     return session.scalars(
         select(PreviousFirm).where(_is_own(actor)).order_by(PreviousFirm.until.desc())
     ).all()
 
 
 def move_to(session: Session, firm: KnownFirm, into: str, rows: Sequence[Case]) -> None:
-    """Two firms became one: the snapshots the one has of locked cases are the other's to read."""
+    """Move a merged firm's snapshots of the given locked cases to the firm `into`."""
     by_id = {case.id: case for case in rows}
     snapshots = select(PreviousFirm).where(
         PreviousFirm.case_id.in_(by_id), PreviousFirm.firm_id == firm.firm_id

@@ -1,4 +1,4 @@
-"""Lists of cases: filters, keyset pages in one statement, full-text search in two at most."""
+"""Case lists with filters and keyset pagination (one query) and full-text search (at most two)."""
 
 from __future__ import annotations
 
@@ -77,9 +77,9 @@ _ONLY_SHOWN = load_only(*SHOWN, raiseload=True)
 SEARCHED = (Case.search, Case.pieces, Case.search_text)
 Conditions = list[ColumnElement[bool]]
 FREQUENT, FIRST = 0.01, 4000
-"""What more than this share of all cases has fills a page among so many first cases of a list."""
+"""A term in more than `FREQUENT` of all cases should fill a page from the first `FIRST` cases."""
 FEW = 300
-"""Hits that are looked up one by one, whoever's they are and whenever they changed."""
+"""Maximum hits that are fetched by id, without narrowing by firm or date first."""
 _QUOTES = """
 SELECT id, ts_headline('norwegian', answers_text, query,
     'MaxFragments=1, MaxWords=12, MinWords=5, StartSel="", StopSel=""')
@@ -90,7 +90,7 @@ WHERE id = ANY(%(ids)s) AND to_tsvector('norwegian', answers_text) @@ query
 
 @dataclass(frozen=True)
 class ListedCase:
-    """A case of a list, and when the reader last looked at it."""
+    """A case in a list, with its zone name and the time the user last viewed it."""
 
     case: Case
     seen_at: datetime | None
@@ -98,7 +98,7 @@ class ListedCase:
 
 
 def page(work: Work, wanted: ListCases) -> tuple[list[ListedCase], str | None]:
-    """The rows and the cursor of the next page, None at the end."""
+    """Return a page of cases and the next cursor, which is None on the last page."""
     wanted = wanted.model_copy(update={"q": without_groups(wanted.q)})
     find = _searched if wanted.q.strip() else _listed
     rows = find(work, wanted)
@@ -111,7 +111,7 @@ def page(work: Work, wanted: ListCases) -> tuple[list[ListedCase], str | None]:
 
 
 def quote_answers(session: Session, case_ids: Sequence[str], q: str) -> dict[str, str]:
-    """Where the answers of those cases say what was searched for, in a few words."""
+    """Return, per case, a short excerpt of the form answers that match the search."""
     if not q.strip() or not case_ids:
         return {}
     found = session.connection().exec_driver_sql(_QUOTES, {"q": q, "ids": list(case_ids)})
@@ -123,7 +123,7 @@ def _listed(work: Work, wanted: ListCases) -> list[ListedCase]:
 
 
 def _searched(work: Work, wanted: ListCases) -> list[ListedCase]:
-    """The first page of hits, looked for where it is soonest found (decision 43)."""
+    """Search with the query plan expected to be fastest for these terms (decision 43)."""
     conditions = _conditions(work, wanted)
     if number := full_number(wanted.q):
         return _rows(work, wanted, select(Case).where(*conditions, Case.number == number))
@@ -146,7 +146,7 @@ def _searched(work: Work, wanted: ListCases) -> list[ListedCase]:
 
 
 def _among_first(wanted: ListCases, conditions: Conditions) -> Select[Case]:
-    """Hits among the first cases of the list, until the page is full."""
+    """Select a page of hits by scanning only the first cases in list order."""
     at = SORTS[wanted.sort][0]
     first = (
         select(Case.id, at.label("at"), Case.search, Case.pieces, Case.search_text)
@@ -166,14 +166,15 @@ def _among_first(wanted: ListCases, conditions: Conditions) -> Select[Case]:
 
 
 def _find_few(work: Work, q: str) -> Sequence[str]:
-    """Every case of the utility with the word; one more than `FEW` when there are too many."""
+    """Return the ids of the utility's matching cases, at most `FEW` + 1."""
     found = select(Case.id).where(Case.utility == work.actor.utility, in_index(work.session, q))
     return work.session.scalars(found.limit(FEW + 1)).all()
 
 
 def _newest_half_years_first(work: Work, wanted: ListCases, conditions: Conditions) -> Select[Case]:
-    """Hits of the half-year in which the list begins, then of the next, then of all others, until
-    the page is full; each of the three is sorted by itself."""
+    """Select hits from the list's first half-year, then the next, then the rest, until the page is
+    full. Each of the three groups is sorted separately.
+    """
     at, descending = SORTS[wanted.sort]
     order = _order(wanted, at, Case.id)
     begins = select(at).where(*conditions).order_by(*order).limit(1).scalar_subquery()
@@ -182,7 +183,7 @@ def _newest_half_years_first(work: Work, wanted: ListCases, conditions: Conditio
         select(Case.id)
         .where(
             in_index(work.session, wanted.q, marks.c.mark),
-            and_(*conditions, matching(wanted.q, *SEARCHED)).is_(True),  # no other index is read
+            and_(*conditions, matching(wanted.q, *SEARCHED)).is_(True),  # forces the word index
         )
         .order_by(*order)
         .limit(wanted.limit + 1)
@@ -194,8 +195,10 @@ def _newest_half_years_first(work: Work, wanted: ListCases, conditions: Conditio
 
 
 def _among_all(work: Work, wanted: ListCases, conditions: Conditions) -> Select[Case]:
-    """All hits, gathered and then sorted: a firm's own, those a filter leaves, or in an order that
-    half-years do not have."""
+    """Select all hits, then sort them.
+
+    Used for a firm's own cases, filtered lists and sort orders that do not follow half-years.
+    """
     at = SORTS[wanted.sort][0]
     own = side_of(work.actor) == "firm" and not wanted.shared
     mark = firm_mark(work.actor.utility, work.actor.firm_id) if own else None
@@ -240,7 +243,10 @@ def _conditions(work: Work, wanted: ListCases) -> Conditions:
 
 
 def _comes_after(wanted_sort: str, sort: str, at: str, case_id: str) -> ColumnElement[bool]:
-    """After the last row of the page before. Raises InvalidRequest for a cursor of another sort."""
+    """Match rows after the cursor.
+
+    Raises InvalidRequest if the cursor is for another sort order.
+    """
     if sort != wanted_sort:
         raise cursors.refused()
     column, descending = SORTS[sort]

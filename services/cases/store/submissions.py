@@ -1,4 +1,4 @@
-"""Versions of what a firm has sent in: the first at submit, one more with each answer."""
+"""Submission versions of a case: one for the first submission and one for each supplement."""
 
 from __future__ import annotations
 
@@ -46,7 +46,7 @@ def add(
 
 
 def list_versions(session: Session, case_id: str) -> Sequence[Submission]:
-    """Every version, oldest first."""
+    """Return the submission versions of a case, oldest first."""
     return session.scalars(
         select(Submission).where(Submission.case_id == case_id).order_by(Submission.version)
     ).all()

@@ -1,4 +1,4 @@
-"""What a utility has chosen, with the defaults of one that has chosen nothing."""
+"""Storage of a utility's case-handling rules, with defaults for a utility that has set none."""
 
 from __future__ import annotations
 
@@ -17,7 +17,10 @@ SELECT EXISTS (SELECT FROM utility_rules WHERE utility = %(utility)s AND not_off
 
 
 def get(session: Session, utility: str) -> RulesView:
-    """Open, and transfers confirmed by both firms, unless it has chosen otherwise."""
+    """Return the utility's rules.
+
+    By default the portal is open and both firms confirm transfers.
+    """
     row = session.get(UtilityRules, utility)
     if row is None:
         return RulesView(utility=utility)
@@ -31,19 +34,19 @@ def get(session: Session, utility: str) -> RulesView:
 
 
 def lock(session: Session, utility: str) -> None:
-    """Nobody else chooses for the utility until the transaction ends."""
+    """Lock the utility's rules until the transaction ends."""
     session.get(UtilityRules, utility, with_for_update=True)
 
 
 def ensure_offered(session: Session, utility: str, code: str) -> None:
-    """Raises NoSuchCaseType for a type the utility takes no new cases of."""
+    """Raise NoSuchCaseType if the utility does not accept new cases of this type."""
     asked = {"utility": utility, "code": code}
     if session.connection().exec_driver_sql(_IS_WITHHELD, asked).scalar_one():
         raise NoSuchCaseType
 
 
 def add_defaults(session: Session, utility: str, choices: dict[str, Any]) -> None:
-    """What a utility starts with; nothing when it has chosen before."""
+    """Store a utility's initial rules, unless it already has rules."""
     session.execute(
         insert(UtilityRules)
         .values(**{**_defaults(utility), **choices})
@@ -53,7 +56,7 @@ def add_defaults(session: Session, utility: str, choices: dict[str, Any]) -> Non
 
 
 def update(session: Session, utility: str, choices: dict[str, Any]) -> None:
-    """Set what is named, leave the rest."""
+    """Update the given rules of a utility and leave the others unchanged."""
     session.execute(
         insert(UtilityRules)
         .values(**{**_defaults(utility), **choices})
@@ -63,5 +66,5 @@ def update(session: Session, utility: str, choices: dict[str, Any]) -> None:
 
 
 def _defaults(utility: str) -> dict[str, Any]:
-    """What stands for one that has chosen nothing, by column."""
+    """Return the default rules as column values."""
     return RulesView(utility=utility).model_dump(exclude={"version"})

@@ -1,4 +1,4 @@
-"""How common a word is among all cases, as PostgreSQL's statistics have it."""
+"""Word frequencies across all cases, read from PostgreSQL's planner statistics."""
 
 from __future__ import annotations
 
@@ -10,7 +10,7 @@ from services.chassis.norway import plain_words
 
 REREAD_SECONDS = 600.0
 NOTABLE = 0.01
-"""Rarer words are not remembered."""
+"""Minimum share of cases that a word must occur in to be cached."""
 _READ = text(
     """
     SELECT attname, known.word, known.share
@@ -24,20 +24,21 @@ _READ = text(
 
 
 class WordShares:
-    """A memory of the statistics, which change slowly.
+    """A cache of word frequencies, which change slowly.
 
-    What it says decides where a search looks first, never what is found.
+    The frequencies choose the query plan of a search and never affect its results.
     """
 
     def __init__(self) -> None:
         self._known: dict[str, dict[str, float]] = {}
-        """For the forms and for the pieces of words."""
+        """Share of cases by word, for the `search` (stems) and `pieces` (word parts) columns."""
         self._read_at = float("-inf")
 
     def of(self, session: Session, words: list[str]) -> list[float]:
-        """For each word the share of cases with it, or with one that begins so; 0 when it is rare.
+        """Return, per word, the share of cases that contain it as a word or prefix; 0 if rare.
 
-        One word by itself may be any part of another; a letter and a short number are whole.
+        A single search word also matches inside other words. Single letters and short numbers must
+        match exactly.
         """
         if clock.monotonic() - self._read_at > REREAD_SECONDS:
             self._read_at = clock.monotonic()

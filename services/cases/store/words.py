@@ -1,5 +1,8 @@
-"""Searching cases by what somebody types: words in their Norwegian forms, beginnings of names,
-numbers, addresses and answers, and for a single word any part of a name or an address."""
+"""SQL conditions for full-text search of cases.
+
+A search matches Norwegian word stems and prefixes of names, numbers, addresses and answers. A
+single word also matches any substring of a name or an address.
+"""
 
 from __future__ import annotations
 
@@ -16,48 +19,50 @@ from services.cases.model.case_indexes import FOUND_BY
 from services.cases.store.word_shares import WordShares
 
 SHORTEST_PART = 3
-"""Letters a trigram needs."""
+"""Minimum length of a substring search, which uses a trigram index."""
 COMMON = 0.1
-"""What stands in more than this share of all cases narrows little, and its list in the index is
-long."""
+"""Share of cases above which a word is too common to be worth looking up in the index."""
 FOUND_WORDS = func.found_by(*(getattr(Case, name) for name in FOUND_BY), type_=TSVECTOR)
-"""What the index of words knows of a case."""
+"""The tsvector expression that the full-text index of cases is built on."""
 shares = WordShares()
 _GROUPED_ORGNR = re.compile(r"\b(\d{3})\s(\d{3})\s(\d{3})\b")
 _BETWEEN_WORDS = re.compile(r"(?<!\d) | (?![^\W\d](?![^ ,;]))")
-"""A house number and its letter are one word, since the case may have them without a space."""
+"""Word separator. A house number and its letter stay together, as a case may omit the space."""
 _MORE_THAN_WORDS = re.compile(r'"|(^|\s)(-|or\s)', re.IGNORECASE)
-"""`"per eier"`, `-lekkasje`, `kum or sluk`: a word means something only beside the others."""
+"""Matches search operators (`"per eier"`, `-lekkasje`, `kum or sluk`), which tie words together."""
 
 
 def without_groups(q: str) -> str:
-    """An organisation number is shown as `312 124 718` and found as `312124718`."""
+    """Remove the spaces from organisation numbers: `312 124 718` is indexed as `312124718`."""
     return _GROUPED_ORGNR.sub(r"\1\2\3", q)
 
 
 def has_parts(q: str) -> bool:
-    """Whether the inside of words is looked through.
+    """Return whether the search also matches substrings.
 
-    Only for one word of letters: for several, or for numbers, that costs more than all the rest
-    (decision 12), and a beginning is what one types.
+    Only a single alphabetic word does. For several words or for numbers it would dominate the query
+    cost (decision 12), and users normally type prefixes.
     """
     word = q.strip()
     return word.isalpha() and len(word) >= SHORTEST_PART
 
 
 def share_of_cases(session: Session, q: str) -> float:
-    """How large a share of all cases should have every word of the search."""
+    """Estimate the share of all cases that contain every word of the search."""
     return prod(shares.of(session, q.split()))
 
 
 def matching(q: str, search: Any, pieces: Any, search_text: Any) -> ColumnElement[bool]:
-    """Every word in some form, or every piece by its beginning; accents are forgiven."""
+    """Return the SQL condition that all words match by stem or by prefix, ignoring accents."""
     found = [search.op("@@")(_forms(q)), pieces.op("@@")(func.beginnings(q))]
     return or_(*found, _has_part(search_text, q)) if has_parts(q) else or_(*found)
 
 
 def in_index(session: Session, q: str, mark: Any = None) -> ColumnElement[bool]:
-    """At least what is `matching`, found by the indexes; with a mark only what has it."""
+    """Return an index-backed condition for a superset of `matching`.
+
+    `mark` restricts it to the cases indexed with that marker token.
+    """
     asked = _asked(q, _uncommon(session, q))
     if mark is None:
         found = FOUND_WORDS.op("@@")(asked)
@@ -69,14 +74,16 @@ def in_index(session: Session, q: str, mark: Any = None) -> ColumnElement[bool]:
 
 
 def firm_mark(utility: str, firm_id: str) -> ColumnElement[Any]:
-    """How the index of words knows a firm's cases at a utility."""
+    """Return the marker token under which a firm's cases at a utility are indexed."""
     return cast(func.quote_literal(f"@{utility}/{firm_id}"), TSQUERY)
 
 
 def half_year_marks(utility: str, at: ScalarSelect[Any], *, descending: bool) -> Subquery:
-    """Three rows of `mark`: how it knows a utility's cases that changed last in the half-year of
-    `at`, in the one that follows in the list, and in any other."""
-    # OFFSET keeps PostgreSQL from planning `at` anew for each of its four uses.
+    """Return three rows of index marker tokens, which group a utility's cases by last update.
+
+    The groups are the half-year of `at`, the next half-year in list order, and all others.
+    """
+    # OFFSET stops PostgreSQL from planning `at` again for each of its four uses.
     first = select(func.half_year(at).label("number")).offset(0).subquery()
     own, following = (
         cast(func.quote_literal(func.concat(f"~{utility}/", first.c.number + away)), TSQUERY)
@@ -96,10 +103,10 @@ def _has_part(search_text: Any, q: str) -> ColumnElement[bool]:
 
 
 def _uncommon(session: Session, q: str) -> str:
-    """The search without what very many cases have: that is looked for in what the rest finds.
+    """Drop very common words from the index lookup; they are checked on the rows found.
 
-    To follow the lists of `Firma` and `nr` through a million cases took fifteen times as long as
-    to read the few with `1234`.
+    With a million cases, scanning the index entries for `Firma` and `nr` took fifteen times as long
+    as reading the few rows with `1234`.
     """
     words = _BETWEEN_WORDS.split(" ".join(q.split()))
     if len(words) == 1 or _MORE_THAN_WORDS.search(q):
@@ -109,8 +116,9 @@ def _uncommon(session: Session, q: str) -> str:
 
 
 def _asked(q: str, words: str) -> ColumnElement[Any]:
-    """Some of its words, in both ways; all of them where those are `og` or `til`, which have no
-    forms: then the others may be enough."""
+    """Build the tsquery for `words`, or for all of `q` if `words` are only stop words (`og`,
+    `til`).
+    """
     if words == q:
         return _either(q)
     return case((func.numnode(_forms(words)) == 0, _either(q)), else_=_either(words))

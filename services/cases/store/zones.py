@@ -1,4 +1,4 @@
-"""Zones: where a case goes, and who answers for it."""
+"""Queries for zones, which decide where a case is routed and who handles it."""
 
 from __future__ import annotations
 
@@ -26,18 +26,18 @@ RANGE = ["utility", "kommunenr", "gnr_from", "gnr_to", "bnr_from", "bnr_to"]
 
 
 def find(session: Session, utility: str, code: str | None) -> Zone | None:
-    """The zone; None when the case has none yet, or nobody has configured it."""
+    """Return the zone, or None if `code` is empty or the zone is not configured."""
     return session.get(Zone, (utility, code)) if code else None
 
 
 def lock(session: Session, utility: str, code: str) -> bool:
-    """Nobody else changes the zone until the transaction ends; False when there is none."""
+    """Lock a zone until the transaction ends; return False if it does not exist."""
     found = select(Zone.code).where(Zone.utility == utility, Zone.code == code)
     return session.scalar(found.with_for_update()) is not None
 
 
 def route(session: Session, utility: str, properties: Iterable[Property]) -> str:
-    """The zone for the properties, else the one that distributes by hand."""
+    """Return the code of the zone that covers the properties, or the manual routing queue."""
     places = list(properties)
     there = {"utility": utility, "kommunenr": [place.kommunenr for place in places]}
     areas = session.connection().exec_driver_sql(_AREAS, there, PLANNED).all()
@@ -47,7 +47,10 @@ def route(session: Session, utility: str, properties: Iterable[Property]) -> str
 
 
 def list_elsewhere(session: Session, utility: str, properties: Iterable[Property]) -> list[str]:
-    """The municipalities of those that lie where no zone has anything; none before it has zones."""
+    """Return the municipality numbers of the properties outside the utility's area.
+
+    The result is empty until the utility has configured zones.
+    """
     served = set(session.scalars(select(ZoneArea.kommunenr).filter_by(utility=utility).distinct()))
     foreign = [place for place in properties if served and place.kommunenr not in served]
     outside = {place.kommunenr for place in foreign if route(session, utility, [place]) == FALLBACK}
@@ -55,7 +58,7 @@ def list_elsewhere(session: Session, utility: str, properties: Iterable[Property
 
 
 def add_range(session: Session, wanted: ConfigureZone) -> None:
-    """Set a zone's contact and give it one more area; the same again changes nothing."""
+    """Set a zone's contact details and add a cadastral range to it. Idempotent."""
     contact = {"name": wanted.name, "email": wanted.email, "phone": wanted.phone}
     _upsert(session, wanted.utility, wanted.code, contact)
     session.execute(
@@ -74,7 +77,7 @@ def add_range(session: Session, wanted: ConfigureZone) -> None:
 
 
 def replace(session: Session, utility: str, wanted: SetZone) -> None:
-    """The zone with exactly these areas. Raises ZoneRangeTaken."""
+    """Create or replace a zone with exactly the given areas. Raises ZoneRangeTaken."""
     contact = {
         "name": wanted.name,
         "email": wanted.email,
@@ -112,7 +115,7 @@ def _claim(session: Session, utility: str, code: str, area: ZoneRange) -> None:
 
 
 def update_contact(session: Session, utility: str, wanted: SetZoneContact) -> bool:
-    """How a zone is reached from now on; False when there is no such zone."""
+    """Set a zone's phone number and email address; return False if the zone does not exist."""
     changed = session.execute(
         update(Zone)
         .where(Zone.utility == utility, Zone.code == wanted.code)
@@ -123,7 +126,7 @@ def update_contact(session: Session, utility: str, wanted: SetZoneContact) -> bo
 
 
 def list_setups(session: Session, utility: str, *, outlines: bool = True) -> list[ZoneSetup]:
-    """Every zone with what it covers, by code; three statements, one without `outlines`."""
+    """Return all zones with their areas, by code, in three queries (one without `outlines`)."""
     areas, polygons = _covered(session, utility) if outlines else ((), ())
     rows = session.execute(
         select(Zone, KnownPerson.name)

@@ -1,17 +1,17 @@
-"""Brings cases up to date after a firm or a caseworker has changed, a few at a time.
+"""Update cases in small batches after a firm or a caseworker has changed.
 
-A new name is one row of `known_firm` or `known_person`, and every running case shows it at once.
-What must be written on each case is done here in small transactions of their own, so that nobody
-waits for all of them: the new name in search and in the case's history, the cases of a merged firm
-in the lists of the firm that has them now, cases of a caseworker who left back in the queue.
+A rename changes one row of `known_firm` or `known_person`, and open cases show it immediately.
+Per-case writes happen here in short transactions, so that no request waits for all of them: storing
+the new name for search and history, moving a merged firm's cases to its successor's lists, and
+returning a departed caseworker's cases to the queue.
 
-The first few follow with the change itself, then at most ten a second: 1,000 cases in two minutes,
-50,000 in an hour and a half; one a second while calls come without a pause. Faster, what other
-services do with each would hold up those who wait.
+The first batch runs with the change itself, then at most ten cases a second (1,000 cases in two
+minutes, 50,000 in an hour and a half), or one a second under continuous load. A higher rate would
+delay other services' handling of user requests.
 
-Until then the people of the firm that has a merged firm's case open and handle it by its address.
+Until a merged firm's case is moved, the successor's users can open and handle it by its URL.
 
-Each case is compared with what holds now, so a transaction that was lost is simply done again.
+Each case is compared with the current data, so a lost transaction is simply repeated.
 """
 
 from __future__ import annotations
@@ -32,23 +32,23 @@ from services.chassis.messages import Actor
 from services.chassis.wake import wake
 
 LATE = timedelta(minutes=10)
-"""Longer than a service token lives: until then somebody may still act under the old name."""
+"""Delay before the final pass; longer than a service token, which may carry the old name."""
 
 
 def begin(work: Work, changed: Changed, subject_id: str, utility: str = "") -> None:
-    """Update the first cases with the change itself, and leave the others to the sweep."""
+    """Update the first batch of cases now, and leave the rest to the periodic task."""
     _continue(work, updates.schedule(work.session, changed, subject_id, utility, work.now))
     work.after_commit.append(partial(wake, "update_cases", 1))
 
 
 def continue_next(work: Work) -> int:
-    """A few cases more of the change that has waited longest; returns how many."""
+    """Process one batch of the longest-waiting update and return the number of cases."""
     update = updates.lock_next(work.session, work.now)
     return _continue(work, update) if update else 0
 
 
 def _continue(work: Work, update: CaseUpdate) -> int:
-    """Done when nothing is left, also of what came in late."""
+    """Process one batch; delete the update once a final pass finds no cases left."""
     if update.changed == "firm":
         firm = identity.get_firm(work.session, update.subject_id, update.utility)
         found = updates.find_of_firm(work.session, firm, update.after)
@@ -77,7 +77,7 @@ def _follow_firm(work: Work, firm: KnownFirm, rows: Sequence[Case]) -> None:
 
 
 def _move_part(work: Work, party: CaseParty, firm: KnownFirm) -> None:
-    """The other firm takes its part, unless it is on the case already."""
+    """Give a merged firm's party role to its successor, unless that is already on the case."""
     row, into = work.session.get_one(Case, party.case_id), party.firm
     others = {other.firm_id for other in parties.list_current(work.session, row.id)}
     if into.firm_id in {row.firm_id, *others}:
@@ -91,7 +91,7 @@ def _move_part(work: Work, party: CaseParty, firm: KnownFirm) -> None:
 
 
 def _unassign(work: Work, rows: Sequence[Case]) -> None:
-    """The queue has them again."""
+    """Remove the caseworker from the cases, returning them to the queue."""
     for row in rows:
         case, caseworker = _by_system(work, row), row.caseworker
         case.row.caseworker = None

@@ -7,5 +7,5 @@ from services.chassis.db.work import Work
 
 
 def update_cases(work: Work) -> int:
-    """Go on with what a firm's new name, a merger or a caseworker's leaving changes on cases."""
+    """Apply the next batch of case updates after a firm rename, merger or caseworker departure."""
     return batches.continue_next(work)

@@ -1,1 +1,1 @@
-"""Case types: RPC operations."""
+"""RPC operations for case types and utility rules."""

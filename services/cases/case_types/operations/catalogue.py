@@ -1,4 +1,4 @@
-"""The catalogue of case types, open to anybody."""
+"""Operations for the catalogue of case types, which can be read without logging in."""
 
 from __future__ import annotations
 
@@ -21,9 +21,9 @@ from services.chassis.messages import Nothing
 
 
 def list_case_types(request: ListCaseTypes, work: Work) -> Catalogue:
-    """Every type the utility offers, open now or not; those that fit when one searches.
+    """List or search the case types that the utility offers, including those not open now.
 
-    One for professions alone that the utility does not work with is offered to nobody.
+    A type is omitted if the utility accepts none of its professions.
     """
     session, utility = work.session, request.utility
     chosen, there = utility_rules.get(session, utility), identity.list_professions(session, utility)
@@ -43,7 +43,7 @@ def list_case_types(request: ListCaseTypes, work: Work) -> Catalogue:
 
 
 def _list_work(session: Session, utility: str) -> list[OrderableWork]:
-    """The kinds of orders the utility takes, with its own lead times."""
+    """Return the kinds of order that the utility offers, with its lead times."""
     return [
         OrderableWork(
             label=kind.label,
@@ -57,7 +57,7 @@ def _list_work(session: Session, utility: str) -> list[OrderableWork]:
 
 
 def get_case_type(request: GetCaseType, work: Work) -> CaseTypeView:
-    """The newest version, or the one a case keeps. Raises NoSuchCaseType."""
+    """Return the requested version of a case type, or the newest. Raises NoSuchCaseType."""
     session, utility = work.session, request.utility
     if request.version is None:
         utility_rules.ensure_offered(session, utility, request.code)
@@ -68,9 +68,9 @@ def get_case_type(request: GetCaseType, work: Work) -> CaseTypeView:
 
 
 def find_old_form(request: FindOldForm, work: Work) -> OldForm:
-    """The type that took the place of a form, by its old address.
+    """Find the case type that replaced an old form, by the form's URL.
 
-    The utility's own list comes first, then the names the types had. Raises NoSuchCaseType.
+    The utility's own mapping takes precedence over the types' former names. Raises NoSuchCaseType.
     """
     own = old_forms.list_forms(work.session, request.utility)
     types = case_types.list_newest(work.session, request.utility, work.now)
@@ -81,10 +81,10 @@ def find_old_form(request: FindOldForm, work: Work) -> OldForm:
 
 
 def configure_catalogue(request: ConfigureCatalogue, work: Work) -> Nothing:
-    """Which type took the place of which old form; replaces the earlier list.
+    """Replace the utility's mapping from old forms to case types.
 
-    An administrator configures their own utility, the system any. Raises RoleMissing, and
-    NoSuchCaseType when an old form leads nowhere.
+    An administrator configures their own utility; the system may configure any. Raises RoleMissing,
+    and NoSuchCaseType if a form maps to an unknown type.
     """
     utility = request.utility
     if work.actor.audience != "system":

@@ -1,4 +1,4 @@
-"""An administrator publishes versions of case types without a deploy; firms renew their drafts."""
+"""Operations for publishing case type versions at runtime and upgrading drafts to them."""
 
 from __future__ import annotations
 
@@ -39,7 +39,7 @@ LINE_WIDTH = 120
 
 
 def list_type_versions(request: ListTypeVersions, work: Work) -> TypeVersions:
-    """Every version of the product and the utility's own, in the catalogue's order.
+    """List the built-in and the utility's own case type versions, in catalogue order.
 
     Raises RoleMissing.
     """
@@ -60,7 +60,7 @@ def list_type_versions(request: ListTypeVersions, work: Work) -> TypeVersions:
 
 
 def get_type_source(request: GetTypeSource, work: Work) -> TypeSource:
-    """A version as YAML with all shared parts written out, numbered as the next.
+    """Return a case type version as self-contained YAML, with the next free version number.
 
     Raises RoleMissing, NoSuchCaseType.
     """
@@ -86,7 +86,7 @@ def get_type_source(request: GetTypeSource, work: Work) -> TypeSource:
 
 
 def check_type_version(request: CheckTypeVersion, work: Work) -> TypeReport:
-    """What publishing a text would mean: faults by line, changes, and the form it makes.
+    """Validate case type YAML without publishing; return errors by line, changes and a preview.
 
     Raises RoleMissing.
     """
@@ -109,7 +109,7 @@ def check_type_version(request: CheckTypeVersion, work: Work) -> TypeReport:
 
 
 def publish_type_version(request: PublishTypeVersion, work: Work) -> TypeVersionRow:
-    """Publish a text; every process begins new cases with it from the instant it is valid.
+    """Publish case type YAML as a new version, used for new cases from `valid_from`.
 
     Raises RoleMissing, InstantPassed, CaseTypeInvalid.
     """
@@ -146,7 +146,7 @@ def publish_type_version(request: PublishTypeVersion, work: Work) -> TypeVersion
 
 
 def _number_faults(work: Work, case_type: CaseType) -> list[Fault]:
-    """Why its number will not do: the product's, taken, or not newer than the utility's last."""
+    """Return a fault if the version number is reserved, taken or below the utility's latest."""
     code, version = case_type.definition.code, case_type.definition.version
     if version < type_versions.OWN_FROM:
         return [_fault("version_reserved", own_from=type_versions.OWN_FROM)]
@@ -168,7 +168,7 @@ def _refusal(faults: list[Fault]) -> CaseTypeInvalid:
 
 
 def _version_row(row: CaseTypeVersion, newest: CaseType | None, at: datetime) -> TypeVersionRow:
-    """One version; new cases begin with the `newest` of its type."""
+    """Build the list row of a version; `newest` is the version that new cases use."""
     is_current = newest is not None and newest.definition.version == row.version
     scheduled = row.valid_from is not None and row.valid_from > at
     return TypeVersionRow(
@@ -184,9 +184,9 @@ def _version_row(row: CaseTypeVersion, newest: CaseType | None, at: datetime) ->
 
 
 def renew_draft(request: RenewDraft, work: Work) -> CaseView:
-    """Move a draft to the newest version of its type; the timeline says which answers it lost.
+    """Upgrade a draft to the newest version of its type; the timeline lists dropped answers.
 
-    Raises CaseNotFound, NotYourPart, RoleMissing, ActionNotOpen after submit, StaleVersion.
+    Raises CaseNotFound, NotYourPart, RoleMissing, ActionNotOpen after submission, StaleVersion.
     """
     draft = LockedDraft.load_for(work, request.case_id, "renew_draft")
     if request.version is not None:

@@ -1,4 +1,4 @@
-"""What a utility chooses for itself: when it opens, and how a case changes firm."""
+"""Operations for a utility's rules, such as its opening date and how cases are transferred."""
 
 from __future__ import annotations
 
@@ -15,14 +15,14 @@ CHOICES = ("opens_at", "transfer", "duty_forms", "not_offered")
 
 
 def get_rules(request: GetRules, work: Work) -> RulesView:
-    """The utility's choices, open to anybody."""
+    """Return a utility's rules; no login is required."""
     return utility_rules.get(work.session, request.utility)
 
 
 def set_rules(request: SetRules, work: Work) -> RulesView:
-    """An administrator chooses for their utility; the system gives a new one its first choices.
+    """Update a utility's rules as its administrator, or set its initial rules as the system.
 
-    The audit trail has what was before. Raises RoleMissing, BadInterval, Overtaken.
+    The audit log records the previous values. Raises RoleMissing, BadInterval, Overtaken.
     """
     choices = {name: value for name in CHOICES if (value := getattr(request, name)) is not None}
     if work.actor.audience == "system":
@@ -44,7 +44,7 @@ def set_rules(request: SetRules, work: Work) -> RulesView:
 
 
 def _ensure_opening_lies_ahead(work: Work, before: RulesView, choices: dict[str, Any]) -> None:
-    """What has opened stays open: closing again is a freeze, which is announced."""
+    """Require a future opening date. An open portal can only be closed by an announced freeze."""
     if "opens_at" not in choices:
         return
     if choices["opens_at"] <= work.now:

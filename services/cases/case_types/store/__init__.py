@@ -1,1 +1,1 @@
-"""Case types: database queries."""
+"""Database queries of the case types feature."""

@@ -1,4 +1,4 @@
-"""The forms a utility had before, and the types that took their place."""
+"""A utility's mapping from its pre-portal forms to the case types that replaced them."""
 
 from __future__ import annotations
 
@@ -10,13 +10,13 @@ from services.cases.model import CatalogueSetting
 
 
 def list_forms(session: Session, utility: str) -> list[OldForm]:
-    """Those the utility has named."""
+    """Return the old forms that the utility has configured."""
     row = session.get(CatalogueSetting, utility)
     return [OldForm.model_validate(form) for form in row.old_forms] if row else []
 
 
 def by_type(forms: list[OldForm]) -> dict[str, list[str]]:
-    """Their addresses by the type they lead to, for search."""
+    """Group the old forms' URLs by case type code, for the catalogue search."""
     names: dict[str, list[str]] = {}
     for form in forms:
         names.setdefault(form.code, []).append(form.address)
@@ -24,7 +24,7 @@ def by_type(forms: list[OldForm]) -> dict[str, list[str]]:
 
 
 def replace(session: Session, utility: str, forms: list[OldForm]) -> None:
-    """These, instead of those named before."""
+    """Replace the utility's list of old forms."""
     values = {"old_forms": [form.model_dump() for form in forms]}
     session.execute(
         insert(CatalogueSetting)

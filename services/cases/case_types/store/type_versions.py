@@ -1,4 +1,4 @@
-"""A utility's own versions of case types: numbered and published once."""
+"""Queries for numbering and publishing a utility's own case type versions."""
 
 from __future__ import annotations
 
@@ -14,12 +14,11 @@ from services.cases.model import Case, CaseTypeVersion
 from services.cases.store import case_types
 
 OWN_FROM = 1001
-"""Utilities number their own versions from here, so that none meets one that comes with the
-product later."""
+"""First version number for a utility's own versions, clear of future built-in versions."""
 
 
 def next_version(session: Session, code: str) -> int:
-    """A number no version of the type has at any utility."""
+    """Return the next version number of a case type that no utility has used."""
     last = session.scalar(
         select(func.max(CaseTypeVersion.version)).where(CaseTypeVersion.code == code)
     )
@@ -27,7 +26,7 @@ def next_version(session: Session, code: str) -> int:
 
 
 def last_own_version(session: Session, utility: str, code: str) -> int:
-    """The number of the utility's newest version; 0 when it has none."""
+    """Return the number of the utility's newest version of a case type; 0 if it has none."""
     last = session.scalar(
         select(func.max(CaseTypeVersion.version)).where(
             CaseTypeVersion.code == code, CaseTypeVersion.utility == utility
@@ -37,7 +36,7 @@ def last_own_version(session: Session, utility: str, code: str) -> int:
 
 
 def exists(session: Session, code: str, version: int) -> bool:
-    """True when any utility, or the product, has published that number."""
+    """Return whether the version number is taken, by a built-in version or by any utility."""
     return session.get(CaseTypeVersion, (code, version)) is not None
 
 
@@ -50,7 +49,7 @@ def add(
     at: datetime,
     valid_from: datetime,
 ) -> CaseTypeVersion | None:
-    """Publish it; None when another took the number in the meantime."""
+    """Publish a utility's case type version; return None if its number was taken concurrently."""
     key = {"code": case_type.definition.code, "version": case_type.definition.version}
     case_types.forget_newest()
     session.execute(
@@ -71,7 +70,7 @@ def add(
 
 
 def list_all(session: Session, utility: str) -> Sequence[CaseTypeVersion]:
-    """Those of the product and the utility's own, newest first."""
+    """Return the utility's own and the built-in case type versions, newest first."""
     return session.scalars(
         select(CaseTypeVersion)
         .where(CaseTypeVersion.utility.in_(["", utility]))
@@ -80,7 +79,7 @@ def list_all(session: Session, utility: str) -> Sequence[CaseTypeVersion]:
 
 
 def count_drafts(session: Session, utility: str, code: str) -> int:
-    """Drafts of the type at the utility, of any version."""
+    """Count the utility's drafts of a case type, across all versions."""
     counted = select(func.count()).where(
         Case.utility == utility, Case.type == code, Case.status == "draft"
     )

@@ -1,1 +1,1 @@
-"""Completion: RPC operations."""
+"""RPC operations for completion and permit obligations."""

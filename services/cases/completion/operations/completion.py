@@ -1,4 +1,4 @@
-"""The work is done: completion, the parts of the final documentation, and the check of them."""
+"""Operations for reporting completed work, and for delivering and checking its documentation."""
 
 from __future__ import annotations
 
@@ -57,12 +57,12 @@ from services.chassis.norway import start_of_day
 
 
 def get_checklist(request: GetChecklist, work: Work) -> Checklist:
-    """Every part with what has been delivered; empty before an approval. Raises CaseNotFound."""
+    """Return the final documentation checklist; empty before approval. Raises CaseNotFound."""
     return GuardedCase.load(work, request.case_id).after_approval.checklist()
 
 
 def list_owed_documentation(request: ListOwedDocumentation, work: Work) -> OwedDocumentations:
-    """What is missing where, of the cases the actor sees; soonest due first."""
+    """List the visible cases with missing final documentation, soonest due first."""
     rows, following = completion.page_owed(work, request)
     return OwedDocumentations(items=[_owed(GuardedCase(work, row)) for row in rows], next=following)
 
@@ -83,7 +83,7 @@ def _owed(case: GuardedCase) -> OwedDocumentation:
 def list_unchecked_documentation(
     request: ListUncheckedDocumentation, work: Work
 ) -> UncheckedDocumentations:
-    """What waits to be looked at where, of the cases the actor sees; longest waiting first."""
+    """List the visible cases with documentation awaiting a check, longest waiting first."""
     rows, following = completion.page_unchecked(work, request)
     items = [_unchecked(GuardedCase(work, row), since) for row, since in rows]
     return UncheckedDocumentations(items=items, next=following)
@@ -101,10 +101,10 @@ def _unchecked(case: GuardedCase, since: datetime) -> UncheckedDocumentation:
 
 
 def deliver_item(request: DeliverItem, work: Work) -> Checklist:
-    """A firm delivers a part, from the approval until the case has ended; parts come in rounds.
+    """Deliver a final documentation item, at any time between approval and the end of the case.
 
-    What the utility had looked at already, it hears of at once, as the trench may be open; once the
-    work is done it hears of the whole.
+    The utility is notified immediately of a redelivered item, because the trench may still be open.
+    After completion it is notified only of the whole documentation.
 
     Raises CaseNotFound, NotYourPart, RoleMissing, ActionNotOpen, NoSuchItem, EmptyDelivery,
     DocumentNotReady.
@@ -141,10 +141,10 @@ def deliver_item(request: DeliverItem, work: Work) -> Checklist:
 
 
 def take_back_file(request: TakeBackFile, work: Work) -> Checklist:
-    """A file that was delivered by mistake does not count; the case keeps it among its documents.
+    """Withdraw a file delivered by mistake; it remains among the case's documents.
 
-    Raises CaseNotFound, NotYourPart, RoleMissing, NoSuchItem, and ActionNotOpen when the utility
-    has looked at the part, or has been sent everything.
+    Raises CaseNotFound, NotYourPart, RoleMissing, NoSuchItem, and ActionNotOpen if the item has
+    been checked or the whole documentation has been submitted.
     """
     case = LockedCase.load(work, request.case_id)
     case.ensure_open("deliver_item")
@@ -160,11 +160,13 @@ def take_back_file(request: TakeBackFile, work: Work) -> Checklist:
 
 
 def check_item(request: CheckItem, work: Work) -> Checklist:
-    """The utility approves a part or returns it; what was never delivered needs a reason to pass.
+    """Approve or return a documentation item; approving an undelivered item requires a reason.
 
-    The firm hears at once what it must mend, as the trench may be filled in; while the whole is
-    being checked it hears with the whole. Raises CaseNotFound, RoleMissing, ActionNotOpen (also
-    when there is no approval to take back), CaseChanged, NoSuchItem, ReasonMissing.
+    The firm is notified of a returned item immediately, before the trench is filled in, or with the
+    overall result if the whole documentation is being checked.
+
+    Raises CaseNotFound, RoleMissing, ActionNotOpen (also if there is no approval to undo),
+    CaseChanged, NoSuchItem, ReasonMissing.
     """
     case = LockedCase.load(work, request.case_id)
     case.ensure_open("check_item", seen=request.seen)
@@ -209,12 +211,11 @@ def _check(case: LockedCase, item: ChecklistItem, *, approved: bool, reason: str
 
 
 def deliver_completion(request: DeliverCompletion, work: Work) -> CaseView:
-    """The firm reports that the work is done; what is missing may follow within the type's time.
+    """Report the work as completed; missing documentation is due within the case type's limit.
 
     Raises CaseNotFound, NotYourPart, RoleMissing, ActionNotOpen, IntakeFrozen, DateAhead,
-    ChangeTooLate, InvalidRequest for a day before the case began, when somebody is still to come
-    for the work and nobody says what becomes of that, or when the open trench was not in order and
-    nobody says what was mended.
+    ChangeTooLate. Raises InvalidRequest for a date before the case was created, for pending orders
+    when `orders` is not given, and for a failed trench inspection without a description of the fix.
     """
     case = LockedCase.load(work, request.case_id)
     today = local_day(work.now)
@@ -239,14 +240,14 @@ def deliver_completion(request: DeliverCompletion, work: Work) -> CaseView:
 
 
 def _owe(case: LockedCase, due_at: datetime) -> None:
-    """The firm has until then, and is reminded, save where that would follow on the heels."""
+    """Set the documentation deadline, skipping the reminder if it would be due immediately."""
     row, work = case.row, case.work
     row.due_at = freezes.move_out_of_freezes(work.session, row.utility, due_at)
     row.reminded_at = work.now if remind_from(row.due_at) <= work.now else None
 
 
 def deliver_final_documentation(request: DeliverFinalDocumentation, work: Work) -> CaseView:
-    """Every part is in, and the utility checks it.
+    """Submit the complete final documentation for the utility to check.
 
     Raises CaseNotFound, NotYourPart, RoleMissing, ActionNotOpen, IntakeFrozen,
     DocumentationIncomplete.
@@ -259,9 +260,9 @@ def deliver_final_documentation(request: DeliverFinalDocumentation, work: Work) 
 
 
 def return_documentation(request: ReturnDocumentation, work: Work) -> CaseView:
-    """The utility sends parts back, with a reason for each; the firm has three weeks as a rule.
+    """Return documentation items to the firm with reasons; it normally has three weeks to answer.
 
-    Raises CaseNotFound, RoleMissing, ActionNotOpen, NoSuchItem, ReasonMissing when nothing is
+    Raises CaseNotFound, RoleMissing, ActionNotOpen, NoSuchItem, and ReasonMissing if no item is
     returned.
     """
     case = LockedCase.load(work, request.case_id)
@@ -279,11 +280,11 @@ def return_documentation(request: ReturnDocumentation, work: Work) -> CaseView:
 
 
 def approve_documentation(request: ApproveDocumentation, work: Work) -> CaseView:
-    """Everything is in order: what was delivered is approved, and the case ends.
+    """Approve the delivered final documentation and end the case.
 
     Raises CaseNotFound, RoleMissing, ActionNotOpen, CaseChanged, DocumentationIncomplete, and
-    InvalidRequest while the open trench was not in order when last looked at, or a question has no
-    answer, unless that is meant.
+    InvalidRequest if the last trench inspection failed or a question is unanswered, unless
+    confirmed with `sure`.
     """
     case = LockedCase.load(work, request.case_id)
     case.ensure_open("approve_documentation", seen=request.seen)

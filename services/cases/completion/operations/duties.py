@@ -1,4 +1,4 @@
-"""What a permit obliges to afterwards: the lists, and the firm's answer."""
+"""Operations for listing permit obligations and reporting them as fulfilled."""
 
 from __future__ import annotations
 
@@ -14,16 +14,16 @@ from services.chassis.db.work import Work
 
 
 def list_duties(request: ListDuties, work: Work) -> Duties:
-    """Open duties of the cases the actor sees, the first due first."""
+    """List the open permit obligations on visible cases, soonest due first."""
     found, following = duties.page(work, request)
     own = utility_rules.get(work.session, work.actor.utility)
     return Duties(items=[duty.view(case, own) for duty, case in found], next=following)
 
 
 def answer_duty(request: AnswerDuty, work: Work) -> CaseView:
-    """The firm says that it is done; one that repeats is due again, counted from its last day.
+    """Report a permit obligation as fulfilled, and schedule the next if it recurs.
 
-    Open after the case has ended, too. Raises CaseNotFound, NotYourPart, RoleMissing,
+    Also allowed after the case has ended. Raises CaseNotFound, NotYourPart, RoleMissing,
     ActionNotOpen, DutyNotFound, DocumentNotReady.
     """
     case = LockedCase.load(work, request.case_id)

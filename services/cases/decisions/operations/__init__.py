@@ -1,1 +1,1 @@
-"""Decisions: RPC operations."""
+"""RPC operations for decisions."""

@@ -1,6 +1,7 @@
-"""Approvers who are away, and their stand-ins.
+"""Operations for approvers' absences and stand-ins.
 
-Any approver may decide; a stand-in is told what waits, and everybody sees whom to ask.
+Any approver may decide. The stand-in is notified of pending proposals and shown as the person to
+ask.
 """
 
 from __future__ import annotations
@@ -19,7 +20,7 @@ ROLES = ("approver", "administrator")
 
 
 def list_absences(request: ListAbsences, work: Work) -> Absences:
-    """Who is away now or later. Raises RoleMissing."""
+    """List current and future absences, and the utility's approvers. Raises RoleMissing."""
     del request
     ensure_role(work.actor, *ROLES)
     session, utility = work.session, work.actor.utility
@@ -32,7 +33,7 @@ def list_absences(request: ListAbsences, work: Work) -> Absences:
 
 
 def add_absence(request: AddAbsence, work: Work) -> Absences:
-    """An approver is away. Raises RoleMissing, InvalidRequest."""
+    """Register an approver's absence and stand-in. Raises RoleMissing, InvalidRequest."""
     ensure_role(work.actor, *ROLES)
     session, utility = work.session, work.actor.utility
     absence = Absence(
@@ -52,7 +53,7 @@ def add_absence(request: AddAbsence, work: Work) -> Absences:
 
 
 def end_absence(request: EndAbsence, work: Work) -> Absences:
-    """They are back. Raises RoleMissing."""
+    """End an approver's absence. Raises RoleMissing."""
     ensure_role(work.actor, *ROLES)
     absences.remove(work.session, work.actor.utility, request.person_id)
     work.record("absence_ended", chain=f"absence:{request.person_id}", facts={})

@@ -1,4 +1,4 @@
-"""Slips in decisions that were sent."""
+"""Correction of clerical errors in issued decisions."""
 
 from __future__ import annotations
 
@@ -17,14 +17,14 @@ from services.chassis.db.work import Work
 
 
 def correct_decision(request: CorrectDecision, work: Work) -> CaseView:
-    """An approver mends a slip; a letter marked as corrected takes the first one's place.
+    """Correct a clerical error in a decision; a letter marked as corrected replaces the original.
 
-    Outcome and date stand, and the time to appeal unless the decision says something else now.
+    The outcome and date are unchanged, as is the appeal deadline unless `appeal_anew` is set.
     Raises CaseNotFound, RoleMissing, ActionNotOpen, ConditionsMissing, InvalidRequest.
     """
     case = LockedCase.load(work, request.case_id)
     case.ensure_open("correct_decision")
-    before: DecisionView = case.row.decision  # type: ignore[assignment]  # there is one to correct
+    before: DecisionView = case.row.decision  # type: ignore[assignment] # guard requires one
     terms = case.type.definition
     until = appeal_until(work.now, terms.appeal_weeks)
     after = before.model_copy(
@@ -68,5 +68,5 @@ def correct_decision(request: CorrectDecision, work: Work) -> CaseView:
 
 
 def preview_correction(request: PreviewCorrection, work: Work) -> DecisionCorrected:
-    """The decision as `correct_decision` would tell it now; raises what that does."""
+    """Return the event that `correct_decision` would publish, without saving; same errors."""
     return work.rehearse(lambda: correct_decision(request.move, work), DecisionCorrected)

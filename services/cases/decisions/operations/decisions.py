@@ -1,4 +1,4 @@
-"""Decisions, made by two people, and preliminary statements."""
+"""Operations for decisions, which need a proposer and an approver, and preliminary statements."""
 
 from __future__ import annotations
 
@@ -33,10 +33,10 @@ from services.chassis.db.work import Work
 
 
 def propose_decision(request: ProposeDecision, work: Work) -> CaseView:
-    """A caseworker drafts a decision; the firm does not see it before it is made.
+    """Propose a decision; the firm does not see the proposal.
 
-    Raises CaseNotFound, RoleMissing, ActionNotOpen, ConditionsMissing, and InvalidRequest while a
-    question has no answer, or while nobody else is there who could decide, unless that is meant.
+    Raises CaseNotFound, RoleMissing, ActionNotOpen, ConditionsMissing, and InvalidRequest if a
+    question is unanswered or no other approver is available, unless confirmed with `sure`.
     """
     case, actor = LockedCase.load(work, request.case_id), work.actor
     case.apply("propose_decision", facts={"outcome": request.outcome})
@@ -62,9 +62,9 @@ def propose_decision(request: ProposeDecision, work: Work) -> CaseView:
 
 
 def preview_proposal(request: PreviewProposal, work: Work) -> DecisionRecorded:
-    """The decision as it would be told if it were made as proposed; by whom is left open.
+    """Return the decision event that the proposal would produce, with the approver left blank.
 
-    Raises what `propose_decision` raises, save for a question.
+    Raises the same errors as `propose_decision`, except those that `sure` overrides.
     """
     proposed, case = request.move, LockedCase.load(work, request.move.case_id)
     case.ensure_open("propose_decision")
@@ -81,7 +81,7 @@ def preview_proposal(request: PreviewProposal, work: Work) -> DecisionRecorded:
 
 
 def decline_proposal(request: DeclineProposal, work: Work) -> CaseView:
-    """An approver sends the proposal back to the caseworker, who keeps its text and the reason.
+    """Return a proposal to the caseworker with a reason; its text is retained.
 
     Raises CaseNotFound, RoleMissing, ActionNotOpen, CaseChanged.
     """
@@ -102,7 +102,7 @@ def decline_proposal(request: DeclineProposal, work: Work) -> CaseView:
 
 
 def take_back_proposal(request: TakeBackProposal, work: Work) -> CaseView:
-    """A caseworker changes a proposal nobody has decided on; what it says is kept for the next one.
+    """Withdraw an undecided proposal for editing; its text is retained.
 
     Raises CaseNotFound, RoleMissing, ActionNotOpen.
     """
@@ -113,10 +113,10 @@ def take_back_proposal(request: TakeBackProposal, work: Work) -> CaseView:
 
 
 def decide_case(request: DecideCase, work: Work) -> CaseView:
-    """An approver decides: the proposal as it is, or with their changes. The letter follows.
+    """Decide a case as proposed or with the approver's changes; the letter is issued afterwards.
 
     Raises CaseNotFound, RoleMissing, ActionNotOpen, OwnProposal, CaseChanged, ConditionsMissing,
-    and InvalidRequest while a question has no answer, unless that is meant.
+    and InvalidRequest if a question is unanswered, unless confirmed with `sure`.
     """
     case = LockedCase.load(work, request.case_id)
     case.ensure_open("decide", seen=request.seen)
@@ -143,15 +143,16 @@ def decide_case(request: DecideCase, work: Work) -> CaseView:
 
 
 def preview_decision(request: PreviewDecision, work: Work) -> DecisionRecorded:
-    """The decision as `decide_case` would tell it now, whatever the firm has asked; else raises
-    what that does.
+    """Return the event that `decide_case` would publish, without saving.
+
+    Raises the same errors, except for an unanswered question.
     """
     move = request.move.model_copy(update={"sure": True})
     return work.rehearse(lambda: decide_case(move, work), DecisionRecorded)
 
 
 def _terms(case: LockedCase) -> dict[str, Any]:
-    """What holds for every decision that is made now: for whom it is, and how to appeal."""
+    """Return the event fields common to all decisions: date, appeal terms and client."""
     terms, now = case.type.definition, case.work.now
     return {
         "decided_at": now,
@@ -185,11 +186,11 @@ def _decision(case: LockedCase, request: DecideCase) -> DecisionView:
 
 
 def answer_statement(request: AnswerStatement, work: Work) -> CaseView:
-    """The utility gives a preliminary statement (forhåndsuttalelse).
+    """Give a preliminary statement (forhåndsuttalelse).
 
-    It is advice, not a decision: nobody approves it and it cannot be appealed. Raises CaseNotFound,
-    RoleMissing, ActionNotOpen, and InvalidRequest while a question has no answer, unless that is
-    meant.
+    A statement is advice: it needs no approval and cannot be appealed. Raises CaseNotFound,
+    RoleMissing, ActionNotOpen, and InvalidRequest if a question is unanswered, unless confirmed
+    with `sure`.
     """
     case = LockedCase.load(work, request.case_id)
     case.apply("answer_statement")
@@ -215,8 +216,9 @@ def answer_statement(request: AnswerStatement, work: Work) -> CaseView:
 
 
 def preview_statement(request: PreviewStatement, work: Work) -> StatementGiven:
-    """The statement as `answer_statement` would tell it now, whatever the firm has asked; else
-    raises what that does.
+    """Return the event that `answer_statement` would publish, without saving.
+
+    Raises the same errors, except for an unanswered question.
     """
     move = request.move.model_copy(update={"sure": True})
     return work.rehearse(lambda: answer_statement(move, work), StatementGiven)

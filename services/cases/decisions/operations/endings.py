@@ -1,4 +1,4 @@
-"""What comes after the answer, and more time for giving it."""
+"""Operations to close or reopen a case, accept a notice, report a start or extend a deadline."""
 
 from __future__ import annotations
 
@@ -30,10 +30,10 @@ from services.chassis.norway import start_of_day
 
 
 def close_case(request: CloseCase, work: Work) -> CaseView:
-    """The utility closes a case after the answer, or a notice that needs none.
+    """Close an answered case, or a notice that needs no answer.
 
-    Raises CaseNotFound, RoleMissing, ActionNotOpen, CaseChanged, and InvalidRequest while something
-    is still open, unless that is meant.
+    Raises CaseNotFound, RoleMissing, ActionNotOpen, CaseChanged, and InvalidRequest if anything is
+    outstanding, unless confirmed with `sure`.
     """
     case = LockedCase.load(work, request.case_id)
     case.ensure_open("close", seen=request.seen)
@@ -47,7 +47,7 @@ def close_case(request: CloseCase, work: Work) -> CaseView:
 
 
 def _left_open(case: LockedCase) -> list[str]:
-    """What ends with the case though somebody counts on it."""
+    """Return warning codes for the outstanding matters that closing the case would cut off."""
     placed = orders.list_of_case(case.work.session, case.row.id)
     coming = any(each.status in HOLDS_A_CREW and each.kind != "turn_on" for each in placed)
     matters = {
@@ -61,10 +61,10 @@ def _left_open(case: LockedCase) -> list[str]:
 
 
 def accept_notice(request: AcceptNotice, work: Work) -> CaseView:
-    """The utility takes note of a notice, and the work may start.
+    """Acknowledge a notice, which allows the work to start.
 
-    Raises CaseNotFound, RoleMissing, ActionNotOpen, CaseChanged, and InvalidRequest while a
-    question has no answer, unless that is meant.
+    Raises CaseNotFound, RoleMissing, ActionNotOpen, CaseChanged, and InvalidRequest if a question
+    is unanswered, unless confirmed with `sure`.
     """
     case = LockedCase.load(work, request.case_id)
     case.ensure_open("accept_notice", seen=request.seen)
@@ -77,9 +77,9 @@ def accept_notice(request: AcceptNotice, work: Work) -> CaseView:
 
 
 def reopen_case(request: ReopenCase, work: Work) -> CaseView:
-    """A leader opens a case again: one that was closed after its answer is again what it was.
+    """Reopen a case; one that was closed after being answered returns to its previous status.
 
-    Any other is handled anew: the deadline counts from now, and a decision is set aside. Raises
+    Any other case is processed again: its deadline restarts and its decision is set aside. Raises
     CaseNotFound, RoleMissing, ActionNotOpen.
     """
     case = LockedCase.load(work, request.case_id)
@@ -94,10 +94,10 @@ def reopen_case(request: ReopenCase, work: Work) -> CaseView:
 
 
 def report_start(request: ReportStart, work: Work) -> CaseView:
-    """The firm reports that the approved work has begun, so the approval does not lapse.
+    """Report that approved work has started, which stops the approval from lapsing.
 
-    Raises CaseNotFound, NotYourPart, RoleMissing, ActionNotOpen, DateAhead,
-    InvalidRequest for a day before the case began.
+    Raises CaseNotFound, NotYourPart, RoleMissing, ActionNotOpen, DateAhead, and InvalidRequest for
+    a date before the case was created.
     """
     case = LockedCase.load(work, request.case_id)
     today = local_day(work.now)
@@ -110,11 +110,11 @@ def report_start(request: ReportStart, work: Work) -> CaseView:
 
 
 def extend_case(request: ExtendCase, work: Work) -> CaseView:
-    """The utility takes more time, with a reason, before the deadline ends.
+    """Extend the utility's deadline, with a reason, before it expires.
 
-    Later pauses move the new date as they moved the old. Raises CaseNotFound, RoleMissing,
-    ActionNotOpen, LimitPassed, BadExtension for a date not later than the one the firm knows, and
-    InvalidRequest for one so far ahead that it may be a slip.
+    Later pauses still postpone the new deadline. Raises CaseNotFound, RoleMissing, ActionNotOpen,
+    LimitPassed, BadExtension unless the date is later than the current deadline, and InvalidRequest
+    for a date far ahead, unless confirmed with `sure`.
     """
     case = LockedCase.load(work, request.case_id)
     case.apply("extend", facts={"until": request.until.isoformat(), "reason": request.reason})

@@ -1,1 +1,1 @@
-"""Deficiencies: RPC operations."""
+"""RPC operations for deficiency letters and supplements."""

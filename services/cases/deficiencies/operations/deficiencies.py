@@ -1,7 +1,6 @@
-"""Deficiency letters (mangelbrev): asking for what is missing, and closing what nobody answers.
+"""Operations for sending deficiency letters (mangelbrev) and closing unanswered cases.
 
-What follows a letter has modules of its own: `supplement_case.py`, the firm's answer, and
-`sent_letters.py`.
+The firm's answer is in `supplement_case.py`; changes to a sent letter are in `sent_letters.py`.
 """
 
 from __future__ import annotations
@@ -57,10 +56,10 @@ LONGEST_PERIOD = timedelta(days=10 * 366)
 
 
 def request_information(request: RequestInformation, work: Work) -> CaseView:
-    """Send one deficiency letter; a minor gap pauses the deadline, a major one restarts it.
+    """Send a deficiency letter; a minor deficiency pauses the deadline and a major one resets it.
 
     Raises CaseNotFound, RoleMissing, ActionNotOpen, DateInThePast, UnknownTarget, and
-    InvalidRequest for a day so far ahead that it may be a slip.
+    InvalidRequest for a due date very near or far ahead, unless confirmed with `sure`.
     """
     case = LockedCase.load(work, request.case_id)
     case.ensure_open("request_information")
@@ -75,14 +74,14 @@ def request_information(request: RequestInformation, work: Work) -> CaseView:
 def preview_information_request(
     request: PreviewInformationRequest, work: Work
 ) -> InformationRequested:
-    """The letter as `request_information` would send it now; raises what that does."""
+    """Return the event that `request_information` would publish, without saving; same errors."""
     return work.rehearse(lambda: request_information(request.move, work), InformationRequested)
 
 
 def prepare_letter(request: PrepareLetter, work: Work) -> CaseView:
-    """Write on a letter over days, by several people; the firm does not see it.
+    """Save a draft of a deficiency letter, shared among staff and hidden from the firm.
 
-    Without items it is thrown away. Raises what `request_information` raises.
+    Saving without items deletes the draft. Raises the same errors as `request_information`.
     """
     case = LockedCase.load(work, request.case_id)
     case.ensure_open("request_information")
@@ -105,10 +104,10 @@ def prepare_letter(request: PrepareLetter, work: Work) -> CaseView:
 
 
 def send_letter(request: SendLetter, work: Work) -> CaseView:
-    """Send the letter that was prepared, as it was written last.
+    """Send the saved draft of a deficiency letter.
 
     Raises CaseNotFound, RoleMissing, ActionNotOpen, NothingPrepared, and DateInThePast or
-    UnknownTarget for what has come to be wrong since.
+    UnknownTarget if the draft has become invalid.
     """
     case = LockedCase.load(work, request.case_id)
     case.ensure_open("request_information")
@@ -123,16 +122,16 @@ def send_letter(request: SendLetter, work: Work) -> CaseView:
 
 
 def list_unanswered(request: ListUnanswered, work: Work) -> UnansweredLetters:
-    """Letters whose time is over, and from when each case may be closed. Raises RoleMissing."""
+    """List overdue deficiency letters and when each case may be closed. Raises RoleMissing."""
     ensure_role(work.actor, *STAFF_READERS)
     return UnansweredLetters(items=unanswered.list_unanswered(work, request.limit))
 
 
 def close_unanswered(request: CloseUnanswered, work: Work) -> CaseView:
-    """Close a case whose letter nobody answered, after the firm was told from when.
+    """Close a case with an unanswered deficiency letter, after the announced closing date.
 
-    It gets a letter that says what it can do. Raises CaseNotFound, RoleMissing, ActionNotOpen,
-    ClosingNotAnnounced.
+    The firm gets a letter that explains its options. Raises CaseNotFound, RoleMissing,
+    ActionNotOpen, ClosingNotAnnounced.
     """
     case = LockedCase.load(work, request.case_id)
     _close(case, request.reason)
@@ -140,19 +139,19 @@ def close_unanswered(request: CloseUnanswered, work: Work) -> CaseView:
 
 
 def preview_closing(request: PreviewClosing, work: Work) -> CaseClosedUnanswered:
-    """The closing as `close_unanswered` would tell it now; raises what that does."""
+    """Return the event that `close_unanswered` would publish, without saving; same errors."""
     return work.rehearse(lambda: close_unanswered(request.move, work), CaseClosedUnanswered)
 
 
 def close_unanswered_cases(request: CloseUnansweredCases, work: Work) -> ClosingReport:
-    """A leader closes many at once, after a dry run: each by its own guards, with its own letter.
+    """Close several unanswered cases, or report the outcome of doing so if `dry_run` is set.
 
-    One that cannot be closed stops no other, and one that is closed already stays so: the same
-    list may be sent again. Raises RoleMissing.
+    Each case is checked separately and gets its own letter. A refused case does not block the
+    others, and repeating the request is safe. Raises RoleMissing.
     """
     ensure_role(work.actor, "approver")
     chosen = list(dict.fromkeys(request.case_ids))
-    # Locked in the order of ids, so that two who close at once do not wait for each other.
+    # Lock in id order so that concurrent bulk closings cannot deadlock.
     outcomes = {case_id: _closing_outcome(work, case_id, request) for case_id in sorted(chosen)}
     return ClosingReport(dry_run=request.dry_run, items=[outcomes[each] for each in chosen])
 
@@ -193,7 +192,7 @@ def _close(case: LockedCase, reason: str) -> None:
 
 
 def get_submissions(request: GetSubmissions, work: Work) -> Submissions:
-    """Each version of what was sent in, with what changed since the one before.
+    """Return a case's submission versions, each with its changes from the previous version.
 
     Raises CaseNotFound.
     """
@@ -238,9 +237,9 @@ def _submission_view(
 
 
 def get_deficiency_statistics(request: GetDeficiencyStatistics, work: Work) -> DeficiencyStatistics:
-    """What firms are asked for and why, per type and form step, both days included.
+    """Count deficiency items by case type, form step and reason; the period includes both dates.
 
-    A utility for training counts nothing. Raises RoleMissing, and InvalidRequest for a period that
+    A training utility returns no counts. Raises RoleMissing, and InvalidRequest for a period that
     ends before it begins or is longer than ten years.
     """
     ensure_role(work.actor, *STAFF_READERS)

@@ -1,4 +1,4 @@
-"""A deficiency letter that is out: items waived, another date to answer, answers accepted."""
+"""Operations on a sent deficiency letter: waive items, change the due date, accept answers."""
 
 from __future__ import annotations
 
@@ -29,7 +29,7 @@ from services.chassis.messages import FieldError
 
 
 def waive_items(request: WaiveItems, work: Work) -> CaseView:
-    """The utility does without items nobody has answered; when none is left, the case goes on.
+    """Waive unanswered letter items; processing resumes when no open item is left.
 
     Raises CaseNotFound, RoleMissing, ActionNotOpen, UnknownItem.
     """
@@ -45,7 +45,7 @@ def waive_items(request: WaiveItems, work: Work) -> CaseView:
 
 
 def withdraw_letter(request: WithdrawLetter, work: Work) -> CaseView:
-    """The utility does without all that is not answered; answers that came are still to be read.
+    """Waive all unanswered items of the letter; answers already given must still be reviewed.
 
     Raises CaseNotFound, RoleMissing, ActionNotOpen.
     """
@@ -87,11 +87,11 @@ def _do_without(
 
 
 def set_answer_date(request: SetAnswerDate, work: Work) -> CaseView:
-    """The firm gets more time to answer, or a wrong date is put right.
+    """Change the due date of the open deficiency letter.
 
-    A notice that the case will be closed no longer counts when the new date is later. Raises
-    CaseNotFound, RoleMissing, ActionNotOpen, DateInThePast, and InvalidRequest for a day so far
-    ahead that it may be a slip.
+    A later date voids an announced closing. Raises CaseNotFound, RoleMissing, ActionNotOpen,
+    DateInThePast, and InvalidRequest for a date very near or far ahead, unless confirmed with
+    `sure`.
     """
     case = LockedCase.load(work, request.case_id)
     case.ensure_open("set_answer_date")
@@ -107,11 +107,10 @@ def set_answer_date(request: SetAnswerDate, work: Work) -> CaseView:
 
 
 def accept_supplement(request: AcceptSupplement, work: Work) -> CaseView:
-    """A caseworker is satisfied with the firm's answers, and has the case if nobody had it.
+    """Accept the firm's answers, and assign the case to the caller if it is unassigned.
 
-    The clock has run since the answer came, so the case was complete from then. When a corrected
-    property lies in another zone, that one has the case. Raises CaseNotFound, RoleMissing,
-    ActionNotOpen, CaseChanged.
+    The case counts as complete from when the answers arrived. If a corrected property is in another
+    zone, the case is routed there. Raises CaseNotFound, RoleMissing, ActionNotOpen, CaseChanged.
     """
     case = LockedCase.load(work, request.case_id)
     case.ensure_open("accept_supplement", seen=request.seen)
@@ -123,7 +122,7 @@ def accept_supplement(request: AcceptSupplement, work: Work) -> CaseView:
 
 
 def _follow_place(case: LockedCase) -> None:
-    """To the zone of its properties, unless somebody moved it from where an answer had put it."""
+    """Route the case to the zone of its properties, unless it was routed manually."""
     row, session = case.row, case.work.session
 
     def zone_of(form: dict[str, Any]) -> str:
@@ -137,7 +136,7 @@ def _follow_place(case: LockedCase) -> None:
 
 
 def _go_on(case: LockedCase) -> Letter | None:
-    """Nothing is missing any more; whoever says so has the case if nobody had it."""
+    """Close the letter and mark the case as complete, assigning it to the actor if unassigned."""
     row, actor = case.row, case.actor
     if row.caseworker is None:
         row.caseworker = PersonRef(person_id=actor.user_id, name=actor.name)

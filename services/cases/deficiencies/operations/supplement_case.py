@@ -1,4 +1,4 @@
-"""A firm answers a deficiency letter, or sends more of its own accord (ettersending)."""
+"""Supplements (ettersending): a firm's answers to a deficiency letter, or unsolicited additions."""
 
 from __future__ import annotations
 
@@ -20,11 +20,11 @@ from services.chassis.messages import FieldError
 
 
 def supplement_case(request: SupplementCase, work: Work) -> CaseView:
-    """Answer items of the open letter; while one is open, the case goes on waiting for the firm.
+    """Answer items of the open letter; the case waits on the firm until all are answered.
 
-    What is sent of its own accord joins the case and leaves the clock alone. Raises CaseNotFound,
-    RoleMissing, ActionNotOpen, IntakeFrozen, UnknownItem, EmptyAnswer, AlreadyAnswered,
-    DocumentNotReady, InvalidForm for a value its field cannot have.
+    Unsolicited material is added without affecting the clock. Raises CaseNotFound, RoleMissing,
+    ActionNotOpen, IntakeFrozen, UnknownItem, EmptyAnswer, AlreadyAnswered, DocumentNotReady, and
+    InvalidForm for an invalid field value.
     """
     case = LockedCase.load(work, request.case_id)
     case.ensure_open("supplement")
@@ -102,7 +102,7 @@ def _answer_letter(
 def _ensure_not_answered_meanwhile(
     by_id: Mapping[str, LetterItem], answers: Sequence[Answer]
 ) -> None:
-    """Two colleagues may answer at once; the later one is refused as a whole."""
+    """Reject the whole request if a colleague has answered any of its items concurrently."""
     taken = [
         (position, by_id[answer.item_id].number)
         for position, answer in enumerate(answers)
@@ -120,7 +120,7 @@ def _ensure_not_answered_meanwhile(
 def _corrected(
     case_type: CaseType, form: dict[str, Any], item: LetterItem, answer: Answer, position: int
 ) -> dict[str, Any]:
-    """The form with new files and a corrected value where the item is aimed."""
+    """Return the form with the answer's files and corrected value applied to the item's target."""
     target, files = item.target, case_type.attachment_fields
     instead = item.code == "replace_document"
     form = dict(with_files(form, target, answer.document_ids, files, instead=instead))

@@ -1,1 +1,1 @@
-"""Deficiencies: database queries."""
+"""Database queries of the deficiencies feature."""

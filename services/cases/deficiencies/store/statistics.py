@@ -1,4 +1,4 @@
-"""Counts of what firms are asked for, and why."""
+"""Queries for statistics on what deficiency letters request, and why."""
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ MOST = 200
 def reasons(
     session: Session, utility: str, since: datetime, until: datetime, kind: str
 ) -> list[ReasonCount]:
-    """Items of letters sent in `[since, until)`, cancelled ones left out, most frequent first."""
+    """Count the uncancelled items of letters sent in `[since, until)`, most frequent first."""
     items, cases = func.count(LetterItem.id), func.count(distinct(LetterItem.case_id))
     grouped = (Case.type, LetterItem.step, LetterItem.code, LetterItem.reason)
     titles = func.jsonb_agg(Case.type_title).op("->")(0)
@@ -42,7 +42,7 @@ def reasons(
 def received_and_asked(
     session: Session, utility: str, since: datetime, until: datetime, kind: str
 ) -> tuple[int, int]:
-    """Cases received in the period, and how many of them were asked for more."""
+    """Count the cases received in the period, and how many of them got a deficiency letter."""
     asked = select(Letter.case_id).where(Letter.case_id == Case.id).correlate(Case).exists()
     row = session.execute(
         select(func.count(), func.count().filter(asked)).where(

@@ -1,4 +1,4 @@
-"""Deficiency letters whose time is over."""
+"""Query for overdue deficiency letters."""
 
 from __future__ import annotations
 
@@ -11,7 +11,7 @@ from services.chassis.db.work import Work
 
 
 def list_unanswered(work: Work, limit: int) -> list[UnansweredRow]:
-    """Those the actor may see, longest overdue first; one statement."""
+    """Return the overdue letters on visible cases, longest overdue first, in one query."""
     open_items = (
         select(func.count())
         .where(

@@ -1,1 +1,1 @@
-"""Drafts: RPC operations."""
+"""RPC operations for drafts."""

@@ -1,4 +1,4 @@
-"""A firm begins a draft, with what is known already."""
+"""Creation of a draft case with prefilled answers."""
 
 from __future__ import annotations
 
@@ -23,11 +23,11 @@ Form = dict[str, Any]
 
 
 def create_case(request: CreateCase, work: Work) -> CaseView:
-    """A draft of the newest version of its type; a firm not yet approved may draft too.
+    """Create a draft on the newest version of a case type; unapproved firms may do so too.
 
-    What was answered in a copied case goes before what the firm and its earlier cases say. Raises
-    RoleMissing, NoSuchCaseType, NotForYourProfession, TypeNotOpen when the type has closed,
-    CaseNotFound for an earlier case that is not the firm's.
+    Answers from a copied case override prefilled ones. Raises RoleMissing, NoSuchCaseType,
+    NotForYourProfession, TypeNotOpen if the type has closed, and CaseNotFound if the copied or
+    referenced case is not the firm's own.
     """
     actor = work.actor
     ensure_role(actor, *FIRM_WRITERS)
@@ -71,7 +71,7 @@ def _ensure_may_begin(work: Work, case_type: CaseType) -> None:
 
 
 def _load_own(work: Work, case_id: str | None) -> VisibleCase | None:
-    """An earlier case of the actor's own firm; what others wrote is not copied."""
+    """Load a case to copy from; only the applicant firm may copy its answers."""
     if not case_id:
         return None
     case = VisibleCase.load(work, case_id)
@@ -81,13 +81,13 @@ def _load_own(work: Work, case_id: str | None) -> VisibleCase | None:
 
 
 def _reference_answers(reference: VisibleCase, case_type: CaseType) -> Form:
-    """The number of the case it follows on, and what the two have in common."""
+    """Return answers prefilled from the referenced case: its number and the shared fields."""
     answers = {case_type.case_field: reference.row.number, **reference.row.form}
     return dict(fitting_answers([case_type.case_field, *prefill().reference], answers, case_type))
 
 
 def _firm_answers(work: Work, case_type: CaseType) -> Form:
-    """A plumber that applies is the plumber of the case."""
+    """Prefill the plumber fields with the applicant's own details if it is a plumbing firm."""
     if "rorlegger" not in work.actor.professions:
         return {}
     firm = {"name": work.actor.firm_name, "orgnr": work.actor.firm_orgnr}
@@ -96,7 +96,7 @@ def _firm_answers(work: Work, case_type: CaseType) -> Form:
 
 
 def _last_answers(work: Work, case_type: CaseType) -> Form:
-    """What the same person answered last time, of what stays the same from job to job."""
+    """Return the user's latest answers to the fields that rarely change between jobs."""
     names = [name for name in prefill().last if name in case_type.fields]
     form = drafts.find_last_form(work, names) if names else {}
     return dict(fitting_answers(names, form, case_type))

@@ -1,6 +1,6 @@
-"""Drafts: saving, comparing with a colleague's, going back, and taking a case back.
+"""Operations for saving, comparing, restoring and deleting drafts, and withdrawing a case.
 
-`create_case.py` and `submit_case.py` have modules of their own.
+Creation and submission are in `create_case.py` and `submit_case.py`.
 """
 
 from __future__ import annotations
@@ -41,13 +41,13 @@ from services.chassis.messages import Nothing
 
 
 def save_form(request: SaveForm, work: Work) -> CaseView:
-    """Save what was typed, None removing it; what is half, wrong or missing is no problem yet.
+    """Save a draft's answers, even if incomplete or invalid; None removes an answer.
 
-    A file that is taken out of the form is erased.
+    A file removed from the form is erased.
 
-    Raises CaseNotFound, NotYourPart, RoleMissing, ActionNotOpen after submit, StaleVersion when
-    somebody else saved in between (nothing is overwritten), InvalidForm for unknown fields and for
-    what nobody can have typed.
+    Raises CaseNotFound, NotYourPart, RoleMissing, ActionNotOpen after submission, StaleVersion
+    after a concurrent save (nothing is overwritten), and InvalidForm for unknown fields or values
+    that the form cannot produce.
     """
     draft = LockedDraft.load_for(work, request.case_id, "save_form")
     draft.ensure_version(request.version)
@@ -63,9 +63,10 @@ def save_form(request: SaveForm, work: Work) -> CaseView:
 
 
 def compare_draft(request: CompareDraft, work: Work) -> DraftComparison:
-    """What can be saved beside a colleague's answers, and what somebody must choose between.
+    """Merge the caller's answers with concurrent saves and return the result and the conflicts.
 
-    Nothing is changed. Raises CaseNotFound, NotYourPart, ActionNotOpen after submit, InvalidForm.
+    Nothing is stored. Raises CaseNotFound, NotYourPart, ActionNotOpen after submission,
+    InvalidForm.
     """
     draft = _load_readable(work, request.case_id, "compare_draft")
     answers, unfinished = draft.type.read_draft(request.values)
@@ -94,7 +95,7 @@ def compare_draft(request: CompareDraft, work: Work) -> DraftComparison:
 
 
 def list_draft_versions(request: ListDraftVersions, work: Work) -> DraftVersions:
-    """The versions one can go back to, newest first, for as long as it is a draft.
+    """List the restorable versions of a draft, newest first.
 
     Raises CaseNotFound, NotYourPart, ActionNotOpen.
     """
@@ -113,9 +114,9 @@ def _version(group: list[DraftChange]) -> DraftVersion:
 
 
 def restore_draft(request: RestoreDraft, work: Work) -> CaseView:
-    """Save an earlier version's answers as a new version, which can be taken back as well.
+    """Restore an earlier version's answers as a new version, which can itself be undone.
 
-    Removed files do not come back; those added since stay until the draft is sent in.
+    Removed files are not restored; files added since remain until the draft is submitted.
 
     Raises CaseNotFound, NotYourPart, RoleMissing, ActionNotOpen, StaleVersion, NoSuchVersion.
     """
@@ -134,9 +135,9 @@ def restore_draft(request: RestoreDraft, work: Work) -> CaseView:
 
 
 def delete_draft(request: DeleteDraft, work: Work) -> Nothing:
-    """Erase what it says and its files; it is in no list any more.
+    """Erase a draft's content and files, and hide it from all lists.
 
-    Raises CaseNotFound, NotYourPart, RoleMissing, ActionNotOpen after submit.
+    Raises CaseNotFound, NotYourPart, RoleMissing, ActionNotOpen after submission.
     """
     draft = LockedDraft.load_for(work, request.case_id, "delete_draft")
     if draft.row.origin.is_after_the_work:
@@ -148,7 +149,7 @@ def delete_draft(request: DeleteDraft, work: Work) -> Nothing:
 
 
 def check_case(request: CheckCase, work: Work) -> CheckView:
-    """What is missing before submit, whether the property has a case already, and where it is.
+    """Check a draft for missing answers, duplicate cases and properties outside the utility.
 
     Raises CaseNotFound.
     """
@@ -168,12 +169,12 @@ def check_case(request: CheckCase, work: Work) -> CheckView:
 
 
 def withdraw_case(request: WithdrawCase, work: Work) -> CaseView:
-    """The firm takes its case back, until it is decided; also in a freeze. A draft is erased.
+    """Withdraw an undecided case, also during a freeze. A withdrawn draft is erased.
 
     Raises CaseNotFound, NotYourPart, RoleMissing, ActionNotOpen.
     """
     case = LockedCase.load(work, request.case_id)
-    case.row.asked_at = None  # whatever was asked about it
+    case.row.asked_at = None  # an open question no longer needs an answer
     case.apply("withdraw", facts={"reason": request.reason})
     letter.close(case)
     case.row.due_at = case.row.proposal = case.row.interim_due_at = None
@@ -192,7 +193,7 @@ def withdraw_case(request: WithdrawCase, work: Work) -> CaseView:
 
 
 def _load_readable(work: Work, case_id: str, action: str) -> VisibleCase:
-    """A draft's earlier versions are shown to the applicant alone."""
+    """Load a draft for reading its versions, which only the applicant may do."""
     case = VisibleCase.load(work, case_id)
     case.ensure_own_draft(action)
     return case

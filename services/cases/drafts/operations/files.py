@@ -1,4 +1,4 @@
-"""Files that were chosen and not sent; the files themselves are documents' own."""
+"""Removal of uploaded files that were not submitted. The documents service owns the files."""
 
 from __future__ import annotations
 
@@ -11,10 +11,10 @@ from services.chassis.messages import Nothing
 
 
 def remove_file(request: RemoveFile, work: Work) -> Nothing:
-    """Have a file erased that the caller chose and has not sent.
+    """Erase a file that the caller uploaded and has not submitted.
 
-    What stands in a draft's form is removed by saving the form without it. Raises CaseNotFound,
-    NothingToRemove, and DocumentNotReady with `retry_after` while its event may be on its way.
+    To remove a file from a draft's form, save the form without it instead. Raises CaseNotFound,
+    NothingToRemove, and DocumentNotReady with `retry_after` if the upload event has not arrived.
     """
     case, document_id = LockedCase.load(work, request.case_id), request.document_id
     file = documents.find(work.session, request.case_id, [document_id]).get(document_id)

@@ -1,4 +1,4 @@
-"""A firm sends a case in, and the utility receives it in the same transaction."""
+"""Submission of a case, which the utility receives in the same transaction."""
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ from services.chassis.messages import Actor
 
 
 def submit_case(request: SubmitCase, work: Work) -> CaseView:
-    """Submit and receive: number, zone and expected answer are in the reply.
+    """Submit a draft; the reply includes the case number, zone and expected answer date.
 
     Files may still be under inspection. Raises CaseNotFound, StaleVersion, ActionNotOpen,
     NotYourPart, RoleMissing, FirmNotApproved, NotForYourProfession, QualificationMissing,
@@ -26,7 +26,7 @@ def submit_case(request: SubmitCase, work: Work) -> CaseView:
     row = case.row
     if request.version is not None and row.status == "draft":
         case.ensure_version(request.version)
-    with work.session.no_autoflush:  # the row and its twenty indexes are written once, at the end
+    with work.session.no_autoflush:  # write the row and its twenty indexes once, at the end
         case.apply("submit")
         case.set_form(case.type.visible(row.form))
         attached = case.type.attachments(row.form)
@@ -34,31 +34,31 @@ def submit_case(request: SubmitCase, work: Work) -> CaseView:
         row.submitted_at = work.now
         row.contact = PersonRef(person_id=work.actor.user_id, name=work.actor.name)
         submissions.add(work, row)
-        case.emit(CaseSubmitted, document_ids=list(attached))  # for the trail alone
+        case.emit(CaseSubmitted, document_ids=list(attached))  # only for the audit log
         filenames = {document_id: file.filename for document_id, file in files.items()}
         _receive(case, filenames, by=Actor.system("cases", row.utility))
         return case.view()
 
 
 def _receive(case: LockedCase, filenames: dict[str, str], *, by: Actor) -> None:
-    """The utility's part, done by the system; the receipt names the attached files."""
+    """Receive the case as the system: route and number it, and publish the receipt's content."""
     row, work = case.row, case.work
     followed = _lock_followed_case(case)
     if followed is None or case.type.property_field:
         zone = zones.route(work.session, row.utility, case.type.properties(row.form))
-    else:  # it has no property of its own
+    else:  # no property field: inherit from the referenced case
         row.place, row.property_text = followed.row.place, followed.row.property_text
         zone = followed.row.zone or FALLBACK
     if row.zone == FALLBACK:  # urgent orders may have been placed while it was a draft
         orders.move_to_zone(work.session, row.id, zone)
     case.move_to_zone(zone)
     case.schedule_interim_answer()
-    # The number comes last: its counter holds up the utility's other submissions.
+    # Allocate the number last: the counter's lock blocks the utility's other submissions.
     row.number = cases.next_number(work.session, row.utility, work.now)
     case.apply("receive", facts={"number": row.number, "zone": row.zone}, actor=by)
     row.received_at = row.complete_at = work.now
-    case.note("issue_letter", {"letter": "receipt"}, actor=by)  # documents writes it on the event
-    row.firm_news_at = None  # what follows one's own sending at once is no news
+    case.note("issue_letter", {"letter": "receipt"}, actor=by)  # rendered by documents
+    row.firm_news_at = None  # the automatic receipt is not an unread change
     if followed is not None:
         _refer(followed, case)
     case.emit(
@@ -74,7 +74,7 @@ def _receive(case: LockedCase, filenames: dict[str, str], *, by: Actor) -> None:
 
 
 def _lock_followed_case(case: LockedCase) -> LockedCase | None:
-    """The case this one follows; None when it names none."""
+    """Lock the case that this case's form refers to; return None if there is none."""
     followed = case.find_followed_case()
     if followed is None:
         return None
@@ -83,7 +83,7 @@ def _lock_followed_case(case: LockedCase) -> LockedCase | None:
 
 
 def _refer(followed: LockedCase, case: LockedCase) -> None:
-    """The followed case names this one; whoever handles it is told, also of an appeal."""
+    """Link the new case from the case it refers to, and publish the reference or the appeal."""
     row = case.row
     facts = {"case_id": row.id, "number": row.number, "type_title": row.type_title}
     followed.note("refer", facts)

@@ -1,1 +1,1 @@
-"""Freezes: RPC operations."""
+"""RPC operations for freeze windows and exemptions."""

@@ -1,4 +1,4 @@
-"""Exemptions from a freeze, for work that cannot wait."""
+"""Operations for exempting urgent work from a freeze window."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ from services.chassis.messages import FieldError, InvalidRequest, Nothing
 
 
 def grant_exemption(request: GrantExemption, work: Work) -> ExemptionView:
-    """A zone lets one firm, or one case, through a freeze until an instant; the firm is told.
+    """Exempt one firm or one case from a freeze until a given time, and notify the firm.
 
     Raises RoleMissing, FreezeNotFound, ActionNotOpen, BadInterval, InvalidRequest,
     FirmCannotTakePart, CaseNotFound.
@@ -59,7 +59,7 @@ def grant_exemption(request: GrantExemption, work: Work) -> ExemptionView:
 
 
 def _for_whom(work: Work, request: GrantExemption) -> tuple[FirmRef, Case | None]:
-    """A whole firm, or one case and its firm; exactly one of them is named."""
+    """Return the firm and, if given, the case to exempt; the request must name exactly one."""
     named = [each for each in (request.orgnr, request.case_id, request.number) if each]
     if len(named) != 1:
         raise InvalidRequest(errors=[FieldError(field="orgnr", code="one_of_firm_and_case")])
@@ -77,7 +77,7 @@ def _for_whom(work: Work, request: GrantExemption) -> tuple[FirmRef, Case | None
 
 
 def revoke_exemption(request: RevokeExemption, work: Work) -> Nothing:
-    """The freeze stops them again from now on. Raises RoleMissing, ExemptionNotFound."""
+    """Revoke a freeze exemption immediately. Raises RoleMissing, ExemptionNotFound."""
     ensure_role(work.actor, *EXEMPTION_GRANTERS)
     exemption = exemptions.lock(work, request.exemption_id)
     exemption.revoked_at = work.now

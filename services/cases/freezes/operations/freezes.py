@@ -1,4 +1,4 @@
-"""Freeze windows (nedetid), in which the utility takes nothing in."""
+"""Operations for freeze windows (nedetid), during which the utility's intake is closed."""
 
 from __future__ import annotations
 
@@ -23,9 +23,10 @@ from services.chassis.messages import FieldError, InvalidRequest
 
 
 def plan_freeze(request: PlanFreeze, work: Work) -> FreezeView:
-    """Announced at once unless a later instant is given; firms' due dates inside it move.
+    """Create a freeze window and postpone the firms' due dates that fall in it.
 
-    Raises RoleMissing, BadInterval, FreezesOverlap, and InvalidRequest without a reason in bokmål.
+    It is announced immediately unless `announce_at` is given. Raises RoleMissing, BadInterval,
+    FreezesOverlap, and InvalidRequest without a reason in bokmål.
     """
     ensure_role(work.actor, "administrator")
     if request.ends_at <= request.starts_at or request.ends_at <= work.now:
@@ -49,10 +50,10 @@ def plan_freeze(request: PlanFreeze, work: Work) -> FreezeView:
 
 
 def change_freeze(request: ChangeFreeze, work: Work) -> FreezeView:
-    """Change or cancel a window, and every due date with it; one that has begun keeps its start.
+    """Change or cancel a freeze window and recompute due dates; a past start cannot change.
 
     Raises RoleMissing, FreezeNotFound, BadInterval, FreezesOverlap, Overtaken, InvalidRequest
-    without a reason in bokmål, and ActionNotOpen when it is over or cancelled.
+    without a reason in bokmål, and ActionNotOpen if it has ended or is cancelled.
     """
     ensure_role(work.actor, "administrator")
     window = lock_open(work, request.freeze_id, "change_freeze")
@@ -87,7 +88,7 @@ def _ensure_reason(reason: Texts) -> None:
 
 
 def _ensure_apart(work: Work, window: FreezeWindow) -> None:
-    """Two banners with an end each would say two things."""
+    """Reject overlapping freeze windows, whose banners would show conflicting end times."""
     for other in freezes.list_windows(work.session, window.utility, after=work.now):
         if other.id != window.id and overlap(window, other):
             raise FreezesOverlap(
@@ -103,7 +104,7 @@ def _publish(work: Work, window: FreezeWindow) -> FreezeView:
 
 
 def list_freezes(request: ListFreezes, work: Work) -> FreezeWindows:
-    """Every window of the utility, soonest first, with whom each lets through."""
+    """List the utility's freeze windows by start time, each with its exemptions."""
     del request
     windows = freezes.list_windows(work.session, work.actor.utility)
     exempted = exemptions.list_for_freezes(work.session, [window.id for window in windows])
@@ -111,7 +112,7 @@ def list_freezes(request: ListFreezes, work: Work) -> FreezeWindows:
 
 
 def get_notices(request: GetNotices, work: Work) -> FreezeWindows:
-    """For anybody: running and announced windows, soonest first, and go-live if it lies ahead."""
+    """Return the active and announced freezes and any future opening date; no login is required."""
     windows = freezes.list_windows(work.session, request.utility, after=work.now)
     views = [window.view(work.now) for window in windows]
     opens_at = utility_rules.get(work.session, request.utility).opens_at

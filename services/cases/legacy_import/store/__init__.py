@@ -1,1 +1,1 @@
-"""Legacy import: database queries."""
+"""Database queries of the legacy import."""

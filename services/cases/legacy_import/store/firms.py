@@ -1,4 +1,4 @@
-"""Firms that earlier cases name: those in the portal, and those that come later."""
+"""Queries that match the firms named in legacy cases to firms approved now or later."""
 
 from __future__ import annotations
 
@@ -11,15 +11,17 @@ from sqlalchemy.orm import Session, aliased
 from services.cases.model import AwaitedParty, Case, KnownFirm
 
 MOST_SHOWN = 100
-"""Firms on one page; when these are let in, the next come."""
+"""Maximum missing firms listed; the next ones appear as these are approved."""
 _NAMED = aliased(KnownFirm)
 _STANDS_FOR = and_(
     KnownFirm.utility == _NAMED.utility,
     KnownFirm.firm_id == func.coalesce(_NAMED.merged_into, _NAMED.firm_id),
     KnownFirm.status == "approved",
 )
-"""The firm of a number, or the one it was merged into. Anybody can register with another firm's
-number, so nothing is given to a firm before the utility has let it in."""
+"""Join from an organisation number to its approved firm, following mergers.
+
+Anyone can register with another firm's number, so an unapproved firm gets no cases.
+"""
 _MISSING = text(
     """
     SELECT staged_case.orgnr, coalesce(max((cells || mended) ->> 'firm'), '') AS name,
@@ -33,7 +35,7 @@ _MISSING = text(
 
 
 def find(session: Session, utility: str, orgnrs: Collection[str]) -> dict[str, KnownFirm]:
-    """By organisation number, those that have been let in."""
+    """Return the approved firms for the given organisation numbers, keyed by number."""
     rows = session.execute(
         select(_NAMED.orgnr, KnownFirm)
         .join(KnownFirm, _STANDS_FOR)
@@ -43,12 +45,12 @@ def find(session: Session, utility: str, orgnrs: Collection[str]) -> dict[str, K
 
 
 def count_missing(session: Session, utility: str) -> Sequence[Row[Any]]:
-    """Those with open cases first."""
+    """Count staged rows per firm that is not approved yet, firms with most open cases first."""
     return session.execute(_MISSING, {"utility": utility, "most": MOST_SHOWN}).all()
 
 
 def lock_applied(session: Session, most: int) -> Sequence[tuple[Case, KnownFirm]]:
-    """Cases whose applicant has been let in since, of one utility."""
+    """Lock a batch of one utility's imported cases whose applicant has since been approved."""
     found = (
         select(Case, KnownFirm)
         .join(_NAMED, and_(_NAMED.utility == Case.utility, _NAMED.orgnr == Case.firm_orgnr))
@@ -65,7 +67,7 @@ def lock_applied(session: Session, most: int) -> Sequence[tuple[Case, KnownFirm]
 
 
 def lock_joined(session: Session, most: int) -> Sequence[tuple[AwaitedParty, Case, KnownFirm]]:
-    """The same for their designers and builders."""
+    """Lock a batch of imported cases whose designer or builder has since been approved."""
     found = (
         select(AwaitedParty, Case, KnownFirm)
         .join(Case, Case.id == AwaitedParty.case_id)

@@ -1,4 +1,4 @@
-"""Rows of an earlier system's file, until each is a case and after that."""
+"""Queries for staged rows of a legacy import, which are retained after they are imported."""
 
 from __future__ import annotations
 
@@ -27,7 +27,7 @@ from services.cases.store import case_types
 from services.chassis.db import cursors
 
 MOST_SHOWN = 100
-"""Words on one page; when these are seen to, the next come."""
+"""Maximum unknown type and status names listed; the next ones appear as these are mapped."""
 _STAGE = """
 INSERT INTO staged_case AS known (utility, number, line, upload, repeated, cells, mended, state,
     problems, orgnr, has_ended, moves, other)
@@ -91,7 +91,7 @@ _LOST = text(
 
 
 class Stage(NamedTuple):
-    """What became of rows that were taken in."""
+    """Counts of new, changed and unchanged rows in a staged upload."""
 
     new: int
     changed: int
@@ -99,7 +99,7 @@ class Stage(NamedTuple):
 
 
 def stage(session: Session, utility: str, upload: str, rows: Sequence[dict[str, Any]]) -> Stage:
-    """Take them in; each number once. One that stands twice in a file keeps what it said first."""
+    """Upsert rows by case number. If a number is repeated in a file, its first row wins."""
     given = {"utility": utility, "upload": upload, "rows": json.dumps(rows, ensure_ascii=False)}
     written = session.connection().exec_driver_sql(_STAGE, given).all()
     new = sum(row.is_new for row in written)
@@ -110,9 +110,9 @@ def stage(session: Session, utility: str, upload: str, rows: Sequence[dict[str, 
 def lock_due(
     session: Session, state: Literal["unread", "ready"], most: int
 ) -> Sequence[StagedCase]:
-    """The next rows of one utility; those that are ready only where they are being brought over.
+    """Lock the next batch of one utility's rows in `state`; "ready" only if its import is running.
 
-    What is changed of them is kept by `write_back`, all at once.
+    The rows are detached from the session: save changes with `write_back`.
     """
     due = StagedCase.state == state
     if state == "ready":
@@ -134,7 +134,7 @@ def lock_due(
 
 
 def write_back(session: Session, rows: Sequence[StagedCase]) -> None:
-    """What became of rows of one utility, in one statement."""
+    """Save the processing results of one utility's rows in a single statement."""
     written = [
         {
             "number": row.number,
@@ -152,7 +152,10 @@ def write_back(session: Session, rows: Sequence[StagedCase]) -> None:
 
 
 def get_vocabulary(session: Session, utility: str, at: datetime) -> Vocabulary:
-    """What its old words stand for; one municipality with zones is that of all its cases."""
+    """Return the utility's mapping of legacy type and status names.
+
+    If its zones cover exactly one municipality, that is the default for all its cases.
+    """
     rows = session.execute(select(ExplainedWord).filter_by(utility=utility)).scalars()
     explained = {(row.column, row.written): row.means for row in rows}
     places = session.scalars(
@@ -163,7 +166,7 @@ def get_vocabulary(session: Session, utility: str, at: datetime) -> Vocabulary:
 
 
 def explain(session: Session, utility: str, column: str, written: str, means: str) -> None:
-    """Remember it, and have every row with the word read again."""
+    """Store the meaning of a legacy name and queue every row that uses it for validation."""
     word = {"utility": utility, "column": column, "written": plain(written)}
     session.execute(
         insert(ExplainedWord)
@@ -180,7 +183,7 @@ def explain(session: Session, utility: str, column: str, written: str, means: st
 
 
 def lock(session: Session, utility: str, number: str) -> StagedCase:
-    """One row, to be mended. Raises LegacyRowNotFound."""
+    """Lock a staged row for correction. Raises LegacyRowNotFound."""
     row = session.get(StagedCase, (utility, number), with_for_update=True)
     if row is None:
         raise LegacyRowNotFound
@@ -198,7 +201,7 @@ def discard(session: Session, utility: str, upload: str = "") -> None:
 def list_page(
     session: Session, utility: str, wanted: ListLegacyRows
 ) -> tuple[Sequence[StagedCase], str | None]:
-    """A page in the order of the file, and the cursor of the next."""
+    """Return a page of staged rows in file order, and the next cursor."""
     query = select(StagedCase).where(StagedCase.utility == utility)
     if wanted.problem:
         one = {"code": wanted.problem, **({"column": wanted.column} if wanted.column else {})}
@@ -220,29 +223,29 @@ def list_page(
 
 
 def count_states(session: Session, utility: str) -> dict[str, int]:
-    """How many rows stand where."""
+    """Count the staged rows in each state."""
     counted = select(StagedCase.state, func.count()).filter_by(utility=utility)
     rows = session.execute(counted.group_by(StagedCase.state)).all()
     return {row[0]: row[1] for row in rows}
 
 
 def count_problems(session: Session, utility: str) -> Sequence[Row[Any]]:
-    """What keeps rows out first."""
+    """Count staged rows per problem, listing the problems that block import first."""
     return session.execute(_PROBLEMS, {"utility": utility}).all()
 
 
 def count_words(session: Session, utility: str) -> Sequence[Row[Any]]:
-    """Types and statuses nobody has explained."""
+    """Count staged rows per legacy type or status name that has no mapping."""
     return session.execute(_WORDS, {"utility": utility, "most": MOST_SHOWN}).all()
 
 
 def count_lost(session: Session, utility: str) -> int:
-    """Rows that say they are done, without a case of that number."""
+    """Count the rows marked as imported that have no case with their number."""
     return int(session.execute(_LOST, {"utility": utility}).scalar_one())
 
 
 def begin(session: Session, utility: str, by: PersonRef, at: datetime, *, go: bool) -> None:
-    """Bring over what is ready, or rest."""
+    """Start the import of ready rows, or pause it if `go` is false."""
     values = {"running": go, "begun_by": by, "begun_at": at}
     session.execute(
         insert(BringingOver)
@@ -252,12 +255,12 @@ def begin(session: Session, utility: str, by: PersonRef, at: datetime, *, go: bo
 
 
 def find_begun(session: Session, utility: str) -> BringingOver | None:
-    """Whether it runs, and who began it."""
+    """Return whether the import is running and who started it, or None if it never was."""
     return session.get(BringingOver, utility, populate_existing=True)
 
 
 def rest_where_done(session: Session) -> None:
-    """Nothing is left at those utilities."""
+    """Mark the import as stopped at every utility that has no rows left to process."""
     left = select(StagedCase.utility).where(StagedCase.state.in_(["unread", "ready"])).distinct()
     session.execute(
         update(BringingOver)
@@ -267,6 +270,6 @@ def rest_where_done(session: Session) -> None:
 
 
 def list_taken(session: Session, utility: str, numbers: Collection[str]) -> set[str]:
-    """Numbers that cases have already."""
+    """Return the numbers among `numbers` that existing cases already use."""
     query = select(Case.number).where(Case.utility == utility, Case.number.in_(numbers))
     return {number for number in session.scalars(query) if number}

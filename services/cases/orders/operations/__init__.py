@@ -1,1 +1,1 @@
-"""Orders: RPC operations."""
+"""RPC operations for work orders."""

@@ -1,4 +1,4 @@
-"""The firm's calendar, and the zone's."""
+"""The calendar of orders, planned starts and deadlines, for a firm or a zone."""
 
 from __future__ import annotations
 
@@ -22,9 +22,9 @@ _INSTANT = timedelta(microseconds=1)
 
 
 def get_calendar(request: GetCalendar, work: Work) -> Calendar:
-    """Each thing on its day; nothing for one who reads no cases.
+    """Return the calendar entries of a period; empty if the actor may not read cases.
 
-    A deadline is half-open, so it stands on its last day.
+    Deadlines are exclusive instants, so each is shown on the last day before it expires.
     """
     today = local_day(work.now)
     first = request.from_ or today - timedelta(days=today.weekday())

@@ -1,4 +1,4 @@
-"""How a utility takes orders: lead times, windows, closed days and crews."""
+"""Operations for a utility's order rules: lead times, windows, closed days and crews."""
 
 from __future__ import annotations
 
@@ -12,16 +12,16 @@ from services.chassis.messages import FieldError, InvalidRequest
 
 
 def get_order_rules(request: GetOrderRules, work: Work) -> OrderRules:
-    """Those of the utility, or the catalogue's where it has set none."""
+    """Return the utility's order rules, with catalogue defaults for any it has not set."""
     del request
     return order_rules.get(work.session, work.actor.utility)
 
 
 def set_order_rules(request: SetOrderRules, work: Work) -> OrderRules:
-    """Set what is named: an administrator all of it, a zone's people the crews.
+    """Update the given order rules. Administrators may set all; zone operators only the crews.
 
-    Raises RoleMissing, NoSuchZone, InvalidRequest for two crews of a zone with one code,
-    Overtaken when a colleague was first.
+    Raises RoleMissing, NoSuchZone, InvalidRequest for a duplicate crew code within a zone, and
+    Overtaken if the rules were changed concurrently.
     """
     only_crews = request.kinds is None and request.closed is None
     ensure_role(work.actor, "administrator", *(("zone_operator",) if only_crews else ()))

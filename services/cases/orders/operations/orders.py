@@ -1,4 +1,4 @@
-"""Orders of work on the public network: firms place them, zones plan and carry them out."""
+"""Operations for work orders on the public network: firms place them and zones carry them out."""
 
 from __future__ import annotations
 
@@ -58,19 +58,19 @@ from services.chassis.db.work import Work
 from services.chassis.messages import FieldError, InvalidRequest
 
 SHOWN = timedelta(days=21)
-"""How many days are offered when nobody says."""
+"""The period of bookable days returned when the request gives no end date."""
 PHONE_DIGITS = 8
-"""Of a Norwegian number: whoever meets the crew can be rung."""
+"""Digits in a Norwegian phone number; the on-site contact must include one."""
 
 
 def place_order(request: PlaceOrder, work: Work) -> OrderView:
-    """A firm orders work for an approved case; a free window is its own from now on.
+    """Place an order on an approved case and book a free time window.
 
-    For work that is over it orders water that is still off to be turned on.
+    After the work has ended, only a turn-on order for water that is still off is allowed.
 
     Raises CaseNotFound, NotYourPart, RoleMissing, ActionNotOpen, FirmNotApproved, IntakeFrozen,
     KindNotOffered, PlansChanged, AnswerMissing, OrderTooLate, NoWorkThatDay, WindowTaken, and
-    InvalidRequest when something else than water that is shut off is to be turned on again.
+    InvalidRequest if `turn_on` is given for an order that is not a shut-off.
     """
     if request.turn_on and request.kind != "shut_off":
         raise InvalidRequest(errors=[FieldError(field="turn_on", code="only_with_shut_off")])
@@ -84,7 +84,7 @@ def place_order(request: PlaceOrder, work: Work) -> OrderView:
 
 
 def _order_on_again(case: LockedCase, request: PlaceOrder) -> None:
-    """The second order of one that shuts the water off; nobody loses their water by that one."""
+    """Place the turn-on order that accompanies a shut-off; it has no affected residents."""
     details = request.details.model_copy(update={"affected": None})
     changes = {"kind": "turn_on", "wanted": request.turn_on, "urgent": False, "details": details}
     try:
@@ -129,7 +129,7 @@ def _ensure_offered(case: GuardedCase, kind: str) -> None:
 def _ensure_answered(
     rule: OrderKindView, details: OrderDetails, *, urgent: bool = False, timeless: bool = False
 ) -> None:
-    """What must be in order before anybody comes; an urgent order answers for itself alone."""
+    """Validate the order's required answers; an urgent order needs only a description."""
     if not details.plans_unchanged:
         raise PlansChanged
     if urgent:
@@ -145,8 +145,7 @@ def _ensure_answered(
 
 
 def list_order_days(request: ListOrderDays, work: Work) -> OrderDays:
-    """The days one can still order for, and which windows are free. Raises CaseNotFound,
-    KindNotOffered."""
+    """List the bookable days and their free windows. Raises CaseNotFound, KindNotOffered."""
     case = GuardedCase.load(work, request.case_id)
     _ensure_offered(case, request.kind)
     rules = order_rules.get(work.session, case.row.utility)
@@ -157,23 +156,23 @@ def list_order_days(request: ListOrderDays, work: Work) -> OrderDays:
 
 
 def list_orders(request: ListOrders, work: Work) -> Orders:
-    """The firm's orders, or the utility's, by time. Raises InvalidRequest for a foreign cursor."""
+    """List the firm's or the utility's orders by time. Raises InvalidRequest for a bad cursor."""
     rows, following = orders.page(work, request)
     rules = order_rules.get(work.session, work.actor.utility)
     return Orders(items=[VisibleOrder(work, row, rules).view() for row in rows], next=following)
 
 
 def get_order(request: GetOrder, work: Work) -> OrderView:
-    """One order. Raises OrderNotFound."""
+    """Return an order. Raises OrderNotFound."""
     row = orders.get(work, request.order_id)
     return VisibleOrder(work, row, order_rules.get(work.session, row.utility)).view()
 
 
 def change_order(request: ChangeOrder, work: Work) -> OrderView:
-    """The firm takes another window; the one it had is free for others.
+    """Reschedule an order at the firm's request, releasing its previous window.
 
-    Raises OrderNotFound, ActionNotOpen, RoleMissing, ChangeTooLate, and what `place_order` raises
-    of windows and answers.
+    Raises OrderNotFound, ActionNotOpen, RoleMissing, ChangeTooLate, and the window and answer
+    errors of `place_order`.
     """
     order = LockedOrder.load(work, request.order_id, seen=request.seen)
     order.ensure_open("change")
@@ -189,10 +188,10 @@ def change_order(request: ChangeOrder, work: Work) -> OrderView:
 
 
 def cancel_order(request: CancelOrder, work: Work) -> OrderView:
-    """The firm needs it no more.
+    """Cancel an order at the firm's request.
 
-    Raises OrderNotFound, ActionNotOpen, RoleMissing, ChangeTooLate, and InvalidRequest when the
-    water would stay off, unless it is meant and the firm says who turns it on.
+    Raises OrderNotFound, ActionNotOpen, RoleMissing, ChangeTooLate, and InvalidRequest if the water
+    would stay off, unless the firm confirms with `sure` and states who will turn it on.
     """
     order = LockedOrder.load(work, request.order_id, seen=request.seen)
     order.apply("cancel", reason=request.reason)
@@ -210,7 +209,7 @@ def cancel_order(request: CancelOrder, work: Work) -> OrderView:
 
 
 def report_told(request: ReportTold, work: Work) -> OrderView:
-    """Those affected know when they lose their water.
+    """Record that affected residents have been notified of the shut-off time.
 
     Raises OrderNotFound, ActionNotOpen, RoleMissing.
     """
@@ -218,8 +217,10 @@ def report_told(request: ReportTold, work: Work) -> OrderView:
 
 
 def accept_order(request: AcceptOrder, work: Work) -> OrderView:
-    """The zone comes as ordered; the firm is told. Raises OrderNotFound, ActionNotOpen,
-    RoleMissing."""
+    """Accept an order as placed and notify the firm.
+
+    Raises OrderNotFound, ActionNotOpen, RoleMissing.
+    """
     order = LockedOrder.load(work, request.order_id, seen=request.seen)
     order.apply("accept")
     order.emit(OrderPlanned, told_wrong_time=order.told_wrong_time)
@@ -227,12 +228,12 @@ def accept_order(request: AcceptOrder, work: Work) -> OrderView:
 
 
 def move_order(request: MoveOrder, work: Work) -> OrderView:
-    """The zone gives the order a time and a crew; the firm is told, save of another crew alone.
+    """Assign a time and a crew to an order, and notify the firm unless only the crew changed.
 
-    Those affected who were told of the old time are to be told anew.
+    Residents who were notified of the old time must be notified again.
 
     Raises OrderNotFound, ActionNotOpen, RoleMissing, NoSuchCrew, NoWorkThatDay, WindowTaken, and
-    InvalidRequest for a time so odd that it may be a slip.
+    InvalidRequest for an unusual time that is not confirmed with `sure`.
     """
     order = LockedOrder.load(work, request.order_id, seen=request.seen)
     order.ensure_open("move")
@@ -258,10 +259,10 @@ def move_order(request: MoveOrder, work: Work) -> OrderView:
 
 
 def reject_order(request: RejectOrder, work: Work) -> OrderView:
-    """The zone does not come; the firm is told why.
+    """Reject an order and notify the firm of the reason.
 
-    Raises OrderNotFound, ActionNotOpen, RoleMissing, and InvalidRequest when the water would stay
-    off, unless it is meant.
+    Raises OrderNotFound, ActionNotOpen, RoleMissing, and InvalidRequest if the water would stay
+    off, unless confirmed with `sure`.
     """
     order = LockedOrder.load(work, request.order_id, seen=request.seen)
     order.apply("reject", reason=request.reason)
@@ -274,14 +275,14 @@ def reject_order(request: RejectOrder, work: Work) -> OrderView:
 
 
 def start_order(request: StartOrder, work: Work) -> OrderView:
-    """The crew is there. Raises OrderNotFound, ActionNotOpen, RoleMissing."""
+    """Record that the crew is on site. Raises OrderNotFound, ActionNotOpen, RoleMissing."""
     return _progress(request, work)
 
 
 def complete_order(request: CompleteOrder, work: Work) -> OrderView:
-    """It is done, or the firm's work is in order; the firm reads what the crew writes.
+    """Mark an order as done, or an inspection as passed; the firm sees the crew's note.
 
-    It is told, too, when the water is off and nobody has ordered it on again.
+    The firm is also warned if the water is off with no turn-on order.
 
     Raises OrderNotFound, ActionNotOpen, RoleMissing.
     """
@@ -289,7 +290,7 @@ def complete_order(request: CompleteOrder, work: Work) -> OrderView:
 
 
 def report_fault(request: ReportFault, work: Work) -> OrderView:
-    """The crew has inspected the firm's work, and something must be mended; the firm is told.
+    """Record that an inspection found a fault that the firm must fix, and notify the firm.
 
     Raises OrderNotFound, ActionNotOpen, RoleMissing.
     """
@@ -297,9 +298,9 @@ def report_fault(request: ReportFault, work: Work) -> OrderView:
 
 
 def reopen_order(request: ReopenOrder, work: Work) -> OrderView:
-    """It was not done after all; the firm is told.
+    """Reopen an order that was wrongly marked as done, and notify the firm.
 
-    Raises OrderNotFound, RoleMissing, ActionNotOpen after a day or when something has followed.
+    Raises OrderNotFound, RoleMissing, and ActionNotOpen after a day or if it is superseded.
     """
     order = LockedOrder.load(work, request.order_id, seen=request.seen)
     order.reopen(request.reason)
@@ -316,7 +317,7 @@ def _progress(request: OrderAction, work: Work, reason: str = "") -> OrderView:
 
 
 def postpone_order(request: PostponeOrder, work: Work) -> OrderView:
-    """The zone cannot come; the firm takes another window.
+    """Postpone an order that the zone cannot attend; the firm must book a new window.
 
     Raises OrderNotFound, ActionNotOpen, RoleMissing.
     """
@@ -324,7 +325,7 @@ def postpone_order(request: PostponeOrder, work: Work) -> OrderView:
 
 
 def report_wasted_trip(request: ReportWastedTrip, work: Work) -> OrderView:
-    """The crew came and could not work; it is counted, and the firm takes another window.
+    """Record that the crew arrived but could not work; the firm must book a new window.
 
     Raises OrderNotFound, ActionNotOpen, RoleMissing.
     """

@@ -1,4 +1,4 @@
-"""The duty centre sends a crew for a firm that calls; the firm applies afterwards."""
+"""Urgent orders that the duty centre registers by phone; the firm applies afterwards."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ from services.chassis.messages import FieldError, InvalidRequest
 
 
 def register_urgent_order(request: RegisterUrgentOrder, work: Work) -> OrderView:
-    """An order nobody has to accept any more, on a draft the firm completes and sends in.
+    """Create an accepted order and a draft application that the firm must complete and submit.
 
     Raises RoleMissing, InvalidRequest unless the firm is approved, NoSuchZone, KindNotOffered,
     AnswerMissing.

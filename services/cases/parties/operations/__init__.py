@@ -1,1 +1,1 @@
-"""Parties: RPC operations."""
+"""RPC operations for the firms on a case."""

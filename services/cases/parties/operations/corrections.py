@@ -1,4 +1,4 @@
-"""What staff put right about the firms of a case; each correction stands in its history."""
+"""Staff corrections to a case's contact person and parties, each recorded in its history."""
 
 from __future__ import annotations
 
@@ -19,14 +19,14 @@ from services.chassis.db.work import Work
 
 
 def list_firm_people(request: ListFirmPeople, work: Work) -> FirmPeople:
-    """By name. Raises CaseNotFound, RoleMissing."""
+    """List the applicant firm's users, sorted by name. Raises CaseNotFound, RoleMissing."""
     row = cases.get(work, request.case_id)
     ensure_role(work.actor, "caseworker", "approver")
     return FirmPeople(items=identity.list_people_of(work.session, row.firm.firm_id, row.utility))
 
 
 def replace_contact(request: ReplaceContact, work: Work) -> CaseView:
-    """The utility writes to them from now on. Raises CaseNotFound, RoleMissing, NotOfTheFirm."""
+    """Set the firm's contact person on a case. Raises CaseNotFound, RoleMissing, NotOfTheFirm."""
     case = LockedCase.load(work, request.case_id)
     ensure_role(work.actor, "caseworker", "approver")
     row = case.row
@@ -43,7 +43,7 @@ def replace_contact(request: ReplaceContact, work: Work) -> CaseView:
 
 
 def correct_party(request: CorrectParty, work: Work) -> CaseView:
-    """Its rights change at once. Raises RoleMissing, CaseInvitationNotFound."""
+    """Change a party's role and access immediately. Raises RoleMissing, CaseInvitationNotFound."""
     ensure_role(work.actor, "caseworker", "approver")
     party, row = parties.lock(work, request.party_id)
     case = LockedCase(work, row)

@@ -1,6 +1,6 @@
-"""Firms that take part in another firm's case, and those a case was transferred from.
+"""Operations for parties to another firm's case, and for firms a case was transferred from.
 
-The transfer itself has a module of its own, `transfer_case.py`.
+The transfer itself is in `transfer_case.py`.
 """
 
 from __future__ import annotations
@@ -39,7 +39,7 @@ from services.chassis.messages import Nothing
 
 
 def invite_party(request: InviteParty, work: Work) -> CaseView:
-    """The applicant asks another firm onto its case; it sees nothing before it accepts.
+    """Invite another firm to the applicant's case; it gets access only after accepting.
 
     Raises CaseNotFound, NotYourPart, RoleMissing, FirmCannotTakePart.
     """
@@ -70,7 +70,7 @@ def invite_party(request: InviteParty, work: Work) -> CaseView:
 
 
 def list_invitations(request: ListInvitations, work: Work) -> Invitations:
-    """Cases the firm is asked onto and has not answered, newest first."""
+    """List the firm's unanswered case invitations, newest first."""
     del request
     invitations = parties.list_invitations(work.session, work.actor)
     return Invitations(items=[_invitation_view(party, case) for party, case in invitations])
@@ -92,7 +92,7 @@ def _invitation_view(party: CaseParty, case: Case) -> InvitationView:
 
 
 def answer_invitation(request: AnswerInvitation, work: Work) -> Nothing:
-    """Accept, and see the case from now on; or decline.
+    """Accept or decline a case invitation; accepting grants access to the case.
 
     Raises CaseInvitationNotFound, RoleMissing, FirmNotApproved.
     """
@@ -114,7 +114,7 @@ def answer_invitation(request: AnswerInvitation, work: Work) -> Nothing:
 
 
 def end_party(request: EndParty, work: Work) -> Nothing:
-    """A firm leaves a case, or the applicant takes it off; it does not see the case any more.
+    """Remove a party and its access, at its own request or the applicant's.
 
     Raises CaseInvitationNotFound, RoleMissing.
     """
@@ -132,7 +132,7 @@ def end_party(request: EndParty, work: Work) -> Nothing:
 
 
 def take_contact(request: TakeContact, work: Work) -> CaseView:
-    """Somebody of the applicant becomes its contact, to whom the utility writes.
+    """Make the caller the applicant's contact person for the case.
 
     Raises CaseNotFound, NotYourPart, RoleMissing.
     """
@@ -147,7 +147,7 @@ def take_contact(request: TakeContact, work: Work) -> CaseView:
 
 
 def list_former_cases(request: ListFormerCases, work: Work) -> FormerCases:
-    """Cases that were transferred from the firm, as they looked then, the latest first."""
+    """List the cases transferred from the firm, as they were at the transfer, latest first."""
     del request
     previous = previous_firms.list_own(work.session, work.actor)
     return FormerCases(items=[_former_case(each) for each in previous])

@@ -1,4 +1,4 @@
-"""The utility transfers a case to another firm (endring av foretak på en sak)."""
+"""Transfer of a case to another firm by the utility (endring av foretak på en sak)."""
 
 from __future__ import annotations
 
@@ -28,7 +28,7 @@ from services.chassis.messages import Actor
 
 
 def transfer_case(request: TransferCase, work: Work) -> CaseView:
-    """As the utility has chosen: with both firms' confirmation, or by a new application.
+    """Transfer a case, with both firms' confirmation or by a new application, per utility rules.
 
     Raises CaseNotFound, RoleMissing, ActionNotOpen, FirmCannotTakePart, ConfirmationMissing.
     """
@@ -63,9 +63,9 @@ def _ensure_confirmed(confirmations: list[Confirmation]) -> None:
 
 
 def _hand_over(case: LockedCase, firm: FirmRef, facts: dict[str, Any]) -> None:
-    """The case is the new firm's from now on; the previous one keeps a snapshot.
+    """Make `firm` the applicant and store a snapshot for the previous firm.
 
-    It has no contact until somebody of the new firm takes that.
+    The case has no contact person until a user of the new firm takes that role.
     """
     case.refresh_names()
     row, work, previous, contact = case.row, case.work, case.row.firm, case.row.contact
@@ -88,7 +88,7 @@ def _hand_over(case: LockedCase, firm: FirmRef, facts: dict[str, Any]) -> None:
 
 
 def _ask_for_new_application(case: LockedCase, firm: FirmRef, reason: str) -> None:
-    """A draft for the new firm with the answers of the old case, which stays; without files."""
+    """Create a draft for the new firm from the case's answers, without files; the case remains."""
     row, work = case.row, case.work
     case_type = case_types.get_newest(work.session, row.utility, row.type, work.now)
     answers = {

@@ -1,1 +1,1 @@
-"""Search: RPC operations."""
+"""RPC operations for reading and searching cases."""

@@ -1,4 +1,4 @@
-"""Where a case lies, and what else goes on around it."""
+"""The map of a case and the open cases near it."""
 
 from __future__ import annotations
 
@@ -29,9 +29,9 @@ from services.chassis.norway import Property
 
 
 def get_case_map(request: GetCaseMap, work: Work) -> CaseMap:
-    """Its properties and drawings, and the open cases around the first of them.
+    """Return a case's properties and drawings, and the open cases near the first of these.
 
-    A previous firm sees where the properties are. Raises CaseNotFound.
+    A firm that the case was transferred from sees only the properties. Raises CaseNotFound.
     """
     row = cases.find(work, request.case_id)
     if row is None:
@@ -71,7 +71,7 @@ def _around(work: Work, case_id: str, at: Position) -> Iterator[MapFeature]:
 
 
 def _start(shape: Geometry) -> Position:
-    """Where it begins."""
+    """Return the first position of a geometry."""
     match shape:
         case Point():
             return shape.coordinates

@@ -1,4 +1,4 @@
-"""A person's own overview: what waits for them, what is new, and filters they saved."""
+"""Operations for a user's overview: pending work, unread changes, export and saved views."""
 
 from __future__ import annotations
 
@@ -21,41 +21,41 @@ from services.chassis.messages import Nothing
 
 
 def get_overview(request: GetOverview, work: Work) -> Overview:
-    """Counts that stop at 100, and the firm's next deadlines; two statements however many cases."""
+    """Return the overview counts, capped at 100, and the firm's next deadlines, in two queries."""
     del request
     waiting = [case_row(listed, work.actor) for listed in overview.list_waiting(work)]
     return Overview(**overview.count(work), next=waiting)
 
 
 def count_cases(request: CountCases, work: Work) -> CaseCount:
-    """Of the cases one may see; counted to 100 at most, so that it is never slow."""
+    """Count the visible cases with the given statuses, capped at 100 to stay fast."""
     return CaseCount(count=overview.count_with_status(work, request.status))
 
 
 def mark_case_seen(request: MarkCaseSeen, work: Work) -> Nothing:
-    """The case is not marked as new to the reader any more. Raises CaseNotFound."""
+    """Clear the case's unread marker for the caller. Raises CaseNotFound."""
     overview.mark_seen(work, cases.get(work, request.case_id))
     return Nothing()
 
 
 def export_cases(request: ExportCases, work: Work) -> CasePage:
-    """The list as a file, page by larger page: what one may not see is in no file either."""
+    """Return a large page of the case list for export, with the same access rules as the list."""
     rows, following = search.page(work, request)
     return CasePage(items=[case_row(listed, work.actor) for listed in rows], next=following)
 
 
 def list_views(request: ListViews, work: Work) -> SavedViews:
-    """One's own filters, at this utility and portal."""
+    """List the caller's saved views at this utility and portal."""
     del request
     return SavedViews(items=[saved.view() for saved in saved_views.list_own(work)])
 
 
 def save_view(request: SaveView, work: Work) -> SavedViewView:
-    """Give filters a name; the same name replaces. Raises TooManyViews."""
+    """Save list filters under a name, replacing a view of that name. Raises TooManyViews."""
     return saved_views.save(work, request.name, request.filters).view()
 
 
 def drop_view(request: DropView, work: Work) -> Nothing:
-    """Delete saved filters. Raises ViewNotFound, also for somebody else's."""
+    """Delete a saved view. Raises ViewNotFound, also for another user's view."""
     saved_views.delete_view(work, request.view_id)
     return Nothing()

@@ -1,4 +1,4 @@
-"""Reading cases: one, a list, and what has happened."""
+"""Operations that read a case, a case list or a case's timeline."""
 
 from __future__ import annotations
 
@@ -11,9 +11,9 @@ from services.chassis.db.work import Work
 
 
 def get_case(request: GetCase, work: Work) -> CaseView:
-    """The case with what can be done now; to a previous firm, as it looked when it left.
+    """Return a case with its available actions, or its snapshot to a firm it was transferred from.
 
-    Raises CaseNotFound, also for a foreign one.
+    Raises CaseNotFound, also if the actor may not see the case.
     """
     row = cases.find(work, request.case_id)
     if row is None:
@@ -22,10 +22,10 @@ def get_case(request: GetCase, work: Work) -> CaseView:
 
 
 def list_cases(request: ListCases, work: Work) -> CasePage:
-    """The firm's overview, and the utility's queue.
+    """List or search cases, for the firm's overview and the utility's queue.
 
-    A search that finds nothing is made once more with the streets nearest to what was typed.
-    Raises InvalidRequest for a cursor or a day that is none.
+    A search without hits is retried with spelling-corrected street names. Raises InvalidRequest for
+    an invalid cursor or date.
     """
     rows, following = search.page(work, request)
     searched_for = ""
@@ -46,9 +46,9 @@ def list_cases(request: ListCases, work: Work) -> CasePage:
 
 
 def get_timeline(request: GetTimeline, work: Work) -> Timeline:
-    """What has happened, oldest first; to a previous firm, until it left.
+    """Return a case's history, oldest first; a previous firm sees it up to the transfer.
 
-    No firm is shown that a document it may not see was put in the case. Raises CaseNotFound.
+    Entries about shielded documents are hidden from firms. Raises CaseNotFound.
     """
     until = None
     if cases.find(work, request.case_id) is None:

@@ -1,1 +1,1 @@
-"""Search: database queries."""
+"""Database queries of the search feature."""

@@ -1,4 +1,4 @@
-"""Other open cases around a place on the map."""
+"""Query for the open cases near a map position."""
 
 from __future__ import annotations
 
@@ -21,16 +21,16 @@ _LON = literal_column(PLACED_LON, Double)
 
 
 class PlacedCase(NamedTuple):
-    """A case with where its first property lies."""
+    """A case with the position of its first property."""
 
     case: Case
     at: Position
 
 
 def list_nearby(work: Work, case_id: str, at: Position) -> list[PlacedCase]:
-    """Those the actor may see whose first property lies in the square around the place.
+    """Return the other visible open cases whose first property is in a square around `at`.
 
-    The latest changed come first.
+    The most recently changed come first.
     """
     lon, lat = at
     north = METRES_AROUND / METRES_PER_DEGREE
@@ -39,7 +39,7 @@ def list_nearby(work: Work, case_id: str, at: Position) -> list[PlacedCase]:
         select(Case, _LAT, _LON)
         .where(
             visible(work.actor),
-            Case.utility == work.actor.utility,  # begins the index, whoever reads
+            Case.utility == work.actor.utility,  # leading column of the index
             Case.id != case_id,
             UNFINISHED,
             _LAT.between(lat - north, lat + north),

@@ -1,4 +1,4 @@
-"""What waits for a firm, counted without ever counting far, and what somebody has looked at."""
+"""Queries for the overview: capped counts of pending cases, and when a user viewed a case."""
 
 from __future__ import annotations
 
@@ -18,18 +18,17 @@ from services.cases.store.access import in_list
 from services.chassis.db.work import Work
 
 MOST = 100
-"""Counts stop here: a page says "100+", and costs the same for any firm."""
+"""Cap on counts: the page shows "100+", and the query costs the same for any firm."""
 RECENT = timedelta(days=30)
 SHOWN = 5
 FIRMS_TURN = sorted(
     lifecycle.statuses_waiting_on("firm") - {"draft"} | {*TO_BE_BUILT, "completion_reported"}
 )
-"""Where a firm may have the next step; work waits for it while papers are missing or something must
-be mended."""
+"""Statuses in which it can be the firm's turn, including to deliver documentation or fix faults."""
 
 
 def count(work: Work) -> dict[str, int]:
-    """Every number of the first page in one statement."""
+    """Return all counts of the overview page in one query."""
     firm = and_(Case.status.in_(FIRMS_TURN), Case.waiting_on == "firm")
     utility = and_(
         Case.status.in_(sorted(lifecycle.statuses_waiting_on("utility"))),
@@ -49,19 +48,19 @@ def count(work: Work) -> dict[str, int]:
 
 
 def count_with_status(work: Work, statuses: Sequence[Status]) -> int:
-    """How many of the cases one sees stand so, `MOST` at most."""
+    """Count the visible cases with any of the statuses, up to `MAX_COUNT`."""
     return work.session.scalar(select(_at_most(work, Case.status.in_(statuses)))) or 0
 
 
 def list_waiting(work: Work) -> list[search.ListedCase]:
-    """What the firm must do something with, deadline first; a draft waits for nobody."""
+    """Return the first cases that wait on the firm, by deadline; drafts are excluded."""
     waiting = ListCases(status=FIRMS_TURN, waiting_on="firm", sort="due", limit=SHOWN)
     rows, _ = search.page(work, waiting)
     return rows
 
 
 def mark_seen(work: Work, case: Case) -> None:
-    """The actor has looked at the case now."""
+    """Record that the actor has viewed the case now."""
     work.session.execute(
         insert(CaseSeen)
         .values(person_id=work.actor.user_id, case_id=case.id, at=work.now)
@@ -78,7 +77,9 @@ def _at_most(
 
 
 def _contributes(work: Work) -> ColumnElement[bool]:
-    """Who may only read has nothing to answer."""
+    """Match cases where the actor's firm is a contributing party; readers have nothing to
+    answer.
+    """
     return Case.parties.contains({work.actor.firm_id: "contribute"})
 
 

@@ -1,4 +1,4 @@
-"""The words of places with cases, so that a search knows what a misspelled one was meant to be."""
+"""A dictionary of the words in case addresses, used to correct misspelled searches."""
 
 from __future__ import annotations
 
@@ -11,10 +11,9 @@ from sqlalchemy.orm import Session
 from services.cases.model import PlaceWord
 
 ALIKE = 0.4
-"""Of the letter triples two words have together, the share they have in common: one letter wrong,
-missing or too many in a word of eight leaves about half."""
+"""Minimum trigram similarity for a correction; one typo in eight letters gives about 0.5."""
 _WORD = re.compile(r"[^\W\d_]{4,}")
-"""Shorter words are near too many others."""
+"""Matches words of four or more letters; shorter words resemble too many others."""
 _LEARN = text(
     """
     INSERT INTO place_word (utility, word)
@@ -30,14 +29,14 @@ _LEARN = text(
 
 
 def learn(session: Session, since: datetime) -> int:
-    """Remember the places of cases sent in since then; returns how many words were new."""
+    """Add the address words of cases submitted after `since`; return how many were new."""
     return len(session.execute(_LEARN, {"since": since}).all())
 
 
 def correct(session: Session, utility: str, q: str) -> str:
-    """The search with each longer word as the one nearest to it; unchanged when none is near.
+    """Return the search with each longer word replaced by the closest known address word, if any.
 
-    Of `Storgata 1, 5003 Fjordby` the address is left: cases do not say which town they are in.
+    `Storgata 1, 5003 Fjordby` is cut to the street address, because cases do not store the town.
     """
     address = q.partition(",")[0]
     place = address if any(map(str.isdigit, address)) else q

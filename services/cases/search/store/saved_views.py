@@ -16,12 +16,12 @@ MOST = 20
 
 
 def list_own(work: Work) -> Sequence[SavedView]:
-    """Those of the actor, oldest first."""
+    """Return the actor's saved views, oldest first."""
     return work.session.scalars(select(SavedView).where(_mine(work)).order_by(SavedView.id)).all()
 
 
 def save(work: Work, name: str, filters: CaseFilters) -> SavedView:
-    """Keep or replace it. Raises TooManyViews at one more than twenty."""
+    """Create a saved view or replace one of the same name. Raises TooManyViews beyond twenty."""
     views = list_own(work)
     chosen = filters.model_dump(mode="json", exclude_defaults=True)
     for view in views:
@@ -45,7 +45,7 @@ def save(work: Work, name: str, filters: CaseFilters) -> SavedView:
 
 
 def delete_view(work: Work, view_id: str) -> None:
-    """Remove one. Raises ViewNotFound."""
+    """Delete one of the actor's saved views. Raises ViewNotFound."""
     gone = delete(SavedView).where(_mine(work), SavedView.id == view_id).returning(SavedView.id)
     if work.session.scalar(gone) is None:
         raise ViewNotFound

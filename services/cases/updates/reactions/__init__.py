@@ -1,1 +1,1 @@
-"""Updates: event handlers."""
+"""Handlers for events from the documents, identity and notify services."""

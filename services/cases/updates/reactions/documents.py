@@ -1,4 +1,4 @@
-"""Documents: which files may be sent in, and what the timeline shows of them."""
+"""Handlers for events from the documents service, which update file states and the timeline."""
 
 from __future__ import annotations
 
@@ -24,19 +24,19 @@ from services.documents.contract.events import (
 
 
 def on_document_uploaded(event: DocumentUploaded, work: Work) -> None:
-    """The file may be submitted with its case, though it is still being inspected."""
+    """Record an uploaded file; it can be submitted while it is still being inspected."""
     documents.upsert_from_event(work, event, "quarantined")
 
 
 def on_document_accepted(event: DocumentAccepted, work: Work) -> None:
-    """Inspection found out the file's type."""
+    """Record that a file passed inspection, with its detected media type."""
     documents.upsert_from_event(work, event, "accepted", media_type=event.media_type)
 
 
 def on_document_rejected(event: DocumentRejected, work: Work) -> None:
-    """A draft's rejected file stops the submit; for one sent in, the firm is asked for another.
+    """Record a rejected file and, if it was already submitted, ask the firm for a replacement.
 
-    One of the final documentation is missing again.
+    In a draft the file blocks submission. In the final documentation it counts as missing again.
     """
     documents.upsert_from_event(work, event, "rejected", reason=event.reason)
     row = cases.lock_for_event(work.session, event.case_id, work.actor.utility)
@@ -57,7 +57,7 @@ def on_document_rejected(event: DocumentRejected, work: Work) -> None:
 
 
 def _ask_for_another(case: LockedCase, event: DocumentRejected) -> None:
-    """One more item of the open letter, or a new letter for a minor gap."""
+    """Request a replacement file in the open deficiency letter, or in a new minor one."""
     session, row = case.work.session, case.row
     letter = _open_or_new_letter(case)
     language = identity.get_firm_language(session, row.firm_id, row.utility)
@@ -75,7 +75,7 @@ def _ask_for_another(case: LockedCase, event: DocumentRejected) -> None:
 
 
 def _open_or_new_letter(case: LockedCase) -> Letter:
-    """With at least the time the type gives to answer."""
+    """Return the open letter or a new one, with at least the case type's time to answer."""
     session, row, now = case.work.session, case.row, case.work.now
     asked_due_at = answer_within(now, case.type.definition.answer_weeks)
     letter = letters.find_open(session, row.id)
@@ -87,7 +87,7 @@ def _open_or_new_letter(case: LockedCase) -> Letter:
 
 
 def on_document_published(event: DocumentPublished, work: Work) -> None:
-    """The utility put a document in the case: news for the firm, once for each document."""
+    """Record once that the utility published a document, as an unread change for the firm."""
     row = cases.lock_for_event(work.session, event.case_id, work.actor.utility)
     if row is None or documents.is_published(work.session, event.document_id):
         return
@@ -98,9 +98,9 @@ def on_document_published(event: DocumentPublished, work: Work) -> None:
 
 
 def on_letter_issued(event: LetterIssued, work: Work) -> None:
-    """A letter of the utility is in the journal; the timeline shows it once.
+    """Add an issued letter to the case timeline, once.
 
-    Receipts are not told here: each stands in the timeline from the moment its case is received.
+    Receipts are not handled here: they are added to the timeline when the case is received.
     """
     row = cases.lock_for_event(work.session, event.case_id, work.actor.utility)
     if row is None or not documents.add_letter(work, event):
@@ -110,10 +110,10 @@ def on_letter_issued(event: LetterIssued, work: Work) -> None:
 
 
 def on_document_shielded(event: DocumentShielded, work: Work) -> None:
-    """The timeline hides from firms that the document was put in the case."""
+    """Hide a shielded document's timeline entry from firms."""
     documents.upsert_shielding(work, event)
 
 
 def on_shielding_lifted(event: ShieldingLifted, work: Work) -> None:
-    """The timeline shows the document to firms again."""
+    """Show a document's timeline entry to firms again."""
     documents.upsert_shielding(work, event)

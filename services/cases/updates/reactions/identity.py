@@ -1,4 +1,4 @@
-"""Identity: firms, people and utilities as cases needs them, and their names on running cases."""
+"""Handlers for identity events, which update the read models and the names on open cases."""
 
 from __future__ import annotations
 
@@ -31,33 +31,33 @@ FirmEvent = (
 
 
 def on_firm_approved(event: FirmApproved, work: Work) -> None:
-    """The firm may send cases in."""
+    """Record that the firm is approved and may submit cases."""
     _upsert_firm(event, work, "approved", professions=event.professions, language=event.language)
 
 
 def on_firm_rejected(event: FirmRejected, work: Work) -> None:
-    """The firm cannot send cases in, whatever its token still says."""
+    """Block a rejected firm from submitting, even with a token issued before the rejection."""
     _upsert_firm(event, work, "rejected", language=event.language)
 
 
 def on_firm_suspended(event: FirmSuspended, work: Work) -> None:
-    """The firm sends nothing in from now on, whatever its token still says."""
+    """Block a suspended firm from submitting, even with a token issued before the suspension."""
     _upsert_firm(event, work, "suspended")
 
 
 def on_suspension_lifted(event: SuspensionLifted, work: Work) -> None:
-    """The firm may send cases in again."""
+    """Allow a previously suspended firm to submit cases again."""
     _upsert_firm(event, work, "approved")
 
 
 def on_firm_changed(event: FirmChanged, work: Work) -> None:
-    """Running cases show the firm's new name; those that ended keep the old."""
+    """Store a firm's new details. Open cases show the new name; ended cases retain the old."""
     language = {} if event.language is None else {"language": event.language}
     _upsert_firm(event, work, event.status, professions=event.professions, **language)
 
 
 def on_firm_merged(event: FirmMerged, work: Work) -> None:
-    """The firm's cases, and its part in others', go to the firm that took it over."""
+    """Move a merged firm's cases and party roles to the firm that took it over."""
     _upsert_firm(event, work, "merged")
     into = FirmRef(firm_id=event.into, name=event.into_name, orgnr=event.into_orgnr)
     identity.record_merger(work.session, work.actor.utility, event.firm_id, into)
@@ -65,7 +65,7 @@ def on_firm_merged(event: FirmMerged, work: Work) -> None:
 
 
 def _upsert_firm(event: FirmEvent, work: Work, status: str, **facts: Any) -> None:
-    """What holds of the firm now; its cases follow when it is called something else."""
+    """Store the firm's details, and update its cases if its name or number changed."""
     session, utility = work.session, work.actor.utility
     before = identity.find_firm(session, event.firm_id, utility)
     known = (before.name, before.orgnr) if before else None
@@ -76,7 +76,7 @@ def _upsert_firm(event: FirmEvent, work: Work, status: str, **facts: Any) -> Non
 
 
 def on_person_changed(event: PersonChanged, work: Work) -> None:
-    """Running cases show the person's new name; a caseworker who has left is taken off them."""
+    """Store a person's new details, and unassign the cases of a caseworker who has left."""
     facts = {
         "name": event.name,
         "staff_of": event.staff_of,
@@ -93,7 +93,7 @@ def on_person_changed(event: PersonChanged, work: Work) -> None:
 
 
 def on_person_erased(event: PersonErased, work: Work) -> None:
-    """Nobody finds them by name any more; cases that were sent in keep the names they had."""
+    """Erase a person's data; submitted cases retain the names recorded on them."""
     nobody = {"name": "", "staff_of": [], "staff_roles": [], "works_for": [], "active": False}
     identity.upsert_person(work.session, event.person_id, event.revision, nobody)
     erasure.erase_person(work.session, event.person_id)
@@ -101,7 +101,7 @@ def on_person_erased(event: PersonErased, work: Work) -> None:
 
 
 def on_utility_configured(event: UtilityConfigured, work: Work) -> None:
-    """A utility for training stays out of every count; no type is offered to nobody."""
+    """Store a utility's training flag (excluded from statistics) and the professions it accepts."""
     sequence = work.cause.sequence if work.cause else 0
     identity.upsert_utility(
         work.session,
@@ -113,10 +113,10 @@ def on_utility_configured(event: UtilityConfigured, work: Work) -> None:
 
 
 def on_session_ended(event: SessionEnded, work: Work) -> None:
-    """The session's service tokens are refused while they are still valid."""
+    """Revoke the service tokens of an ended session before they expire."""
     ended_sessions.end(work.session, event.session_id, work.now)
 
 
 def on_practice_erased(event: PracticeErased, work: Work) -> None:
-    """Nothing of it is kept but the trail."""
+    """Erase all data of a practice utility except its audit log."""
     practice.erase(work.session, event.utility_id)

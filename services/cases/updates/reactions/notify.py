@@ -1,4 +1,4 @@
-"""Notify: emergencies in which a firm did the work, and answers to mails about a case."""
+"""Handlers for events from notify: incidents handled by a firm, and email replies to cases."""
 
 from __future__ import annotations
 
@@ -25,10 +25,10 @@ log = logger(__name__)
 
 
 def on_firm_handled_incident(event: FirmHandledIncident, work: Work) -> None:
-    """The firm finds a draft of what it has to send in, with documentation.
+    """Create the draft application that a firm must submit after handling an incident.
 
-    One whose profession may not send it in is told what to document, and who may. One that is no
-    longer approved has nothing to complete.
+    If the firm's profession may not submit it, the firm is instead notified of what to document and
+    who may apply. Nothing happens for a firm that is no longer approved.
     """
     firm = identity.find_approved_firm(work.session, work.actor.utility, event.orgnr)
     application = application_after(work)
@@ -65,14 +65,14 @@ def _left_to_others(
 
 
 class NotHeardOfYet(Exception):
-    """Documents has not told of a file that came with the answer; the event is tried again."""
+    """The upload event of an email attachment has not arrived yet; the event will be retried."""
 
 
 def on_mail_answered(event: MailAnswered, work: Work) -> None:
-    """A message of whoever answered, if they may write on the case now; notify hears which.
+    """Add an email reply as a case message if its sender may write, and publish the outcome.
 
-    A file that inspection has refused meanwhile is left out: its sender was told why. Raises
-    NotHeardOfYet.
+    Attachments rejected by inspection are omitted; the sender has already been notified why. Raises
+    AttachmentNotKnownYet.
     """
     if work.session.get(MailAnswer, event.answer_id):
         return

@@ -1,1 +1,1 @@
-"""Updates: database queries."""
+"""Database queries of the updates feature."""

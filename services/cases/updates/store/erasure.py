@@ -1,4 +1,4 @@
-"""Erases a person: what was theirs alone is deleted, what the archive keeps has its names."""
+"""Erasure of a person: personal data is deleted, while archived records retain their names."""
 
 from __future__ import annotations
 
@@ -9,13 +9,13 @@ from services.cases.model import Case, CaseSeen, DraftChange, MessageReading, Sa
 from services.cases.store import absences
 
 NOBODY = "–"
-"""Stands where the name stood, as in identity."""
+"""Placeholder for an erased name; the same as in the identity service."""
 
 
 def erase_person(session: Session, person_id: str) -> None:
-    """Their overview, their read marks and their name in drafts; ids stay.
+    """Delete a person's views and absences, and blank their name in read receipts and drafts.
 
-    A draft is not the archive's yet: nothing was sent, and the utility has not seen it.
+    Ids remain. Drafts are not archive records, because the utility has not received them.
     """
     for own in (CaseSeen, SavedView):
         session.execute(delete(own).where(own.person_id == person_id))

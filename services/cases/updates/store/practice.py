@@ -1,4 +1,4 @@
-"""Practices that ended."""
+"""Deletion of the data of a practice utility (one user's training environment)."""
 
 from __future__ import annotations
 
@@ -10,11 +10,11 @@ from services.cases.model.base import Base
 from services.chassis.db.erasing import erase_practice
 
 SPARED = ("case_type_version",)
-"""A published version is kept for ever, and a practice publishes none."""
+"""Tables that are skipped: published versions are permanent, and a practice publishes none."""
 
 
 def erase(session: Session, utility: str) -> None:
-    """Its cases with all that happened to them, and what it had set up."""
+    """Delete a practice utility's cases, their related rows and its configuration."""
     cases = session.scalars(select(Case.id).where(Case.utility == utility)).all()
     messages = session.scalars(select(CaseMessage.id).where(CaseMessage.utility == utility)).all()
     erase_practice(

@@ -1,4 +1,4 @@
-"""Which cases are still to follow a change of their firm or caseworker."""
+"""Queries for the cases that still need updating after their firm or caseworker changed."""
 
 from __future__ import annotations
 
@@ -16,15 +16,15 @@ from services.cases.model.updates import Changed
 from services.cases.store.parties import CURRENT
 
 AT_ONCE = 5
-"""Cases locked together: what somebody does with one of them waits for all."""
+"""Cases locked per batch; small, because a request on any of them waits for the whole batch."""
 BY_TURN = (Case.waiting_on, Case.due_order, Case.id)
-"""The order of `ix_case_firm_ball`, which holds what is running."""
+"""Sort order of `ix_case_firm_ball`, the index of a firm's open cases."""
 
 
 def schedule(
     session: Session, changed: Changed, subject_id: str, utility: str, at: datetime
 ) -> CaseUpdate:
-    """All cases concerned are to be looked at, from the first; the row is locked."""
+    """Schedule an update of all affected cases, restarting any in progress; the row is locked."""
     start: dict[str, Any] = {"since": at, "next_at": at, "after": None}
     return session.scalars(
         insert(CaseUpdate)
@@ -36,7 +36,7 @@ def schedule(
 
 
 def lock_next(session: Session, at: datetime) -> CaseUpdate | None:
-    """The one that has waited longest, unless somebody has just changed it again."""
+    """Lock the longest-waiting due update, skipping any that another transaction has locked."""
     return session.scalar(
         select(CaseUpdate)
         .where(CaseUpdate.next_at <= at)
@@ -47,14 +47,14 @@ def lock_next(session: Session, at: datetime) -> CaseUpdate | None:
 
 
 def find_of_firm(session: Session, firm: KnownFirm, after: str | None) -> Sequence[str]:
-    """The next cases that do not have the firm's name, or the firm it was merged into."""
+    """Return the ids of the next cases that do not yet reflect the firm's rename or merger."""
     if firm.merged_into is not None:
         return _find_of_merged(session, firm)
     return _find_of_renamed(session, firm, after)
 
 
 def _find_of_renamed(session: Session, firm: KnownFirm, after: str | None) -> Sequence[str]:
-    """Running cases alone; `after` spares the database those that were looked at before."""
+    """Find open cases with the old name; `after` skips the cases already processed."""
     query = select(Case.id).where(
         _is_of(firm),
         Case.waiting_on != "nobody",
@@ -67,7 +67,7 @@ def _find_of_renamed(session: Session, firm: KnownFirm, after: str | None) -> Se
 
 
 def _find_of_merged(session: Session, firm: KnownFirm) -> Sequence[str]:
-    """What the merged firm still has: running cases first, those that ended last."""
+    """Find the cases still linked to a merged firm: open cases first, ended cases last."""
     own = select(Case.id).where(_is_of(firm))
     taking_part = select(CaseParty.case_id).where(
         CaseParty.utility == firm.utility,
@@ -88,7 +88,9 @@ def _find_of_merged(session: Session, firm: KnownFirm) -> Sequence[str]:
 
 
 def find_of_caseworker_who_left(session: Session, person_id: str) -> Sequence[str]:
-    """Cases that have not ended, at utilities where the person handles none any more."""
+    """Return the ids of the person's open cases at utilities where they are no longer
+    caseworker.
+    """
     person = session.get_one(KnownPerson, person_id, populate_existing=True)
     handles = person.active and "caseworker" in person.staff_roles
     return session.scalars(

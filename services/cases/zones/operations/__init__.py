@@ -1,1 +1,1 @@
-"""Zones: RPC operations."""
+"""RPC operations for zones and case assignment."""

@@ -1,4 +1,4 @@
-"""Who handles a case, and the first set-up of zones."""
+"""Operations for assigning cases to caseworkers and for the initial setup of zones."""
 
 from __future__ import annotations
 
@@ -22,10 +22,10 @@ NOBODY = "none"
 
 
 def assign_case(request: AssignCase, work: Work) -> CaseView:
-    """A caseworker takes the case, gives it to a colleague, or gives it back to the queue.
+    """Assign a case to the caller or a colleague, or return it to the queue.
 
-    Whoever had it is told. Raises CaseNotFound, RoleMissing, ActionNotOpen, HandledByAnother,
-    NoSuchCaseworker.
+    The previous caseworker is notified. Raises CaseNotFound, RoleMissing, ActionNotOpen,
+    HandledByAnother, NoSuchCaseworker.
     """
     case = LockedCase.load(work, request.case_id)
     case.ensure_open("assign")
@@ -35,15 +35,15 @@ def assign_case(request: AssignCase, work: Work) -> CaseView:
 
 
 def assign_cases(request: AssignCases, work: Work) -> Handovers:
-    """A caseworker gives many cases to one colleague, or back to the queue: each by its own guards,
-    and one that cannot move stops no other.
+    """Assign several cases to one caseworker, or return them to the queue.
 
-    Whoever gets or loses some is told once. Raises RoleMissing, NoSuchCaseworker.
+    Each case is checked separately, and a refused case does not block the others. Each affected
+    caseworker gets one notification. Raises RoleMissing, NoSuchCaseworker.
     """
     ensure_role(work.actor, "caseworker")
     receiver = _find_receiver(work, request.person_id)
     chosen = list(dict.fromkeys(request.case_ids))
-    # Locked in the order of ids, so that two who do this at once do not wait for each other.
+    # Lock in id order so that concurrent bulk assignments cannot deadlock.
     outcomes = {
         case_id: _hand_over(work, case_id, receiver, request.instead_of.get(case_id))
         for case_id in sorted(chosen)
@@ -83,7 +83,7 @@ def _hand_over(
 
 
 def _give(case: LockedCase, receiver: PersonRef | None, *, with_others: bool = False) -> None:
-    """To them, or to nobody; one that nobody has stays as it is then."""
+    """Assign the case to `receiver`, or unassign it if None; do nothing if already unassigned."""
     former, by = case.row.caseworker, case.work.actor
     if receiver is not None:
         case.apply("assign", facts={"caseworker": receiver.name})
@@ -102,7 +102,7 @@ def _ensure_handled_by(current: PersonRef | None, expected: str | None) -> None:
 
 
 def _find_receiver(work: Work, person_id: str) -> PersonRef | None:
-    """Oneself, a colleague by the name identity publishes, or nobody. Raises NoSuchCaseworker."""
+    """Resolve `person_id` to the caller, a colleague or None. Raises NoSuchCaseworker."""
     if person_id == NOBODY:
         return None
     actor = work.actor
@@ -115,7 +115,7 @@ def _find_receiver(work: Work, person_id: str) -> PersonRef | None:
 
 
 def configure_zone(request: ConfigureZone, work: Work) -> Nothing:
-    """The system sets up a zone: its contact and one range of properties; repeat for more."""
+    """Set a zone's contact details and add one cadastral range; called by the system per range."""
     zones.add_range(work.session, request)
     work.record(
         "zone_configured",

@@ -1,4 +1,4 @@
-"""Zones: who handles which area, and moving a case between them."""
+"""Operations for managing zones and routing cases between them."""
 
 from __future__ import annotations
 
@@ -23,13 +23,13 @@ from services.chassis.db.work import Work
 
 
 def list_zones(request: ListZones, work: Work) -> Zones:
-    """Every zone of the utility, by code."""
+    """List the utility's zones by code."""
     setups = zones.list_setups(work.session, work.actor.utility, outlines=request.outlines)
     return Zones(items=setups)
 
 
 def set_zone(request: SetZone, work: Work) -> ZoneSetup:
-    """Make or change a zone: its cases stay, and new ones are routed by the new areas.
+    """Create or replace a zone. Existing cases stay; new cases are routed by the new areas.
 
     Raises RoleMissing, NoSuchCaseworker, ZoneRangeTaken, Overtaken.
     """
@@ -48,7 +48,7 @@ def set_zone(request: SetZone, work: Work) -> ZoneSetup:
 
 
 def set_zone_contact(request: SetZoneContact, work: Work) -> ZoneSetup:
-    """How a zone is reached, shown on every case of it.
+    """Set a zone's contact details, which are shown on all its cases.
 
     Raises RoleMissing, ZoneNotFound, Overtaken.
     """
@@ -66,7 +66,7 @@ def set_zone_contact(request: SetZoneContact, work: Work) -> ZoneSetup:
 
 
 def _ensure_newest(request: SetZone | SetZoneContact, work: Work) -> None:
-    """Nobody else changes the zone until the transaction ends. Raises Overtaken."""
+    """Lock the zone, and raise Overtaken if it has changed since the caller read it."""
     is_there = zones.lock(work.session, work.actor.utility, request.code)
     request.ensure_newest(_get_setup(work, request.code).version if is_there else None)
 
@@ -77,10 +77,10 @@ def _get_setup(work: Work, code: str) -> ZoneSetup:
 
 
 def route_case(request: RouteCase, work: Work) -> CaseView:
-    """Move a case to another zone, with its orders; one nobody has taken yet gets that zone's
-    caseworker.
+    """Route a case and its orders to another zone.
 
-    Raises CaseNotFound, RoleMissing, ActionNotOpen when it has ended, NoSuchZone.
+    A case not yet in progress gets that zone's default caseworker. Raises CaseNotFound,
+    RoleMissing, ActionNotOpen if the case has ended, NoSuchZone.
     """
     case = LockedCase.load(work, request.case_id)
     ensure_role(work.actor, "caseworker", "approver", "zone_operator")
@@ -97,6 +97,6 @@ def route_case(request: RouteCase, work: Work) -> CaseView:
 
 
 def list_caseworkers(request: ListCaseworkers, work: Work) -> Caseworkers:
-    """Whom a case at the utility can be assigned to, by name."""
+    """List the caseworkers that a case can be assigned to, sorted by name."""
     del request
     return Caseworkers(items=identity.list_staff(work.session, work.actor.utility, "caseworker"))

@@ -1,4 +1,4 @@
-"""A QR code drawn into the page, without styles, so that the content policy holds."""
+"""Renders QR codes as inline SVG without styles, to comply with the content security policy."""
 
 from __future__ import annotations
 
@@ -7,8 +7,8 @@ from markupsafe import Markup
 
 
 def qr(text: str, title: str) -> Markup:
-    """Black on white at any size; `title` is what a screen reader says."""
+    """Return a scalable black-on-white QR code. `title` is its label for screen readers."""
     drawn = segno.make(text, micro=False, error="m").svg_inline(
         omitsize=True, border=4, light="#fff", svgclass="qr", lineclass=None, title=title
     )
-    return Markup(drawn)  # noqa: S704 - drawn by the library, which escapes the title
+    return Markup(drawn)  # noqa: S704 - segno escapes the title

@@ -1,4 +1,4 @@
-"""From when and why everybody logs in with two factors, as the utility tells it."""
+"""Staff API route for the utility's announcement of mandatory two-factor login."""
 
 from __future__ import annotations
 
@@ -14,7 +14,10 @@ router = resource("operator: two factors", *WRITES)
 Administrator = Annotated[Caller, operator("administrator")]
 
 
-@router.put("/operator/two-factor", summary="Say from when and why; it opens no way past them")
+@router.put(
+    "/operator/two-factor",
+    summary="Set the announced date and reason for two-factor login (never disables it)",
+)
 async def set_two_factor_policy(
     caller: Administrator, request: Annotated[SetTwoFactorPolicy, from_body(SetTwoFactorPolicy)]
 ) -> TwoFactorPolicy:

@@ -1,4 +1,4 @@
-"""The user manual of the portal one asks, in the reader's language."""
+"""API routes for the current portal's user manual, in the caller's language."""
 
 from __future__ import annotations
 
@@ -26,18 +26,18 @@ router = resource("manual")
 
 
 class ManualRow(Message):
-    """A chapter, or the place in it that answers a search."""
+    """A manual chapter, or the section of it that matches a search."""
 
     slug: str
     title: str
     heading: str
-    """The one that answers; empty for the whole chapter."""
+    """The matching section's heading; empty for the whole chapter."""
     address: str
-    """Where people read it, on this portal."""
+    """The path of the chapter or section on this portal."""
 
 
 class ManualRows(Message):
-    """As they are read; of a search the likeliest first."""
+    """Manual chapters in reading order, or search results with the best match first."""
 
     items: list[ManualRow]
     next: str | None = None
@@ -51,11 +51,11 @@ class ManualText(Message):
     text: str
     """Markdown without HTML; `#` is a heading below the title."""
     written_at: datetime | None
-    """When the utility's editor wrote it; null for the portal's own text."""
+    """When the utility's editor wrote the chapter; null for the built-in text."""
     files: list[PublicFile]
 
 
-@router.get("/manual", summary="All chapters, or the places that answer a question")
+@router.get("/manual", summary="List or search the manual's chapters")
 async def list_manual(
     http: Request, caller: Public, q: Annotated[str, Query(max_length=200)] = ""
 ) -> ManualRows:
@@ -70,8 +70,8 @@ async def list_manual(
 @router.get(
     "/manual.pdf",
     response_class=Response,
-    summary="The whole manual as one PDF, for staff what is about their own work",
-    responses={200: {"content": {"application/pdf": {}}, "description": "As it is now"}},
+    summary="Download the manual as a PDF, limited to a staff member's roles",
+    responses={200: {"content": {"application/pdf": {}}, "description": "The current manual"}},
 )
 async def print_manual(http: Request, caller: Public) -> Response:
     gateway = gateway_of(http)
@@ -91,8 +91,8 @@ async def print_manual(http: Request, caller: Public) -> Response:
 @router.get(
     "/manual-pictures/{name}",
     response_class=Response,
-    summary="A picture of one of the portal's screens",
-    responses={200: {"content": {"image/webp": {}}, "description": "As the manual shows it"}},
+    summary="Get a screenshot used in the manual",
+    responses={200: {"content": {"image/webp": {}}, "description": "The screenshot"}},
 )
 async def read_manual_picture(caller: Public, name: PathId) -> Response:
     del caller
@@ -103,7 +103,7 @@ async def read_manual_picture(caller: Public, name: PathId) -> Response:
     return Response(file.read_bytes(), media_type="image/webp", headers=headers)
 
 
-@router.get("/manual/{slug}", summary="One chapter")
+@router.get("/manual/{slug}", summary="Get a manual chapter")
 async def get_manual_chapter(http: Request, caller: Public, slug: PathId) -> ManualText:
     chapter = (await gateway_of(http).part(Library).of(caller)).chapters.get(slug)
     if chapter is None:

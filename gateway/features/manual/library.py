@@ -1,4 +1,4 @@
-"""Each utility's manual, put together from what is shipped and what its editor has written."""
+"""Builds and caches each utility's manual from the built-in and the customised chapters."""
 
 from __future__ import annotations
 
@@ -17,13 +17,13 @@ from services.notify.contract.types.manual import ManualChapters
 
 SECONDS = 60.0
 LONGEST_WAIT = 1.0
-"""Seconds a reader waits until a question is counted; else it is not."""
+"""Seconds to wait for an unanswered search to be recorded before giving up."""
 MOST_LETTERS = 200
 CHANGES = {ManualChanged.type_name(), PublicFilesChanged.type_name()}
 
 
 class Library:
-    """For one gateway process. Readers have the last one known while notify is away."""
+    """A per-process cache of manuals. Serves the last known version while notify is down."""
 
     def __init__(self, services: Services) -> None:
         self._services = services
@@ -31,12 +31,12 @@ class Library:
         self._made: dict[tuple[str, Portal, Language], tuple[ManualChapters, Manual]] = {}
 
     def on_event(self, envelope: Envelope) -> None:
-        """What an editor saves, readers see at once."""
+        """Expire a utility's cached chapters when an editor changes them."""
         if envelope.type in CHANGES and envelope.utility in self._own:
             self._own[envelope.utility].expire()
 
     async def get(self, utility: str, portal: Portal, language: Language) -> Manual:
-        """Never fails."""
+        """Return a utility's manual, falling back to cached or built-in text if notify is down."""
         if utility not in self._own:
             self._own[utility] = LastKnown(
                 lambda: self._services.call(ListManualChapters(utility=utility)),
@@ -53,18 +53,18 @@ class Library:
         return made[1]
 
     async def of(self, caller: Caller) -> Manual:
-        """The one of the portal and utility the caller is at."""
+        """Return the manual for the caller's utility, portal and language."""
         return await self.get(caller.utility, caller.portal, caller.language)
 
     async def ask(self, caller: Caller, question: str) -> list[Hit]:
-        """Where the answer stands; a question without one is counted, for the editor to answer."""
+        """Search the manual, recording a search without results for the editor to review."""
         hits = (await self.of(caller)).search(question)
         if not hits:
             await self.note_unanswered(caller, question)
         return hits
 
     async def note_unanswered(self, caller: Caller, question: str) -> None:
-        """Who asked is not told, and nobody is held up when notify is away."""
+        """Record an unanswered search anonymously. A slow or failed call is ignored."""
         asked = NoteManualQuestion(
             utility=caller.utility, portal=caller.portal, words=question[:MOST_LETTERS]
         )

@@ -1,4 +1,4 @@
-"""The manual as somebody reads it: the chapters of one portal in one language."""
+"""The user manual of one portal in one language, with a utility's customisations applied."""
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ from services.notify.contract.types.manual import ManualChapter
 
 @dataclass(frozen=True)
 class Part:
-    """Chapters that belong together, under their heading."""
+    """A titled group of related manual chapters."""
 
     name: str
     title: str
@@ -25,18 +25,18 @@ class Part:
 
 
 class Manual:
-    """Of one portal, in one language."""
+    """The searchable user manual of one portal in one language."""
 
     def __init__(self, parts: Iterable[Part]) -> None:
         self.parts = tuple(parts)
         self.chapters = {each.slug: each for part in self.parts for each in part.chapters}
 
     def search(self, question: str) -> list[Hit]:
-        """Where the answer stands, most likely first."""
+        """Return the sections that match a question, best first."""
         return self._index.search(question)
 
     def parts_for(self, roles: frozenset[str]) -> list[Part]:
-        """Those about one's own work first."""
+        """Return the manual's parts, with those relevant to the given roles first."""
         return sorted(
             self.parts, key=lambda part: bool(part.roles) and roles.isdisjoint(part.roles)
         )
@@ -48,12 +48,12 @@ class Manual:
 
 @lru_cache(maxsize=6)
 def shipped_manual(portal: Portal, language: Language) -> Manual:
-    """As it comes with the portal."""
+    """Return the built-in manual, without a utility's customisations."""
     return manual_with([], portal, language)
 
 
 def manual_with(own: Iterable[ManualChapter], portal: Portal, language: Language) -> Manual:
-    """The same with what a utility has written: instead of the portal's text, or added to it."""
+    """Build a manual in which a utility's own chapters replace or extend the built-in ones."""
     written = {each.slug: each for each in own}
     groups = groups_of(portal)
     added = [
@@ -76,7 +76,7 @@ def manual_with(own: Iterable[ManualChapter], portal: Portal, language: Language
 
 
 def read(written: ManualChapter, language: Language) -> Chapter:
-    """What an editor has written, in one language; bokmål where there is no other."""
+    """Return an editor's chapter in the given language, falling back to bokmål."""
 
     def in_language(each: Language) -> Chapter:
         return chapter_of(

@@ -1,4 +1,4 @@
-"""Where an editor writes in the manual, and sees what readers did not find there."""
+"""Operator portal pages for editing the manual and reviewing unanswered searches."""
 
 from __future__ import annotations
 
@@ -39,13 +39,13 @@ router = operator_pages()
 Editor = Annotated[Caller, operator("editor")]
 HOME = "/hjelpesider"
 NEW = "ny"
-"""Stands for the address of a chapter that has none yet."""
+"""The placeholder slug of a chapter that has not been saved yet."""
 LONGEST_SLUG = 60
 
 
 @router.get(HOME)
 async def show_desk(request: Request, caller: Editor) -> Response:
-    """All chapters of both portals, which of them the utility has written, and the questions."""
+    """List both portals' chapters, marking customised ones, and the unanswered searches."""
     own, asked = await asyncio.gather(_own(caller), caller.call(ListManualQuestions()))
     portals: tuple[Portal, ...] = get_args(Portal)
     return await page(
@@ -62,7 +62,7 @@ async def show_desk(request: Request, caller: Editor) -> Response:
 @router.post(HOME)
 @on_refusal(show_desk)
 async def settle(request: Request, caller: Editor) -> Response:
-    """A question needs no answer."""
+    """Dismiss an unanswered search."""
     said = (await read_form(request)).texts("portal", "words")
     await submit(request, caller, SettleManualQuestion, **said)
     return redirect(f"{HOME}#sporsmal")
@@ -75,8 +75,8 @@ async def show_new(
     portal: str = "contractor",
     sporsmal: Annotated[str, Query(max_length=200)] = "",
 ) -> Response:
-    """An empty chapter, perhaps to answer a question."""
-    form = await read_form(request)  # shown again when it was refused
+    """Show the form for a new chapter, optionally prefilled from an unanswered search."""
+    form = await read_form(request)  # posted values, if the form was rejected
     asked, asked_on = form.text("asked", sporsmal), form.text("asked_on", portal)
     places = [
         (f"{each}:{group.name}", each, group.title)
@@ -97,7 +97,7 @@ async def show_new(
 async def show_chapter(
     request: Request, caller: Editor, slug: str, utgave: int | None = None
 ) -> Response:
-    """The text that counts now, or an earlier version of the utility's own, to be changed."""
+    """Show the edit form with a chapter's current text, or with its earlier version `utgave`."""
     own, kept = await asyncio.gather(_own(caller), caller.call(ListManualVersions(slug=slug)))
     now = own.get(slug)
     chosen = next((each for each in kept.items if each.version == utgave), now)
@@ -120,7 +120,7 @@ async def show_chapter(
 @router.post(HOME + "/" + NEW)
 @on_refusal(show_new)
 async def write_new(request: Request, caller: Editor) -> Response:
-    """A further chapter; the question it answers is settled."""
+    """Create a chapter and dismiss the unanswered search that it answers."""
     form = await read_form(request)
     portal, _, part = form.text("place").partition(":")
     slug = _free_slug(form.text("title.nb"), (await _own(caller)).keys())
@@ -134,7 +134,7 @@ async def write_new(request: Request, caller: Editor) -> Response:
 
 @router.post(HOME + "/{slug}/forhandsvis")
 async def preview(request: Request, caller: Editor, slug: str) -> Response:
-    """What stands in the form as readers would see it, in each language; nothing is saved."""
+    """Preview the chapter form in each language without saving it."""
     own = (await _own(caller)).get(slug)
     written = ManualChapter(
         slug=slug,
@@ -161,7 +161,7 @@ async def preview(request: Request, caller: Editor, slug: str) -> Response:
 @router.post(HOME + "/{slug}")
 @on_refusal(show_chapter)
 async def rewrite(request: Request, caller: Editor, slug: str) -> Response:
-    """Readers have it at once; or the portal's own text again."""
+    """Save and publish a chapter, or delete the utility's version to restore the built-in text."""
     form = await read_form(request)
     if form.text("go") == "drop":
         await submit(request, caller, DropManualChapter, slug=slug)
@@ -176,7 +176,7 @@ async def rewrite(request: Request, caller: Editor, slug: str) -> Response:
 
 
 async def _own(caller: Caller) -> dict[str, ManualChapter]:
-    """What the utility has written, by its address."""
+    """Return the utility's own chapters by slug."""
     found = await caller.call(ListManualChapters(utility=caller.utility))
     return {each.slug: each for each in found.items}
 
@@ -193,7 +193,7 @@ async def _form(request: Request, caller: Caller, slug: str, **values: Any) -> R
 
 
 def _shipped(slug: str) -> dict[str, dict[str, str]]:
-    """The portal's own text, as the form has it."""
+    """Return a built-in chapter as form values."""
     chapters = {language: shipped_chapter(slug, language) for language in LANGUAGES}
     return {
         "title": {language: each.title for language, each in chapters.items()},
@@ -210,7 +210,7 @@ def _texts(form: PostedForm) -> dict[str, Any]:
 
 
 def _free_slug(title: str, taken: Collection[str]) -> str:
-    """An address made of the title, with a number when another chapter has it."""
+    """Build a slug from the title, adding a number if another chapter already uses it."""
     words = "-".join(plain_words(title))[:LONGEST_SLUG].strip("-")
     slug = words if len(words) > 2 else f"side-{words}".strip("-")
     numbered = (slug if number == 1 else f"{slug}-{number}" for number in count(1))
@@ -221,4 +221,4 @@ def _as_read(written: ManualChapter, language: Any, site: Any) -> Markup:
     chapter = read(written, language)
     values = {"chapter": chapter, "pieces": pieces_of(chapter.text), "site": site}
     shown = render("shared/parts/chapter.html", language, values)
-    return Markup(shown)  # noqa: S704 - a template of ours, which escapes
+    return Markup(shown)  # noqa: S704 - the template escapes its values

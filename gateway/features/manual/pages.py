@@ -1,4 +1,4 @@
-"""The manual: its contents, a search in it, and each chapter."""
+"""The manual's contents, search and chapter pages."""
 
 from __future__ import annotations
 
@@ -25,7 +25,7 @@ async def show_manual(
     q: Annotated[str, Query(max_length=200)] = "",
     takk: bool = False,
 ) -> Response:
-    """All chapters, those about one's own work first; or the places that answer a question."""
+    """List the chapters, those for the user's roles first, or show search results."""
     manuals, asked = gateway_of(request).part(Library), q.strip()
     return await page(
         request,
@@ -40,7 +40,7 @@ async def show_manual(
 
 @router.post("/hjelp/ubesvart")
 async def note_unanswered(request: Request, caller: Public) -> Response:
-    """None of the places that were found answers the question."""
+    """Record that none of the search results answered the user's question."""
     asked = (await read_form(request)).text("q")
     if asked:
         await gateway_of(request).part(Library).note_unanswered(caller, asked)
@@ -49,7 +49,7 @@ async def note_unanswered(request: Request, caller: Public) -> Response:
 
 @router.get("/hjelp/{slug}")
 async def show_chapter(request: Request, caller: Public, slug: str) -> Response:
-    """One chapter."""
+    """Show a manual chapter."""
     chapter = (await gateway_of(request).part(Library).of(caller)).chapters.get(slug)
     if chapter is None:
         raise PageNotFound

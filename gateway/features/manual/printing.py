@@ -1,4 +1,4 @@
-"""The manual as one PDF: made when somebody asks, and kept until its text changes."""
+"""Renders the manual as a PDF on demand and caches it until its text changes."""
 
 from __future__ import annotations
 
@@ -21,13 +21,13 @@ from services.documents.contract.manual import PrintedChapter, PrintedPart
 from services.documents.contract.operations import PrintManual
 
 MOST_KEPT = 12
-"""Each has some hundred kilobytes."""
+"""Maximum number of cached PDFs, each a few hundred kilobytes."""
 FREEZE = "{{freeze}}"
-"""Stands for what holds now, which paper cannot say."""
+"""The placeholder for current freeze windows, which is removed from the PDF."""
 
 
 class Printer:
-    """The PDF files of one gateway process, those last asked for."""
+    """A per-process LRU cache of manual PDFs."""
 
     def __init__(self, objects: ObjectStore) -> None:
         self._objects = objects
@@ -35,7 +35,7 @@ class Printer:
         self._making = asyncio.Lock()
 
     async def print(self, caller: Caller, manual: Manual, sender: str, home: str) -> bytes:
-        """What concerns the reader, in their language. Raises as any call to documents does."""
+        """Return a PDF of the parts relevant to the caller. Documents service errors propagate."""
         parts = [part for part in manual.parts if _concerns(part, caller)]
         asked = PrintManual(
             language=caller.language,
@@ -54,7 +54,7 @@ class Printer:
             ],
         )
         version = hashlib.sha256(asked.model_dump_json().encode()).hexdigest()
-        async with self._making:  # whoever comes meanwhile waits for the same
+        async with self._making:  # concurrent requests wait for one rendering
             if version not in self._kept:
                 pictures = await self._pictures(caller, parts)
                 made = await caller.call(asked.model_copy(update={"pictures": pictures}))
@@ -65,7 +65,7 @@ class Printer:
             return self._kept[version]
 
     async def _pictures(self, caller: Caller, parts: Iterable[Part]) -> dict[str, str]:
-        """By the name the texts have for them; one that cannot be had now is left out."""
+        """Return the parts' pictures as base64 by name, omitting unavailable ones."""
         found = {name: await self._picture(caller, name) for name in _pictures_in(parts)}
         return {name: base64.b64encode(one).decode() for name, one in found.items() if one}
 
@@ -82,7 +82,7 @@ class Printer:
 
 
 def _concerns(part: Part, caller: Caller) -> bool:
-    """A member of staff has what is about their own work; whoever is not logged in has all."""
+    """Return whether a part is relevant to the caller's roles. Anonymous callers get all parts."""
     roles = caller.actor.roles
     return not part.roles or not roles or not roles.isdisjoint(part.roles)
 

@@ -1,7 +1,7 @@
-"""Finds the place in the manual that answers a question asked in somebody's own words.
+"""Full-text search of the user manual.
 
-Norwegian joins words and bends them, and people misspell them. So words are compared without their
-endings, as parts of each other, and, when nothing else fits, with one letter wrong.
+Norwegian words are compounded and inflected, and queries contain typos. Words are therefore matched
+by stem, as parts of compounds and, if nothing else matches, with one letter wrong.
 """
 
 from __future__ import annotations
@@ -21,34 +21,34 @@ _WORDS: Mapping[str, str] = yaml.safe_load(
     Path(__file__).with_name("words.yaml").read_text("utf-8")
 )
 ASIDE = frozenset(plain_words(_WORDS["aside"]))
-"""Words that say nothing of what is asked about."""
+"""Stop words, which are ignored in both the index and the query."""
 _ENDINGS = sorted(_WORDS["endings"].split(), key=len, reverse=True)
 _SHORTEST_STEM = 3
 _SHORTEST_PART = 4
-"""Shorter words stand in too many others to say anything."""
+"""Minimum length of a substring match. Shorter words occur inside too many others."""
 _SHORTEST_BLURRED = 5
 
 TITLE, ASKED_AS, CHAPTER, TEXT = 8.0, 8.0, 3.0, 1.0
-"""What a word counts by where it stands."""
+"""The weight of a word by the field in which it occurs."""
 SAME, BENT, MISSPELT, LONGER, PART = 1.0, 0.9, 0.7, 0.6, 0.5
-"""What it counts by how it resembles the one that is asked for."""
+"""Score factors by match type: exact, inflected, misspelt, inside a longer word, compound's end."""
 MUST_FIT = 0.35
-"""So much of the question, by weight, has to be found."""
+"""The minimum share of the query, by weight, that a section must match."""
 UNKNOWN = 0.5
-"""What a word that the manual never uses weighs in that, beside its rarest ones."""
+"""The weight of a query word absent from the manual, relative to the manual's rarest words."""
 MOST_HITS = 10
 
 
 @dataclass(frozen=True)
 class Hit:
-    """A place that answers."""
+    """A search result: a section of a manual chapter."""
 
     chapter: Chapter
     place: Place
 
 
 class Index:
-    """Where each word of a manual stands."""
+    """An inverted index from word stems to manual sections."""
 
     def __init__(self, chapters: Iterable[Chapter]) -> None:
         self._hits = [Hit(each, place) for each in chapters for place in each.places]
@@ -63,7 +63,7 @@ class Index:
                 self._blurred[blurred].add(word)
 
     def search(self, question: str) -> list[Hit]:
-        """The best place of each chapter that answers, best first."""
+        """Return the best matching section of each matching chapter, best first."""
         asked = [word for word in dict.fromkeys(plain_words(question)) if word not in ASIDE]
         found = [self._find(stem(word)) for word in asked]
         if not any(found):
@@ -82,13 +82,13 @@ class Index:
         return list(best.values())[:MOST_HITS]
 
     def _find(self, asked: str) -> Mapping[int, float]:
-        """Where the word stands, or one like it, and what it counts there."""
+        """Return the score of each section that contains the stem or a similar one."""
         alike = {word: fit for word in self._weights if (fit := _fit(asked, word))}
         best = max(alike.values(), default=0.0)
         if best <= PART:
             close = {word for blurred in _blur(asked) for word in self._blurred.get(blurred, ())}
             alike |= dict.fromkeys(close, MISSPELT)
-        elif best >= BENT:  # a known word means itself, not its parts
+        elif best >= BENT:  # a close match excludes matches on compound parts
             alike = {word: fit for word, fit in alike.items() if fit != PART}
         places: dict[int, float] = {}
         for word, fit in alike.items():
@@ -97,12 +97,12 @@ class Index:
         return places
 
     def _rarity(self, places: int) -> float:
-        """A word that stands everywhere tells little; one that stands nowhere may be idle."""
+        """Return a word's inverse document frequency, discounted if it occurs nowhere."""
         return log(1 + len(self._hits) / places) if places else UNKNOWN * log(1 + len(self._hits))
 
 
 def stem(word: str) -> str:
-    """The word without its endings: `bestillingene` and `bestiller` are both `bestill`."""
+    """Strip a word's endings: `bestillingene` and `bestiller` both become `bestill`."""
     for _ in range(2):
         for ending in _ENDINGS:
             if word.endswith(ending) and len(word) - len(ending) >= _SHORTEST_STEM:
@@ -112,7 +112,7 @@ def stem(word: str) -> str:
 
 
 def _weighted(hit: Hit) -> Iterator[tuple[str, float]]:
-    """The stems of a place; its chapter's title counts for all of them."""
+    """Yield a section's stems with their weights, including those of its chapter's title."""
     for text, weight in (
         (hit.place.title, TITLE),
         (hit.place.asked_as, ASKED_AS),
@@ -125,10 +125,10 @@ def _weighted(hit: Hit) -> Iterator[tuple[str, float]]:
 
 
 def _fit(asked: str, word: str) -> float:
-    """How much a word of the manual is what somebody asks for; 0 when it is another.
+    """Return how well an indexed word matches a query word, or 0 if it does not.
 
-    `vannmåler` answers who asks for a `måler`. Who asks for `vannstenging` means `stenging`, the
-    last part, and not water.
+    The query `måler` matches `vannmåler`. The query `vannstenging` matches its last part,
+    `stenging`, but not `vann`.
     """
     if asked == word:
         return SAME
@@ -143,7 +143,7 @@ def _fit(asked: str, word: str) -> float:
 
 
 def _blur(word: str) -> set[str]:
-    """The word, and each with a letter left out: two that are a letter apart share one."""
+    """Return the word and its one-letter deletions. Words one edit apart share a variant."""
     if len(word) < _SHORTEST_BLURRED:
         return set()
     return {word, *(word[:at] + word[at + 1 :] for at in range(len(word)))}

@@ -1,4 +1,4 @@
-"""The editor's part of the manual."""
+"""Staff API routes for editing the manual and reviewing unanswered searches."""
 
 from __future__ import annotations
 
@@ -29,17 +29,17 @@ router = resource("operator: manual", *WRITES)
 Editor = Annotated[Caller, operator("editor")]
 
 
-@router.get("/operator/manual", summary="The chapters the utility has written itself")
+@router.get("/operator/manual", summary="List the utility's own manual chapters")
 async def list_own_manual(caller: Editor) -> ManualChapters:
     return await caller.call(ListManualChapters(utility=caller.utility))
 
 
-@router.get("/operator/manual/{slug}", summary="All versions of one, newest first")
+@router.get("/operator/manual/{slug}", summary="List a chapter's versions, newest first")
 async def list_manual_versions(caller: Editor, slug: PathId) -> ManualVersions:
     return await caller.call(ListManualVersions(slug=slug))
 
 
-@router.put("/operator/manual/{slug}", summary="Write a chapter, for readers at once")
+@router.put("/operator/manual/{slug}", summary="Save and publish a manual chapter")
 async def write_manual_chapter(
     caller: Editor,
     request: Annotated[
@@ -51,20 +51,24 @@ async def write_manual_chapter(
 
 
 @router.delete(
-    "/operator/manual/{slug}", status_code=204, summary="Back to the portal's own text, or gone"
+    "/operator/manual/{slug}",
+    status_code=204,
+    summary="Delete a chapter, restoring any built-in text",
 )
 async def drop_manual_chapter(caller: Editor, slug: PathId) -> Response:
     await caller.call(DropManualChapter(slug=slug))
     return Response(status_code=204)
 
 
-@router.get("/operator/manual-questions", summary="What readers searched for in vain")
+@router.get("/operator/manual-questions", summary="List unanswered manual searches")
 async def list_manual_questions(caller: Editor) -> ManualQuestions:
     return await caller.call(ListManualQuestions())
 
 
 @router.post(
-    "/operator/manual-questions/settle", status_code=204, summary="A question off the list"
+    "/operator/manual-questions/settle",
+    status_code=204,
+    summary="Dismiss an unanswered manual search",
 )
 async def settle_manual_question(
     caller: Editor, request: Annotated[SettleManualQuestion, from_body(SettleManualQuestion)]

@@ -1,5 +1,7 @@
-"""News by mail. A button does it, since mail scanners open links too; a mail program's own button
-posts to the same address (RFC 8058).
+"""Pages for subscribing to and unsubscribing from news by email.
+
+Emailed links need a click, because mail scanners open links. A mail client's one-click unsubscribe
+posts to the same URL (RFC 8058).
 """
 
 from __future__ import annotations
@@ -19,7 +21,7 @@ router = contractor_pages()
 @router.post("/nyheter/abonner")
 @on_refusal(show_news)
 async def ask(request: Request, caller: Public) -> Response:
-    """A link goes to the address."""
+    """Email a confirmation link for a news subscription."""
     email = (await read_form(request)).text("email")
     asked = {"utility": caller.utility, "email": email, "language": caller.language}
     await submit(request, caller, AskForNews, **asked)
@@ -28,28 +30,28 @@ async def ask(request: Request, caller: Public) -> Response:
 
 @router.get("/nyheter/bekreft/{secret}")
 async def show_confirmation(request: Request, caller: Public) -> Response:
-    """Do you want news?"""
+    """Ask the recipient to confirm the news subscription."""
     return await _said(request, caller, "confirm")
 
 
 @router.post("/nyheter/bekreft/{secret}")
 @on_refusal(show_confirmation)
 async def confirm(request: Request, caller: Public, secret: str) -> Response:
-    """From now on."""
+    """Confirm the news subscription."""
     await submit(request, caller, ConfirmNews, secret=secret)
     return await _said(request, caller, "confirmed")
 
 
 @router.get("/nyheter/avslutt/{secret}")
 async def show_end(request: Request, caller: Public) -> Response:
-    """No more news?"""
+    """Ask the recipient to confirm unsubscribing from news."""
     return await _said(request, caller, "end")
 
 
 @router.post("/nyheter/avslutt/{secret}")
 @on_refusal(show_end)
 async def end(request: Request, caller: Public, secret: str) -> Response:
-    """None from now on."""
+    """End the news subscription."""
     await submit(request, caller, EndNews, secret=secret)
     return await _said(request, caller, "ended")
 

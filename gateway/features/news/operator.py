@@ -1,4 +1,4 @@
-"""The editor's desk: news posts in three languages."""
+"""Operator portal pages for writing and publishing news articles in three languages."""
 
 from __future__ import annotations
 
@@ -33,13 +33,13 @@ Staff = Annotated[Caller, operator()]
 Editor = Annotated[Caller, operator("editor")]
 TEMPLATE = "operator/desk_post.html"
 NEW = "ny"
-"""Stands for the address of a post that has none yet."""
+"""The placeholder slug of a news article that has not been saved yet."""
 LANGUAGE_NAMES = {"nb": "Bokmål", "nn": "Nynorsk", "en": "English"}
 
 
 @router.get("/nyheter")
 async def show_desk(request: Request, caller: Staff) -> Response:
-    """All posts; drafts too for an editor."""
+    """List news articles, including drafts for editors."""
     editor = caller.actor.has("editor")
     found = await caller.call(ListNews(utility=caller.utility, drafts=editor, limit=100))
     return await page(request, caller, "operator/desk.html", posts=found.items, editor=editor)
@@ -47,20 +47,20 @@ async def show_desk(request: Request, caller: Staff) -> Response:
 
 @router.get("/nyheter/ny")
 async def show_new(request: Request, caller: Editor) -> Response:
-    """An empty post."""
+    """Show the form for a new news article."""
     return await page(request, caller, TEMPLATE, post=None)
 
 
 @router.get("/nyheter/{slug}")
 async def show_post(request: Request, caller: Editor, slug: str) -> Response:
-    """A post to change or publish."""
+    """Show the form for editing or publishing a news article."""
     post = await caller.call(GetNews(utility=caller.utility, slug=slug))
     return await page(request, caller, TEMPLATE, post=post)
 
 
 @router.post("/nyheter/{slug}/forhandsvis")
 async def preview(request: Request, caller: Editor, slug: str) -> Response:
-    """What stands in the form as readers would see it, in each language; nothing is saved."""
+    """Preview the article form in each language without saving it."""
     form = await read_form(request)
     known = None if slug == NEW else await caller.call(GetNews(utility=caller.utility, slug=slug))
     post = NewsView(
@@ -85,14 +85,14 @@ async def preview(request: Request, caller: Editor, slug: str) -> Response:
 @router.post("/nyheter/ny")
 @on_refusal(show_new)
 async def write(request: Request, caller: Editor) -> Response:
-    """A new draft."""
+    """Save a new news article as a draft."""
     return await _write(request, caller, "", new=True)
 
 
 @router.post("/nyheter/{slug}")
 @on_refusal(show_post)
 async def rewrite(request: Request, caller: Editor, slug: str) -> Response:
-    """Change a post and go on to publish it, or take it down."""
+    """Save a news article and optionally continue to publishing, or withdraw it."""
     form = await read_form(request)
     go = form.text("go")
     if go == "withdraw":
@@ -104,7 +104,7 @@ async def rewrite(request: Request, caller: Editor, slug: str) -> Response:
 
 @router.get("/nyheter/{slug}/publiser")
 async def show_publishing(request: Request, caller: Editor, slug: str) -> Response:
-    """When, and who has it by mail: how many they are is said before anything is sent."""
+    """Show the publishing form: time, professions to email, and the number of recipients."""
     form = await read_form(request)
     chosen = form.all("professions")
     post, readers, known = await asyncio.gather(
@@ -127,7 +127,7 @@ async def show_publishing(request: Request, caller: Editor, slug: str) -> Respon
 @router.post("/nyheter/{slug}/publiser")
 @on_refusal(show_publishing)
 async def publish(request: Request, caller: Editor, slug: str) -> Response:
-    """Now, or at the time that was chosen; or say first how many have it by mail."""
+    """Publish an article now or at the chosen time, or only recount its email recipients."""
     form = await read_form(request)
     if form.text("go") == "count":
         return await show_publishing(request, caller, slug)
@@ -154,4 +154,4 @@ def _as_read(post: NewsView, language: Any, site: Any) -> Markup:
     pieces = pieces_of(post.body.get(language) or post.body.get("nb", ""))
     values = {"post": post, "pieces": pieces, "site": site}
     shown = render("shared/parts/post.html", language, values)
-    return Markup(shown)  # noqa: S704 - a template of ours, which escapes
+    return Markup(shown)  # noqa: S704 - the template escapes its values

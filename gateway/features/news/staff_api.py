@@ -1,4 +1,4 @@
-"""The editor's desk."""
+"""Staff API routes for writing and publishing news articles."""
 
 from __future__ import annotations
 
@@ -22,7 +22,7 @@ router = resource("operator: news", *WRITES)
 Editor = Annotated[Caller, operator("editor")]
 
 
-@router.get("/operator/news", summary="Posts, drafts included")
+@router.get("/operator/news", summary="List news articles, including drafts")
 async def list_all_news(
     caller: Editor,
     cursor: Annotated[str, Query(max_length=200)] = "",
@@ -33,12 +33,12 @@ async def list_all_news(
     )
 
 
-@router.get("/operator/news/{slug}", summary="One post, as a draft too")
+@router.get("/operator/news/{slug}", summary="Get a news article or draft")
 async def get_any_news(caller: Editor, slug: PathId) -> NewsView:
     return await caller.call(GetNews(utility=caller.utility, slug=slug))
 
 
-@router.post("/operator/news", status_code=201, summary="Write a post")
+@router.post("/operator/news", status_code=201, summary="Create a news article")
 async def write_news(
     caller: Editor,
     request: Annotated[WriteNews, from_body(WriteNews, fill={"new": lambda _: True})],
@@ -46,7 +46,7 @@ async def write_news(
     return await caller.call(request)
 
 
-@router.put("/operator/news/{slug}", summary="Change a post")
+@router.put("/operator/news/{slug}", summary="Update a news article")
 async def rewrite_news(
     caller: Editor,
     request: Annotated[WriteNews, from_body(WriteNews, "slug", fill={"new": lambda _: False})],
@@ -54,14 +54,16 @@ async def rewrite_news(
     return await caller.call(request)
 
 
-@router.post("/operator/news/{slug}/publish", summary="Make it public")
+@router.post("/operator/news/{slug}/publish", summary="Publish a news article")
 async def publish_news(
     caller: Editor, request: Annotated[PublishNews, from_body(PublishNews, "slug")]
 ) -> NewsView:
     return await caller.call(request)
 
 
-@router.post("/operator/news/{slug}/withdraw", summary="Take it down; it stays as a draft")
+@router.post(
+    "/operator/news/{slug}/withdraw", summary="Withdraw a news article, making it a draft again"
+)
 async def withdraw_news(
     caller: Editor, request: Annotated[WithdrawNews, from_body(WithdrawNews, "slug")]
 ) -> NewsView:

@@ -1,4 +1,4 @@
-"""Every message the portal sends, as people get it."""
+"""Operator portal pages that preview every message template the portal sends."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ Staff = Annotated[Caller, operator()]
 
 @router.get("/meldinger")
 async def show_messages(request: Request, caller: Staff) -> Response:
-    """By what they are called."""
+    """List the message templates by name."""
     keys = (await caller.call(ListMessages())).items
     named = sorted(((sent_message(key, caller.language), key) for key in keys), key=_by_name)
     return await page(request, caller, "operator/messages.html", named=named)
@@ -26,7 +26,7 @@ async def show_messages(request: Request, caller: Staff) -> Response:
 
 @router.get("/meldinger/{key}")
 async def show_message(request: Request, caller: Staff, key: str) -> Response:
-    """In each language over each channel, with made-up facts."""
+    """Preview a message template in each language and channel, with sample data."""
     message = await caller.call(PreviewMessage(key=key))
     name = sent_message(key, caller.language)
     return await page(request, caller, "operator/message.html", message=message, name=name)

@@ -1,4 +1,4 @@
-"""How somebody wants to hear of what happens: in general, and of one case."""
+"""Pages for a user's notification preferences, in general and per case."""
 
 from __future__ import annotations
 
@@ -21,7 +21,7 @@ TICKED = ("texts", "gathered", "quiet_days_off")
 
 @router.get("/min-side/varsler")
 async def show_preferences(request: Request, caller: SignedIn) -> Response:
-    """One's choices, and what comes whatever one chooses."""
+    """Show the user's notification preferences and the notifications that cannot be disabled."""
     own = await caller.call(GetPreferences())
     always = sorted({sent_message(key, caller.language) for key in own.always}, key=str.casefold)
     saved = "lagret" in request.query_params
@@ -32,7 +32,7 @@ async def show_preferences(request: Request, caller: SignedIn) -> Response:
 @router.post("/min-side/varsler")
 @on_refusal(show_preferences)
 async def choose(request: Request, caller: SignedIn) -> Response:
-    """From the next message on."""
+    """Save the notification preferences, which apply from the next message."""
     form = await read_form(request)
     ticked = {name: name in form.all("chosen") for name in TICKED}
     hours = form.texts("quiet_from", "quiet_until")
@@ -42,7 +42,7 @@ async def choose(request: Request, caller: SignedIn) -> Response:
 
 @router.get("/min-side/varsler/{case_id}")
 async def show_case(request: Request, caller: SignedIn, case_id: str) -> Response:
-    """Whether one hears of everything in the case."""
+    """Show whether the user has muted a case."""
     own = await caller.call(GetPreferences())
     muted = case_id in {each.case_id for each in own.muted}
     template = "shared/case_notifications.html"
@@ -52,7 +52,7 @@ async def show_case(request: Request, caller: SignedIn, case_id: str) -> Respons
 @router.post("/min-side/varsler/{case_id}")
 @on_refusal(show_case)
 async def mute(request: Request, caller: SignedIn, case_id: str) -> Response:
-    """Only of what must be told, or of everything again."""
+    """Mute or unmute a case. Mandatory notifications are sent either way."""
     muted = (await read_form(request)).text("muted") == "yes"
     await submit(request, caller, MuteCase, case_id=case_id, muted=muted)
     return redirect(f"/min-side/varsler/{case_id}")

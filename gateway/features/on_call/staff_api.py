@@ -1,4 +1,4 @@
-"""Who is on call, the roster weeks ahead, and how an incident rings on."""
+"""Staff API routes for on-call status, rosters, shift swaps and escalation plans."""
 
 from __future__ import annotations
 
@@ -28,12 +28,14 @@ Duty = Annotated[Caller, operator("duty_officer")]
 DutyCentre = Annotated[Caller, operator("duty_officer", "administrator")]
 
 
-@router.get("/operator/on-call", summary="Who is on call now, until when, and who is next")
+@router.get("/operator/on-call", summary="Get the current and next on-call staff")
 async def get_on_call(caller: DutyCentre) -> OnCallNow:
     return await caller.call(GetOnCall())
 
 
-@router.put("/operator/on-call", summary="Who is rung when nobody on the roster takes it")
+@router.put(
+    "/operator/on-call", summary="Set the backup phones to call if the roster does not respond"
+)
 async def set_on_call(
     caller: Duty,
     request: Annotated[SetOnCall, from_body(SetOnCall, fill={"utility": lambda c: c.utility})],
@@ -41,18 +43,25 @@ async def set_on_call(
     return await caller.call(request)
 
 
-@router.post("/operator/on-call/test-call", status_code=204, summary="Ring oneself as a test")
+@router.post(
+    "/operator/on-call/test-call", status_code=204, summary="Place a test call to your own phone"
+)
 async def ask_test_call(caller: DutyCentre) -> Response:
     await caller.call(AskTestCall())
     return Response(status_code=204)
 
 
-@router.get("/operator/rosters", summary="Each line weeks ahead, with gaps and double bookings")
+@router.get(
+    "/operator/rosters", summary="List each on-call tier's shifts, gaps and double bookings"
+)
 async def list_rosters(caller: DutyCentre, request: Annotated[ListRosters, Query()]) -> Rosters:
     return await caller.call(request)
 
 
-@router.put("/operator/rosters/{line}/rotations/{begins_on}", summary="Who takes turns from a day")
+@router.put(
+    "/operator/rosters/{line}/rotations/{begins_on}",
+    summary="Set an on-call tier's rotation from a date",
+)
 async def set_rotation(
     caller: DutyCentre,
     request: Annotated[SetRotation, from_body(SetRotation, "line", "begins_on")],
@@ -63,7 +72,7 @@ async def set_rotation(
 @router.delete(
     "/operator/rosters/{line}/rotations/{begins_on}",
     status_code=204,
-    summary="The rotation before it goes on",
+    summary="Remove a rotation, so that the previous one continues",
 )
 async def remove_rotation(
     caller: DutyCentre,
@@ -74,7 +83,9 @@ async def remove_rotation(
 
 
 @router.post(
-    "/operator/rosters/{line}/overrides", status_code=201, summary="Take a line over for a while"
+    "/operator/rosters/{line}/overrides",
+    status_code=201,
+    summary="Override an on-call tier for a period",
 )
 async def make_override(
     caller: DutyCentre, request: Annotated[MakeOverride, from_body(MakeOverride, "line")]
@@ -82,7 +93,7 @@ async def make_override(
     return await caller.call(request)
 
 
-@router.delete("/operator/overrides/{override_id}", status_code=204, summary="End an override")
+@router.delete("/operator/overrides/{override_id}", status_code=204, summary="Remove an override")
 async def remove_override(caller: DutyCentre, override_id: PathId) -> Response:
     await caller.call(RemoveOverride(override_id=override_id))
     return Response(status_code=204)
@@ -98,7 +109,9 @@ async def ask_swap(
 
 
 @router.post(
-    "/operator/swaps/{swap_id}/actions/{answer}", status_code=204, summary="Answer, or take it back"
+    "/operator/swaps/{swap_id}/actions/{answer}",
+    status_code=204,
+    summary="Accept, decline or withdraw a shift swap",
 )
 async def answer_swap(
     caller: DutyCentre, swap_id: PathId, answer: Literal["accept", "decline", "withdraw"]
@@ -107,12 +120,14 @@ async def answer_swap(
     return Response(status_code=204)
 
 
-@router.get("/operator/escalation-plans", summary="How incidents of each severity ring on")
+@router.get("/operator/escalation-plans", summary="List the escalation plan for each severity")
 async def list_escalation_plans(caller: DutyCentre) -> EscalationPlans:
     return await caller.call(ListEscalationPlans())
 
 
-@router.put("/operator/escalation-plans/{severity}", summary="Ring so from now on")
+@router.put(
+    "/operator/escalation-plans/{severity}", summary="Set the escalation plan for a severity"
+)
 async def set_escalation_plan(
     caller: DutyCentre,
     request: Annotated[SetEscalationPlan, from_body(SetEscalationPlan, "severity")],

@@ -1,4 +1,4 @@
-"""Orders of work on the public network: place one, see it, change it."""
+"""Contractor portal pages for placing, viewing and changing orders of work on the network."""
 
 from __future__ import annotations
 
@@ -38,9 +38,9 @@ async def show_new_order(
     case_id: str,
     kind: Annotated[str, Query(alias="type", max_length=40)] = "",
 ) -> Response:
-    """What can be ordered; then the days and windows that are free.
+    """Show the order kinds, then the available days and time windows for the chosen kind.
 
-    Whoever has the water shut off says in the same form when it is to be on again.
+    A water shut-off form also asks when to turn the water back on.
     """
     case, rules = await asyncio.gather(
         caller.call(GetCase(case_id=case_id)), caller.call(GetOrderRules())
@@ -78,7 +78,7 @@ FIELDS = {
     "details.description": "description",
     "details.on_site": "on_site",
 }
-"""What the service calls otherwise than the form does."""
+"""Maps the service's field names to the form's, where they differ."""
 
 
 @router.post("/saker/{case_id}/bestill")
@@ -89,7 +89,7 @@ async def place_order(
     case_id: str,
     kind: Annotated[str, Query(alias="type", max_length=40)] = "",
 ) -> Response:
-    """Send the order, and show it."""
+    """Place an order and redirect to it."""
     form = await read_form(request)
     order = await submit(
         request,
@@ -106,7 +106,7 @@ async def place_order(
 
 
 def _wanted(form: PostedForm, field: str) -> dict[str, str] | None:
-    """`2026-12-22T08:00` as a day and the beginning of its window."""
+    """Split a value like `2026-12-22T08:00` into a date and the start of a time window."""
     day, _, begins = form.text(field).partition("T")
     return {"date": day, "from": begins} if day else None
 
@@ -120,7 +120,7 @@ def _details(form: PostedForm) -> dict[str, Any]:
 
 
 def _answers(form: PostedForm) -> dict[str, Any]:
-    """What must be in order before anybody comes, as far as the form asks for it."""
+    """Read an order's prerequisites from the form: permit, fee and affected residents."""
     affected = {"who": form.text("affected"), "told_by": form.text("told_by", "firm")}
     answers: dict[str, Any] = {name: form.text(name) for name in ("permit", "fee")}
     answers["affected"] = affected if affected["who"] else None
@@ -129,14 +129,14 @@ def _answers(form: PostedForm) -> dict[str, Any]:
 
 @router.get("/bestillinger")
 async def list_orders(request: Request, caller: Contractor, cursor: str = "") -> Response:
-    """The firm's orders: what somebody must still plan, then the latest first."""
+    """List the firm's orders: those not yet scheduled, then the latest first."""
     found = await caller.call(ListOrders(cursor=cursor, latest_first=True))
     return await page(request, caller, "contractor/orders.html", found=found)
 
 
 @router.get("/bestillinger/{order_id}")
 async def show_order(request: Request, caller: Contractor, order_id: str) -> Response:
-    """One order, with the windows it could have instead, and what was not asked in a hurry."""
+    """Show an order with alternative time windows and any prerequisites still unanswered."""
     order = await caller.call(GetOrder(order_id=order_id))
     days, asks = None, []
     if any(action.name == "change" and action.enabled for action in order.actions):
@@ -165,7 +165,7 @@ MOVES: dict[str, type[OrderAction]] = {
 @router.post("/bestillinger/{order_id}/{move}")
 @on_refusal(show_order, **FIELDS)
 async def move_order(request: Request, caller: Contractor, order_id: str, move: str) -> Response:
-    """Another window, or none any more, or those affected have been told."""
+    """Change or cancel an order, or confirm that the affected residents were notified."""
     if move not in MOVES:
         raise PageNotFound
     form = await read_form(request)

@@ -1,4 +1,4 @@
-"""How an administrator writes windows, closed days and crews: one a line."""
+"""Parses and formats the order rule text areas: one time window, closed day or crew per line."""
 
 from __future__ import annotations
 
@@ -9,23 +9,23 @@ from services.chassis.messages import FieldError, InvalidRequest
 
 
 def windows_as_lines(windows: Iterable[Hours]) -> str:
-    """`08:00-10:00`, one a line."""
+    """Format time windows as `08:00-10:00`, one per line."""
     return "\n".join(f"{each.from_:%H:%M}-{each.to:%H:%M}" for each in windows)
 
 
 def windows(text: str) -> list[dict[str, str]]:
-    """The windows as a request holds them; what makes no sense is refused there."""
+    """Parse time windows into request fields, leaving validation to the contract."""
     lines = (line.replace("–", "-").partition("-") for line in _lines(text))
     return [{"from": begins.strip(), "to": ends.strip()} for begins, _, ends in lines]
 
 
 def crews_as_lines(crews: Iterable[Crew]) -> str:
-    """`sentrum, 1, Lag 1`, then what the crew does when that is not everything."""
+    """Format crews as `sentrum, 1, Lag 1`, followed by their order kinds if restricted."""
     return "\n".join(", ".join([crew.zone, crew.code, crew.name, *crew.kinds]) for crew in crews)
 
 
 def crews(text: str) -> list[dict[str, object]]:
-    """The crews as a request holds them. Refuses InvalidRequest for a line without a name."""
+    """Parse crews into request fields. Raises InvalidRequest for a line without a name."""
     found: list[dict[str, object]] = []
     for line in _lines(text):
         parts = [part.strip() for part in line.split(",")]
@@ -37,7 +37,7 @@ def crews(text: str) -> list[dict[str, object]]:
 
 
 def days(text: str) -> list[str]:
-    """Each line that is written in."""
+    """Return the closed days, one per non-empty line."""
     return _lines(text)
 
 

@@ -1,4 +1,4 @@
-"""How the utility takes orders."""
+"""Staff API route for the utility's order rules."""
 
 from __future__ import annotations
 

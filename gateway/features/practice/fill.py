@@ -1,4 +1,4 @@
-"""Fills a new practice while its owner looks around, by the operations everybody uses."""
+"""Seeds a new practice (a user's training sandbox) in the background, using normal operations."""
 
 from __future__ import annotations
 
@@ -34,9 +34,9 @@ from services.notify.contract.types.emergencies import EmergencyReport
 log = logger(__name__)
 Reply = TypeVar("Reply", bound=BaseModel)
 CASES_AT_ONCE = 2
-"""In this gateway, however many begin at once: others are at work."""
+"""Maximum cases seeded concurrently per gateway process, to leave capacity for real work."""
 NOT_HEARD_OF_YET = {"NotADutyOfficer", "CaseUnknown", "DocumentNotReady"}
-"""One service has not been told yet what another was asked to keep."""
+"""Errors to retry: they mean that a service has not yet consumed another service's event."""
 TRIES, PAUSE_SECONDS = 20, 0.5
 HAND_OVER = time(8)
 ZONE = "ovelse"
@@ -44,13 +44,13 @@ ZONE = "ovelse"
 
 @dataclass(frozen=True)
 class _Somebody:
-    """Calls the services as one of the cast."""
+    """A service client that acts as one of a practice's fictional users."""
 
     services: Services
     token: str
 
     async def does(self, request: Request[Reply]) -> Reply:
-        """Once it is possible. Raises CallFailed."""
+        """Call a service, retrying while it lags behind events. Raises CallFailed."""
         key = new_id()
         for _ in range(TRIES):
             try:
@@ -63,8 +63,9 @@ class _Somebody:
 
 
 class PracticeFilling:
-    """Of one gateway process. One that dies leaves a practice with fewer cases, which may be begun
-    anew.
+    """Runs a gateway process's practice seeding tasks.
+
+    If the process dies, the practice has fewer cases and the user can reset it.
     """
 
     def __init__(self, services: Services, objects: ObjectStore) -> None:
@@ -74,7 +75,7 @@ class PracticeFilling:
         self._under_way: set[asyncio.Task[None]] = set()
 
     def begin(self, cast: PracticeCast) -> None:
-        """Returns at once; the cases come one after the other."""
+        """Start seeding a practice in the background and return immediately."""
         task = asyncio.create_task(self._fill(cast))
         self._under_way.add(task)
         task.add_done_callback(self._under_way.discard)
@@ -89,7 +90,7 @@ class PracticeFilling:
         await asyncio.gather(*cases, self._try("duty", _set_up_duty(people["staff"], cast)))
 
     async def _try(self, what: str, doing: Coroutine[None, None, None]) -> None:
-        """What cannot be made is left out."""
+        """Run one seeding step, logging and skipping it if a service call fails."""
         async with self._turns:
             try:
                 await doing
@@ -129,7 +130,7 @@ async def _set_up_zone(colleague: _Somebody) -> None:
 
 
 async def _set_up_duty(player: _Somebody, cast: PracticeCast) -> None:
-    """Whoever practises is on call, and somebody has reported a leak."""
+    """Put the practising user on call and report a sample leak."""
     since = clock.today() - timedelta(days=1)
     turns = SetRotation(
         line="first", begins_on=since, hand_over=HAND_OVER, days=7, people=[cast.player_id]

@@ -1,4 +1,4 @@
-"""What is done to the cases of a new practice: the moves of the contract, with made-up words."""
+"""The case actions, with sample text, that are used to seed a practice."""
 
 from __future__ import annotations
 
@@ -28,14 +28,14 @@ from services.chassis.messages import Request
 from services.chassis.norway import add_working_days
 
 By = Literal["firm", "staff", "colleague"]
-"""Who makes a move; the firm is the case's own."""
+"""The fictional user who performs an action. `firm` is the case's own firm."""
 ORDERED_FOR = 5
-"""Working days ahead: more than any order must come before."""
+"""Working days ahead for a sample order, which exceeds every lead time."""
 
 
 @dataclass(frozen=True)
 class Move:
-    """What somebody does to a case as it stands."""
+    """A seeding action: the user who performs it and a function that builds its request."""
 
     by: By
     request: Callable[[CaseView], Request[Any]]
@@ -103,4 +103,4 @@ MOVES: Mapping[str, Move] = {
     "return": Move("colleague", _return),
     "approve": Move("colleague", lambda case: ApproveDocumentation(case_id=case.case_id)),
 }
-"""By their names in `cases.yaml`."""
+"""The seeding actions, by their names in `cases.yaml`."""

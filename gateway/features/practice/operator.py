@@ -1,4 +1,4 @@
-"""How many of those who came from the utility practise now, and an end to it for all."""
+"""Operator portal page for counting and ending the practices of the utility's users."""
 
 from __future__ import annotations
 
@@ -19,13 +19,13 @@ HOME = "/oppsett/oving"
 
 @router.get(HOME)
 async def show_practices(request: Request, caller: Administrator) -> Response:
-    """A number, as what people do in them is their own."""
+    """Show the number of active practices. Their content is private."""
     going_on = (await caller.call(CountPractices())).count
     return await page(request, caller, "operator/practices.html", going_on=going_on)
 
 
 @router.post(HOME)
 async def end_practices(request: Request, caller: Administrator) -> Response:
-    """Everybody begins anew."""
+    """End all the practices of the utility's users."""
     await submit(request, caller, EndPractices)
     return redirect(HOME)

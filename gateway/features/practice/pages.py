@@ -1,4 +1,4 @@
-"""Øving: the way into one's own practice, what there is to try, and what would have been sent."""
+"""Pages for a user's practice ("Øving"): entering it, its tasks, and its unsent messages."""
 
 from __future__ import annotations
 
@@ -32,7 +32,7 @@ Path = Annotated[str, Query(max_length=200)]
 
 @router.get(HOME)
 async def show_practice(request: Request, caller: SignedIn) -> Response:
-    """Straight in, from a utility's own portals."""
+    """Show the practice's tasks and messages, first entering it if on a real utility's portal."""
     if not is_practice(caller.utility):
         return await _go(request, caller, OpenPractice())
     progress, sent = await asyncio.gather(
@@ -51,13 +51,16 @@ async def show_practice(request: Request, caller: SignedIn) -> Response:
 async def come_in(
     request: Request, caller: Arriving, billett: Path = "", til: Path = HOME
 ) -> Response:
-    """The ticket opens a session, at the utility for training alone, where it ends no other."""
+    """Exchange a ticket for a session.
+
+    Only on the training host, so no real session is replaced.
+    """
     if not gateway_of(request).portals.is_for_training(caller.default_utility):
         raise PageNotFound
     response = redirect(local_path(til, HOME))
     try:
         opened = await caller.call(EnterPractice(ticket=billett or "-", caller=caller.origin))
-    except RemoteRefusal:  # it was used: whoever came back is in already, or begins again
+    except RemoteRefusal:  # used ticket: the user is logged in or must start again
         return response
     cookies.open_session(response, opened.secret, csrf_token(opened.secret))
     cookies.know_device(response, opened.known_as)
@@ -68,7 +71,7 @@ async def come_in(
 async def change_sides(
     request: Request, caller: SignedIn, til: Path = HOME, kollega: Path = ""
 ) -> Response:
-    """To the other side of the case; with `kollega` as somebody else at the utility."""
+    """Switch to the other portal in the practice, or with `kollega` to another staff member."""
     if not is_practice(caller.utility):
         raise PageNotFound
     portal = "operator" if kollega else OTHER_SIDE[caller.portal]
@@ -78,7 +81,7 @@ async def change_sides(
 
 @router.get(f"{HOME}/ut")
 async def leave(request: Request, caller: SignedIn) -> Response:
-    """Back to where one works; the practice goes on until the night."""
+    """Return to the real portal. The practice remains until the nightly cleanup."""
     if not is_practice(caller.utility):
         raise PageNotFound
     return RedirectResponse(gateway_of(request).portals.url_of(caller.portal), SEE_OTHER)
@@ -87,16 +90,16 @@ async def leave(request: Request, caller: SignedIn) -> Response:
 @router.post(f"{HOME}/nullstill")
 @on_refusal(show_practice)
 async def begin_anew(request: Request, caller: SignedIn) -> Response:
-    """All that was done is gone, and the cases are as they were."""
+    """Reset the practice to its initial cases."""
     if not is_practice(caller.utility):
         raise PageNotFound
     return await _go(request, caller, OpenPractice(afresh=True))
 
 
 async def _go(request: Request, caller: Caller, asked: OpenPractice, til: str = HOME) -> Response:
-    """Through the door, which is at the portals of the utility for training.
+    """Open a practice and redirect to the training utility's portal with a ticket.
 
-    A link leads there and no form does: our policy lets none lead to another site.
+    Other portals must link here with GET, because the CSP forbids cross-site form targets.
     """
     gateway = gateway_of(request)
     door = await caller.call(asked)

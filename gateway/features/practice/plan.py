@@ -1,4 +1,4 @@
-"""`cases.yaml` as data."""
+"""Loads the practice seed data from `cases.yaml`."""
 
 from __future__ import annotations
 
@@ -20,7 +20,7 @@ KOMMUNENR = "4601"
 
 
 class Form(Message):
-    """Answers to a case type."""
+    """Sample answers and files for one case type."""
 
     type: str
     files: dict[str, str] = {}
@@ -28,7 +28,7 @@ class Form(Message):
 
 
 class PlannedCase(Message):
-    """A case, and what is done to it."""
+    """A sample case and the actions to perform on it."""
 
     form: str
     neighbour: bool = False
@@ -39,7 +39,7 @@ class PlannedCase(Message):
 
 
 class Plan(Message):
-    """What a practice begins with."""
+    """The seed data of a new practice."""
 
     practised: str
     forms: dict[str, Form]
@@ -48,11 +48,11 @@ class Plan(Message):
 
     @property
     def practised_type(self) -> str:
-        """The type of the case that is led through."""
+        """The case type that the guided exercise uses."""
         return self.forms[self.practised].type
 
     def values_of(self, case: PlannedCase) -> dict[str, Any]:
-        """The answers of its form, at its address and with days counted from today."""
+        """Return a sample case's answers, with its address and relative dates resolved."""
         place = {"kommunenr": KOMMUNENR, "gnr": case.gnr, "bnr": 1, "address": case.address}
         said = {name: _day(value) for name, value in self.forms[case.form].values.items()}
         return {"properties": [place], **said}
@@ -65,5 +65,5 @@ def _day(value: Any) -> Any:
 
 @lru_cache(maxsize=1)
 def plan() -> Plan:
-    """Read once."""
+    """Load and cache the practice seed data."""
     return Plan.model_validate(yaml.safe_load((_HOME / "cases.yaml").read_text(encoding="utf-8")))

@@ -1,4 +1,4 @@
-"""One case from its first answer to its end, ticked off from what has really happened to it."""
+"""The guided exercise of a practice: a task list ticked off from a case's timeline."""
 
 from __future__ import annotations
 
@@ -21,13 +21,13 @@ TaskName = Literal[
     "deliver_item",
     "approve_documentation",
 ]
-"""As the moves of a case are called, in the order they follow each other."""
+"""The exercise's case actions, in order."""
 OF_THE_FIRM = {"submit", "supplement", "deliver_completion", "deliver_item"}
 
 
 @dataclass(frozen=True)
 class Task:
-    """A move, on which side it is made, and whether it has been."""
+    """An exercise task: a case action, the portal where it is done, and whether it is complete."""
 
     name: TaskName
     portal: Portal
@@ -36,19 +36,19 @@ class Task:
 
 @dataclass(frozen=True)
 class Progress:
-    """How far the case has come that is led through; no `case_id` while none can be seen."""
+    """The progress of the guided exercise. `case_id` is empty while no case is visible."""
 
     case_id: str
     tasks: list[Task]
 
     @property
     def next(self) -> Task | None:
-        """What is to be done now; None when all is."""
+        """The first incomplete task, or None if all are done."""
         return next((task for task in self.tasks if not task.done), None)
 
 
 async def progress_of(caller: Caller) -> Progress:
-    """Of the case of that type which was worked on last."""
+    """Return the exercise's progress on the most recently updated case of the exercise's type."""
     found = await or_none(caller.call(ListCases(type=plan().practised_type, limit=1)))
     case_id = found.items[0].case_id if found and found.items else ""
     entries = await or_none(caller.call(GetTimeline(case_id=case_id))) if case_id else None

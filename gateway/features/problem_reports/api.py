@@ -1,4 +1,4 @@
-"""How the portal is doing, and telling that something in it does not work."""
+"""API routes for the portal's status and for reporting problems with the portal."""
 
 from __future__ import annotations
 
@@ -23,25 +23,25 @@ _report = from_body(
 
 
 class Reported(Message):
-    """It is kept."""
+    """Confirmation that a problem report is stored."""
 
     reference: str
     secret: str
-    """Whoever has it can follow the report."""
+    """The token that gives access to the report's status."""
 
 
-@router.get("/status", summary="What works now, coming downtime, and known issues")
+@router.get("/status", summary="Get the portal's status, planned downtime and known issues")
 async def get_status(http: Request, caller: Public) -> PortalStatus:
     return await status_of(http, caller)
 
 
-@router.post("/issues", status_code=201, summary="Report that something in the portal is wrong")
+@router.post("/issues", status_code=201, summary="Report a problem with the portal")
 async def report_issue(caller: Public, request: Annotated[ReportIssue, _report]) -> Reported:
     told = await caller.call(request)
     return Reported(reference=told.reference, secret=secret_of(told.reference))
 
 
-@router.get("/issues/{reference}/{secret}", summary="How far one's report has come")
+@router.get("/issues/{reference}/{secret}", summary="Get a problem report's status")
 async def follow_issue(caller: Public, reference: PathId, secret: PathId) -> IssueProgress:
     return await follow_own(caller, reference, secret)
 
@@ -49,7 +49,7 @@ async def follow_issue(caller: Public, reference: PathId, secret: PathId) -> Iss
 @router.post(
     "/issues/{reference}/{secret}/photos",
     status_code=204,
-    summary="Add a picture to one's report",
+    summary="Add a picture to your problem report",
     openapi_extra=PHOTO_FORM,
 )
 async def send_issue_picture(

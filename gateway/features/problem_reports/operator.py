@@ -1,4 +1,4 @@
-"""Feilmeldinger: what people report of the portal itself, seen to by administrators."""
+"""Operator portal pages where administrators handle problem reports ("Feilmeldinger")."""
 
 from __future__ import annotations
 
@@ -34,7 +34,7 @@ async def show_issues(
     vis: WhichIssues = "open",
     cursor: Annotated[str, Query(max_length=20)] = "",
 ) -> Response:
-    """What waits; or what is settled."""
+    """List open or resolved problem reports."""
     found = await caller.call(ListIssues(which=vis, cursor=cursor))
     return await page(
         request, caller, "operator/issues.html", vis=vis, issues=found.items, next=found.next
@@ -43,7 +43,7 @@ async def show_issues(
 
 @router.get("/feilmeldinger/{reference}")
 async def show_issue(request: Request, caller: Administrator, reference: str) -> Response:
-    """One with its pictures, as long as documents answers."""
+    """Show a problem report, with its pictures if the documents service is available."""
     issue, others, pictures = await asyncio.gather(
         caller.call(GetIssue(reference=reference)),
         caller.call(ListIssues(limit=MOST_TO_JOIN)),
@@ -62,7 +62,7 @@ async def show_issue(request: Request, caller: Administrator, reference: str) ->
 @router.post("/feilmeldinger/{reference}")
 @on_refusal(show_issue)
 async def settle_issue(request: Request, caller: Administrator, reference: str) -> Response:
-    """How it stands, and an answer to whoever reported it."""
+    """Set a problem report's status and reply to the reporter."""
     said = (await read_form(request)).texts("state", "answer")
     await submit(request, caller, SettleIssue, reference=reference, **said)
     return redirect(f"/feilmeldinger/{reference}")
@@ -71,7 +71,7 @@ async def settle_issue(request: Request, caller: Administrator, reference: str) 
 @router.post("/feilmeldinger/{reference}/samme")
 @on_refusal(show_issue)
 async def join_issue(request: Request, caller: Administrator, reference: str) -> Response:
-    """On to the one that stands for both; or it stands alone again."""
+    """Merge a problem report into another, or unmerge it."""
     into = (await read_form(request)).text("into")
     shown = await submit(request, caller, JoinIssues, reference=reference, into=into)
     return redirect(f"/feilmeldinger/{shown.reference}")
@@ -80,7 +80,7 @@ async def join_issue(request: Request, caller: Administrator, reference: str) ->
 @router.post("/feilmeldinger/{reference}/publiser")
 @on_refusal(show_issue)
 async def publish_issue(request: Request, caller: Administrator, reference: str) -> Response:
-    """Everybody reads of it on the page about how the portal is doing."""
+    """Publish a problem report as a known issue on the status page."""
     form = await read_form(request)
     words = {name: form.translations(name) for name in ("title", "workaround")}
     await submit(request, caller, PublishIssue, reference=reference, **words)

@@ -1,4 +1,4 @@
-"""How the portal is doing, and «Meld en feil»: for anybody, on both portals."""
+"""The public status page and problem report form ("Meld en feil") of both portals."""
 
 from __future__ import annotations
 
@@ -20,12 +20,12 @@ from services.notify.contract.operations.issues import ReportIssue
 router = shared_pages()
 LONGEST_ADDRESS = 300
 TRACE = re.compile(r"[0-9a-f]{32}")
-"""As the gateway names each request."""
+"""The format of the gateway's request ids."""
 
 
 @router.get("/status")
 async def show_status(request: Request, caller: Public) -> Response:
-    """What works now, coming downtime, and what is known to be wrong."""
+    """Show which functions work, planned downtime and known issues."""
     status = await status_of(request, caller)
     return await page(request, caller, "shared/status.html", portal_status=status)
 
@@ -34,9 +34,9 @@ async def show_status(request: Request, caller: Public) -> Response:
 async def show_issue_form(
     request: Request, caller: Public, side: str = "", spor: str = ""
 ) -> Response:
-    """A short form that shows what else is sent: the page one came from, and the browser.
+    """Show the problem report form, including the page URL and browser that will be sent.
 
-    What is wrong in a practice is reported where somebody reads it.
+    A practice redirects to the real portal, where administrators read the reports.
     """
     if is_practice(caller.utility):
         home = gateway_of(request).portals.url_of(caller.portal)
@@ -50,7 +50,7 @@ async def show_issue_form(
 @router.post("/meld-feil")
 @on_refusal(show_issue_form)
 async def report_issue(request: Request, caller: Public) -> Response:
-    """On to one's own page of it, where a picture can be added."""
+    """Submit a problem report and redirect to its status page, where pictures can be added."""
     form = await read_form(request)
     told = await submit(
         request,
@@ -67,7 +67,7 @@ async def report_issue(request: Request, caller: Public) -> Response:
 
 @router.get("/meld-feil/{reference}/{secret}")
 async def show_own_issue(request: Request, caller: Public, reference: str, secret: str) -> Response:
-    """How far it has come, and what was answered."""
+    """Show a problem report's status and reply to its reporter."""
     issue = await follow_own(caller, reference, secret)
     sent = "bilde" in request.query_params
     return await page(
@@ -78,7 +78,7 @@ async def show_own_issue(request: Request, caller: Public, reference: str, secre
 @router.post("/meld-feil/{reference}/{secret}/bilder")
 @on_refusal(show_own_issue)
 async def send_picture(request: Request, caller: Public, reference: str, secret: str) -> Response:
-    """One at a time; the report itself has long been sent."""
+    """Add one picture to a submitted problem report."""
     issue = await follow_own(caller, reference, secret)
     caller = with_idempotency_key(caller, await read_form(request))
     await add_picture(request, caller, issue)
@@ -86,7 +86,7 @@ async def send_picture(request: Request, caller: Public, reference: str, secret:
 
 
 def _seen(request: Request, address: str, request_id: str) -> dict[str, str]:
-    """An address may have been cut off on its way: whatever is left of it, one can report."""
+    """Return a report's diagnostic context. Malformed values are trimmed, never rejected."""
     return {
         "page": address[:LONGEST_ADDRESS],
         "request_id": request_id if TRACE.fullmatch(request_id) else "",

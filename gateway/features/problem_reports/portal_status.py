@@ -1,4 +1,4 @@
-"""How the portal is doing, for people who use it: stands with every service away."""
+"""Builds the user-facing portal status, which works even when every service is down."""
 
 from __future__ import annotations
 
@@ -26,28 +26,28 @@ NEEDED: dict[Task, tuple[str, ...]] = {
     "documents": ("identity", "documents", "objects"),
     "messages": ("notify",),
 }
-"""Parts of the system that each cannot do without."""
+"""The components that each user task depends on."""
 
 
 class WorkingTask(Message):
-    """Something people do in the portal, and whether they can now."""
+    """A user task in the portal and whether it currently works."""
 
     name: Task
     works: bool
 
 
 class PortalStatus(Message):
-    """What works now, when it will not, and what is known to be wrong."""
+    """The portal's status: working tasks, planned downtime and known issues."""
 
     tasks: list[WorkingTask]
     freezes: list[FreezeView]
-    """Running and announced."""
+    """Active and announced freeze windows."""
     issues: list[KnownIssue] | None
-    """None while nobody can say."""
+    """Known issues, or null if they cannot be fetched."""
 
 
 async def status_of(request: Request, caller: Caller) -> PortalStatus:
-    """Freeze windows as last known."""
+    """Return the portal's status. Freeze windows come from the cache."""
     gateway = gateway_of(request)
     parts = await Health.of(request).parts(gateway)
     site = await gateway.part(SiteContextCache).get(caller.utility)
@@ -63,7 +63,7 @@ async def status_of(request: Request, caller: Caller) -> PortalStatus:
 
 
 async def known_issues(caller: Caller) -> list[KnownIssue] | None:
-    """What everybody is told of; None when nobody answers at once."""
+    """Return the published known issues, or None if the service does not respond promptly."""
     asked = caller.call(ListKnownIssues(utility=caller.utility))
     found = await or_none(asked, within=LONGEST_WAIT)
     return found.items if found else None

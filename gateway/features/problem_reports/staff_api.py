@@ -1,4 +1,4 @@
-"""What people report of the portal itself, as administrators see to it."""
+"""Staff API routes for handling problem reports about the portal."""
 
 from __future__ import annotations
 
@@ -22,31 +22,39 @@ router = resource("operator: issues", *WRITES)
 Administrator = Annotated[Caller, operator("administrator")]
 
 
-@router.get("/operator/issues", summary="What waits, or what is settled")
+@router.get("/operator/issues", summary="List open or resolved problem reports")
 async def list_issues(caller: Administrator, request: Annotated[ListIssues, Query()]) -> IssueList:
     return await caller.call(request)
 
 
-@router.get("/operator/issues/{reference}", summary="One report")
+@router.get("/operator/issues/{reference}", summary="Get a problem report")
 async def get_issue(caller: Administrator, reference: PathId) -> IssueView:
     return await caller.call(GetIssue(reference=reference))
 
 
-@router.post("/operator/issues/{reference}/settle", summary="How it stands; answer who reported it")
+@router.post(
+    "/operator/issues/{reference}/settle",
+    summary="Set a problem report's status and reply to the reporter",
+)
 async def settle_issue(
     caller: Administrator, request: Annotated[SettleIssue, from_body(SettleIssue, "reference")]
 ) -> IssueView:
     return await caller.call(request)
 
 
-@router.post("/operator/issues/{reference}/join", summary="It says the same as another, or not")
+@router.post(
+    "/operator/issues/{reference}/join",
+    summary="Merge a problem report into another, or unmerge it",
+)
 async def join_issues(
     caller: Administrator, request: Annotated[JoinIssues, from_body(JoinIssues, "reference")]
 ) -> IssueView:
     return await caller.call(request)
 
 
-@router.post("/operator/issues/{reference}/publish", summary="Tell everybody of it")
+@router.post(
+    "/operator/issues/{reference}/publish", summary="Publish a problem report as a known issue"
+)
 async def publish_issue(
     caller: Administrator, request: Annotated[PublishIssue, from_body(PublishIssue, "reference")]
 ) -> IssueView:

@@ -1,6 +1,4 @@
-"""What somebody reported of the portal is theirs by the secret in its address: no login is needed
-to follow it, or to add a picture.
-"""
+"""Access to a problem report by the secret in its URL, without a login."""
 
 from __future__ import annotations
 
@@ -20,21 +18,21 @@ SECRET_DIGITS = 32
 
 
 def secret_of(reference: str) -> str:
-    """What the reporter's address ends with; nobody can work it out from the reference."""
+    """Return the secret of a report's URL. It cannot be derived without the gateway's key."""
     return keyed("issue", reference, SECRET_DIGITS)
 
 
 async def follow_own(caller: Caller, reference: str, secret: str) -> IssueProgress:
-    """How far it has come. Refuses PageNotFound unless the secret is the report's."""
+    """Return a problem report's status. Raises PageNotFound if the secret is wrong."""
     if not hmac.compare_digest(secret.encode(), secret_of(reference).encode()):
         raise PageNotFound
     return await caller.call(FollowIssue(reference=reference))
 
 
 async def add_picture(request: Request, caller: Caller, issue: IssueProgress) -> None:
-    """The `photo` of the posted form, to an issue of the caller's own. Refuses as `take_photo`.
+    """Upload the form's `photo` to a problem report. Raises the errors of `take_photo`.
 
-    Whoever is logged in sends it as anybody does: no firm has a place where it lies.
+    The upload is always anonymous, because the picture belongs to no firm.
     """
     pictured = Photographed(issue.reference, issue.utility, source_of(caller.address))
     await take_photo(request, caller.signed_out(), pictured)

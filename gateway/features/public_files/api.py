@@ -1,4 +1,4 @@
-"""Pictures and attachments of what the utility publishes, for everybody who may read the page."""
+"""API routes for downloading the pictures and attachments of published pages."""
 
 from __future__ import annotations
 
@@ -19,7 +19,7 @@ router = resource("public files", 409)
 @router.get(
     "/public-files/{document_id}",
     response_class=Response,
-    summary="An attachment of something the utility has published",
+    summary="Download an attachment of a published page",
     responses={
         200: {"content": {"*/*": {}}, "description": "The whole file, with its own media type"},
         206: {"content": {"*/*": {}}, "description": "The requested byte range"},
@@ -37,12 +37,12 @@ async def read_public_file(http: Request, caller: Public, document_id: PathId) -
 @router.get(
     "/public-files/{document_id}/picture",
     response_class=Response,
-    summary="A picture of something the utility has published",
-    responses={200: {"content": {"image/webp": {}}, "description": "What is seen of it"}},
+    summary="Get a picture of a published page",
+    responses={200: {"content": {"image/webp": {}}, "description": "The picture"}},
 )
 async def read_public_picture(
     http: Request, caller: Public, document_id: PathId, size: PageSize = "page"
 ) -> Response:
-    """Painted anew: it carries nothing that the camera wrote into the file."""
+    """Return the picture re-encoded, without the camera's metadata."""
     opened = await open_page(caller, document_id, 1, size)
     return await seen_page(gateway_of(http).objects, opened.key, size, is_kept=True)

@@ -1,4 +1,4 @@
-"""Pictures and attachments of what staff publish, each on a page of its own."""
+"""Operator portal pages for the pictures and attachments of news, seminars and the manual."""
 
 from __future__ import annotations
 
@@ -32,24 +32,24 @@ from services.notify.contract.types.public_files import PublicFile, PublicFileKi
 router = operator_pages()
 Editor = Annotated[Caller, operator("editor")]
 PAGES = {"news": "/nyheter/", "seminar": "/fagdager/", "manual": "/hjelpesider/"}
-"""Where each kind of page is written."""
+"""The editor's URL prefix for each kind of published page."""
 
 
 @router.get("/bilder/{shown_on}")
 async def show_new_picture(request: Request, caller: Editor, shown_on: str) -> Response:
-    """A picture to add."""
+    """Show the form for adding a picture."""
     return await _show(request, caller, "picture", shown_on)
 
 
 @router.get("/vedlegg/{shown_on}")
 async def show_new_attachment(request: Request, caller: Editor, shown_on: str) -> Response:
-    """An attachment to add."""
+    """Show the form for adding an attachment."""
     return await _show(request, caller, "attachment", shown_on)
 
 
 @router.get("/filer/{document_id}")
 async def show_file(request: Request, caller: Editor, document_id: str) -> Response:
-    """The words of one that is there."""
+    """Show the form for editing a file's caption, alt text and credit."""
     file = await caller.call(GetPublicFile(document_id=document_id))
     return await _show(request, caller, file.kind, file.shown_on, file)
 
@@ -57,21 +57,21 @@ async def show_file(request: Request, caller: Editor, document_id: str) -> Respo
 @router.post("/bilder/{shown_on}")
 @on_refusal(show_new_picture)
 async def add_picture(request: Request, caller: Editor, shown_on: str) -> Response:
-    """Uploaded with its words."""
+    """Upload a picture with its caption, alt text and credit."""
     return await _add(request, caller, "picture", shown_on)
 
 
 @router.post("/vedlegg/{shown_on}")
 @on_refusal(show_new_attachment)
 async def add_attachment(request: Request, caller: Editor, shown_on: str) -> Response:
-    """Uploaded with its name."""
+    """Upload an attachment with its caption."""
     return await _add(request, caller, "attachment", shown_on)
 
 
 @router.post("/filer/{document_id}")
 @on_refusal(show_file)
 async def describe_file(request: Request, caller: Editor, document_id: str) -> Response:
-    """Other words."""
+    """Update a file's caption, alt text and credit."""
     file = await caller.call(GetPublicFile(document_id=document_id))
     return await _put(request, caller, file.kind, file.shown_on, document_id)
 
@@ -79,14 +79,14 @@ async def describe_file(request: Request, caller: Editor, document_id: str) -> R
 @router.post("/filer/{document_id}/fjern")
 @on_refusal(show_file)
 async def remove_file(request: Request, caller: Editor, document_id: str) -> Response:
-    """Off its page."""
+    """Remove a file from its page."""
     file = await caller.call(GetPublicFile(document_id=document_id))
     await submit(request, caller, RemovePublicFile, document_id=document_id)
     return redirect(_home(file.shown_on))
 
 
 def _home(shown_on: str) -> str:
-    """Where the page is written. Refuses PageNotFound."""
+    """Return the editor URL of the page that shows a file. Raises PageNotFound."""
     kind, _, slug = shown_on.partition(":")
     if kind not in PAGES or not slug:
         raise PageNotFound
@@ -105,7 +105,7 @@ async def _show(
 
 
 async def _add(request: Request, caller: Caller, kind: PublicFileKind, shown_on: str) -> Response:
-    """The words are checked first, so that nothing is stored in vain."""
+    """Validate the file's texts first, so that no unused file is stored, then upload it."""
     async with request.form() as data:
         form = PostedForm(data)
         operation, words = await _words(request, kind)
@@ -132,7 +132,7 @@ async def _put(
 async def _words(
     request: Request, kind: PublicFileKind
 ) -> tuple[type[PutPicture | PutAttachment], dict[str, Any]]:
-    """What is asked of a file of that kind, and what the form says."""
+    """Return the request type for a kind of file, and its text fields from the form."""
     form = await read_form(request)
     caption = form.translations("caption")
     if kind == "attachment":

@@ -1,4 +1,4 @@
-"""Pictures and attachments of what staff publish: uploaded, put onto a page, taken off it."""
+"""Staff API routes for uploading, attaching and removing the files of published pages."""
 
 from __future__ import annotations
 
@@ -23,33 +23,40 @@ router = resource("operator: public files", *WRITES)
 Editor = Annotated[Caller, operator("editor")]
 
 
-@router.post("/operator/public-files", status_code=201, summary="Announce a file to be published")
+@router.post("/operator/public-files", status_code=201, summary="Start an upload of a public file")
 async def start_public_file(
     http: Request, caller: Editor, request: Annotated[StartPublicFile, from_body(StartPublicFile)]
 ) -> UploadLinks:
     return with_links(http, caller, await caller.call(request))
 
 
-@router.get("/operator/public-files/{document_id}", summary="Its words, and how inspection went")
+@router.get(
+    "/operator/public-files/{document_id}",
+    summary="Get a public file's texts and inspection status",
+)
 async def get_public_file(caller: Editor, document_id: PathId) -> PublicFile:
     return await caller.call(GetPublicFile(document_id=document_id))
 
 
-@router.put("/operator/public-files/{document_id}/picture", summary="A picture onto a page")
+@router.put("/operator/public-files/{document_id}/picture", summary="Add a picture to a page")
 async def put_picture(
     caller: Editor, request: Annotated[PutPicture, from_body(PutPicture, "document_id")]
 ) -> PublicFile:
     return await caller.call(request)
 
 
-@router.put("/operator/public-files/{document_id}/attachment", summary="An attachment onto a page")
+@router.put(
+    "/operator/public-files/{document_id}/attachment", summary="Add an attachment to a page"
+)
 async def put_attachment(
     caller: Editor, request: Annotated[PutAttachment, from_body(PutAttachment, "document_id")]
 ) -> PublicFile:
     return await caller.call(request)
 
 
-@router.delete("/operator/public-files/{document_id}", status_code=204, summary="Off its page")
+@router.delete(
+    "/operator/public-files/{document_id}", status_code=204, summary="Remove a file from its page"
+)
 async def remove_public_file(caller: Editor, document_id: PathId) -> Response:
     await caller.call(RemovePublicFile(document_id=document_id))
     return Response(status_code=204)

@@ -1,4 +1,4 @@
-"""What the public is told of its water (driftsmeldinger), as JSON and as a feed."""
+"""API routes for public notices about the water supply (driftsmeldinger), as JSON and RSS."""
 
 from __future__ import annotations
 
@@ -23,14 +23,14 @@ router = resource("public notices")
 
 
 class AreaFacts(Message):
-    """What the area is called."""
+    """The GeoJSON properties of a public notice's area."""
 
     kind: Literal["drawing"] = "drawing"
     label: str
 
 
 class AreaFeature(Message):
-    """One part of the area."""
+    """One polygon of a public notice's area, as a GeoJSON feature."""
 
     type: Literal["Feature"] = "Feature"
     geometry: Polygon
@@ -38,13 +38,13 @@ class AreaFeature(Message):
 
 
 class AreaMap(Message):
-    """Where a notice holds."""
+    """The area that a public notice covers, as GeoJSON."""
 
     type: Literal["FeatureCollection"] = "FeatureCollection"
     features: list[AreaFeature]
 
 
-@router.get("/public-notices", summary="Closures, boil-water notices and floods, newest first")
+@router.get("/public-notices", summary="List closure, boil-water and flood notices, newest first")
 async def list_public_notices(
     caller: Public,
     utility: UtilityQuery = None,
@@ -52,7 +52,7 @@ async def list_public_notices(
     cursor: Annotated[str, Query(max_length=64)] = "",
     limit: Annotated[int, Query(ge=1, le=100)] = 25,
 ) -> PublicNotices:
-    """Those that hold now, the latest of each matter, or every published one."""
+    """`which` selects active notices, the latest of each series, or all published notices."""
     asked = ListPublicNotices(
         utility=utility or caller.utility, which=which, cursor=cursor, limit=limit
     )
@@ -62,7 +62,7 @@ async def list_public_notices(
 @router.get(
     "/public-notices.rss",
     response_class=Response,
-    summary="The same as RSS 2.0, each correction and follow-up by itself",
+    summary="Get public notices as an RSS 2.0 feed, one entry per correction or follow-up",
     responses=feed.ANSWERS,
 )
 async def public_notice_feed(
@@ -89,7 +89,8 @@ async def public_notice_feed(
 
 
 @router.get(
-    "/public-notices/{notice_id}", summary="All that was told of a notice's matter, newest first"
+    "/public-notices/{notice_id}",
+    summary="List a notice with its corrections and follow-ups, newest first",
 )
 async def get_public_notice(
     caller: Public, notice_id: PathId, utility: UtilityQuery = None
@@ -99,7 +100,7 @@ async def get_public_notice(
     )
 
 
-@router.get("/public-notices/{notice_id}/map", summary="GeoJSON: the area, where it is drawn")
+@router.get("/public-notices/{notice_id}/map", summary="Get a public notice's area as GeoJSON")
 async def get_notice_map(
     caller: Public, notice_id: PathId, utility: UtilityQuery = None
 ) -> AreaMap:
@@ -116,6 +117,6 @@ async def get_notice_map(
 
 
 def _everything(notice: PublicNoticeView, language: Language) -> str:
-    """What happens and what to do: a program may show nothing but the feed."""
+    """Return a notice's full text and advice, because feed readers may show nothing else."""
     note = notice.note.get(language) or notice.note.get("nb", "")
     return "\n".join(filter(None, (notice.lead[language], note, notice.advice[language])))

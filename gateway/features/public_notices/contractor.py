@@ -1,4 +1,4 @@
-"""Driftsmeldinger: what everybody is told of their water."""
+"""Contractor portal pages for public notices about the water supply ("Driftsmeldinger")."""
 
 from __future__ import annotations
 
@@ -20,7 +20,7 @@ router = contractor_pages()
 async def show_notices(
     request: Request, caller: Public, cursor: Annotated[str, Query(max_length=64)] = ""
 ) -> Response:
-    """The latest of each matter; the front page asks anew for those that hold."""
+    """List the latest notice of each series, or render the front page's banners for htmx."""
     if request.headers.get("hx-request"):
         front = await gateway_of(request).part(FrontPageCache).get(caller.utility)
         template = "contractor/parts/public_notice_bars.html"
@@ -33,6 +33,6 @@ async def show_notices(
 
 @router.get("/driftsmeldinger/{notice_id}")
 async def show_notice(request: Request, caller: Public, notice_id: str) -> Response:
-    """What was told last of its matter, and under it what was told before."""
+    """Show a public notice's series of updates, newest first."""
     found = await caller.call(GetPublicNotice(utility=caller.utility, notice_id=notice_id))
     return await page(request, caller, "contractor/public_notice.html", matter=found.items)

@@ -1,4 +1,4 @@
-"""Driftsmeldinger: written from a template, read as they will stand, and published."""
+"""Operator portal pages for drafting, previewing and publishing public notices."""
 
 from __future__ import annotations
 
@@ -25,7 +25,7 @@ from services.notify.contract.types.public_notices import PublicNoticeKind, Publ
 router = operator_pages()
 Writer = Annotated[Caller, operator("duty_officer", "zone_operator", "administrator")]
 FIRST_KINDS = ("acute_closure", "planned_closure", "boil_water", "flood")
-"""What begins a matter; all else follows from a notice that stands."""
+"""The notice kinds that start a series. Other kinds follow a published notice."""
 LONGEST_AREA = 200
 
 
@@ -33,7 +33,7 @@ LONGEST_AREA = 200
 async def show_desk(
     request: Request, caller: Writer, cursor: Annotated[str, Query(max_length=64)] = ""
 ) -> Response:
-    """What waits to be published, and the latest of each matter."""
+    """List draft notices and the latest published notice of each series."""
     utility = caller.utility
     drafts = await caller.call(ListPublicNotices(utility=utility, which="drafts", limit=100))
     found = await caller.call(ListPublicNotices(utility=utility, cursor=cursor))
@@ -51,9 +51,9 @@ async def show_desk(
 async def show_new(
     request: Request, caller: Writer, etter: str = "", slag: str = "", rett: bool = False
 ) -> Response:
-    """The form of a new matter, or of what follows a notice: filled in with what is known.
+    """Show the prefilled form for a new notice, or for a follow-up to the notice `etter`.
 
-    An incident's page leads here with `hendelse`, and `sted`, where it is.
+    An incident page links here with `hendelse` (its reference) and `sted` (its location).
     """
     if slag not in ("", *get_args(PublicNoticeKind)):
         raise PageNotFound
@@ -68,7 +68,7 @@ async def show_new(
 async def write(
     request: Request, caller: Writer, etter: str = "", slag: str = "", rett: bool = False
 ) -> Response:
-    """A draft, shown as it will stand."""
+    """Save a draft notice and redirect to its preview."""
     del slag
     incident = request.query_params.get("hendelse", "")
     draft = await _write(request, caller, follows=etter, correction=rett, incident=incident)
@@ -77,7 +77,7 @@ async def write(
 
 @router.get("/driftsmeldinger/{notice_id}")
 async def show_notice(request: Request, caller: Writer, notice_id: str) -> Response:
-    """In every language, exactly as anybody reads it, or will."""
+    """Show a notice or draft in every language, as the public sees it."""
     notice = await _find(caller, notice_id)
     return await page(
         request, caller, "operator/public_notice.html", notice=notice, languages=LANGUAGES
@@ -87,7 +87,7 @@ async def show_notice(request: Request, caller: Writer, notice_id: str) -> Respo
 @router.post("/driftsmeldinger/{notice_id}")
 @on_refusal(show_notice)
 async def decide(request: Request, caller: Writer, notice_id: str) -> Response:
-    """Publish a draft as it was read, or throw it away."""
+    """Publish the previewed revision of a draft notice, or discard the draft."""
     form = await read_form(request)
     if form.text("go") == "discard":
         await submit(request, caller, DiscardPublicNotice, notice_id=notice_id)
@@ -105,7 +105,7 @@ async def decide(request: Request, caller: Writer, notice_id: str) -> Response:
 
 @router.get("/driftsmeldinger/{notice_id}/endre")
 async def show_draft(request: Request, caller: Writer, notice_id: str) -> Response:
-    """A draft, to be written anew."""
+    """Show the form for editing a draft notice."""
     draft = await _find(caller, notice_id)
     if draft.published_at:
         raise PageNotFound
@@ -123,7 +123,7 @@ async def show_draft(request: Request, caller: Writer, notice_id: str) -> Respon
 @router.post("/driftsmeldinger/{notice_id}/endre")
 @on_refusal(show_draft)
 async def rewrite(request: Request, caller: Writer, notice_id: str) -> Response:
-    """The same draft in other words."""
+    """Update a draft notice."""
     await _write(request, caller, notice_id=notice_id)
     return redirect(f"/driftsmeldinger/{notice_id}")
 

@@ -1,4 +1,4 @@
-"""Public notices as they are written and released."""
+"""Staff API routes for drafting and publishing public notices."""
 
 from __future__ import annotations
 
@@ -21,7 +21,7 @@ router = resource("operator: public notices", *WRITES)
 Writer = Annotated[Caller, operator("duty_officer", "zone_operator", "administrator")]
 
 
-@router.get("/operator/public-notices", summary="Drafts that wait to be published")
+@router.get("/operator/public-notices", summary="List draft public notices")
 async def list_notice_drafts(
     caller: Writer,
     cursor: Annotated[str, Query(max_length=64)] = "",
@@ -31,7 +31,11 @@ async def list_notice_drafts(
     return await caller.call(asked)
 
 
-@router.post("/operator/public-notices", status_code=201, summary="Write a draft from a template")
+@router.post(
+    "/operator/public-notices",
+    status_code=201,
+    summary="Create a draft public notice from a template",
+)
 async def write_public_notice(
     caller: Writer,
     request: Annotated[
@@ -41,7 +45,7 @@ async def write_public_notice(
     return await caller.call(request)
 
 
-@router.put("/operator/public-notices/{notice_id}", summary="Write a draft anew")
+@router.put("/operator/public-notices/{notice_id}", summary="Update a draft public notice")
 async def rewrite_public_notice(
     caller: Writer,
     request: Annotated[WritePublicNotice, from_body(WritePublicNotice, "notice_id")],
@@ -49,7 +53,10 @@ async def rewrite_public_notice(
     return await caller.call(request)
 
 
-@router.post("/operator/public-notices/{notice_id}/publish", summary="Make a draft public as read")
+@router.post(
+    "/operator/public-notices/{notice_id}/publish",
+    summary="Publish the reviewed revision of a draft public notice",
+)
 async def publish_public_notice(
     caller: Writer,
     request: Annotated[PublishPublicNotice, from_body(PublishPublicNotice, "notice_id")],
@@ -58,7 +65,7 @@ async def publish_public_notice(
 
 
 @router.delete(
-    "/operator/public-notices/{notice_id}", status_code=204, summary="Throw a draft away"
+    "/operator/public-notices/{notice_id}", status_code=204, summary="Discard a draft public notice"
 )
 async def discard_public_notice(caller: Writer, notice_id: PathId) -> Response:
     await caller.call(DiscardPublicNotice(notice_id=notice_id))

@@ -1,4 +1,4 @@
-"""Seminars (fagdager): read by anybody, signed up for by firms."""
+"""API routes for viewing seminars (fagdager) and for firms' sign-ups."""
 
 from __future__ import annotations
 
@@ -29,14 +29,14 @@ SpeaksForFirm = Annotated[Caller, contractor("firm_admin", "applicant", "field_w
 
 
 class VenueFacts(Message):
-    """What the map says of it."""
+    """The GeoJSON properties of a seminar's venue."""
 
     kind: Literal["venue"] = "venue"
     label: str
 
 
 class VenueFeature(Message):
-    """Where a seminar is held."""
+    """A seminar's venue as a GeoJSON feature."""
 
     type: Literal["Feature"] = "Feature"
     geometry: Point
@@ -44,13 +44,13 @@ class VenueFeature(Message):
 
 
 class VenueMap(Message):
-    """GeoJSON (RFC 7946); nothing when the organiser gave no position."""
+    """A seminar's venue as GeoJSON (RFC 7946). Empty if no position was given."""
 
     type: Literal["FeatureCollection"] = "FeatureCollection"
     features: list[VenueFeature]
 
 
-@router.get("/seminars", summary="Seminars to come, or those that were held")
+@router.get("/seminars", summary="List upcoming or past seminars")
 async def list_seminars(
     caller: Public,
     utility: UtilityQuery = None,
@@ -62,14 +62,12 @@ async def list_seminars(
     return await caller.call(asked)
 
 
-@router.get(
-    "/seminars/{slug}", summary="One seminar, with what the caller's firm has signed up for"
-)
+@router.get("/seminars/{slug}", summary="Get a seminar with your firm's sign-ups")
 async def get_seminar(caller: Public, slug: PathId, utility: UtilityQuery = None) -> SeminarView:
     return await caller.call(GetSeminar(utility=utility or caller.utility, slug=slug))
 
 
-@router.get("/seminars/{slug}/map", summary="GeoJSON: where it is held")
+@router.get("/seminars/{slug}/map", summary="Get a seminar's venue as GeoJSON")
 async def get_venue_map(caller: Public, slug: PathId, utility: UtilityQuery = None) -> VenueMap:
     venue = (await get_seminar(caller, slug, utility)).venue
     if venue.lat is None or venue.lon is None:
@@ -83,7 +81,7 @@ async def get_venue_map(caller: Public, slug: PathId, utility: UtilityQuery = No
 @router.get(
     "/seminars/{slug}/calendar.ics",
     response_class=Response,
-    summary="Its slots, or one of them, for calendar programs (iCalendar, RFC 5545)",
+    summary="Download one or all of a seminar's slots as iCalendar (RFC 5545)",
     responses={200: {"content": {"text/calendar": {}}}},
 )
 async def get_seminar_calendar(
@@ -103,7 +101,7 @@ async def get_seminar_calendar(
 @router.post(
     "/seminars/{slug}/registrations",
     status_code=201,
-    summary="Sign the firm up for a slot, or change what it said",
+    summary="Create or update the firm's sign-up for a slot",
 )
 async def sign_up_for_seminar(
     caller: SpeaksForFirm, request: Annotated[SignUpForSeminar, from_body(SignUpForSeminar, "slug")]
@@ -111,7 +109,9 @@ async def sign_up_for_seminar(
     return await caller.call(request)
 
 
-@router.delete("/seminars/{slug}/registrations/{slot}", summary="The firm does not come to a slot")
+@router.delete(
+    "/seminars/{slug}/registrations/{slot}", summary="Withdraw the firm's sign-up for a slot"
+)
 async def withdraw_sign_up(
     caller: SpeaksForFirm,
     request: Annotated[WithdrawSignUp, from_body(WithdrawSignUp, "slug", "slot")],
@@ -119,19 +119,19 @@ async def withdraw_sign_up(
     return await caller.call(request)
 
 
-@router.post("/seminars/{slug}/feedback", summary="What one thought of it, once it is over")
+@router.post("/seminars/{slug}/feedback", summary="Give feedback on a past seminar")
 async def give_feedback(
     caller: Contractor, request: Annotated[GiveFeedback, from_body(GiveFeedback, "slug")]
 ) -> SeminarView:
     return await caller.call(request)
 
 
-@router.get("/seminar-mail", summary="Whether the firm is invited to seminars")
+@router.get("/seminar-mail", summary="Get the firm's seminar invitation preference")
 async def get_seminar_mail(caller: Contractor) -> SeminarMail:
     return await caller.call(GetSeminarMail())
 
 
-@router.put("/seminar-mail", summary="Want invitations, or none")
+@router.put("/seminar-mail", summary="Set the firm's seminar invitation preference")
 async def choose_seminar_mail(
     caller: SpeaksForFirm, request: Annotated[ChooseSeminarMail, from_body(ChooseSeminarMail)]
 ) -> SeminarMail:
@@ -139,7 +139,9 @@ async def choose_seminar_mail(
 
 
 @router.delete(
-    "/seminar-invitations/{secret}", status_code=204, summary="No more invitations, from the mail"
+    "/seminar-invitations/{secret}",
+    status_code=204,
+    summary="Unsubscribe from seminar invitations with the emailed token",
 )
 async def end_seminar_mail(
     caller: Public, request: Annotated[EndSeminarMail, from_body(EndSeminarMail, "secret")]

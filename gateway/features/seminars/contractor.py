@@ -1,4 +1,4 @@
-"""Fagdager: what is coming, what was held, and signing up."""
+"""Contractor portal pages for viewing seminars ("Fagdager") and signing up."""
 
 from __future__ import annotations
 
@@ -31,7 +31,7 @@ SpeaksForFirm = Annotated[Caller, contractor("firm_admin", "applicant", "field_w
 async def show_seminars(
     request: Request, caller: Public, cursor: Annotated[str, Query(max_length=100)] = ""
 ) -> Response:
-    """Those to come, and under them those that were held."""
+    """List upcoming seminars, then past ones."""
     coming, held = await asyncio.gather(
         caller.call(ListSeminars(utility=caller.utility, limit=100)),
         caller.call(ListSeminars(utility=caller.utility, which="held", cursor=cursor)),
@@ -50,7 +50,7 @@ async def show_seminars(
 @router.post("/fagdager/invitasjoner")
 @on_refusal(show_seminars)
 async def choose_mail(request: Request, caller: SpeaksForFirm) -> Response:
-    """The firm wants invitations, or none."""
+    """Save whether the firm wants seminar invitations."""
     wanted = (await read_form(request)).text("wanted") == "yes"
     await submit(request, caller, ChooseSeminarMail, wanted=wanted)
     return redirect("/fagdager#invitasjoner")
@@ -58,21 +58,21 @@ async def choose_mail(request: Request, caller: SpeaksForFirm) -> Response:
 
 @router.get("/fagdager/invitasjoner/avslutt/{secret}")
 async def show_end(request: Request, caller: Public) -> Response:
-    """No more invitations? A button does it, as of news by mail."""
+    """Ask for confirmation of unsubscribing, because mail scanners open links."""
     return await page(request, caller, "contractor/end_invitations.html", ended=False)
 
 
 @router.post("/fagdager/invitasjoner/avslutt/{secret}")
 @on_refusal(show_end)
 async def end_mail(request: Request, caller: Public, secret: str) -> Response:
-    """None from now on."""
+    """Unsubscribe from seminar invitations."""
     await submit(request, caller, EndSeminarMail, secret=secret)
     return await page(request, caller, "contractor/end_invitations.html", ended=True)
 
 
 @router.get("/fagdager/{slug}")
 async def show_seminar(request: Request, caller: Public, slug: str) -> Response:
-    """The programme, where it is, and what one's firm has signed up for."""
+    """Show a seminar's programme and venue, and the firm's sign-ups."""
     seminar, known = await asyncio.gather(
         caller.call(GetSeminar(utility=caller.utility, slug=slug)), professions(caller)
     )
@@ -84,7 +84,7 @@ async def show_seminar(request: Request, caller: Public, slug: str) -> Response:
 @router.post("/fagdager/{slug}/tilbakemelding")
 @on_refusal(show_seminar, feedback="useful")
 async def give_feedback(request: Request, caller: Contractor, slug: str) -> Response:
-    """What one thought of it."""
+    """Submit feedback on a seminar."""
     said = (await read_form(request)).texts("useful", "text")
     feedback = {**said, "useful": said["useful"] or None}
     await submit(request, caller, GiveFeedback, slug=slug, feedback=feedback)
@@ -93,7 +93,7 @@ async def give_feedback(request: Request, caller: Contractor, slug: str) -> Resp
 
 @router.get("/fagdager/{slug}/pamelding/{number}")
 async def show_sign_up(request: Request, caller: SpeaksForFirm, slug: str, number: int) -> Response:
-    """How many come to a slot, and what they need."""
+    """Show the sign-up form for a seminar slot."""
     seminar = await caller.call(GetSeminar(utility=caller.utility, slug=slug))
     slot = next((each for each in seminar.slots if each.number == number), None)
     if slot is None:
@@ -107,7 +107,7 @@ async def show_sign_up(request: Request, caller: SpeaksForFirm, slug: str, numbe
 @router.post("/fagdager/{slug}/pamelding/{number}")
 @on_refusal(show_sign_up, names="names")
 async def sign_up(request: Request, caller: SpeaksForFirm, slug: str, number: int) -> Response:
-    """Sign up or change it; back to the seminar, which says whether there were seats."""
+    """Save a sign-up and return to the seminar page, which shows whether it is waitlisted."""
     form = await read_form(request)
     await submit(
         request,
@@ -125,6 +125,6 @@ async def sign_up(request: Request, caller: SpeaksForFirm, slug: str, number: in
 @router.post("/fagdager/{slug}/avbud/{number}")
 @on_refusal(show_sign_up)
 async def withdraw(request: Request, caller: SpeaksForFirm, slug: str, number: int) -> Response:
-    """The firm does not come."""
+    """Withdraw the firm's sign-up for a slot."""
     await submit(request, caller, WithdrawSignUp, slug=slug, slot=number)
     return redirect(f"/fagdager/{slug}#pulje-{number}")

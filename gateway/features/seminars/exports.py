@@ -1,4 +1,4 @@
-"""A seminar for calendar programs, and who comes to it for a spreadsheet."""
+"""Exports a seminar as iCalendar and its sign-ups as CSV."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ COLUMNS = (
 
 
 def calendar_of(seminar: SeminarView, home: str, language: Language, slot: int | None) -> bytes:
-    """Its slots, or one of them; `home` is the contractor portal."""
+    """Return one or all of a seminar's slots as iCalendar. `home` is the portal's base URL."""
     events = [
         _event(seminar, each, home, language)
         for each in seminar.slots
@@ -28,7 +28,7 @@ def calendar_of(seminar: SeminarView, home: str, language: Language, slot: int |
 
 
 def seats_of(seminar: SeminarView, home: str, language: Language) -> list[CalendarEvent]:
-    """The slots in which the reader's firm has seats."""
+    """Return calendar events for the slots in which the caller's firm has confirmed seats."""
     seated = {each.slot for each in seminar.own if each.waits_as is None}
     return [
         _event(seminar, each, home, language) for each in seminar.slots if each.number in seated
@@ -40,7 +40,7 @@ def _title(seminar: SeminarView, language: Language) -> str:
 
 
 def _event(seminar: SeminarView, slot: SlotView, home: str, language: Language) -> CalendarEvent:
-    """The UID stays the same when the seminar is moved or cancelled."""
+    """Convert a slot to a calendar event whose UID survives rescheduling and cancellation."""
     return CalendarEvent(
         uid=global_uid(f"seminar-{seminar.slug}-{slot.number}", home),
         summary=_title(seminar, language),
@@ -55,7 +55,7 @@ def _event(seminar: SeminarView, slot: SlotView, home: str, language: Language) 
 
 
 def sign_up_file(rows: Iterable[SignUpRow], language: Language) -> bytes:
-    """A firm a line."""
+    """Return a seminar's sign-ups as CSV, one row per sign-up."""
     say = texts().bound(language)
     heading = [say(f"sign_ups.column.{column}") for column in COLUMNS]
     return (BOM + lines([heading, *([_cell(row, of) for of in COLUMNS] for row in rows)])).encode()

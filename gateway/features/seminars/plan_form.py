@@ -1,4 +1,4 @@
-"""A seminar's plan as the organiser writes it in a form."""
+"""Parses and formats the seminar planning form."""
 
 from __future__ import annotations
 
@@ -12,11 +12,11 @@ from services.notify.contract.types.seminars import ProgrammeItem
 MOST_SLOTS = 8
 _PARTS = ("at", "title", "speaker")
 FIELDS = {f"slots.{place}.programme": f"slots.{place}.programme" for place in range(MOST_SLOTS)}
-"""A programme is one field, however many lines are wrong in it."""
+"""Maps errors on any programme item to the slot's single programme text area."""
 
 
 def read_plan(form: PostedForm) -> dict[str, Any]:
-    """What the service is asked to keep."""
+    """Convert the seminar form to `WriteSeminar` fields."""
     lat, lon = read_position(form.text("position")) or (form.text("position") or None, None)
     slots = [_slot(form, f"slots.{place}.") for place in range(MOST_SLOTS)]
     while len(slots) > 1 and not any(slots[-1].values()):
@@ -42,18 +42,18 @@ def _slot(form: PostedForm, prefix: str) -> dict[str, Any]:
 
 
 def read_programme(text: str) -> list[dict[str, str]]:
-    """A line an item: time, title and speaker with semicolons between, or a spreadsheet's tabs."""
+    """Parse a programme with one item per line: time, title, speaker, split by `;` or tabs."""
     lines = (line.replace("\t", ";").split(";", 2) for line in text.splitlines() if line.strip())
     items = [dict(zip(_PARTS, line, strict=False)) for line in lines]
     return [{**item, "at": _as_clock(item["at"])} for item in items]
 
 
 def write_programme(items: Iterable[ProgrammeItem]) -> str:
-    """The same, to read and to change."""
+    """Format a programme for the form, one item per line."""
     lines = ((f"{item.at:%H:%M}", item.title, item.speaker) for item in items)
     return "\n".join("; ".join(filter(None, line)) for line in lines)
 
 
 def _as_clock(time: str) -> str:
-    """`8.30` is `08:30`."""
+    """Normalise a time such as `8.30` to `08:30`."""
     return time.strip().replace(".", ":").zfill(len("08:30"))

@@ -1,4 +1,4 @@
-"""Seminars as the organiser plans them."""
+"""Staff API routes for planning seminars and handling attendance and feedback."""
 
 from __future__ import annotations
 
@@ -35,7 +35,7 @@ router = resource("operator: seminars", *WRITES)
 Editor = Annotated[Caller, operator("editor")]
 
 
-@router.get("/operator/seminars", summary="Drafts, seminars to come, or those that were held")
+@router.get("/operator/seminars", summary="List draft, upcoming or past seminars")
 async def list_own_seminars(
     caller: Editor,
     which: WhichSeminars = "drafts",
@@ -46,12 +46,12 @@ async def list_own_seminars(
     return await caller.call(asked)
 
 
-@router.get("/operator/seminars/{slug}", summary="One seminar, as a draft too")
+@router.get("/operator/seminars/{slug}", summary="Get a seminar or draft")
 async def get_own_seminar(caller: Editor, slug: PathId) -> SeminarView:
     return await caller.call(GetSeminar(utility=caller.utility, slug=slug))
 
 
-@router.post("/operator/seminars", status_code=201, summary="Plan a seminar")
+@router.post("/operator/seminars", status_code=201, summary="Create a draft seminar")
 async def write_seminar(
     caller: Editor,
     request: Annotated[
@@ -62,14 +62,14 @@ async def write_seminar(
     return await caller.call(request)
 
 
-@router.put("/operator/seminars/{slug}", summary="Change a seminar")
+@router.put("/operator/seminars/{slug}", summary="Update a seminar")
 async def rewrite_seminar(
     caller: Editor, request: Annotated[WriteSeminar, from_body(WriteSeminar, "slug")]
 ) -> SeminarView:
     return await caller.call(request)
 
 
-@router.post("/operator/seminars/{slug}/publish", summary="Let firms sign up")
+@router.post("/operator/seminars/{slug}/publish", summary="Publish a seminar and open sign-up")
 async def publish_seminar(
     caller: Editor, request: Annotated[PublishSeminar, from_body(PublishSeminar, "slug")]
 ) -> SeminarView:
@@ -77,7 +77,9 @@ async def publish_seminar(
 
 
 @router.post(
-    "/operator/seminars/{slug}/call-off", status_code=204, summary="Call it off, or drop a draft"
+    "/operator/seminars/{slug}/call-off",
+    status_code=204,
+    summary="Cancel a seminar, or delete a draft",
 )
 async def call_off_seminar(
     caller: Editor, request: Annotated[CallOffSeminar, from_body(CallOffSeminar, "slug")]
@@ -86,21 +88,27 @@ async def call_off_seminar(
     return Response(status_code=204)
 
 
-@router.post("/operator/seminars/{slug}/invite", summary="Invite the firms it is for, each once")
+@router.post(
+    "/operator/seminars/{slug}/invite",
+    summary="Invite the eligible firms that have not yet been invited",
+)
 async def invite_to_seminar(
     caller: Editor, request: Annotated[InviteToSeminar, from_body(InviteToSeminar, "slug")]
 ) -> SeminarView:
     return await caller.call(request)
 
 
-@router.get("/operator/seminars/{slug}/attendance", summary="Who comes, slot by slot, and who came")
+@router.get(
+    "/operator/seminars/{slug}/attendance",
+    summary="List a seminar's sign-ups and attendance by slot",
+)
 async def list_sign_ups(caller: Editor, slug: PathId) -> SignUpList:
     return await caller.call(ListSignUps(slug=slug))
 
 
 @router.get(
     "/operator/seminars/{slug}/attendance.csv",
-    summary="The same as a file for a spreadsheet",
+    summary="Export a seminar's sign-ups and attendance as CSV",
     response_class=Response,
     responses={200: {"content": {MEDIA_TYPE: {}}}},
 )
@@ -111,26 +119,31 @@ async def export_sign_ups(caller: Editor, slug: PathId) -> Response:
     return Response(written, media_type=MEDIA_TYPE, headers=named)
 
 
-@router.post("/operator/seminars/{slug}/attendance", summary="How many of a firm were there")
+@router.post("/operator/seminars/{slug}/attendance", summary="Record a firm's attendance")
 async def record_attendance(
     caller: Editor, request: Annotated[RecordAttendance, from_body(RecordAttendance, "slug")]
 ) -> SeminarView:
     return await caller.call(request)
 
 
-@router.post("/operator/seminars/{slug}/thanks", summary="Thank those who came")
+@router.post(
+    "/operator/seminars/{slug}/thanks", summary="Publish a thank-you message to participants"
+)
 async def thank_for_seminar(
     caller: Editor, request: Annotated[ThankForSeminar, from_body(ThankForSeminar, "slug")]
 ) -> SeminarView:
     return await caller.call(request)
 
 
-@router.get("/operator/seminars/{slug}/remarks", summary="Questions and feedback to follow up")
+@router.get("/operator/seminars/{slug}/remarks", summary="List a seminar's questions and feedback")
 async def list_remarks(caller: Editor, slug: PathId) -> Remarks:
     return await caller.call(ListRemarks(slug=slug))
 
 
-@router.post("/operator/seminars/{slug}/remarks/{remark_id}", summary="Answer one, or close it")
+@router.post(
+    "/operator/seminars/{slug}/remarks/{remark_id}",
+    summary="Answer or close a question or feedback item",
+)
 async def answer_remark(
     caller: Editor, request: Annotated[AnswerRemark, from_body(AnswerRemark, "slug", "remark_id")]
 ) -> RemarkView:

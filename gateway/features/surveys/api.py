@@ -1,4 +1,4 @@
-"""As-built surveys (innmåling): a file checked before it is sent, and a sent one on the map."""
+"""API routes for validating as-built survey files (innmåling) and reading them as GeoJSON."""
 
 from __future__ import annotations
 
@@ -33,7 +33,7 @@ _FORM: dict[str, Any] = {
                         },
                         "case_id": {
                             "type": "string",
-                            "description": "Checks place and objects against the case as well",
+                            "description": "Also check the location and objects against this case",
                         },
                     },
                 }
@@ -44,14 +44,14 @@ _FORM: dict[str, Any] = {
 
 
 class GeoJson(JSONResponse):
-    """An answer that map programs know by its type."""
+    """A JSON response with the GeoJSON media type."""
 
     media_type = "application/geo+json"
 
 
 @router.post(
     "/survey-checks",
-    summary="What is wrong with a survey file, by line; nothing of it is kept",
+    summary="Validate a survey file without storing it, reporting errors by line",
     openapi_extra=_FORM,
 )
 async def check_survey_file(http: Request, caller: Contractor) -> SurveyView:
@@ -65,7 +65,7 @@ async def check_survey_file(http: Request, caller: Contractor) -> SurveyView:
 
 @router.get(
     "/documents/{document_id}/geojson",
-    summary="The points and lines of a survey",
+    summary="Get a survey's points and lines as GeoJSON",
     response_class=GeoJson,
 )
 async def read_survey_map(caller: SignedIn, document_id: PathId) -> SurveyMap:

@@ -1,4 +1,4 @@
-"""Sjekk innmålingsfilen: what is wrong with a survey, before anything is sent."""
+"""The page for validating a survey file before submission ("Sjekk innmålingsfilen")."""
 
 from __future__ import annotations
 
@@ -22,14 +22,14 @@ CaseId = Annotated[str, Query(max_length=100)]
 
 @router.get("/sjekk-innmaling")
 async def show_check(request: Request, caller: Contractor, sak: CaseId = "") -> Response:
-    """Choose a file; from a case it is checked against that."""
+    """Show the survey validation form. With `sak`, the file is also checked against that case."""
     return await page(request, caller, PAGE, case_id=sak, survey=None, filename="")
 
 
 @router.post("/sjekk-innmaling")
 @on_refusal(show_check)
 async def check_file(request: Request, caller: Contractor, sak: CaseId = "") -> Response:
-    """The answer in the same page, ready for the next try."""
+    """Validate a survey file and show the result with the form for another attempt."""
     files = (await read_form(request)).files("file")
     if not files:
         raise InvalidRequest(errors=[FieldError(field="file", code="no_file")])

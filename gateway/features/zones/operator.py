@@ -1,4 +1,4 @@
-"""Zones: who handles which area, and which caseworker is named on what comes there."""
+"""Operator portal page for zones: their areas, contact details and default caseworkers."""
 
 from __future__ import annotations
 
@@ -21,7 +21,7 @@ Administrator = Annotated[Caller, operator("administrator")]
 
 @router.get("/soner")
 async def show_zones(request: Request, caller: Staff) -> Response:
-    """Every zone; an administrator may change them."""
+    """List the zones, which administrators can edit."""
     zones, people = await asyncio.gather(caller.call(ListZones()), caller.call(ListCaseworkers()))
     code = (await read_form(request)).text("code")
     refused = refused_form(request)
@@ -41,7 +41,7 @@ async def show_zones(request: Request, caller: Staff) -> Response:
 @router.post("/soner")
 @on_refusal(show_zones)
 async def set_zone(request: Request, caller: Administrator) -> Response:
-    """Make or change the zone of the code in the form."""
+    """Create or update the zone whose code is in the form."""
     form = await read_form(request)
     await submit(
         request,

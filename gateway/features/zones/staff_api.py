@@ -1,4 +1,4 @@
-"""Zones as data, where a case goes, and who can be given one."""
+"""Staff API routes for zones, and for routing and reassigning cases."""
 
 from __future__ import annotations
 
@@ -25,31 +25,31 @@ Caseworker = Annotated[Caller, operator("caseworker")]
 Administrator = Annotated[Caller, operator("administrator")]
 
 
-@router.get("/operator/zones", summary="Every zone with its ranges and polygons")
+@router.get("/operator/zones", summary="List zones with their cadastral ranges and polygons")
 async def list_zones(caller: Staff) -> Zones:
     return await caller.call(ListZones())
 
 
-@router.put("/operator/zones/{code}", summary="Make or change a zone")
+@router.put("/operator/zones/{code}", summary="Create or update a zone")
 async def set_zone(
     caller: Administrator, request: Annotated[SetZone, from_body(SetZone, "code")]
 ) -> ZoneSetup:
     return await caller.call(request)
 
 
-@router.get("/operator/caseworkers", summary="Whom a case can be given to")
+@router.get("/operator/caseworkers", summary="List the caseworkers to whom a case can be assigned")
 async def list_caseworkers(caller: Staff) -> Caseworkers:
     return await caller.call(ListCaseworkers())
 
 
-@router.post("/cases/hand-over", summary="Give many cases to one colleague, or back to the queue")
+@router.post("/cases/hand-over", summary="Assign several cases to a colleague, or unassign them")
 async def assign_cases(
     caller: Caseworker, request: Annotated[AssignCases, from_body(AssignCases)]
 ) -> Handovers:
     return await caller.call(request)
 
 
-@router.post("/cases/{case_id}/zone", summary="Send a case to another zone")
+@router.post("/cases/{case_id}/zone", summary="Move a case to another zone")
 async def route_case(
     caller: Router, request: Annotated[RouteCase, from_body(RouteCase, "case_id")]
 ) -> LabelledCase:

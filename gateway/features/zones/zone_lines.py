@@ -1,4 +1,4 @@
-"""Ranges and polygons as an administrator writes them, a line each."""
+"""Parses and formats the zone form's text areas: cadastral ranges and polygons."""
 
 from __future__ import annotations
 
@@ -13,7 +13,10 @@ _CORNER = re.compile(r"(-?\d+(?:[.,]\d+)?)[\s;]+(\d+(?:[.,]\d+)?)")
 
 
 def ranges(text: str) -> list[dict[str, Any]]:
-    """`4601 1-149`, or `4601 12/3-40` for a part of a gnr. Refuses InvalidRequest by line."""
+    """Parse one cadastral range per line: `4601 1-149`, or `4601 12/3-40` for part of a gnr.
+
+    Raises InvalidRequest with the number of an unreadable line.
+    """
     found = []
     for number, line in enumerate(text.splitlines(), start=1):
         if not line.strip():
@@ -35,7 +38,7 @@ def ranges(text: str) -> list[dict[str, Any]]:
 
 
 def as_lines(areas: list[ZoneRange]) -> str:
-    """The same, to change."""
+    """Format cadastral ranges for the form, one per line."""
     return "\n".join(_line(area) for area in areas)
 
 
@@ -47,7 +50,7 @@ def _line(area: ZoneRange) -> str:
 
 
 def polygons(text: str) -> list[list[tuple[float, float]]]:
-    """Corners as `east north`, a line each; an empty line begins the next polygon."""
+    """Parse polygons with one `east north` corner per line, separated by blank lines."""
     rings: list[list[tuple[float, float]]] = [[]]
     for number, line in enumerate(text.splitlines(), start=1):
         match = _CORNER.fullmatch(line.strip())
@@ -62,12 +65,12 @@ def polygons(text: str) -> list[list[tuple[float, float]]]:
 
 
 def as_corners(rings: list[list[tuple[float, float]]]) -> str:
-    """The same, to change."""
+    """Format polygons for the form, one corner per line."""
     return "\n\n".join("\n".join(_corner(*corner) for corner in ring) for ring in rings)
 
 
 def _corner(east: float, north: float) -> str:
-    """To the centimetre, without noughts at the end."""
+    """Format a corner to the centimetre, without trailing zeros."""
     return " ".join(f"{metres:.2f}".rstrip("0").rstrip(".") for metres in (east, north))
 
 

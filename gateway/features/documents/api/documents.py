@@ -38,7 +38,8 @@ ForAppeal = Annotated[
 WithoutShielded = Annotated[
     bool,
     Query(
-        description="Omit shielded documents and list them with their legal basis. By default staff get them, marked"
+        description="Omit shielded documents and list them with their legal basis. "
+        "By default staff get them, marked"
     ),
 ]
 

@@ -1,4 +1,4 @@
-"""Logging in: e-mail and password, then a code."""
+"""The login pages: email and password, then a second factor."""
 
 from __future__ import annotations
 
@@ -33,15 +33,15 @@ from services.identity.contract.types.login import LoginStep, OpenedSession
 
 router = shared_pages()
 UNDER_WAY = "login"
-"""What the login pages show again: masked number, ways in, where to go after. No secret."""
+"""The cookie with a pending login's masked number, methods and return URL. It has no secrets."""
 _TEN_MINUTES = 600
 RESET = "passord"
-"""Why one is logged out, as the address says it: a link has set a new password."""
+"""The logout reason in the login URL after a password reset."""
 LATE = "tid"
-"""Another reason: the login was not finished in time, or begun in another browser."""
+"""The logout reason for a login that timed out or was started in another browser."""
 _OWN_KEY = ids.secret().encode()
 _UNANSWERED: dict[str, Any] = {"next": "factor", "methods": ["sms", "totp", "recovery"], "hint": ""}
-"""What is shown of a login whose answer did not come: any way in that a person may have."""
+"""The login step assumed when the identity service's reply is lost: offer every code method."""
 HOME = {"contractor": "/saker", "operator": "/start"}
 
 
@@ -53,7 +53,7 @@ async def show_login(
     til: Annotated[str, Query(max_length=500)] = "",
     utlogget: Annotated[str, Query(max_length=10)] = "",
 ) -> Response:
-    """E-mail and password; the firm that was found in the search is already chosen."""
+    """Show the login form, with any firm from the firm search preselected."""
     chosen = await chosen_firm(caller, came_for)
     if caller.session and chosen:
         return await offer_switch(request, caller, chosen)
@@ -64,7 +64,7 @@ async def show_login(
 
 @router.post("/logg-inn")
 async def begin_login(request: Request, caller: Public) -> Response:
-    """A right password sends the code; a wrong one shows the form again."""
+    """Check the password and send the code, or show the form again with the error."""
     form = await read_form(request)
     til = local_path(form.text("til"), HOME[caller.portal])
     attempt = _attempt_of(with_idempotency_key(caller, form).key)
@@ -96,12 +96,12 @@ async def begin_login(request: Request, caller: Public) -> Response:
 
 
 def _attempt_of(key: str) -> str:
-    """The secret of the login that a form begins: the same form sent twice is the same login."""
+    """Derive the login attempt's secret from the form's key, so that resubmitting is idempotent."""
     return hmac.new(_OWN_KEY, key.encode(), hashlib.sha256).hexdigest()
 
 
 def _may_have_begun(failure: Exception) -> bool:
-    """No answer came in time, or it went to an earlier press: the code may be on its way."""
+    """Return whether the code may have been sent despite a timeout or a duplicate submission."""
     return isinstance(failure, CallTimedOut) or getattr(failure, "code", "") == "AlreadyDone"
 
 
@@ -114,7 +114,7 @@ async def login_page(
     chosen: ChosenFirm | None = None,
     **refused: Any,
 ) -> Response:
-    """E-mail and password; `why` one was logged out, or the `problem` that brought one back."""
+    """Render the login form. `why` is the logout reason; `refused` may hold a `problem`."""
     return await page(
         request,
         caller,
@@ -130,7 +130,7 @@ async def login_page(
 
 
 async def _provider_name(caller: Caller) -> str:
-    """What the utility's own login is called; empty where there is none, or identity is away."""
+    """Return the SSO provider's name, or an empty string if there is none or identity is down."""
     if caller.portal != "operator":
         return ""
     found = await or_none(caller.call(GetStaffLogin(utility=caller.default_utility)))
@@ -139,7 +139,7 @@ async def _provider_name(caller: Caller) -> str:
 
 @router.get("/logg-inn/kode")
 async def show_code(request: Request, caller: Public) -> Response:
-    """Where the code goes."""
+    """Show the second factor form."""
     if caller.session:
         return redirect(HOME[caller.portal])
     login_attempt(request)
@@ -148,7 +148,7 @@ async def show_code(request: Request, caller: Public) -> Response:
 
 @router.post("/logg-inn/kode")
 async def complete_login(request: Request, caller: Public) -> Response:
-    """The code opens the session, or a new one is sent."""
+    """Verify the second factor and open the session, or resend the SMS code."""
     form = await read_form(request)
     login = login_under_way(request)
     attempt = login_attempt(request)
@@ -177,7 +177,7 @@ async def complete_login(request: Request, caller: Public) -> Response:
 
 @router.post("/logg-ut")
 async def log_out(request: Request, caller: SignedIn) -> Response:
-    """The session is over at once, everywhere."""
+    """End the current session immediately and clear its cookies."""
     await caller.call(EndSession())
     gateway_of(request).part(SessionCheck).forget(caller.secret, caller.portal)
     response = redirect("/logg-inn?utlogget=1" if caller.portal == "operator" else "/")
@@ -186,7 +186,7 @@ async def log_out(request: Request, caller: SignedIn) -> Response:
 
 
 def to_second_factor(step: LoginStep, til: str) -> Response:
-    """On to the code, or to the mobile that has to be registered first."""
+    """Redirect to the second factor form, or to mobile enrolment if that is needed first."""
     response = redirect("/logg-inn/mobil" if step.next == "enrol_mobile" else "/logg-inn/kode")
     cookies.begin_attempt(response, step.attempt)
     remember_login(response, step, til)
@@ -194,7 +194,7 @@ def to_second_factor(step: LoginStep, til: str) -> Response:
 
 
 def open_portal(opened: OpenedSession, caller: Caller, login: dict[str, str]) -> Response:
-    """The session in its cookies, and on to where one was going."""
+    """Set the session cookies and redirect to the page that the user originally requested."""
     wanted = local_path(login["til"])
     response = redirect(HOME[caller.portal] if wanted == "/" else wanted)
     cookies.open_session(response, opened.secret, csrf_token(opened.secret))
@@ -207,7 +207,7 @@ def open_portal(opened: OpenedSession, caller: Caller, login: dict[str, str]) ->
 
 
 def remember_login(response: Response, step: LoginStep, til: str) -> None:
-    """What the next page shows."""
+    """Store the display state of a pending login in a cookie for the next page."""
     shown = {"hint": step.hint, "methods": " ".join(step.methods), "til": til}
     response.set_cookie(
         UNDER_WAY,
@@ -220,12 +220,12 @@ def remember_login(response: Response, step: LoginStep, til: str) -> None:
 
 
 def login_under_way(request: Request) -> dict[str, str]:
-    """What the login page before this one said; nothing certain, so only for show."""
+    """Return a pending login's state from its cookie. It is unverified and for display only."""
     return {"hint": "", "methods": "sms", "til": "", **from_cookie(request, UNDER_WAY)}
 
 
 def from_cookie(request: Request, name: str) -> dict[str, str]:
-    """Texts kept for the next page in a cookie; empty when it is missing or not ours."""
+    """Return the strings stored in a JSON cookie, or an empty dict if it is missing or invalid."""
     try:
         kept = json.loads(_unquoted(request.cookies.get(name, "")) or "{}")
     except ValueError:

@@ -1,4 +1,4 @@
-"""A new password: by one who knows the present one, or by a link for one who has forgotten it."""
+"""Pages for changing a password and for resetting it through an emailed link."""
 
 from __future__ import annotations
 
@@ -23,7 +23,7 @@ router = shared_pages()
 
 @router.get(f"{SECURITY}/passord")
 async def show_password(request: Request, caller: SignedIn) -> Response:
-    """Two fields; nothing typed in them is ever shown again."""
+    """Show the password change form. Typed passwords are never redisplayed."""
     await require_recent_step_up(caller)
     return await page(request, caller, "shared/security/password.html")
 
@@ -31,7 +31,7 @@ async def show_password(request: Request, caller: SignedIn) -> Response:
 @router.post(f"{SECURITY}/passord")
 @on_refusal(show_password)
 async def change_password(request: Request, caller: SignedIn) -> Response:
-    """Every other session ends."""
+    """Change the password and end the user's other sessions."""
     data = (await read_form(request)).data
     values = {name: data.get(name, "") for name in ("current", "password")}
     await submit(request, caller, ChangePassword, **values)
@@ -40,14 +40,14 @@ async def change_password(request: Request, caller: SignedIn) -> Response:
 
 @router.get("/glemt-passord")
 async def show_forgotten(request: Request, caller: Public) -> Response:
-    """One field."""
+    """Show the form for requesting a password reset link."""
     return await page(request, caller, "shared/security/forgotten.html", asked=False)
 
 
 @router.post("/glemt-passord")
 @on_refusal(show_forgotten)
 async def ask_for_link(request: Request, caller: Public) -> Response:
-    """The same page whether or not anybody has the address."""
+    """Email a password reset link. The response does not reveal whether the account exists."""
     await submit(
         request,
         caller,
@@ -64,7 +64,7 @@ async def ask_for_link(request: Request, caller: Public) -> Response:
 async def show_reset(
     request: Request, caller: Public, kode: Annotated[str, Query(max_length=200)] = ""
 ) -> Response:
-    """The link in the mail leads here; opening it uses nothing up."""
+    """Show the new password form. Opening the emailed link does not consume its token."""
     token = kode or (await read_form(request)).text("token")
     return await page(request, caller, "shared/security/new_password.html", token=token)
 
@@ -72,7 +72,7 @@ async def show_reset(
 @router.post("/nytt-passord")
 @on_refusal(show_reset)
 async def reset_password(request: Request, caller: Public) -> Response:
-    """The password is set, and one logs in with it and a second factor."""
+    """Set the new password and redirect to the login, which still requires a second factor."""
     form = await read_form(request)
     password = form.data.get("password", "")
     await submit(request, caller, ResetPassword, token=form.text("token"), password=password)

@@ -1,4 +1,4 @@
-"""Sikkerhet: how one gets in, where one is logged in, what has happened, and the step-up."""
+"""The account security pages ("Sikkerhet"): factors, sessions, security events and step-up."""
 
 from __future__ import annotations
 
@@ -28,7 +28,7 @@ from services.identity.contract.operations.step_up import SendStepUpCode, StepUp
 
 router = shared_pages()
 DONE = ("app", "app_fjernet", "passnokkel", "passnokkel_fjernet", "mobil", "passord", "okt")
-"""What was just done, as the address says it; anything else is passed over."""
+"""The accepted values of the `gjort` parameter, each of which selects a confirmation message."""
 NEWEST = 5
 
 
@@ -36,7 +36,7 @@ NEWEST = 5
 async def show_security(
     request: Request, caller: SignedIn, gjort: Annotated[str, Query(max_length=40)] = ""
 ) -> Response:
-    """Ways in, sessions, the newest events."""
+    """Show the user's second factors, sessions and latest security events."""
     factors, sessions, events = await asyncio.gather(
         caller.call(GetFactors()),
         caller.call(ListSessions()),
@@ -57,21 +57,21 @@ async def show_security(
 async def show_events(
     request: Request, caller: SignedIn, cursor: Annotated[str, Query(max_length=200)] = ""
 ) -> Response:
-    """Everything, page by page."""
+    """List all the user's security events, paginated."""
     events = await caller.call(ListSecurityEvents(cursor=cursor))
     return await page(request, caller, "shared/security/events.html", events=events)
 
 
 @router.post("/min-side/okter/{session_id}/avslutt")
 async def end_session(request: Request, caller: SignedIn, session_id: str) -> Response:
-    """A session on another device ends within seconds."""
+    """End a session on another device. This takes effect within seconds."""
     await submit(request, caller, EndSession, session_id=session_id)
     return redirect(f"{SECURITY}?gjort=okt#okter")
 
 
 @router.post(f"{SECURITY}/logg-ut-overalt")
 async def end_every_session(request: Request, caller: SignedIn) -> Response:
-    """This session too."""
+    """End all the user's sessions, including the current one."""
     await submit(request, caller, EndEverySession)
     gateway_of(request).part(SessionCheck).forget(caller.secret, caller.portal)
     response = redirect("/logg-inn?utlogget=1")
@@ -83,15 +83,15 @@ async def end_every_session(request: Request, caller: SignedIn) -> Response:
 async def show_step_up(
     request: Request, caller: SignedIn, til: Annotated[str, Query(max_length=500)] = ""
 ) -> Response:
-    """One proves oneself again, by one of the methods one has, and goes back to where one was."""
+    """Show the re-authentication form, which returns to the URL `til` afterwards."""
     return await step_up_page(request, caller, local_path(til, SECURITY))
 
 
 @router.post(PATH)
 async def step_up(request: Request, caller: SignedIn) -> Response:
-    """A code is sent, or a factor given; a right one gives the session a fresh secret.
+    """Send a step-up code, or verify a factor and rotate the session secret.
 
-    What one had asked for then happens: its form is sent on.
+    On success, the form that required the step-up is resubmitted.
     """
     form = await read_form(request)
     til, afterwards = local_path(form.text("til"), SECURITY), Afterwards.carried(form)
@@ -129,7 +129,7 @@ async def step_up_page(
     problem: Problem | None = None,
     afterwards: Afterwards | None = None,
 ) -> Response:
-    """Asks for a factor; carries along the form that needs it."""
+    """Render the step-up form, carrying the interrupted form in hidden fields."""
     return await page(
         request,
         caller,

@@ -1,4 +1,4 @@
-"""News posts (løypemeldinger), as JSON and as a feed."""
+"""API routes for news articles (løypemeldinger), as JSON and RSS."""
 
 from __future__ import annotations
 
@@ -19,7 +19,7 @@ from services.notify.contract.types.news import NewsList, NewsView
 router = resource("news")
 
 
-@router.get("/news", summary="Published posts, newest first")
+@router.get("/news", summary="List published news articles, newest first")
 async def list_news(
     caller: Public,
     utility: UtilityQuery = None,
@@ -34,11 +34,11 @@ async def list_news(
 @router.get(
     "/news.rss",
     response_class=Response,
-    summary="Published posts as RSS 2.0",
+    summary="Get published news articles as an RSS 2.0 feed",
     responses=feed.ANSWERS,
 )
 async def news_feed(http: Request, caller: Public, utility: UtilityQuery = None) -> Response:
-    """In the reader's language, bokmål where a post has no other."""
+    """Return articles in the caller's language, falling back to bokmål."""
     posts = await caller.call(ListNews(utility=utility or caller.utility))
     language = caller.language
     home = gateway_of(http).portals.url_of("contractor", caller.default_utility)
@@ -59,6 +59,6 @@ async def news_feed(http: Request, caller: Public, utility: UtilityQuery = None)
     )
 
 
-@router.get("/news/{slug}", summary="One post")
+@router.get("/news/{slug}", summary="Get a news article")
 async def get_news(caller: Public, slug: PathId, utility: UtilityQuery = None) -> NewsView:
     return await caller.call(GetNews(utility=utility or caller.utility, slug=slug))

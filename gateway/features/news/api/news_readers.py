@@ -1,4 +1,4 @@
-"""News by mail: asked for, confirmed, ended."""
+"""API routes for subscribing to news by email, confirming and unsubscribing."""
 
 from __future__ import annotations
 
@@ -17,14 +17,16 @@ _ask = from_body(
 )
 
 
-@router.post("/news-subscriptions", status_code=202, summary="Ask for news by mail")
+@router.post("/news-subscriptions", status_code=202, summary="Subscribe to news by email")
 async def ask_for_news(caller: Public, request: Annotated[AskForNews, _ask]) -> Response:
-    """A link goes to the address; the answer is the same for every address."""
+    """Email a confirmation link. The response is the same for every address."""
     await caller.call(request)
     return Response(status_code=202)
 
 
-@router.post("/news-subscriptions/{secret}/confirm", status_code=204, summary="It is one's own")
+@router.post(
+    "/news-subscriptions/{secret}/confirm", status_code=204, summary="Confirm a news subscription"
+)
 async def confirm_news(
     caller: Public, request: Annotated[ConfirmNews, from_body(ConfirmNews, "secret")]
 ) -> Response:
@@ -32,7 +34,7 @@ async def confirm_news(
     return Response(status_code=204)
 
 
-@router.delete("/news-subscriptions/{secret}", status_code=204, summary="No more news by mail")
+@router.delete("/news-subscriptions/{secret}", status_code=204, summary="Unsubscribe from news")
 async def end_news(
     caller: Public, request: Annotated[EndNews, from_body(EndNews, "secret")]
 ) -> Response:

@@ -1,4 +1,4 @@
-"""How incidents ring on until somebody takes them, by severity."""
+"""Operator portal page for the escalation plans that page on-call staff, one per severity."""
 
 from __future__ import annotations
 
@@ -16,12 +16,12 @@ router = operator_pages()
 DutyCentre = Annotated[Caller, operator("duty_officer", "administrator")]
 PAGE = "/vaktplan/varsling"
 MOST_STEPS = 10
-"""As many as a plan may have: saving the form takes none away."""
+"""Step rows in the form. Equals a plan's maximum, so that saving never drops a step."""
 
 
 @router.get(PAGE)
 async def show_plans(request: Request, caller: DutyCentre) -> Response:
-    """The gravest first."""
+    """Show the escalation plans, most severe first."""
     plans = (await caller.call(ListEscalationPlans())).items
     return await page(
         request,
@@ -36,7 +36,7 @@ async def show_plans(request: Request, caller: DutyCentre) -> Response:
 @router.post(PAGE + "/{severity}")
 @on_refusal(show_plans, steps="steps")
 async def set_plan(request: Request, caller: DutyCentre, severity: str) -> Response:
-    """Steps without a line are left out."""
+    """Save a severity's escalation plan, skipping steps with no on-call tier."""
     form = await read_form(request)
     steps = [_step(form, row) for row in range(MOST_STEPS) if form.text(f"line-{row}")]
     said = {"severity": severity, "steps": steps, "times": form.text("times")}

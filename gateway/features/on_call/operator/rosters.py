@@ -1,4 +1,4 @@
-"""The roster (vaktplan): who is on call when, who takes over, and who is rung besides."""
+"""Operator portal page for the on-call roster (vaktplan), overrides, swaps and backup phones."""
 
 from __future__ import annotations
 
@@ -29,7 +29,7 @@ router = operator_pages()
 DutyCentre = Annotated[Caller, operator("duty_officer", "administrator")]
 PAGE = "/vaktplan"
 MOST_PEOPLE = 6
-"""Places in the form; more people on a rotation are set by the API."""
+"""Person fields in the rotation form. Larger rotations must be set through the API."""
 
 
 @router.get(PAGE)
@@ -39,7 +39,7 @@ async def show_rosters(
     uker: Annotated[int, Query(ge=1, le=26)] = 8,
     ringt: bool = False,
 ) -> Response:
-    """`uker` ahead; `ringt`: one has just asked for a test call."""
+    """Show the rosters `uker` weeks ahead. `ringt` confirms a requested test call."""
     found = await caller.call(ListRosters(weeks=uker))
     own = [
         shift
@@ -64,7 +64,7 @@ async def show_rosters(
 @router.post(PAGE + "/turnus")
 @on_refusal(show_rosters)
 async def set_rotation(request: Request, caller: DutyCentre) -> Response:
-    """Who takes turns from a day on."""
+    """Save an on-call tier's rotation from a given date."""
     form = await read_form(request)
     said = form.texts("line", "begins_on", "hand_over")
     days = {"1": 1, "7": 7}.get(form.text("days"))
@@ -75,7 +75,7 @@ async def set_rotation(request: Request, caller: DutyCentre) -> Response:
 @router.post(PAGE + "/turnus/fjern")
 @on_refusal(show_rosters)
 async def remove_rotation(request: Request, caller: DutyCentre) -> Response:
-    """The one before it goes on."""
+    """Remove a rotation, so that the previous one continues."""
     said = (await read_form(request)).texts("line", "begins_on")
     await submit(request, caller, RemoveRotation, **said)
     return redirect(PAGE)
@@ -84,7 +84,7 @@ async def remove_rotation(request: Request, caller: DutyCentre) -> Response:
 @router.post(PAGE + "/vikar")
 @on_refusal(show_rosters, line="override_line")
 async def make_override(request: Request, caller: DutyCentre) -> Response:
-    """Somebody takes a line over for a while."""
+    """Assign an on-call tier to a person for a period, overriding the rotation."""
     form = await read_form(request)
     await submit(
         request,
@@ -101,7 +101,7 @@ async def make_override(request: Request, caller: DutyCentre) -> Response:
 @router.post(PAGE + "/vikar/{override_id}/fjern")
 @on_refusal(show_rosters)
 async def remove_override(request: Request, caller: DutyCentre, override_id: str) -> Response:
-    """Whose turn it is has the line again."""
+    """Remove an override, so that the rotation applies again."""
     await submit(request, caller, RemoveOverride, override_id=override_id)
     return redirect(PAGE)
 
@@ -109,7 +109,7 @@ async def remove_override(request: Request, caller: DutyCentre, override_id: str
 @router.post(PAGE + "/bytte")
 @on_refusal(show_rosters, person_id="colleague", starts_at="shift")
 async def ask_swap(request: Request, caller: DutyCentre) -> Response:
-    """A shift is `line|start|end`; a colleague is an id, perhaps with a shift to take in return."""
+    """Request a shift swap. A shift is `line|start|end`; a colleague is `id` or `id|shift`."""
     form = await read_form(request)
     person, _, in_return = form.text("colleague").partition("|")
     wanted = {f"return_{name}": part for name, part in _shift(in_return).items()}
@@ -125,7 +125,7 @@ async def answer_swap(
     swap_id: str,
     answer: Literal["accept", "decline", "withdraw"],
 ) -> Response:
-    """Yes, no, or taken back."""
+    """Accept, decline or withdraw a shift swap."""
     await submit(request, caller, AnswerSwap, swap_id=swap_id, answer=answer)
     return redirect(PAGE)
 
@@ -133,7 +133,7 @@ async def answer_swap(
 @router.post(PAGE + "/telefoner")
 @on_refusal(show_rosters, on_call="phones")
 async def set_phones(request: Request, caller: DutyCentre) -> Response:
-    """Rung when nobody on the roster takes it, one a line."""
+    """Save the backup phones, one per line, which are called if the roster does not respond."""
     phones = (await read_form(request)).text("phones").splitlines()
     said = {"phones": [phone for phone in phones if phone.strip()]}
     await submit(request, caller, SetOnCall, utility=caller.utility, on_call=said)
@@ -143,13 +143,13 @@ async def set_phones(request: Request, caller: DutyCentre) -> Response:
 @router.post(PAGE + "/prove")
 @on_refusal(show_rosters)
 async def ask_test_call(request: Request, caller: DutyCentre) -> Response:
-    """One's own phone rings as in an emergency."""
+    """Place a test emergency call to the user's own phone."""
     await submit(request, caller, AskTestCall)
     return redirect(f"{PAGE}?ringt=true")
 
 
 def _holiday_in(shift: Watch) -> bool:
-    """True when some of it falls on a public holiday."""
+    """Return whether any part of a shift falls on a public holiday."""
     if shift.ends_at is None:
         return False
     first, last = shift.starts_at.astimezone(OSLO).date(), last_day(shift.ends_at)
@@ -158,6 +158,6 @@ def _holiday_in(shift: Watch) -> bool:
 
 
 def _shift(chosen: str) -> dict[str, str]:
-    """What an option of a list stands for; nothing for an empty one."""
+    """Parse a `line|start|end` option into shift fields. An empty option gives an empty dict."""
     names = ("line", "starts_at", "ends_at")
     return dict(zip(names, chosen.split("|"), strict=False)) if chosen else {}

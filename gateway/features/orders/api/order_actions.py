@@ -1,4 +1,4 @@
-"""Every move of an order has an address; the contract says which there are."""
+"""Generates an API route for each order action declared in the contract."""
 
 from typing import Annotated, Any
 

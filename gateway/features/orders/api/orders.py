@@ -1,4 +1,4 @@
-"""Orders of work on the public network: what can be had when, and what becomes of each."""
+"""API routes for ordering work on the public network and listing available time windows."""
 
 from __future__ import annotations
 
@@ -27,12 +27,15 @@ router = resource("orders", *WRITES)
 Planner = Annotated[Caller, operator("zone_operator", "duty_officer")]
 
 
-@router.get("/order-kinds", summary="What can be ordered, with lead times and windows")
+@router.get("/order-kinds", summary="List order kinds with their lead times and time windows")
 async def list_order_kinds(caller: SignedIn) -> OrderRules:
     return await caller.call(GetOrderRules())
 
 
-@router.get("/order-kinds/{kind}/windows", summary="Days and windows one can still order for")
+@router.get(
+    "/order-kinds/{kind}/windows",
+    summary="List the available days and time windows for an order kind",
+)
 async def list_order_days(
     caller: SignedIn,
     kind: OrderKind,
@@ -43,7 +46,9 @@ async def list_order_days(
     return await caller.call(ListOrderDays(kind=kind, case_id=case_id, from_=since, to=to))
 
 
-@router.post("/orders/urgent", status_code=201, summary="Send a crew for a firm that calls")
+@router.post(
+    "/orders/urgent", status_code=201, summary="Register an urgent order phoned in by a firm"
+)
 async def register_urgent_order(
     caller: Planner, request: Annotated[RegisterUrgentOrder, from_body(RegisterUrgentOrder)]
 ) -> OrderView:
@@ -57,7 +62,10 @@ async def place_order(
     return await caller.call(request)
 
 
-@router.post("/cases/{case_id}/actions/order_work", summary="The same, answered with the case")
+@router.post(
+    "/cases/{case_id}/actions/order_work",
+    summary="Order work for an approved case and return the case",
+)
 async def order_work(
     caller: Contractor, request: Annotated[PlaceOrder, from_body(PlaceOrder, "case_id")]
 ) -> LabelledCase:
@@ -65,16 +73,16 @@ async def order_work(
     return with_labels(await caller.call(GetCase(case_id=request.case_id)), caller.language)
 
 
-@router.get("/cases/{case_id}/orders", summary="The orders of a case, by time")
+@router.get("/cases/{case_id}/orders", summary="List a case's orders by time")
 async def list_orders_of_case(caller: SignedIn, case_id: PathId) -> Orders:
     return Orders(items=(await caller.call(GetCase(case_id=case_id))).orders)
 
 
-@router.get("/orders", summary="The firm's orders, or the utility's, by time")
+@router.get("/orders", summary="List the firm's or the utility's orders by time")
 async def list_orders(caller: SignedIn, request: Annotated[ListOrders, Query()]) -> Orders:
     return await caller.call(request)
 
 
-@router.get("/orders/{order_id}", summary="One order")
+@router.get("/orders/{order_id}", summary="Get an order")
 async def get_order(caller: SignedIn, order_id: PathId) -> OrderView:
     return await caller.call(GetOrder(order_id=order_id))

@@ -1,4 +1,4 @@
-"""Lead times, windows, closed days and crews: how the utility takes orders."""
+"""Operator portal page for the order rules: lead times, time windows, closed days and crews."""
 
 from __future__ import annotations
 
@@ -19,7 +19,7 @@ Planner = Annotated[Caller, operator("administrator", "zone_operator")]
 
 @router.get("/bestillinger/regler")
 async def show_rules(request: Request, caller: Planner) -> Response:
-    """Everything that decides which windows a firm is offered."""
+    """Show the rules that determine which time windows firms are offered."""
     return await page(
         request,
         caller,
@@ -33,7 +33,7 @@ async def show_rules(request: Request, caller: Planner) -> Response:
 @router.post("/bestillinger/regler")
 @on_refusal(show_rules)
 async def set_rules(request: Request, caller: Planner) -> Response:
-    """One kind, the closed days, or the crews: whatever the form is about."""
+    """Save the posted section of the order rules: one order kind, closed days or crews."""
     form = await read_form(request)
     said: dict[str, Any] = {}
     if kind := form.text("kind"):

@@ -1,4 +1,4 @@
-"""The zone's week: orders by crew and day, and every move of an order."""
+"""Operator portal pages for the weekly order schedule, order actions and checklist review."""
 
 from __future__ import annotations
 
@@ -45,7 +45,7 @@ WAITING = ("sent", "postponed")
 GONE = ("rejected", "cancelled")
 NO_CREW = ("", "")
 Cell = tuple[str, str, date]
-"""Zone and name of a crew, and a day: two zones may call a crew the same."""
+"""A schedule cell's key: zone, crew name and day. Crew names are unique only within a zone."""
 
 
 @router.get("/bestillinger")
@@ -55,9 +55,9 @@ async def show_week(
     uke: Annotated[Day | None, Query()] = None,
     sone: Annotated[str, Query(max_length=40)] = "",
 ) -> Response:
-    """What is urgent or waits for an answer, then the week by crew.
+    """Show urgent and unanswered orders, then the week's schedule by crew.
 
-    `uke` is any day of the week. The weekend is there when somebody goes out.
+    `uke` is any date in the week. Weekend days appear only if they have orders.
     """
     week = Week.of(uke)
     water_off, placed, waiting, rules, zones, calendar = await asyncio.gather(
@@ -91,7 +91,7 @@ async def show_week(
 
 
 async def _all_orders(caller: Caller, **wanted: Any) -> list[OrderView]:
-    """Every page of them, 500 at most: more would not be read."""
+    """Fetch the matching orders across pages, up to 500."""
     found: list[OrderView] = []
     cursor: str | None = ""
     while cursor is not None and len(found) < 500:
@@ -102,7 +102,7 @@ async def _all_orders(caller: Caller, **wanted: Any) -> list[OrderView]:
 
 
 def _rows(orders: list[OrderView], crews: list[Crew]) -> dict[Cell, list[OrderView]]:
-    """Orders without a crew, or with one that is no more, stand under `NO_CREW`."""
+    """Group orders by crew and day. Those with no crew or a deleted one go under `NO_CREW`."""
     shown = {(crew.zone, crew.name) for crew in crews}
     cells: defaultdict[Cell, list[OrderView]] = defaultdict(list)
     for order in orders:
@@ -115,7 +115,7 @@ def _rows(orders: list[OrderView], crews: list[Crew]) -> dict[Cell, list[OrderVi
 
 @router.get("/bestillinger/{order_id}")
 async def show_order(request: Request, caller: Staff, order_id: str) -> Response:
-    """One order with every move open to the reader."""
+    """Show an order with the actions available to the user."""
     order, rules = await asyncio.gather(
         caller.call(GetOrder(order_id=order_id)), caller.call(GetOrderRules())
     )
@@ -140,7 +140,7 @@ MOVES: dict[str, type[OrderAction]] = {
 SILENT = ("accept", "start")
 ASKED_IF_SURE = ("move", "reject")
 CHECKED = {"approve": True, "return": False, "undo": None}
-"""What each button says of a part of the documentation."""
+"""Maps each review button to the checklist item's `approved` value."""
 
 
 @router.post("/bestillinger/{order_id}/{move}")
@@ -149,7 +149,7 @@ CHECKED = {"approve": True, "return": False, "undo": None}
     **{"wanted.date": "day", "wanted.from": "from", "wanted.to": "to"},
 )
 async def move_order(request: Request, caller: Planner, order_id: str, move: str) -> Response:
-    """One move of an order."""
+    """Perform a staff action on an order."""
     if move not in MOVES:
         raise PageNotFound
     form = await read_form(request)
@@ -174,7 +174,7 @@ def _wanted(form: PostedForm) -> dict[str, str | None]:
 @router.post("/saker/{case_id}/kontroll/{item}")
 @on_refusal(case_page)
 async def check_item(request: Request, caller: Checker, case_id: str, item: str) -> Response:
-    """A part of the documentation is in order, must be mended, or is to be checked again."""
+    """Approve or return a checklist item, or undo its review."""
     form = await read_form(request)
     await submit(
         request,

@@ -1,4 +1,4 @@
-"""A firm rings, and the work cannot wait for its application."""
+"""The form for urgent orders that a firm phones in before it has applied."""
 
 from __future__ import annotations
 
@@ -25,16 +25,16 @@ router = operator_pages()
 Planner = Annotated[Caller, operator("zone_operator", "duty_officer")]
 Duty = Annotated[Caller, operator("duty_officer")]
 SEVERITY = "2"
-"""Water runs or is gone, as with a firm's own urgent order."""
+"""The incident severity for a leak or outage, as used for a firm's own urgent order."""
 
 
 @router.get("/bestillinger/haster")
 async def show_form(
     request: Request, caller: Planner, hendelse: Annotated[str, Query(max_length=60)] = ""
 ) -> Response:
-    """Who, where and what; the firms to choose between when a name fits several.
+    """Show the urgent order form, with a choice of firms if the typed name matches several.
 
-    `hendelse` is the incident that calls for it, which has most of the answers.
+    `hendelse` is the related incident, from which most fields are prefilled.
     """
     form = await read_form(request)
     reference = form.text("incident") or hendelse
@@ -62,7 +62,7 @@ async def _incident(caller: Caller, reference: str) -> IncidentView | None:
 @router.post("/bestillinger/haster")
 @on_refusal(show_form, **{f"details.{name}": name for name in ("description", "on_site")})
 async def register(request: Request, caller: Planner) -> Response:
-    """The crew goes out; the firm hears that its application is still to come."""
+    """Register an urgent order. The firm is notified that it must still apply."""
     form = await read_form(request)
     order = await submit(
         request,
@@ -81,9 +81,7 @@ async def register(request: Request, caller: Planner) -> Response:
 @router.post("/bestillinger/haster/uten-foretak")
 @on_refusal(show_form, **{"place.address": "place"})
 async def send_crew(request: Request, caller: Duty) -> Response:
-    """The firm is not approved, and the leak does not wait: the crew goes to an incident, and
-    nothing is ordered in the firm's name.
-    """
+    """Dispatch a crew through an incident, without an order, when the firm is not approved."""
     form = await read_form(request)
     said = [form.text(name) for name in ("description", "orgnr", "on_site")]
     words, reference = "\n".join(part for part in said if part), form.text("incident")
@@ -108,6 +106,6 @@ async def send_crew(request: Request, caller: Duty) -> Response:
 
 
 def _caller(on_site: str) -> dict[str, str]:
-    """Who is to be rung back: a name, and the number behind it if there is one."""
+    """Split the on-site contact into a name and an optional trailing phone number."""
     name = on_site.rstrip("+0123456789 ")
     return {"name": name, "phone": on_site.removeprefix(name)}

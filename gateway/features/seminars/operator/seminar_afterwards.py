@@ -1,4 +1,4 @@
-"""After a seminar: thanks, and what people asked and thought, followed up one by one."""
+"""Operator portal pages for a seminar's thank-you message, questions and feedback."""
 
 from __future__ import annotations
 
@@ -24,7 +24,7 @@ Editor = Annotated[Caller, operator("editor")]
 @router.post("/fagdager/{slug}/takk")
 @on_refusal(show_seminar)
 async def thank(request: Request, caller: Editor, slug: str) -> Response:
-    """Words on its page, and by mail the first time."""
+    """Publish a thank-you message on the seminar's page. The first one is also emailed."""
     thanks = (await read_form(request)).translations("thanks")
     await submit(request, caller, ThankForSeminar, slug=slug, thanks=thanks)
     return redirect(f"/fagdager/{slug}")
@@ -32,7 +32,7 @@ async def thank(request: Request, caller: Editor, slug: str) -> Response:
 
 @router.get("/fagdager/{slug}/innspill")
 async def show_remarks(request: Request, caller: Editor, slug: str) -> Response:
-    """The follow-up list, with how useful it was on average."""
+    """List a seminar's questions and feedback, with the average usefulness score."""
     seminar, found = await asyncio.gather(
         caller.call(GetSeminar(utility=caller.utility, slug=slug)),
         caller.call(ListRemarks(slug=slug)),
@@ -51,7 +51,7 @@ async def show_remarks(request: Request, caller: Editor, slug: str) -> Response:
 
 @router.get("/fagdager/{slug}/innspill/{remark_id}")
 async def show_remark(request: Request, caller: Editor, slug: str, remark_id: str) -> Response:
-    """One that waits, to be answered."""
+    """Show the form for answering a participant's question or feedback."""
     found = await caller.call(ListRemarks(slug=slug))
     remark = next((each for each in found.items if each.remark_id == remark_id), None)
     if remark is None:
@@ -62,7 +62,7 @@ async def show_remark(request: Request, caller: Editor, slug: str, remark_id: st
 @router.post("/fagdager/{slug}/innspill/{remark_id}")
 @on_refusal(show_remark)
 async def answer(request: Request, caller: Editor, slug: str, remark_id: str) -> Response:
-    """Answered, or closed without."""
+    """Answer a participant's question or feedback, or close it without an answer."""
     form = await read_form(request)
     said = "" if form.text("go") == "close" else form.text("answer")
     if not said and form.text("go") != "close":

@@ -1,4 +1,4 @@
-"""The day of a seminar: who comes, name badges, and counting at the door."""
+"""Operator portal pages for a seminar's sign-up list, name badges and attendance."""
 
 from __future__ import annotations
 
@@ -20,26 +20,26 @@ Editor = Annotated[Caller, operator("editor")]
 
 @router.get("/fagdager/{slug}/pameldte")
 async def show_sign_ups(request: Request, caller: Editor, slug: str) -> Response:
-    """Who comes to each slot, and who waits."""
+    """List each slot's confirmed and waitlisted sign-ups."""
     return await _show(request, caller, slug, "operator/sign_ups.html")
 
 
 @router.get("/fagdager/{slug}/navneskilt")
 async def show_badges(request: Request, caller: Editor, slug: str) -> Response:
-    """One for each seat, to be printed."""
+    """Show printable name badges, one per seat."""
     return await _show(request, caller, slug, "operator/badges.html")
 
 
 @router.get("/fagdager/{slug}/oppmote")
 async def show_attendance(request: Request, caller: Editor, slug: str) -> Response:
-    """On a phone at the door: a press for each firm."""
+    """Show the attendance page, designed for checking firms in on a phone."""
     return await _show(request, caller, slug, "operator/attendance.html")
 
 
 @router.post("/fagdager/{slug}/oppmote/{number}")
 @on_refusal(show_attendance)
 async def count(request: Request, caller: Editor, slug: str, number: int) -> Response:
-    """So many of a firm are here; back to where it stands on the list."""
+    """Record how many people from a firm attended, and return to its row in the list."""
     form = await read_form(request)
     firm, came = form.text("sign_up_id"), form.number("came")
     await submit(

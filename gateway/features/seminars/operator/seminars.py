@@ -1,4 +1,4 @@
-"""Fagdager: planned, published, and who comes."""
+"""Operator portal pages for planning, publishing and cancelling seminars ("Fagdager")."""
 
 from __future__ import annotations
 
@@ -32,7 +32,7 @@ Editor = Annotated[Caller, operator("editor")]
 async def show_seminars(
     request: Request, caller: Editor, cursor: Annotated[str, Query(max_length=100)] = ""
 ) -> Response:
-    """Drafts, what is coming, and what was held."""
+    """List draft, upcoming and past seminars."""
     utility = caller.utility
     drafts, coming, held = await asyncio.gather(
         caller.call(ListSeminars(utility=utility, which="drafts", limit=100)),
@@ -52,21 +52,21 @@ async def show_seminars(
 
 @router.get("/fagdager/ny")
 async def show_new(request: Request, caller: Editor) -> Response:
-    """An empty plan."""
+    """Show the form for a new seminar."""
     return await _show_form(request, caller, None)
 
 
 @router.post("/fagdager/ny")
 @on_refusal(show_new, **FIELDS)
 async def plan(request: Request, caller: Editor) -> Response:
-    """A draft, shown as it will stand."""
+    """Save a draft seminar and redirect to its preview."""
     draft = await submit(request, caller, WriteSeminar, **read_plan(await read_form(request)))
     return redirect(f"/fagdager/{draft.slug}")
 
 
 @router.get("/fagdager/{slug}")
 async def show_seminar(request: Request, caller: Editor, slug: str) -> Response:
-    """As anybody reads it, with what there is to do about it."""
+    """Show a seminar as the public sees it, with the editor's actions."""
     seminar, known = await asyncio.gather(_find(caller, slug), professions(caller))
     return await page(
         request,
@@ -81,7 +81,7 @@ async def show_seminar(request: Request, caller: Editor, slug: str) -> Response:
 @router.post("/fagdager/{slug}")
 @on_refusal(show_seminar)
 async def decide(request: Request, caller: Editor, slug: str) -> Response:
-    """Publish it, invite to it, or call it off; a draft that is called off is gone."""
+    """Publish a seminar, send its invitations, or cancel it. A cancelled draft is deleted."""
     form = await read_form(request)
     if move := {"publish": PublishSeminar, "invite": InviteToSeminar}.get(form.text("go")):
         await submit(request, caller, move, slug=slug)
@@ -92,14 +92,14 @@ async def decide(request: Request, caller: Editor, slug: str) -> Response:
 
 @router.get("/fagdager/{slug}/endre")
 async def show_plan(request: Request, caller: Editor, slug: str) -> Response:
-    """The plan, to be changed."""
+    """Show the form for editing a seminar."""
     return await _show_form(request, caller, await _find(caller, slug))
 
 
 @router.post("/fagdager/{slug}/endre")
 @on_refusal(show_plan, **FIELDS)
 async def change(request: Request, caller: Editor, slug: str) -> Response:
-    """As written, unless a colleague was first."""
+    """Update a seminar, unless a colleague has changed it meanwhile."""
     await submit(request, caller, WriteSeminar, slug=slug, **read_plan(await read_form(request)))
     return redirect(f"/fagdager/{slug}")
 

@@ -64,13 +64,13 @@ class AfterApproval:
         )
 
     @property
-    def must_mend(self) -> bool:
+    def needs_fixing(self) -> bool:
         """Whether the firm must still fix a returned documentation item or a failed inspection."""
         returned = any(each.status == "returned" for each in self.checklist().items)
         return returned or is_to_inspect_again(self._list_orders())
 
     @property
-    def delivered_anew_at(self) -> datetime | None:
+    def redelivered_at(self) -> datetime | None:
         """When the oldest redelivered item that awaits another check was delivered, or None."""
         parts = [each for each in self.checklist().items if each.status == "delivered"]
         anew = [each.delivered_at for each in parts if each.checked_at and each.delivered_at]

@@ -98,7 +98,7 @@ class GuardedCase:
             replaced_by=newer.definition.version
             if newer and requires_renewal(self.type, newer)
             else None,
-            standing=access.standing_of(row, self.actor),
+            standing=access.access_level_of(row, self.actor),
             urgent=urgent,
             work_follows=self.work_terms is not None,
             hindrances=hindrances,

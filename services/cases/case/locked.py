@@ -62,7 +62,7 @@ class LockedCase(VisibleCase):
 
         Raises NotYourPart, RoleMissing.
         """
-        standing = access.standing_of(self.row, self.actor)
+        standing = access.access_level_of(self.row, self.actor)
         if standing != "applicant":
             raise NotYourPart(standing=standing)
         ensure_role(self.actor, *FIRM_WRITERS)
@@ -97,7 +97,7 @@ class LockedCase(VisibleCase):
             self.row.status = transition.target
             if lifecycle.waiting_on(self.row.lifecycle, before) == "nobody":
                 self.row.due_at = None  # clear the due date set by an open question
-            self._give_turn()
+            self._set_turn()
             obligations.update_for_status(self, before)
         elif transition.target and self.row.appeal:  # under appeal: update the status to resume
             changes = {"status_before": transition.target}
@@ -146,12 +146,12 @@ class LockedCase(VisibleCase):
         row.waiting_on, row.due_at = "nobody", None
         if row.asked_at:
             row.waiting_on, row.due_at = "utility", row.asked_at
-        elif row.status in TO_BE_BUILT and self.after_approval.must_mend:
+        elif row.status in TO_BE_BUILT and self.after_approval.needs_fixing:
             row.waiting_on = "firm"
-        elif row.status in TO_BE_BUILT and (since := self.after_approval.delivered_anew_at):
+        elif row.status in TO_BE_BUILT and (since := self.after_approval.redelivered_at):
             row.waiting_on, row.due_at = "utility", since
 
-    def _give_turn(self) -> None:
+    def _set_turn(self) -> None:
         """Set `waiting_on` to the side that must act in the new status."""
         row, side = self.row, lifecycle.waiting_on(self.row.lifecycle, self.row.status)
         if row.status == "completion_reported" and self.after_approval.checklist().owed:
@@ -223,7 +223,7 @@ class LockedCase(VisibleCase):
         self.set_form({})
         self.remove_files(documents.list_unsent(self.work.session, self.row.id))
 
-    def mark_news(self, by: Actor) -> None:
+    def mark_unread_change(self, by: Actor) -> None:
         """Flag the case as having unread changes for the other side; the system counts as the
         utility.
         """
@@ -292,7 +292,7 @@ class LockedCase(VisibleCase):
         row.moves += 1
         row.version += 1
         row.updated_at = self.work.now
-        self.mark_news(by)
+        self.mark_unread_change(by)
         self.work.append(
             CaseHistory(
                 case_id=row.id,

@@ -13,8 +13,8 @@ from services.cases.model import KnownFirm
 from services.cases.store import case_types
 from services.chassis.db.work import Work
 
-MOST_OF_TITLE = 100
-MOST_OF_WHY = 1000
+MAX_TITLE_LENGTH = 100
+MAX_REASON_LENGTH = 1000
 
 
 def application_after(work: Work, kind: OrderKind | None = None) -> CaseType | None:
@@ -48,13 +48,13 @@ def begin_draft(
 ) -> LockedDraft:
     """Create a draft prefilled with the answers for emergency work, for the firm to review."""
     terms = application.definition.work or WorkTerms()
-    why = {terms.urgent_why: description[:MOST_OF_WHY]} if terms.urgent_why else {}
+    why = {terms.urgent_why: description[:MAX_REASON_LENGTH]} if terms.urgent_why else {}
     answers = application.normalise({**terms.urgent_answers, **why})
     draft = LockedDraft.begin(
         work,
         application,
         firm.ref,
-        title=description.splitlines()[0][:MOST_OF_TITLE],
+        title=description.splitlines()[0][:MAX_TITLE_LENGTH],
         form=answers,
         origin=origin.model_copy(update={"prefilled": list(answers)}),
     )

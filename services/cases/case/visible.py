@@ -71,7 +71,7 @@ class VisibleCase(GuardedCase):
 
         Raises NotYourPart, or ActionNotOpen if it is submitted.
         """
-        standing = access.standing_of(self.row, self.actor)
+        standing = access.access_level_of(self.row, self.actor)
         if standing != "applicant":
             raise NotYourPart(standing=standing)
         if self.row.status != "draft":
@@ -104,7 +104,7 @@ class VisibleCase(GuardedCase):
             deficiencies=letters.list_views(session, row.id) if related.letters else [],
             prepared=prepared,
             proposal=None if self.by_firm else self._proposal(),
-            away=self._away(),
+            away=self._absence_views(),
             waits_for_absent=self._waits_for_absent(),
             decision=row.decision,
             earlier_decisions=row.earlier_decisions,
@@ -120,7 +120,7 @@ class VisibleCase(GuardedCase):
             newer=newer,
             sequence=row.version,
             parties=[applicant, *(self._other_parties() if related.parties else ())],
-            standing=access.standing_of(row, self.actor),
+            standing=access.access_level_of(row, self.actor),
             contact=row.contact,
             exemptions=self._exemptions() if related.exemptions else [],
             continues=cases.get_link(session, row.continues),
@@ -159,14 +159,14 @@ class VisibleCase(GuardedCase):
     @cached_property
     def absences(self) -> Sequence[Absence]:
         """The current absences of the utility's approvers."""
-        return absences.list_running(self.work.session, self.row.utility, self.work.now)
+        return absences.list_current(self.work.session, self.row.utility, self.work.now)
 
     def other_approvers(self, author: str) -> set[str]:
         """Return the ids of all approvers except `author`, including absent ones."""
         approvers = identity.list_staff(self.work.session, self.row.utility, "approver")
         return {each.person_id for each in approvers} - {author}
 
-    def all_away(self, approvers: set[str]) -> bool:
+    def all_absent(self, approvers: set[str]) -> bool:
         """Return whether `approvers` is not empty and every approver in it is absent."""
         return bool(approvers) and approvers <= {each.person_id for each in self.absences}
 
@@ -175,9 +175,9 @@ class VisibleCase(GuardedCase):
         if self.by_firm or self.row.status != "awaiting_approval" or proposal is None:
             return False
         author = proposal.proposed_by.person_id if proposal.proposed_by else ""
-        return self.all_away(self.other_approvers(author))
+        return self.all_absent(self.other_approvers(author))
 
-    def _away(self) -> list[AbsenceView]:
+    def _absence_views(self) -> list[AbsenceView]:
         """Return the current absences, for staff only and only while the case awaits approval."""
         if self.by_firm or self.row.status != "awaiting_approval":
             return []
@@ -206,7 +206,7 @@ class VisibleCase(GuardedCase):
 
     def _other_parties(self) -> list[PartyView]:
         """Return the parties; only the applicant and staff see unanswered invitations."""
-        sees_all = access.standing_of(self.row, self.actor) in {"applicant", "utility"}
+        sees_all = access.access_level_of(self.row, self.actor) in {"applicant", "utility"}
         others = parties.list_current(self.work.session, self.row.id)
         return [party.view() for party in others if sees_all or party.state == "active"]
 

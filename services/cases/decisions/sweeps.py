@@ -37,15 +37,15 @@ def tell_stand_ins(work: Work) -> int:
     """Notify the stand-ins of absences that have just begun, with the count of pending
     proposals.
     """
-    begun = absences.lock_begun(work.session, work.now)
+    begun = absences.lock_unnotified(work.session, work.now)
     for absence in begun:
         absence.told_at = work.now
-        told = StandInBegan(
+        event = StandInBegan(
             person_id=absence.person_id,
             name=absences.name(work.session, absence.person_id).name,
             stand_in=absences.name(work.session, absence.stand_in_id),
             ends_at=absence.ends_at,
             waiting=absences.count_waiting(work.session, absence.utility),
         )
-        work.emit(told, utility=absence.utility)
+        work.emit(event, utility=absence.utility)
     return len(begun)

@@ -61,7 +61,7 @@ def _name_targets(case: LockedCase, items: Sequence[LetterItem]) -> dict[str, Te
     return names
 
 
-def ensure_day_to_answer(case: LockedCase, due_on: date | None, *, sure: bool) -> None:
+def ensure_valid_due_date(case: LockedCase, due_on: date | None, *, sure: bool) -> None:
     """Validate a letter's due date.
 
     Raises DateInThePast, and InvalidRequest for a date very near or far ahead unless `sure`.

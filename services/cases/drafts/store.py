@@ -8,10 +8,10 @@ from sqlalchemy.dialects.postgresql import TSQUERY
 from services.cases.catalogue.case_type import CaseType
 from services.cases.contract.types.drafts import Duplicate
 from services.cases.model import Case
-from services.cases.store.words import FOUND_WORDS
+from services.cases.store.words import INDEXED_WORDS
 from services.chassis.db.work import Work
 
-MOST = 5
+MAX_DUPLICATES = 5
 
 
 def find_duplicates(work: Work, case: Case, case_type: CaseType) -> list[Duplicate]:
@@ -30,11 +30,11 @@ def find_duplicates(work: Work, case: Case, case_type: CaseType) -> list[Duplica
             Case.id != case.id,
             Case.submitted_at.is_not(None),
             Case.waiting_on != "nobody",
-            FOUND_WORDS.op("@@")(cast(asked, TSQUERY)),
+            INDEXED_WORDS.op("@@")(cast(asked, TSQUERY)),
         )
         .order_by(Case.updated_at.desc(), Case.id)
-        .limit(MOST * 4)
+        .limit(MAX_DUPLICATES * 4)
     ).all()
     own = [each for each in similar if each.firm.firm_id == case.firm.firm_id]
-    shown = [Duplicate(own=True, case=each.ref) for each in own[:MOST]]
+    shown = [Duplicate(own=True, case=each.ref) for each in own[:MAX_DUPLICATES]]
     return [*shown, Duplicate(own=False)] if len(own) < len(similar) else shown

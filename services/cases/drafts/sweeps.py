@@ -42,10 +42,10 @@ def remove_forgotten_files(work: Work) -> int:
 
     A draft's files are retained as long as the draft.
     """
-    rows = due.lock_with_forgotten_files(work.session, work.now)
+    rows = due.lock_with_abandoned_files(work.session, work.now)
     for row in rows:
-        forgotten = documents.list_unsent(
+        abandoned = documents.list_unsent(
             work.session, row.id, before=work.now - UNSENT_FILE_LIFETIME
         )
-        lock_as_system(work, row).remove_files(forgotten)
+        lock_as_system(work, row).remove_files(abandoned)
     return len(rows)

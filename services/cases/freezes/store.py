@@ -9,9 +9,9 @@ from sqlalchemy.orm import Session
 
 from services.cases.model import Case, FreezeReminder, FreezeWindow, Letter
 
-AHEAD = timedelta(days=7)
+REMINDER_LEAD_TIME = timedelta(days=7)
 """How long before a freeze the reminder is sent; immediately if it is announced later."""
-AT_ONCE = 50
+BATCH_SIZE = 50
 
 
 def lock_due(session: Session, at: datetime) -> list[tuple[FreezeWindow, Letter, Case]]:
@@ -33,14 +33,14 @@ def lock_due(session: Session, at: datetime) -> list[tuple[FreezeWindow, Letter,
             FreezeWindow.cancelled_at.is_(None),
             FreezeWindow.announced_at <= at,
             FreezeWindow.starts_at > at,
-            FreezeWindow.starts_at <= at + AHEAD,
+            FreezeWindow.starts_at <= at + REMINDER_LEAD_TIME,
             FreezeWindow.blocks.contains(["supplements"]),
             Letter.closed_at.is_(None),
             Case.status == "information_requested",
             FreezeReminder.case_id.is_(None),
         )
         .order_by(FreezeWindow.starts_at, Letter.case_id)
-        .limit(AT_ONCE)
+        .limit(BATCH_SIZE)
         .with_for_update(of=Case, skip_locked=True)
     )
     return [(window, letter, case) for window, letter, case in rows]

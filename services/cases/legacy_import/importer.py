@@ -31,17 +31,17 @@ from services.chassis.ids import new_id
 from services.chassis.messages import Actor
 from services.chassis.norway import start_of_day
 
-READ_AT_ONCE = 500
-BROUGHT_AT_ONCE = 250
+VALIDATE_BATCH_SIZE = 500
+IMPORT_BATCH_SIZE = 250
 """Rows imported per transaction: about a second at most, with no contended locks."""
 CHANGED_HERE = LegacyProblem(column="number", code="changed_here", keeps_out=False)
 NUMBER_TAKEN = LegacyProblem(column="number", code="number_taken", keeps_out=True)
 ROLES: tuple[PartyRole, PartyRole] = ("PRO", "UTF")
 
 
-def read_next(work: Work) -> int:
+def validate_next(work: Work) -> int:
     """Validate the next batch of staged rows and return its size."""
-    rows = imports.lock_due(work.session, "unread", READ_AT_ONCE)
+    rows = imports.lock_due(work.session, "unread", VALIDATE_BATCH_SIZE)
     if not rows:
         return 0
     words = imports.get_vocabulary(work.session, rows[0].utility, work.now)
@@ -61,11 +61,11 @@ def _read(row: StagedCase, words: Vocabulary, work: Work) -> LegacyCase | None:
     return case
 
 
-def bring_next(work: Work) -> int:
+def import_next(work: Work) -> int:
     """Create or update the cases for the next batch of ready rows and return its size."""
-    rows = imports.lock_due(work.session, "ready", BROUGHT_AT_ONCE)
+    rows = imports.lock_due(work.session, "ready", IMPORT_BATCH_SIZE)
     if not rows:
-        imports.rest_where_done(work.session)
+        imports.stop_finished(work.session)
         return 0
     brought = _Batch(work, rows).bring()
     imports.write_back(work.session, rows)
@@ -73,9 +73,9 @@ def bring_next(work: Work) -> int:
     return len(rows)
 
 
-def find_firms_next(work: Work) -> int:
+def link_firms_next(work: Work) -> int:
     """Link imported cases to applicants and parties approved since; return the number of cases."""
-    found = _give_to_applicants(work) or _let_parties_in(work)
+    found = _link_applicants(work) or _link_parties(work)
     for row in found:
         row.version += 1
     if found:
@@ -83,15 +83,15 @@ def find_firms_next(work: Work) -> int:
     return len(found)
 
 
-def _give_to_applicants(work: Work) -> list[Case]:
-    found = firms.lock_applied(work.session, BROUGHT_AT_ONCE)
+def _link_applicants(work: Work) -> list[Case]:
+    found = firms.lock_unlinked_applicants(work.session, IMPORT_BATCH_SIZE)
     for row, firm in found:
         row.firm = firm.ref
     return [row for row, _ in found]
 
 
-def _let_parties_in(work: Work) -> list[Case]:
-    found = firms.lock_joined(work.session, BROUGHT_AT_ONCE)
+def _link_parties(work: Work) -> list[Case]:
+    found = firms.lock_unlinked_parties(work.session, IMPORT_BATCH_SIZE)
     for awaited, row, firm in found:
         work.session.delete(awaited)
         others = parties.list_current(work.session, row.id)  # it may already be invited
@@ -103,7 +103,7 @@ def _let_parties_in(work: Work) -> list[Case]:
 def _publish(work: Work, utility: str, rows: Sequence[Case]) -> None:
     if not rows:
         return
-    said = [
+    summaries = [
         BroughtCase(
             case_id=row.id,
             revision=row.version,
@@ -115,7 +115,7 @@ def _publish(work: Work, utility: str, rows: Sequence[Case]) -> None:
         )
         for row in rows
     ]
-    event = LegacyCasesBrought(batch=new_id(), cases=said)
+    event = LegacyCasesBrought(batch=new_id(), cases=summaries)
     work.emit(event, utility=utility, by=Actor.system("cases", utility))
 
 
@@ -127,8 +127,8 @@ class _Batch:
         self.utility = rows[0].utility
         session = work.session
         self.words = imports.get_vocabulary(session, self.utility, work.now)
-        understood = {row.number: self._understand(row) for row in rows}
-        self.understood = {number: case for number, case in understood.items() if case}
+        parsed = {row.number: self._parse(row) for row in rows}
+        self.understood = {number: case for number, case in parsed.items() if case}
         named = {
             n
             for each in self.understood.values()
@@ -138,7 +138,9 @@ class _Batch:
         new = [row.number for row in rows if row.case_id is None]
         self.taken = imports.list_taken(session, self.utility, new)
         known = [row.case_id for row in rows if row.case_id]
-        self.known = {case.id: case for case in cases.lock_free(session, known)} if known else {}
+        self.known = (
+            {case.id: case for case in cases.lock_skipping_locked(session, known)} if known else {}
+        )
         self.caseworkers = {
             person.name: person
             for person in identity.list_staff(session, self.utility, "caseworker")
@@ -151,7 +153,7 @@ class _Batch:
         self._add_new()
         return [case for case in brought if case is not None]
 
-    def _understand(self, row: StagedCase) -> LegacyCase | None:
+    def _parse(self, row: StagedCase) -> LegacyCase | None:
         case = _read(row, self.words, self.work)
         if case is None:
             row.state = "stopped"
@@ -242,7 +244,7 @@ class _Batch:
         turn.
         """
         session = self.work.session
-        further = [each for row, legacy in self.new for each in self._further_firms(row, legacy)]
+        further = [each for row, legacy in self.new for each in self._other_parties(row, legacy)]
         session.add_all(row for row, _ in self.new)
         session.flush()  # the rows below reference the cases
         session.add_all(further)
@@ -252,7 +254,7 @@ class _Batch:
                 rule = case_type.definition.deadline
                 clocks.advance(session, row, rule, "start", row.received_at)
 
-    def _further_firms(self, row: Case, legacy: LegacyCase) -> Iterator[CaseParty | AwaitedParty]:
+    def _other_parties(self, row: Case, legacy: LegacyCase) -> Iterator[CaseParty | AwaitedParty]:
         """Yield a party for the designer and the builder, skipping duplicates and the applicant."""
         named = dict(zip((legacy.designer, legacy.builder), ROLES, strict=True))
         for orgnr, role in named.items():

@@ -43,7 +43,7 @@ from services.chassis.tables import NoTable, match_columns
 from services.chassis.text import clean_line, clean_text
 from services.chassis.wake import wake
 
-LONGEST_NUMBER = 60
+MAX_NUMBER_LENGTH = 60
 
 
 def stage_legacy_cases(request: StageLegacyCases, work: Work) -> StagedRows:
@@ -64,7 +64,7 @@ def stage_legacy_cases(request: StageLegacyCases, work: Work) -> StagedRows:
     without_number = []
     for line, said in numbered:
         number = clean_line(said.pop("number", ""))
-        if not 0 < len(number) <= LONGEST_NUMBER:
+        if not 0 < len(number) <= MAX_NUMBER_LENGTH:
             without_number += [line] if said else []
             continue
         first = rows.setdefault(
@@ -73,7 +73,7 @@ def stage_legacy_cases(request: StageLegacyCases, work: Work) -> StagedRows:
         if first["cells"] != said and not first["other"]:
             first["other"] = {"line": line, "cells": said}
     staged = imports.stage(work.session, work.actor.utility, request.upload, list(rows.values()))
-    _look_at_them(work)
+    _wake_importer(work)
     return StagedRows(**staged._asdict(), without_number=without_number, mapping=columns.mapping)
 
 
@@ -119,7 +119,7 @@ def mend_legacy_row(request: MendLegacyRow, work: Work) -> LegacyRow:
     changed = {name: [before.get(name, ""), said] for name, said in request.cells.items()}
     facts = {"number": row.number, "changed": changed}
     work.record("legacy_row_mended", chain=_chain(work), facts=facts)
-    _look_at_them(work)
+    _wake_importer(work)
     return row.view()
 
 
@@ -134,7 +134,7 @@ def explain_legacy_word(request: ExplainLegacyWord, work: Work) -> Nothing:
     said = (request.column, request.written, request.means)
     imports.explain(work.session, work.actor.utility, *said)
     work.record("legacy_word_explained", chain=_chain(work), facts=request.model_dump())
-    _look_at_them(work)
+    _wake_importer(work)
     return Nothing()
 
 
@@ -147,7 +147,7 @@ def bring_over_legacy_cases(request: BringOverLegacyCases, work: Work) -> Legacy
     by = PersonRef(person_id=work.actor.user_id, name=work.actor.name)
     imports.begin(work.session, work.actor.utility, by, work.now, go=request.go)
     work.record("legacy_cases_brought_over", chain=_chain(work), facts={"go": request.go})
-    _look_at_them(work)
+    _wake_importer(work)
     return _view(work)
 
 
@@ -163,7 +163,7 @@ def _view(work: Work) -> LegacyImport:
     session, utility = work.session, work.actor.utility
     states, begun = (
         imports.count_states(session, utility),
-        imports.find_begun(session, utility),
+        imports.find_run(session, utility),
     )
     types = case_types.list_newest(session, utility, work.now)
     return LegacyImport(
@@ -200,5 +200,5 @@ def _chain(work: Work) -> str:
     return f"legacy_import:{work.actor.utility}"
 
 
-def _look_at_them(work: Work) -> None:
+def _wake_importer(work: Work) -> None:
     work.after_commit.append(partial(wake, "bring_legacy_cases", 1))

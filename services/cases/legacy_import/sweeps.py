@@ -8,9 +8,9 @@ from services.chassis.db.work import Work
 
 def bring_legacy_cases(work: Work) -> int:
     """Validate the next staged rows or, if there are none, import the next ready rows."""
-    return importer.read_next(work) or importer.bring_next(work)
+    return importer.validate_next(work) or importer.import_next(work)
 
 
 def find_firms_of_legacy_cases(work: Work) -> int:
     """Link imported cases to firms that were approved after the import."""
-    return importer.find_firms_next(work)
+    return importer.link_firms_next(work)

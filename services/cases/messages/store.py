@@ -11,11 +11,11 @@ from sqlalchemy.orm import Session
 from services.cases.contract.types.dialogue import Side
 from services.cases.model import Case, MessageNotice
 
-QUIET = timedelta(seconds=60)
+DEBOUNCE = timedelta(seconds=60)
 """Debounce period: messages closer together than this share one notification."""
-LONGEST = timedelta(minutes=10)
+MAX_DELAY = timedelta(minutes=10)
 """Maximum delay of a notification while new messages continue to arrive."""
-AT_ONCE = 100
+BATCH_SIZE = 100
 
 
 def schedule(session: Session, case: Case, side: Side, at: datetime) -> None:
@@ -40,9 +40,11 @@ def lock_due(session: Session, at: datetime) -> list[tuple[MessageNotice, Case]]
     rows = session.execute(
         select(MessageNotice, Case)
         .join(Case, Case.id == MessageNotice.case_id)
-        .where(or_(MessageNotice.last_at <= at - QUIET, MessageNotice.first_at <= at - LONGEST))
+        .where(
+            or_(MessageNotice.last_at <= at - DEBOUNCE, MessageNotice.first_at <= at - MAX_DELAY)
+        )
         .order_by(MessageNotice.first_at)
-        .limit(AT_ONCE)
+        .limit(BATCH_SIZE)
         .with_for_update(skip_locked=True)
     )
     return [(notice, case) for notice, case in rows]

@@ -17,9 +17,9 @@ from services.cases.store import access, cases, dialogue, documents, identity
 from services.chassis.db.work import Work
 from services.chassis.messages import Actor, FieldError, InvalidRequest
 
-MOST_MAILED = 20
+MAX_EMAILED_MESSAGES = 20
 """Daily limit on emailed messages per person and case, since a reply address can leak."""
-A_DAY = timedelta(days=1)
+EMAIL_LIMIT_WINDOW = timedelta(days=1)
 
 
 def write(work: Work, request: SendMessage, *, by_mail: bool = False) -> CaseMessage:
@@ -31,7 +31,7 @@ def write(work: Work, request: SendMessage, *, by_mail: bool = False) -> CaseMes
     case = LockedCase.load(work, request.case_id)
     firm = work.actor.audience == "contractor"
     ensure_role(work.actor, *(FIRM_CORRESPONDENTS if firm else STAFF_CORRESPONDENTS))
-    standing = access.standing_of(case.row, work.actor)
+    standing = access.access_level_of(case.row, work.actor)
     if standing == "read":
         raise NotYourPart(standing=standing)
     if case.row.status == "draft":
@@ -48,7 +48,7 @@ def write(work: Work, request: SendMessage, *, by_mail: bool = False) -> CaseMes
     return message
 
 
-def writer_by_mail(work: Work, case_id: str, person_id: str) -> Actor | None:
+def actor_for_email(work: Work, case_id: str, person_id: str) -> Actor | None:
     """Return an actor for an email's sender if they may write for the case's firm, else None.
 
     Staff must use the portal: email is too weakly authenticated to speak for the utility.
@@ -58,11 +58,11 @@ def writer_by_mail(work: Work, case_id: str, person_id: str) -> Actor | None:
     person = session.get(KnownPerson, person_id)
     if case is None or person is None or not person.active:
         return None
-    firm, since = case.firm, work.now - A_DAY
+    firm, since = case.firm, work.now - EMAIL_LIMIT_WINDOW
     if (
         f"{firm.firm_id}@{case.utility}" not in person.works_for
         or identity.is_firm_stopped(session, firm.firm_id, case.utility)
-        or dialogue.count_mailed(session, case_id, person_id, since) >= MOST_MAILED
+        or dialogue.count_mailed(session, case_id, person_id, since) >= MAX_EMAILED_MESSAGES
     ):
         return None
     return Actor(
@@ -90,7 +90,7 @@ def _ensure_note_fits(request: SendMessage, actor: Actor) -> None:
 def _notify_other_side(case: LockedCase, message: CaseMessage) -> None:
     session, own = case.work.session, message.side
     other: Side = "utility" if own == "firm" else "firm"
-    case.mark_news(case.actor)
+    case.mark_unread_change(case.actor)
     store.cancel(session, case.row, own)
     store.schedule(session, case.row, other, case.work.now)
     if own == "utility":

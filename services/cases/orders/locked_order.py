@@ -116,7 +116,7 @@ class LockedOrder(VisibleOrder):
         needed = "turn_on" if Water(placed).is_off else None
         for row in placed:
             if row.status in {*COMING, "postponed"} and row.kind != needed:
-                cls(case, row)._call_off(reason)
+                cls(case, row)._cancel(reason)
 
     @classmethod
     def route_all(cls, case: LockedCase) -> None:
@@ -137,7 +137,7 @@ class LockedOrder(VisibleOrder):
         self.case.note("order_route", self.facts())
         self.emit(OrderRouted, zone_email=self.zone_email)
 
-    def call_off_needless_turn_on(self, reason: str) -> None:
+    def cancel_needless_turn_on(self, reason: str) -> None:
         """Cancel the turn-on orders that are left after their shut-off order was abandoned.
 
         Left open, such an order would hide a later shut-off that has no turn-on order.
@@ -147,29 +147,29 @@ class LockedOrder(VisibleOrder):
             return
         for row in placed:
             if row.kind == "turn_on" and row.status in {*COMING, "postponed"}:
-                type(self)(self.case, row)._call_off(reason, nothing_to_turn_on=True)
+                type(self)(self.case, row)._cancel(reason, nothing_to_turn_on=True)
 
     @classmethod
-    def call_off_work(cls, case: LockedCase) -> None:
+    def cancel_work_orders(cls, case: LockedCase) -> None:
         """Cancel the pending orders for work that was completed without them, notifying the firm.
 
         Raises ChangeTooLate if the crew may already be on its way.
         """
-        for order in cls.list_coming_for_work(case):
+        for order in cls.list_pending_work_orders(case):
             limit = order.change_until
             if limit is not None and limit <= order.work.now:
                 raise ChangeTooLate(limit=limit.isoformat())
-            order._call_off("")
-            order.call_off_needless_turn_on("")
+            order._cancel("")
+            order.cancel_needless_turn_on("")
 
     @classmethod
-    def list_coming_for_work(cls, case: LockedCase) -> list[Self]:
+    def list_pending_work_orders(cls, case: LockedCase) -> list[Self]:
         """Return the orders for the construction work itself that have not been started."""
         placed = orders.list_of_case(case.work.session, case.row.id)
         coming = {*COMING, "postponed"}
         return [cls(case, row) for row in placed if row.kind in FOR_WORK and row.status in coming]
 
-    def _call_off(self, reason: str, *, nothing_to_turn_on: bool = False) -> None:
+    def _cancel(self, reason: str, *, nothing_to_turn_on: bool = False) -> None:
         self.row.status = "cancelled"
         self._write("cancel", reason)
         self.case.note("order_cancel", {**self.facts(), "reason": reason})
@@ -207,7 +207,7 @@ class LockedOrder(VisibleOrder):
         RoleMissing, and ActionNotOpen after a day or if later events have superseded the order.
         """
         self.ensure_open("reopen")
-        if self._is_followed:
+        if self._is_superseded:
             raise ActionNotOpen(action="reopen", status=self.row.status, reason="followed")
         before = self.row.log[-2].status
         if self._has_lost_its_crew():
@@ -215,7 +215,7 @@ class LockedOrder(VisibleOrder):
         self.apply("reopen", reason=reason, status=before)
 
     @property
-    def _is_followed(self) -> bool:
+    def _is_superseded(self) -> bool:
         """Whether the water was turned on or off again since, or the case has ended.
 
         The end of the case does not supersede a turn-on order.
@@ -284,7 +284,7 @@ class LockedOrder(VisibleOrder):
             return None
         return OrderWindow(starts_at=row.starts_at, ends_at=row.ends_at)
 
-    def give_up_window(self) -> None:
+    def release_window(self) -> None:
         """Release the order's time window and crew for other orders."""
         self.row.starts_at = self.row.ends_at = None
         self.row.crew = ""

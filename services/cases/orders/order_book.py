@@ -103,7 +103,7 @@ class OrderBook:
 
         Raises NoSuchCrew, NoWorkThatDay, WindowTaken.
         """
-        if crew and not self._crews_called(crew):
+        if crew and not self._crews_with_code(crew):
             raise NoSuchCrew(errors=[FieldError(field="crew", code="no_such_crew")])
         if wanted.day < local_day(self.work.now):
             raise NoWorkThatDay(errors=[FieldError(field="wanted.date", code="date_in_the_past")])
@@ -118,7 +118,7 @@ class OrderBook:
                 return booked
         raise WindowTaken(next=self._next_free(wanted.day))
 
-    def is_odd(self, at: Interval) -> bool:
+    def is_unusual(self, at: Interval) -> bool:
         """Return whether the time is a likely typo: at night, on a day off or beyond the
         horizon.
         """
@@ -136,11 +136,11 @@ class OrderBook:
     def _find(self, at: Interval, crew: str = "") -> Booked | None:
         if plans_by_hand(self.rules, self.zone):
             return Booked(at, "")
-        crews = self._crews_called(crew) or crews_for(self.rules, self.zone, self.rule.kind)
+        crews = self._crews_with_code(crew) or crews_for(self.rules, self.zone, self.rule.kind)
         found = free_crew(crews, self._bookings(at), at)
         return Booked(at, found.code) if found else None
 
-    def _crews_called(self, code: str) -> list[Crew]:
+    def _crews_with_code(self, code: str) -> list[Crew]:
         """Return this zone's crews with the code; codes are unique only within a zone."""
         return [each for each in self.rules.crews if (each.zone, each.code) == (self.zone, code)]
 

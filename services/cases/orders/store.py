@@ -16,9 +16,9 @@ from services.cases.store.access import in_list, side_of
 from services.chassis.db.work import Work
 from services.chassis.norway import end_of_day, start_of_day
 
-MOST = 2000
+MAX_ENTRIES = 2000
 """Maximum calendar entries of each kind; the largest utility has a few hundred a week."""
-SHOWN = (*search.SHOWN, Case.started_at, Case.moves)
+CALENDAR_COLUMNS = (*search.LIST_COLUMNS, Case.started_at, Case.moves)
 """Columns loaded for the calendar: the list columns, the start time and the entry's revision."""
 _STARTS_ON = literal_column(PLANNED_START, Text)
 
@@ -26,7 +26,7 @@ _STARTS_ON = literal_column(PLANNED_START, Text)
 def list_starting(work: Work, first: date, last: date, zone: str = "") -> list[tuple[Case, date]]:
     """Return the approved cases with a planned start in the period, each with its start date."""
     found: list[tuple[Case, date]] = []
-    for shared in _halves(work):
+    for shared in _shared_flags(work):
         rows = work.session.execute(
             select(Case, _STARTS_ON)
             .where(
@@ -35,9 +35,9 @@ def list_starting(work: Work, first: date, last: date, zone: str = "") -> list[t
                 _STARTS_ON.between(first.isoformat(), last.isoformat()),
                 *([Case.zone == zone] if zone else []),
             )
-            .options(load_only(*SHOWN, raiseload=True))
+            .options(load_only(*CALENDAR_COLUMNS, raiseload=True))
             .order_by(_STARTS_ON, Case.id)
-            .limit(MOST)
+            .limit(MAX_ENTRIES)
         )
         found += [(case, date.fromisoformat(day)) for case, day in rows]
     return found
@@ -50,7 +50,7 @@ def list_owing(work: Work, first: date, last: date) -> list[Case]:
         and_(Case.status.in_(BUILDING), Case.waiting_on == "firm"),
     )
     found: list[Case] = []
-    for shared in _halves(work):
+    for shared in _shared_flags(work):
         found += work.session.scalars(
             select(Case)
             .where(
@@ -59,9 +59,9 @@ def list_owing(work: Work, first: date, last: date) -> list[Case]:
                 Case.due_at > start_of_day(first),
                 Case.due_at <= end_of_day(last),
             )
-            .options(load_only(*SHOWN, raiseload=True))
+            .options(load_only(*CALENDAR_COLUMNS, raiseload=True))
             .order_by(Case.due_at, Case.id)
-            .limit(MOST)
+            .limit(MAX_ENTRIES)
         )
     return found
 
@@ -69,7 +69,7 @@ def list_owing(work: Work, first: date, last: date) -> list[Case]:
 def list_duties(work: Work, first: date, last: date) -> list[tuple[Duty, Case]]:
     """Return the firm's unfulfilled permit obligations that are due in the period."""
     found: list[tuple[Duty, Case]] = []
-    for shared in _halves(work):
+    for shared in _shared_flags(work):
         rows = work.session.execute(
             select(Duty, Case)
             .join(Case, Case.id == Duty.case_id)
@@ -79,14 +79,14 @@ def list_duties(work: Work, first: date, last: date) -> list[tuple[Duty, Case]]:
                 Duty.due_at > start_of_day(first),
                 Duty.due_at <= end_of_day(last),
             )
-            .options(load_only(*SHOWN, raiseload=True))
+            .options(load_only(*CALENDAR_COLUMNS, raiseload=True))
             .order_by(Duty.due_at, Duty.id)
-            .limit(MOST)
+            .limit(MAX_ENTRIES)
         )
         found += [(duty, case) for duty, case in rows]
     return found
 
 
-def _halves(work: Work) -> Sequence[bool]:
+def _shared_flags(work: Work) -> Sequence[bool]:
     """Return the `shared` values to query: a firm's own and shared cases use separate indexes."""
     return (False, True) if side_of(work.actor) == "firm" else (False,)

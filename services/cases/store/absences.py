@@ -20,7 +20,7 @@ def list_after(session: Session, utility: str, at: datetime) -> Sequence[Absence
     return session.scalars(found.order_by(Absence.starts_at, Absence.person_id)).all()
 
 
-def list_running(session: Session, utility: str, at: datetime) -> Sequence[Absence]:
+def list_current(session: Session, utility: str, at: datetime) -> Sequence[Absence]:
     """Return the absences that are ongoing at `at`."""
     return [each for each in list_after(session, utility, at) if each.starts_at <= at]
 
@@ -32,13 +32,13 @@ def remove(session: Session, utility: str, person_id: str) -> None:
     )
 
 
-def forget_person(session: Session, person_id: str) -> None:
+def delete_for_person(session: Session, person_id: str) -> None:
     """Delete every absence in which the person is the absentee or the stand-in."""
     theirs = or_(Absence.person_id == person_id, Absence.stand_in_id == person_id)
     session.execute(delete(Absence).where(theirs))
 
 
-def lock_begun(session: Session, at: datetime) -> Sequence[Absence]:
+def lock_unnotified(session: Session, at: datetime) -> Sequence[Absence]:
     """Lock the ongoing absences, at all utilities, whose stand-in has not been notified yet."""
     return session.scalars(
         select(Absence)

@@ -39,7 +39,7 @@ def is_firm_reader(actor: Actor) -> bool:
     return actor.audience == "contractor" and named and actor.has(*FIRM_READERS)
 
 
-def standing_of(case: Case, actor: Actor) -> Standing:
+def access_level_of(case: Case, actor: Actor) -> Standing:
     """Return the actor's access level on a visible case: utility, applicant or a party's right."""
     if actor.audience != "contractor":
         return "utility"

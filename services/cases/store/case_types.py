@@ -17,7 +17,7 @@ from services.cases.model import CaseTypeVersion
 _compiled: dict[tuple[str, int], CaseType] = {}
 _newest: dict[tuple[str, str], tuple[datetime, CaseType]] = {}
 """Cache of the newest case type version by utility and code, with the time of the lookup."""
-REMEMBERED = timedelta(seconds=1)
+CACHE_TTL = timedelta(seconds=1)
 """Lifetime of a cache entry: how long a version published by another process can go unnoticed."""
 
 
@@ -27,11 +27,11 @@ def publish(session: Session, types: Iterable[CaseType], at: datetime) -> int:
     Raises CatalogueInvalid if the content of a published version has changed: existing cases use
     it, so a change needs a new version number.
     """
-    forget_newest()
+    clear_newest_cache()
     published = 0
     for case_type in types:
         key = {"code": case_type.definition.code, "version": case_type.definition.version}
-        won = session.execute(
+        inserted = session.execute(
             insert(CaseTypeVersion)
             .values(
                 **key,
@@ -43,7 +43,7 @@ def publish(session: Session, types: Iterable[CaseType], at: datetime) -> int:
             .on_conflict_do_nothing()
             .returning(CaseTypeVersion.code)
         ).scalar_one_or_none()
-        published += won is not None
+        published += inserted is not None
         published_as = session.scalar(select(CaseTypeVersion.fingerprint).filter_by(**key))
         if published_as != case_type.fingerprint:
             taken = fault("version_taken", case_type.source, ("version",), version=key["version"])
@@ -51,7 +51,7 @@ def publish(session: Session, types: Iterable[CaseType], at: datetime) -> int:
     return published
 
 
-def forget_newest() -> None:
+def clear_newest_cache() -> None:
     """Clear this process's cache of the newest case type versions."""
     _newest.clear()
 
@@ -71,9 +71,9 @@ def get(session: Session, code: str, version: int) -> CaseType:
 
 def get_newest(session: Session, utility: str, code: str, at: datetime) -> CaseType:
     """Return the case type version that a case created at `at` uses. Raises NoSuchCaseType."""
-    asked_at, remembered = _newest.get((utility, code), (None, None))
-    if remembered and asked_at and timedelta(0) <= at - asked_at < REMEMBERED:
-        return remembered
+    cached_at, cached = _newest.get((utility, code), (None, None))
+    if cached and cached_at and timedelta(0) <= at - cached_at < CACHE_TTL:
+        return cached
     newest = _newest_valid(utility, at).where(CaseTypeVersion.code == code)
     row = session.execute(newest).first()
     if row is None:

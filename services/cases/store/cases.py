@@ -39,7 +39,7 @@ _NEXT_NUMBER = """
 INSERT INTO case_number (utility, year, last) VALUES (%(utility)s, %(year)s, 1)
 ON CONFLICT (utility, year) DO UPDATE SET last = case_number.last + 1 RETURNING last
 """
-LONGEST_HISTORY = 500
+MAX_HISTORY_ENTRIES = 500
 """Maximum history entries returned; newer ones are omitted. A typical case has a few dozen."""
 
 
@@ -90,7 +90,7 @@ def lock_for_event(session: Session, case_id: str, utility: str) -> Case | None:
     return session.scalar(_ONE_OF_UTILITY, {"case_id": case_id, "utility": utility})
 
 
-def lock_free(session: Session, case_ids: Sequence[str]) -> Sequence[Case]:
+def lock_skipping_locked(session: Session, case_ids: Sequence[str]) -> Sequence[Case]:
     """Lock and return the given cases, skipping any that another transaction has locked."""
     return session.scalars(
         select(Case)
@@ -161,5 +161,5 @@ def list_history(session: Session, case_id: str) -> Sequence[CaseHistory]:
         select(CaseHistory)
         .where(CaseHistory.case_id == case_id)
         .order_by(CaseHistory.sequence)
-        .limit(LONGEST_HISTORY)
+        .limit(MAX_HISTORY_ENTRIES)
     ).all()

@@ -12,7 +12,7 @@ from services.chassis.db.tables import Audit
 from services.chassis.db.trail import ids_of
 
 
-def sent_cases_only() -> ColumnElement[bool]:
+def submitted_cases_only() -> ColumnElement[bool]:
     """Return the SQL condition that hides the audit entries of unsubmitted drafts from staff."""
     sent = exists().where(Case.id == func.substr(Audit.chain, 6), Case.submitted_at.is_not(None))
     return or_(~Audit.chain.startswith("case:"), sent)

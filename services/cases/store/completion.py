@@ -29,9 +29,9 @@ def list_deliveries(session: Session, case_id: str) -> dict[str, DeliveredItem]:
 def page_owed(work: Work, wanted: ListOwedDocumentation) -> tuple[Sequence[Case], str | None]:
     """Return a page of visible cases whose firm owes final documentation, and the next cursor."""
     owing = select(Case).where(visible(work.actor), OWING, Case.due_at.is_not(None))
-    place = cursors.read_time(wanted.cursor)
-    if place is not None:
-        at, key = place
+    position = cursors.read_time(wanted.cursor)
+    if position is not None:
+        at, key = position
         owing = owing.where(or_(Case.due_at > at, and_(Case.due_at == at, Case.id > key)))
     rows = work.session.scalars(owing.order_by(Case.due_at, Case.id).limit(wanted.limit + 1)).all()
     if len(rows) <= wanted.limit:
@@ -58,8 +58,8 @@ def page_unchecked(
         .join(delivered, delivered.c.case_id == Case.id)
         .where(visible(work.actor), Case.status.in_([*APPROVED, *BUILDING, "appealed"]))
     )
-    if place := cursors.read_time(wanted.cursor):
-        waiting = waiting.where(tuple_(delivered.c.since, Case.id) > place)
+    if position := cursors.read_time(wanted.cursor):
+        waiting = waiting.where(tuple_(delivered.c.since, Case.id) > position)
     ordered = waiting.order_by(delivered.c.since, Case.id).limit(wanted.limit + 1)
     rows = [(*row,) for row in work.session.execute(ordered)]
     if len(rows) <= wanted.limit:
@@ -68,7 +68,7 @@ def page_unchecked(
     return rows[: wanted.limit], cursors.write(since, last.id)
 
 
-def take_out(session: Session, case_id: str, document_id: str) -> bool:
+def remove_file(session: Session, case_id: str, document_id: str) -> bool:
     """Remove an unusable file from its delivered item; return False if no item has the file."""
     for row in list_deliveries(session, case_id).values():
         if row.status == "delivered" and document_id in row.document_ids:

@@ -12,7 +12,7 @@ from services.cases.model import Case, DraftChange
 from services.chassis.db.planned import PLANNED
 from services.chassis.db.work import Work
 
-AT_ONCE = 100
+BATCH_SIZE = 100
 _LAST_FORM = """
 SELECT form FROM (
     SELECT form, contact_id, submitted_at FROM "case"
@@ -60,7 +60,7 @@ def delete_ended(session: Session) -> int:
         .join(Case, Case.id == DraftChange.case_id)
         .where(Case.status != "draft")
         .distinct()
-        .limit(AT_ONCE)
+        .limit(BATCH_SIZE)
     )
     ids = session.scalars(ended).all()
     if ids:

@@ -20,9 +20,9 @@ from services.cases.domain.rows.row import APPROVED
 from services.cases.model import Case, CaseDocument, Duty, Letter, WorkOrder
 from services.cases.model.case_indexes import OWING
 
-AT_ONCE = 50
+BATCH_SIZE = 50
 """Maximum cases per run of a periodic task; the next run takes the rest."""
-AHEAD = timedelta(days=21)
+REMINDER_LOOKAHEAD = timedelta(days=21)
 """Look-ahead for reminders; longer than their notice in working days, even over holidays."""
 
 
@@ -35,7 +35,7 @@ def lock_interim_answers(session: Session, at: datetime) -> Sequence[Case]:
             Case.status.in_(statuses_waiting_on("utility") - {"submitted", "appealed"}),
         )
         .order_by(Case.interim_due_at)
-        .limit(AT_ONCE)
+        .limit(BATCH_SIZE)
         .with_for_update(skip_locked=True)
     ).all()
 
@@ -49,7 +49,7 @@ def lock_lapsing(session: Session, at: datetime) -> Sequence[Case]:
         .order_by(Case.lapses_at)
         .with_for_update(skip_locked=True)
     )
-    return [case for case in approvals if _is_due(case, at)][:AT_ONCE]
+    return [case for case in approvals if _is_due(case, at)][:BATCH_SIZE]
 
 
 def _is_due(case: Case, at: datetime) -> bool:
@@ -66,7 +66,7 @@ def lock_unanswered_letters(session: Session, at: datetime) -> list[tuple[Letter
         .join(Case, Case.id == Letter.case_id)
         .where(
             Letter.closed_at.is_(None),
-            Letter.due_at <= at + AHEAD,
+            Letter.due_at <= at + REMINDER_LOOKAHEAD,
             Case.status == "information_requested",
             (Letter.overdue_told_at.is_(None)) | (Letter.overdue_told_at < Letter.due_at),
             (Letter.due_at <= at)
@@ -74,7 +74,7 @@ def lock_unanswered_letters(session: Session, at: datetime) -> list[tuple[Letter
             | (Letter.reminded_of != Letter.due_at),
         )
         .order_by(Letter.due_at)
-        .limit(AT_ONCE)
+        .limit(BATCH_SIZE)
         .with_for_update(of=Case, skip_locked=True)
     ).all()
     return [(letter, case) for letter, case in rows]
@@ -82,12 +82,16 @@ def lock_unanswered_letters(session: Session, at: datetime) -> list[tuple[Letter
 
 def lock_owing_documentation(session: Session, at: datetime) -> Sequence[Case]:
     """Lock the cases whose final documentation is due soon or overdue and needs a reminder."""
-    late_untold = and_(Case.due_at <= at, Case.reminded_at < Case.due_at)
+    overdue_unreminded = and_(Case.due_at <= at, Case.reminded_at < Case.due_at)
     return session.scalars(
         select(Case)
-        .where(OWING, Case.due_at <= at + AHEAD, Case.reminded_at.is_(None) | late_untold)
+        .where(
+            OWING,
+            Case.due_at <= at + REMINDER_LOOKAHEAD,
+            Case.reminded_at.is_(None) | overdue_unreminded,
+        )
         .order_by(Case.due_at)
-        .limit(AT_ONCE)
+        .limit(BATCH_SIZE)
         .with_for_update(skip_locked=True)
     ).all()
 
@@ -99,7 +103,7 @@ def lock_duties(session: Session, at: datetime) -> list[tuple[Duty, Case]]:
         .join(Case, Case.id == Duty.case_id)
         .where(Duty.remind_at <= at)
         .order_by(Duty.remind_at)
-        .limit(AT_ONCE)
+        .limit(BATCH_SIZE)
         .with_for_update(skip_locked=True)
     ).all()
     return [(duty, case) for duty, case in rows]
@@ -111,27 +115,27 @@ def lock_old_drafts(session: Session, at: datetime) -> Sequence[Case]:
         select(Case)
         .where(
             Case.status == "draft",
-            ~_is_after_the_work(),
+            ~_is_for_emergency_work(),
             Case.updated_at <= at - (DRAFT_LIFETIME - DRAFT_WARNING),
             Case.reminded_at.is_(None),
         )
         .order_by(Case.updated_at)
-        .limit(AT_ONCE)
+        .limit(BATCH_SIZE)
         .with_for_update(skip_locked=True)
     ).all()
 
 
-def lock_with_forgotten_files(session: Session, at: datetime) -> Sequence[Case]:
+def lock_with_abandoned_files(session: Session, at: datetime) -> Sequence[Case]:
     """Lock the cases, other than drafts, with files uploaded weeks ago and never submitted."""
-    forgotten = select(CaseDocument.case_id).where(
+    abandoned = select(CaseDocument.case_id).where(
         CaseDocument.sent_at.is_(None),
         CaseDocument.state != "removed",
         CaseDocument.heard_at <= at - UNSENT_FILE_LIFETIME,
     )
     return session.scalars(
         select(Case)
-        .where(Case.id.in_(forgotten), Case.status != "draft")
-        .limit(AT_ONCE)
+        .where(Case.id.in_(abandoned), Case.status != "draft")
+        .limit(BATCH_SIZE)
         .with_for_update(skip_locked=True)
     ).all()
 
@@ -142,17 +146,17 @@ def lock_expired_drafts(session: Session, at: datetime) -> Sequence[Case]:
         select(Case)
         .where(
             Case.status == "draft",
-            ~_is_after_the_work(),
+            ~_is_for_emergency_work(),
             Case.updated_at <= at - DRAFT_LIFETIME,
             Case.reminded_at <= at - DRAFT_WARNING,
         )
         .order_by(Case.updated_at)
-        .limit(AT_ONCE)
+        .limit(BATCH_SIZE)
         .with_for_update(skip_locked=True)
     ).all()
 
 
-def _is_after_the_work() -> ColumnElement[bool]:
+def _is_for_emergency_work() -> ColumnElement[bool]:
     """Match drafts for work already done as an emergency; such drafts never expire."""
     incident = type_coerce(Case.origin, JSONB)["incident"].astext
     return exists().where(WorkOrder.case_id == Case.id) | (func.coalesce(incident, "") != "")

@@ -25,9 +25,9 @@ def page(work: Work, wanted: ListDuties) -> tuple[Sequence[tuple[Duty, Case]], s
     conditions = [Duty.answered_at.is_(None), visible(work.actor)]
     if wanted.overdue:
         conditions.append(Duty.due_at <= work.now)
-    place = cursors.read_time(wanted.cursor)
-    if place is not None:
-        at, key = place
+    position = cursors.read_time(wanted.cursor)
+    if position is not None:
+        at, key = position
         conditions.append(or_(Duty.due_at > at, and_(Duty.due_at == at, Duty.id > key)))
     rows = work.session.execute(
         select(Duty, Case)

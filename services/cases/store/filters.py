@@ -17,7 +17,7 @@ from services.chassis.norway import end_of_day
 DAYS = {"week": 7, "month": 30}
 
 
-def narrows(wanted: ListCases) -> bool:
+def has_filters(wanted: ListCases) -> bool:
     """Return whether the request has any filter other than the search text."""
     exact = (wanted.type, wanted.zone, wanted.status, wanted.waiting_on, wanted.assignee)
     return any((*exact, wanted.urgent, wanted.due, wanted.shared))

@@ -34,7 +34,7 @@ def find_hindrances(work: Work, case: Case, actor: Actor) -> FirmHindrances:
 
     One query reads all three. A merged firm is blocked; the firm that took over its cases is not.
     """
-    own = access.standing_of(case, actor) == "applicant"
+    own = access.access_level_of(case, actor) == "applicant"
     applicant = actor.firm_id if own else case.firm.firm_id
     asked = {"applicant": applicant, "utility": case.utility, "at": work.now}
     found = work.session.connection().exec_driver_sql(_FIND_HINDRANCES, asked, PLANNED)

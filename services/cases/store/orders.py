@@ -20,11 +20,11 @@ from services.chassis.db.work import Work
 from services.chassis.messages import Actor
 from services.chassis.norway import end_of_day, start_of_day
 
-MOST = 2000
+MAX_CALENDAR_ORDERS = 2000
 """Maximum orders in a calendar; ten crews handle about 600 a month."""
 UNPLANNED_AT = datetime.min.replace(tzinfo=UTC)
 """Cursor position of unscheduled orders, which sort before all others."""
-WATER_WATCHED = timedelta(days=30)
+SHUT_OFF_WARNING_PERIOD = timedelta(days=30)
 """How long a shut-off is flagged; after that the water is assumed to be on again, unrecorded."""
 
 
@@ -84,11 +84,11 @@ def list_between(work: Work, first: date, last: date, zone: str = "") -> Sequenc
             *([WorkOrder.zone == zone] if zone else []),
         )
         .order_by(WorkOrder.starts_at, WorkOrder.id)
-        .limit(MOST)
+        .limit(MAX_CALENDAR_ORDERS)
     ).all()
 
 
-def hand_over(session: Session, case: Case, firm_id: str) -> None:
+def reassign_to_applicant(session: Session, case: Case, firm_id: str) -> None:
     """Reassign the open orders of a firm that has left the case to the applicant."""
     session.execute(
         update(WorkOrder)
@@ -132,7 +132,7 @@ def _leaves_water_off(now: datetime) -> ColumnElement[bool]:
     return and_(
         WorkOrder.kind == "shut_off",
         WorkOrder.status == "done",
-        _changed_at(WorkOrder) > now - WATER_WATCHED,
+        _changed_at(WorkOrder) > now - SHUT_OFF_WARNING_PERIOD,
         ~turned_on.exists(),
     )
 

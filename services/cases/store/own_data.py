@@ -58,7 +58,7 @@ def _key(case_id: Any, number: Any) -> ColumnElement[str]:
     return func.concat(case_id, "/", func.lpad(cast(number, Text), 9, "0")).label("key")
 
 
-def _while_seen(actor: Actor, content: Any, name: str) -> ColumnElement[Any]:
+def _if_visible(actor: Actor, content: Any, name: str) -> ColumnElement[Any]:
     return case((visible(actor), content), else_=None).label(name)
 
 
@@ -127,7 +127,7 @@ def submissions(actor: Actor) -> Rows:
             Submission.version,
             Submission.text,
             Submission.items.label("answered_items"),
-            _while_seen(actor, Submission.form, "form"),
+            _if_visible(actor, Submission.form, "form"),
         )
         .join(Case, Case.id == Submission.case_id)
         .where(_in_firm(actor), Submission.by_id == actor.user_id, Case.utility == actor.utility)
@@ -143,7 +143,7 @@ def saves(actor: Actor) -> Rows:
             literal("").label("about"),
             DraftChange.case_id,
             DraftChange.version,
-            _while_seen(actor, DraftChange.after, "answers"),
+            _if_visible(actor, DraftChange.after, "answers"),
         )
         .join(Case, Case.id == DraftChange.case_id)
         .where(_in_firm(actor), DraftChange.by_id == actor.user_id, Case.utility == actor.utility)
@@ -183,7 +183,7 @@ def orders(actor: Actor) -> Rows:
         WorkOrder.kind,
         WorkOrder.status,
         type_coerce(WorkOrder.details, JSONB).label("details"),
-    ).where(_is(actor, firm=WorkOrder.contact), WorkOrder.utility == actor.utility)
+    ).where(_is_actor(actor, firm=WorkOrder.contact), WorkOrder.utility == actor.utility)
 
 
 def deliveries(actor: Actor) -> Rows:
@@ -202,7 +202,7 @@ def deliveries(actor: Actor) -> Rows:
         )
         .join(Case, Case.id == DeliveredItem.case_id)
         .where(
-            _is(actor, firm=DeliveredItem.delivered_by, staff=DeliveredItem.checked_by),
+            _is_actor(actor, firm=DeliveredItem.delivered_by, staff=DeliveredItem.checked_by),
             Case.utility == actor.utility,
         )
     )
@@ -220,11 +220,11 @@ def duties(actor: Actor) -> Rows:
             Duty.document_ids,
         )
         .join(Case, Case.id == Duty.case_id)
-        .where(_is(actor, firm=Duty.answered_by), Case.utility == actor.utility)
+        .where(_is_actor(actor, firm=Duty.answered_by), Case.utility == actor.utility)
     )
 
 
-def _is(actor: Actor, *, firm: Any, staff: Any = None) -> ColumnElement[bool]:
+def _is_actor(actor: Actor, *, firm: Any, staff: Any = None) -> ColumnElement[bool]:
     """Match rows whose `firm` or `staff` column, depending on the actor's side, is the actor."""
     column = firm if actor.audience == "contractor" else staff
     if column is None:
@@ -248,5 +248,5 @@ RECORDS = Records(
         ACTIVITY,
     ),
     chain_names.names,
-    (chain_names.sent_cases_only(),),
+    (chain_names.submitted_cases_only(),),
 )

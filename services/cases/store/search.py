@@ -25,11 +25,11 @@ from services.cases.store.access import in_list, side_of
 from services.cases.store.words import (
     firm_mark,
     half_year_marks,
-    has_parts,
     in_index,
     matching,
+    searches_substrings,
     share_of_cases,
-    without_groups,
+    ungroup_orgnr,
 )
 from services.chassis.db import cursors
 from services.chassis.db.work import Work
@@ -41,7 +41,7 @@ SORTS: dict[str, tuple[Column, bool]] = {
     "due": (Case.due_order, False),
     "-submitted": (Case.sent_order, True),
 }
-SHOWN = (
+LIST_COLUMNS = (
     Case.id,
     Case.number,
     Case.type,
@@ -73,14 +73,14 @@ SHOWN = (
     Case.due_order,
     Case.sent_order,
 )
-_ONLY_SHOWN = load_only(*SHOWN, raiseload=True)
+_LOAD_LIST_COLUMNS = load_only(*LIST_COLUMNS, raiseload=True)
 SEARCHED = (Case.search, Case.pieces, Case.search_text)
 Conditions = list[ColumnElement[bool]]
 FREQUENT, FIRST = 0.01, 4000
 """A term in more than `FREQUENT` of all cases should fill a page from the first `FIRST` cases."""
-FEW = 300
+MAX_ID_LOOKUPS = 300
 """Maximum hits that are fetched by id, without narrowing by firm or date first."""
-_QUOTES = """
+_EXCERPTS = """
 SELECT id, ts_headline('norwegian', answers_text, query,
     'MaxFragments=1, MaxWords=12, MinWords=5, StartSel="", StopSel=""')
 FROM "case", websearch_to_tsquery('norwegian', %(q)s) AS query
@@ -99,7 +99,7 @@ class ListedCase:
 
 def page(work: Work, wanted: ListCases) -> tuple[list[ListedCase], str | None]:
     """Return a page of cases and the next cursor, which is None on the last page."""
-    wanted = wanted.model_copy(update={"q": without_groups(wanted.q)})
+    wanted = wanted.model_copy(update={"q": ungroup_orgnr(wanted.q)})
     find = _searched if wanted.q.strip() else _listed
     rows = find(work, wanted)
     if len(rows) <= wanted.limit:
@@ -110,11 +110,11 @@ def page(work: Work, wanted: ListCases) -> tuple[list[ListedCase], str | None]:
     return rows[: wanted.limit], following
 
 
-def quote_answers(session: Session, case_ids: Sequence[str], q: str) -> dict[str, str]:
+def answer_excerpts(session: Session, case_ids: Sequence[str], q: str) -> dict[str, str]:
     """Return, per case, a short excerpt of the form answers that match the search."""
     if not q.strip() or not case_ids:
         return {}
-    found = session.connection().exec_driver_sql(_QUOTES, {"q": q, "ids": list(case_ids)})
+    found = session.connection().exec_driver_sql(_EXCERPTS, {"q": q, "ids": list(case_ids)})
     return {row[0]: row[1] for row in found}
 
 
@@ -135,10 +135,10 @@ def _searched(work: Work, wanted: ListCases) -> list[ListedCase]:
         rows = _rows(work, wanted, _among_first(wanted, conditions))
         if len(rows) > wanted.limit:
             return rows
-    elif in_utility and not filters.narrows(wanted):
-        if has_parts(wanted.q):
+    elif in_utility and not filters.has_filters(wanted):
+        if searches_substrings(wanted.q):
             few = _find_few(work, wanted.q)
-            if len(few) <= FEW:
+            if len(few) <= MAX_ID_LOOKUPS:
                 return _rows(work, wanted, select(Case).where(*conditions, Case.id.in_(few)))
         if SORTS[wanted.sort][0] is Case.updated_at:
             return _rows(work, wanted, _newest_half_years_first(work, wanted, conditions))
@@ -166,9 +166,9 @@ def _among_first(wanted: ListCases, conditions: Conditions) -> Select[Case]:
 
 
 def _find_few(work: Work, q: str) -> Sequence[str]:
-    """Return the ids of the utility's matching cases, at most `FEW` + 1."""
+    """Return the ids of the utility's matching cases, at most `MAX_ID_LOOKUPS` + 1."""
     found = select(Case.id).where(Case.utility == work.actor.utility, in_index(work.session, q))
-    return work.session.scalars(found.limit(FEW + 1)).all()
+    return work.session.scalars(found.limit(MAX_ID_LOOKUPS + 1)).all()
 
 
 def _newest_half_years_first(work: Work, wanted: ListCases, conditions: Conditions) -> Select[Case]:
@@ -228,7 +228,7 @@ def _rows(work: Work, wanted: ListCases, query: Select[Case]) -> list[ListedCase
         query.add_columns(CaseSeen.at, Zone.name)
         .outerjoin(CaseSeen, mine)
         .outerjoin(Zone, its_zone)
-        .options(_ONLY_SHOWN)
+        .options(_LOAD_LIST_COLUMNS)
         .order_by(*_order(wanted, SORTS[wanted.sort][0], Case.id))
         .limit(wanted.limit + 1)
     )
@@ -237,8 +237,8 @@ def _rows(work: Work, wanted: ListCases, query: Select[Case]) -> list[ListedCase
 
 def _conditions(work: Work, wanted: ListCases) -> Conditions:
     conditions = [in_list(work.actor, shared=wanted.shared), *filters.conditions(work, wanted)]
-    if place := cursors.read(wanted.cursor, 3):
-        conditions.append(_comes_after(wanted.sort, *place))
+    if position := cursors.read(wanted.cursor, 3):
+        conditions.append(_comes_after(wanted.sort, *position))
     return conditions
 
 
@@ -250,8 +250,8 @@ def _comes_after(wanted_sort: str, sort: str, at: str, case_id: str) -> ColumnEl
     if sort != wanted_sort:
         raise cursors.refused()
     column, descending = SORTS[sort]
-    here, place = tuple_(column, Case.id), tuple_(cursors.instant(at), case_id)
-    return here < place if descending else here > place
+    here, position = tuple_(column, Case.id), tuple_(cursors.instant(at), case_id)
+    return here < position if descending else here > position
 
 
 def _order(wanted: ListCases, at: Any, case_id: Any) -> tuple[ColumnElement[Any], ...]:

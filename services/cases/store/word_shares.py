@@ -9,7 +9,7 @@ from services.chassis import clock
 from services.chassis.norway import plain_words
 
 REREAD_SECONDS = 600.0
-NOTABLE = 0.01
+MIN_CACHED_SHARE = 0.01
 """Minimum share of cases that a word must occur in to be cached."""
 _READ = text(
     """
@@ -43,7 +43,7 @@ class WordShares:
         if clock.monotonic() - self._read_at > REREAD_SECONDS:
             self._read_at = clock.monotonic()
             self._known = {"search": {}, "pieces": {}}
-            for column, word, share in session.execute(_READ, {"notable": NOTABLE}):
+            for column, word, share in session.execute(_READ, {"notable": MIN_CACHED_SHARE}):
                 self._known[column]["".join(plain_words(word))] = share
         alone = len(words) == 1
         return [min((self._of(part, alone) for part in plain_words(w)), default=1) for w in words]

@@ -18,33 +18,33 @@ from services.cases.model import Case
 from services.cases.model.case_indexes import FOUND_BY
 from services.cases.store.word_shares import WordShares
 
-SHORTEST_PART = 3
+MIN_SUBSTRING_LENGTH = 3
 """Minimum length of a substring search, which uses a trigram index."""
 COMMON = 0.1
 """Share of cases above which a word is too common to be worth looking up in the index."""
-FOUND_WORDS = func.found_by(*(getattr(Case, name) for name in FOUND_BY), type_=TSVECTOR)
+INDEXED_WORDS = func.found_by(*(getattr(Case, name) for name in FOUND_BY), type_=TSVECTOR)
 """The tsvector expression that the full-text index of cases is built on."""
 shares = WordShares()
 _GROUPED_ORGNR = re.compile(r"\b(\d{3})\s(\d{3})\s(\d{3})\b")
 _BETWEEN_WORDS = re.compile(r"(?<!\d) | (?![^\W\d](?![^ ,;]))")
 """Word separator. A house number and its letter stay together, as a case may omit the space."""
-_MORE_THAN_WORDS = re.compile(r'"|(^|\s)(-|or\s)', re.IGNORECASE)
+_SEARCH_OPERATORS = re.compile(r'"|(^|\s)(-|or\s)', re.IGNORECASE)
 """Matches search operators (`"per eier"`, `-lekkasje`, `kum or sluk`), which tie words together."""
 
 
-def without_groups(q: str) -> str:
+def ungroup_orgnr(q: str) -> str:
     """Remove the spaces from organisation numbers: `312 124 718` is indexed as `312124718`."""
     return _GROUPED_ORGNR.sub(r"\1\2\3", q)
 
 
-def has_parts(q: str) -> bool:
+def searches_substrings(q: str) -> bool:
     """Return whether the search also matches substrings.
 
     Only a single alphabetic word does. For several words or for numbers it would dominate the query
     cost (decision 12), and users normally type prefixes.
     """
     word = q.strip()
-    return word.isalpha() and len(word) >= SHORTEST_PART
+    return word.isalpha() and len(word) >= MIN_SUBSTRING_LENGTH
 
 
 def share_of_cases(session: Session, q: str) -> float:
@@ -54,8 +54,8 @@ def share_of_cases(session: Session, q: str) -> float:
 
 def matching(q: str, search: Any, pieces: Any, search_text: Any) -> ColumnElement[bool]:
     """Return the SQL condition that all words match by stem or by prefix, ignoring accents."""
-    found = [search.op("@@")(_forms(q)), pieces.op("@@")(func.beginnings(q))]
-    return or_(*found, _has_part(search_text, q)) if has_parts(q) else or_(*found)
+    found = [search.op("@@")(_stems(q)), pieces.op("@@")(func.beginnings(q))]
+    return or_(*found, _has_substring(search_text, q)) if searches_substrings(q) else or_(*found)
 
 
 def in_index(session: Session, q: str, mark: Any = None) -> ColumnElement[bool]:
@@ -63,14 +63,14 @@ def in_index(session: Session, q: str, mark: Any = None) -> ColumnElement[bool]:
 
     `mark` restricts it to the cases indexed with that marker token.
     """
-    asked = _asked(q, _uncommon(session, q))
+    asked = _index_query(q, _uncommon(session, q))
     if mark is None:
-        found = FOUND_WORDS.op("@@")(asked)
-        return or_(found, _has_part(Case.search_text, q)) if has_parts(q) else found
-    found = FOUND_WORDS.op("@@")(asked.op("&&", return_type=TSQUERY())(mark))
-    if not has_parts(q):
+        found = INDEXED_WORDS.op("@@")(asked)
+        return or_(found, _has_substring(Case.search_text, q)) if searches_substrings(q) else found
+    found = INDEXED_WORDS.op("@@")(asked.op("&&", return_type=TSQUERY())(mark))
+    if not searches_substrings(q):
         return found
-    return or_(found, and_(FOUND_WORDS.op("@@")(mark), _has_part(Case.search_text, q)))
+    return or_(found, and_(INDEXED_WORDS.op("@@")(mark), _has_substring(Case.search_text, q)))
 
 
 def firm_mark(utility: str, firm_id: str) -> ColumnElement[Any]:
@@ -86,18 +86,18 @@ def half_year_marks(utility: str, at: ScalarSelect[Any], *, descending: bool) ->
     # OFFSET stops PostgreSQL from planning `at` again for each of its four uses.
     first = select(func.half_year(at).label("number")).offset(0).subquery()
     own, following = (
-        cast(func.quote_literal(func.concat(f"~{utility}/", first.c.number + away)), TSQUERY)
-        for away in (0, -1 if descending else 1)
+        cast(func.quote_literal(func.concat(f"~{utility}/", first.c.number + offset)), TSQUERY)
+        for offset in (0, -1 if descending else 1)
     )
     others = func.tsquery_not(own.op("||", return_type=TSQUERY())(following), type_=TSQUERY)
     return select(func.unnest(array([own, following, others])).label("mark")).subquery()
 
 
-def _forms(q: str) -> ColumnElement[Any]:
+def _stems(q: str) -> ColumnElement[Any]:
     return func.websearch_to_tsquery("norwegian", q)
 
 
-def _has_part(search_text: Any, q: str) -> ColumnElement[bool]:
+def _has_substring(search_text: Any, q: str) -> ColumnElement[bool]:
     part: ColumnElement[bool] = search_text.like(func.plain_text(f"%{q.strip()}%"))
     return part
 
@@ -109,20 +109,22 @@ def _uncommon(session: Session, q: str) -> str:
     as reading the few rows with `1234`.
     """
     words = _BETWEEN_WORDS.split(" ".join(q.split()))
-    if len(words) == 1 or _MORE_THAN_WORDS.search(q):
+    if len(words) == 1 or _SEARCH_OPERATORS.search(q):
         return q
     each = zip(words, shares.of(session, words), strict=True)
     return " ".join(word for word, share in each if share <= COMMON) or q
 
 
-def _asked(q: str, words: str) -> ColumnElement[Any]:
+def _index_query(q: str, words: str) -> ColumnElement[Any]:
     """Build the tsquery for `words`, or for all of `q` if `words` are only stop words (`og`,
     `til`).
     """
     if words == q:
-        return _either(q)
-    return case((func.numnode(_forms(words)) == 0, _either(q)), else_=_either(words))
+        return _stems_or_prefixes(q)
+    return case(
+        (func.numnode(_stems(words)) == 0, _stems_or_prefixes(q)), else_=_stems_or_prefixes(words)
+    )
 
 
-def _either(q: str) -> ColumnElement[Any]:
-    return _forms(q).op("||", return_type=TSQUERY())(func.beginnings(q))
+def _stems_or_prefixes(q: str) -> ColumnElement[Any]:
+    return _stems(q).op("||", return_type=TSQUERY())(func.beginnings(q))

@@ -46,7 +46,9 @@ def route(session: Session, utility: str, properties: Iterable[Property]) -> str
     return zone_of(places, areas, outlines)
 
 
-def list_elsewhere(session: Session, utility: str, properties: Iterable[Property]) -> list[str]:
+def list_unserved_municipalities(
+    session: Session, utility: str, properties: Iterable[Property]
+) -> list[str]:
     """Return the municipality numbers of the properties outside the utility's area.
 
     The result is empty until the utility has configured zones.

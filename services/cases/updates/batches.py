@@ -31,7 +31,7 @@ from services.chassis.db.work import Work
 from services.chassis.messages import Actor
 from services.chassis.wake import wake
 
-LATE = timedelta(minutes=10)
+FINAL_PASS_DELAY = timedelta(minutes=10)
 """Delay before the final pass; longer than a service token, which may carry the old name."""
 
 
@@ -52,31 +52,31 @@ def _continue(work: Work, update: CaseUpdate) -> int:
     if update.changed == "firm":
         firm = identity.get_firm(work.session, update.subject_id, update.utility)
         found = updates.find_of_firm(work.session, firm, update.after)
-        rows = cases.lock_free(work.session, found)
-        _follow_firm(work, firm, rows)
+        rows = cases.lock_skipping_locked(work.session, found)
+        _apply_firm_change(work, firm, rows)
     else:
         found = updates.find_of_caseworker_who_left(work.session, update.subject_id)
-        rows = cases.lock_free(work.session, found)
+        rows = cases.lock_skipping_locked(work.session, found)
         _unassign(work, rows)
     if found or update.after:
         update.next_at, update.after = work.now, found[-1] if found else None
-    elif work.now < update.since + LATE:
-        update.next_at = update.since + LATE
+    elif work.now < update.since + FINAL_PASS_DELAY:
+        update.next_at = update.since + FINAL_PASS_DELAY
     else:
         work.session.delete(update)
     return len(rows)
 
 
-def _follow_firm(work: Work, firm: KnownFirm, rows: Sequence[Case]) -> None:
+def _apply_firm_change(work: Work, firm: KnownFirm, rows: Sequence[Case]) -> None:
     for row in rows:
         _by_system(work, row).refresh_names()
     if firm.merged_into is not None:
         for party in parties.list_of_firm(work.session, firm, [row.id for row in rows]):
-            _move_part(work, party, firm)
+            _move_party(work, party, firm)
         previous_firms.move_to(work.session, firm, firm.merged_into, rows)
 
 
-def _move_part(work: Work, party: CaseParty, firm: KnownFirm) -> None:
+def _move_party(work: Work, party: CaseParty, firm: KnownFirm) -> None:
     """Give a merged firm's party role to its successor, unless that is already on the case."""
     row, into = work.session.get_one(Case, party.case_id), party.firm
     others = {other.firm_id for other in parties.list_current(work.session, row.id)}

@@ -53,7 +53,7 @@ def desk(database: str, monkeypatch: pytest.MonkeyPatch) -> Desk:
     """A utility with an empty queue."""
     # Tests publish versions of their own.
     monkeypatch.setattr(case_types, "_compiled", {**compiled_types()})
-    case_types.forget_newest()
+    case_types.clear_newest_cache()
     with begin(Actor.system("cases")) as work:
         publish_shipped_types(work)
     return Desk(monkeypatch)

@@ -21,7 +21,7 @@ from services.cases.contract.operations.privacy import (
 )
 from services.cases.contract.types.case import CaseView
 from services.cases.contract.types.orders import OrderDetails
-from services.cases.store.chain_names import names, sent_cases_only
+from services.cases.store.chain_names import names, submitted_cases_only
 from services.chassis.db import own_data, trail
 from services.chassis.db.transaction import begin
 from services.chassis.messages import Actor, InvalidRequest
@@ -194,7 +194,7 @@ def test_without_the_rule_the_utility_would_read_of_drafts(desk: Desk, case: Cas
     """The firm's draft stands in the same trail; only the rule keeps it from the utility."""
     with begin(AUDITOR) as work:
         request = ListTrail(limit=100)
-        ruled = trail.page(work.session, BERGEN, request, names, sent_cases_only())
+        ruled = trail.page(work.session, BERGEN, request, names, submitted_cases_only())
         unruled = trail.page(work.session, BERGEN, request, names)
     assert {entry.chain for entry in ruled.items} == {f"case:{case.case_id}"}
     assert len({entry.chain for entry in unruled.items}) == 2

@@ -148,8 +148,8 @@ def publish_type_version(request: PublishTypeVersion, work: Work) -> TypeVersion
 def _number_faults(work: Work, case_type: CaseType) -> list[Fault]:
     """Return a fault if the version number is reserved, taken or below the utility's latest."""
     code, version = case_type.definition.code, case_type.definition.version
-    if version < type_versions.OWN_FROM:
-        return [_fault("version_reserved", own_from=type_versions.OWN_FROM)]
+    if version < type_versions.FIRST_UTILITY_VERSION:
+        return [_fault("version_reserved", own_from=type_versions.FIRST_UTILITY_VERSION)]
     if type_versions.exists(work.session, code, version):
         return [_fault("version_taken", version=version)]
     last = type_versions.last_own_version(work.session, work.actor.utility, code)

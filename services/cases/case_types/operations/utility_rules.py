@@ -35,7 +35,7 @@ def set_rules(request: SetRules, work: Work) -> RulesView:
     request.ensure_newest(before.version)
     if not choices:
         return before
-    _ensure_opening_lies_ahead(work, before, choices)
+    _ensure_future_opening(work, before, choices)
     utility_rules.update(work.session, utility, choices)
     after = utility_rules.get(work.session, utility)
     facts = {"before": before.model_dump(mode="json"), "after": after.model_dump(mode="json")}
@@ -43,7 +43,7 @@ def set_rules(request: SetRules, work: Work) -> RulesView:
     return after
 
 
-def _ensure_opening_lies_ahead(work: Work, before: RulesView, choices: dict[str, Any]) -> None:
+def _ensure_future_opening(work: Work, before: RulesView, choices: dict[str, Any]) -> None:
     """Require a future opening date. An open portal can only be closed by an announced freeze."""
     if "opens_at" not in choices:
         return

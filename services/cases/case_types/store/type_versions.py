@@ -13,7 +13,7 @@ from services.cases.catalogue.case_type import CaseType
 from services.cases.model import Case, CaseTypeVersion
 from services.cases.store import case_types
 
-OWN_FROM = 1001
+FIRST_UTILITY_VERSION = 1001
 """First version number for a utility's own versions, clear of future built-in versions."""
 
 
@@ -22,7 +22,7 @@ def next_version(session: Session, code: str) -> int:
     last = session.scalar(
         select(func.max(CaseTypeVersion.version)).where(CaseTypeVersion.code == code)
     )
-    return max(OWN_FROM, (last or 0) + 1)
+    return max(FIRST_UTILITY_VERSION, (last or 0) + 1)
 
 
 def last_own_version(session: Session, utility: str, code: str) -> int:
@@ -51,7 +51,7 @@ def add(
 ) -> CaseTypeVersion | None:
     """Publish a utility's case type version; return None if its number was taken concurrently."""
     key = {"code": case_type.definition.code, "version": case_type.definition.version}
-    case_types.forget_newest()
+    case_types.clear_newest_cache()
     session.execute(
         insert(CaseTypeVersion)
         .values(

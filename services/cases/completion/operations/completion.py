@@ -153,7 +153,7 @@ def take_back_file(request: TakeBackFile, work: Work) -> Checklist:
         raise NoSuchItem
     if not item.is_unseen or case.context.documentation_sent:
         raise ActionNotOpen(action="deliver_item", status=case.row.status, reason="looked_at")
-    completion.take_out(work.session, case.row.id, request.document_id)
+    completion.remove_file(work.session, case.row.id, request.document_id)
     case.note("take_back_file", {"label": item.label})
     case.emit(FileTakenBack, item=item.item, document_id=request.document_id)
     return case.after_approval.checklist()
@@ -226,20 +226,20 @@ def deliver_completion(request: DeliverCompletion, work: Work) -> CaseView:
     row.completed_on, row.lapses_at = completed_on, None
     case.apply("deliver_completion", facts=facts)
     if request.orders == "cancel":
-        LockedOrder.call_off_work(case)
-    elif request.orders is None and LockedOrder.list_coming_for_work(case):
+        LockedOrder.cancel_work_orders(case)
+    elif request.orders is None and LockedOrder.list_pending_work_orders(case):
         raise InvalidRequest(errors=[FieldError(field="orders", code="orders_stand")])
     if not request.text and is_to_inspect_again(orders.list_of_case(work.session, row.id)):
         raise InvalidRequest(errors=[FieldError(field="text", code="trench_not_in_order")])
     row.started_at = row.started_at or start_of_day(completed_on)
     owed, row.due_at = case.after_approval.checklist().owed, None
     if owed and terms:
-        _owe(case, documentation_due(completed_on, today, terms))
+        _set_deadline(case, documentation_due(completed_on, today, terms))
     case.emit(CompletionReported, completed_on=completed_on, missing=len(owed), due_at=row.due_at)
     return case.view()
 
 
-def _owe(case: LockedCase, due_at: datetime) -> None:
+def _set_deadline(case: LockedCase, due_at: datetime) -> None:
     """Set the documentation deadline, skipping the reminder if it would be due immediately."""
     row, work = case.row, case.work
     row.due_at = freezes.move_out_of_freezes(work.session, row.utility, due_at)
@@ -273,7 +273,7 @@ def return_documentation(request: ReturnDocumentation, work: Work) -> CaseView:
     if not returned:
         raise ReasonMissing(errors=[FieldError(field="returned", code="required")])
     case.apply("return_documentation", facts={"items": [each.label for each in returned]})
-    _owe(case, answer_within(work.now, case.type.definition.answer_weeks))
+    _set_deadline(case, answer_within(work.now, case.type.definition.answer_weeks))
     parts = [ReturnedPart(label=each.label, reason=each.reason) for each in returned]
     case.emit(DocumentationReturned, parts=parts, due_at=case.row.due_at)
     return case.view()

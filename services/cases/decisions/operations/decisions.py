@@ -44,7 +44,7 @@ def propose_decision(request: ProposeDecision, work: Work) -> CaseView:
     case.ensure_no_question(
         sure=request.sure,
         nobody_decides=actor.has("approver") and not others,
-        approvers_away=case.all_away(others),
+        approvers_away=case.all_absent(others),
     )
     ensure_conditions_fit(request.outcome, [*request.conditions, *request.undocumented])
     author = PersonRef(person_id=work.actor.user_id, name=work.actor.name)

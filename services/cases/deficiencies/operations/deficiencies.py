@@ -52,7 +52,7 @@ from services.chassis.messages import FieldError, InvalidRequest, Refusal
 from services.chassis.norway import end_of_day, start_of_day
 
 YEAR = timedelta(days=365)
-LONGEST_PERIOD = timedelta(days=10 * 366)
+MAX_PERIOD = timedelta(days=10 * 366)
 
 
 def request_information(request: RequestInformation, work: Work) -> CaseView:
@@ -63,7 +63,7 @@ def request_information(request: RequestInformation, work: Work) -> CaseView:
     """
     case = LockedCase.load(work, request.case_id)
     case.ensure_open("request_information")
-    deficiency_letters.ensure_day_to_answer(case, request.due_on, sure=request.sure)
+    deficiency_letters.ensure_valid_due_date(case, request.due_on, sure=request.sure)
     letter, items = deficiency_letters.send(
         case, request.missing, due_on=request.due_on, severity=request.severity
     )
@@ -85,7 +85,7 @@ def prepare_letter(request: PrepareLetter, work: Work) -> CaseView:
     """
     case = LockedCase.load(work, request.case_id)
     case.ensure_open("request_information")
-    deficiency_letters.ensure_day_to_answer(case, request.due_on, sure=request.sure)
+    deficiency_letters.ensure_valid_due_date(case, request.due_on, sure=request.sure)
     deficiency_letters.ensure_targets_exist(case, request.missing)
     if request.missing:
         letter = PreparedLetter(
@@ -245,7 +245,7 @@ def get_deficiency_statistics(request: GetDeficiencyStatistics, work: Work) -> D
     ensure_role(work.actor, *STAFF_READERS)
     until = request.until or local_day(work.now)
     since = request.since or until - YEAR
-    if until < since or until - since > LONGEST_PERIOD:
+    if until < since or until - since > MAX_PERIOD:
         raise InvalidRequest(errors=[FieldError(field="until", code="bad_interval")])
     if identity.is_training_utility(work.session, work.actor.utility):
         return DeficiencyStatistics(

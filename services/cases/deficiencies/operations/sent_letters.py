@@ -40,7 +40,7 @@ def waive_items(request: WaiveItems, work: Work) -> CaseView:
     waived = [each for each in items if each.id in request.item_ids and each.state == "open"]
     if len(waived) != len(set(request.item_ids)):
         raise UnknownItem(errors=[FieldError(field="item_ids", code="item_not_open")])
-    _do_without(case, "waive_items", letter, waived, request.reason)
+    _waive(case, "waive_items", letter, waived, request.reason)
     return case.view()
 
 
@@ -53,11 +53,11 @@ def withdraw_letter(request: WithdrawLetter, work: Work) -> CaseView:
     case.ensure_open("withdraw_letter")
     letter = letters.get_open(work.session, request.case_id)
     waived = [each for each in letters.list_items(work.session, letter) if each.state == "open"]
-    _do_without(case, "withdraw_letter", letter, waived, request.reason)
+    _waive(case, "withdraw_letter", letter, waived, request.reason)
     return case.view()
 
 
-def _do_without(
+def _waive(
     case: LockedCase, action: str, letter: Letter, waived: Sequence[LetterItem], reason: str
 ) -> None:
     for item in waived:
@@ -76,7 +76,7 @@ def _do_without(
     if outcome != "partial":
         row.due_at = None
     if outcome == "needless":
-        _go_on(case)
+        _resume_processing(case)
     case.emit(
         ItemsWaived,
         letter=letter.number,
@@ -95,7 +95,7 @@ def set_answer_date(request: SetAnswerDate, work: Work) -> CaseView:
     """
     case = LockedCase.load(work, request.case_id)
     case.ensure_open("set_answer_date")
-    deficiency_letters.ensure_day_to_answer(case, request.due_on, sure=request.sure)
+    deficiency_letters.ensure_valid_due_date(case, request.due_on, sure=request.sure)
     letter = letters.get_open(work.session, request.case_id)
     letter.asked_due_at = deficiency_letters.due_at(case, request.due_on)
     letter.due_at = freezes.move_out_of_freezes(work.session, case.row.utility, letter.asked_due_at)
@@ -115,13 +115,13 @@ def accept_supplement(request: AcceptSupplement, work: Work) -> CaseView:
     case = LockedCase.load(work, request.case_id)
     case.ensure_open("accept_supplement", seen=request.seen)
     case.apply("accept_supplement")
-    letter = _go_on(case)
+    letter = _resume_processing(case)
     case.emit(SupplementAccepted, letter=letter.number if letter else 0)
-    _follow_place(case)
+    _reroute_by_property(case)
     return case.view()
 
 
-def _follow_place(case: LockedCase) -> None:
+def _reroute_by_property(case: LockedCase) -> None:
     """Route the case to the zone of its properties, unless it was routed manually."""
     row, session = case.row, case.work.session
 
@@ -135,7 +135,7 @@ def _follow_place(case: LockedCase) -> None:
         LockedOrder.route_all(case)
 
 
-def _go_on(case: LockedCase) -> Letter | None:
+def _resume_processing(case: LockedCase) -> Letter | None:
     """Close the letter and mark the case as complete, assigning it to the actor if unassigned."""
     row, actor = case.row, case.actor
     if row.caseworker is None:

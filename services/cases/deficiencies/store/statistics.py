@@ -10,7 +10,7 @@ from sqlalchemy.orm import Session
 from services.cases.contract.types.deficiencies import ReasonCount
 from services.cases.model import Case, Letter, LetterItem
 
-MOST = 200
+MAX_ROWS = 200
 
 
 def reasons(
@@ -33,7 +33,7 @@ def reasons(
         )
         .group_by(*grouped)
         .order_by(items.desc(), *grouped)
-        .limit(MOST)
+        .limit(MAX_ROWS)
     )
     names = ("type", "step", "code", "reason", "type_title", "items", "cases")
     return [ReasonCount(**dict(zip(names, row, strict=True))) for row in rows]

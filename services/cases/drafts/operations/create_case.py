@@ -75,7 +75,7 @@ def _load_own(work: Work, case_id: str | None) -> VisibleCase | None:
     if not case_id:
         return None
     case = VisibleCase.load(work, case_id)
-    if access.standing_of(case.row, work.actor) != "applicant":
+    if access.access_level_of(case.row, work.actor) != "applicant":
         raise CaseNotFound
     return case
 

@@ -161,7 +161,7 @@ def check_case(request: CheckCase, work: Work) -> CheckView:
         complete=not problems,
         problems=problems,
         duplicates=find_duplicates(work, case.row, case.type),
-        elsewhere=zones.list_elsewhere(
+        elsewhere=zones.list_unserved_municipalities(
             work.session, case.row.utility, case.type.properties(case.row.form)
         ),
         steps_complete=[step for step in steps if step not in incomplete],

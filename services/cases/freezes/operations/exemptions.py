@@ -27,7 +27,7 @@ def grant_exemption(request: GrantExemption, work: Work) -> ExemptionView:
     ends_at = request.ends_at or window.ends_at
     if not max(work.now, window.starts_at) < ends_at <= window.ends_at:
         raise BadInterval
-    firm, case = _for_whom(work, request)
+    firm, case = _resolve_subject(work, request)
     exemption = FreezeExemption(
         id=new_id(),
         freeze_id=window.id,
@@ -58,7 +58,7 @@ def grant_exemption(request: GrantExemption, work: Work) -> ExemptionView:
     return exemption.view()
 
 
-def _for_whom(work: Work, request: GrantExemption) -> tuple[FirmRef, Case | None]:
+def _resolve_subject(work: Work, request: GrantExemption) -> tuple[FirmRef, Case | None]:
     """Return the firm and, if given, the case to exempt; the request must name exactly one."""
     named = [each for each in (request.orgnr, request.case_id, request.number) if each]
     if len(named) != 1:

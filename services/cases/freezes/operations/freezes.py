@@ -44,7 +44,7 @@ def plan_freeze(request: PlanFreeze, work: Work) -> FreezeView:
         revision=0,
         published_state="",
     )
-    _ensure_apart(work, window)
+    _ensure_no_overlap(work, window)
     work.session.add(window)
     return _publish(work, window)
 
@@ -73,7 +73,7 @@ def change_freeze(request: ChangeFreeze, work: Work) -> FreezeView:
     if request.reason is not None:
         _ensure_reason(request.reason)
         window.reason = request.reason
-    _ensure_apart(work, window)
+    _ensure_no_overlap(work, window)
     return _publish(work, window)
 
 
@@ -87,7 +87,7 @@ def _ensure_reason(reason: Texts) -> None:
         raise InvalidRequest(errors=[FieldError(field="reason.nb", code="required")])
 
 
-def _ensure_apart(work: Work, window: FreezeWindow) -> None:
+def _ensure_no_overlap(work: Work, window: FreezeWindow) -> None:
     """Reject overlapping freeze windows, whose banners would show conflicting end times."""
     for other in freezes.list_windows(work.session, window.utility, after=work.now):
         if other.id != window.id and overlap(window, other):

@@ -10,10 +10,10 @@ from sqlalchemy.orm import Session, aliased
 
 from services.cases.model import AwaitedParty, Case, KnownFirm
 
-MOST_SHOWN = 100
+MAX_LISTED = 100
 """Maximum missing firms listed; the next ones appear as these are approved."""
 _NAMED = aliased(KnownFirm)
-_STANDS_FOR = and_(
+_IS_APPROVED_FIRM = and_(
     KnownFirm.utility == _NAMED.utility,
     KnownFirm.firm_id == func.coalesce(_NAMED.merged_into, _NAMED.firm_id),
     KnownFirm.status == "approved",
@@ -38,7 +38,7 @@ def find(session: Session, utility: str, orgnrs: Collection[str]) -> dict[str, K
     """Return the approved firms for the given organisation numbers, keyed by number."""
     rows = session.execute(
         select(_NAMED.orgnr, KnownFirm)
-        .join(KnownFirm, _STANDS_FOR)
+        .join(KnownFirm, _IS_APPROVED_FIRM)
         .where(_NAMED.utility == utility, _NAMED.orgnr.in_(orgnrs))
     )
     return {row.orgnr: row.KnownFirm for row in rows}
@@ -46,15 +46,15 @@ def find(session: Session, utility: str, orgnrs: Collection[str]) -> dict[str, K
 
 def count_missing(session: Session, utility: str) -> Sequence[Row[Any]]:
     """Count staged rows per firm that is not approved yet, firms with most open cases first."""
-    return session.execute(_MISSING, {"utility": utility, "most": MOST_SHOWN}).all()
+    return session.execute(_MISSING, {"utility": utility, "most": MAX_LISTED}).all()
 
 
-def lock_applied(session: Session, most: int) -> Sequence[tuple[Case, KnownFirm]]:
+def lock_unlinked_applicants(session: Session, most: int) -> Sequence[tuple[Case, KnownFirm]]:
     """Lock a batch of one utility's imported cases whose applicant has since been approved."""
     found = (
         select(Case, KnownFirm)
         .join(_NAMED, and_(_NAMED.utility == Case.utility, _NAMED.orgnr == Case.firm_orgnr))
-        .join(KnownFirm, _STANDS_FOR)
+        .join(KnownFirm, _IS_APPROVED_FIRM)
         .where(Case.firm_id == "")
     )
     utility = session.scalar(found.with_only_columns(Case.utility).limit(1))
@@ -66,7 +66,9 @@ def lock_applied(session: Session, most: int) -> Sequence[tuple[Case, KnownFirm]
     return [(case, firm) for case, firm in rows]
 
 
-def lock_joined(session: Session, most: int) -> Sequence[tuple[AwaitedParty, Case, KnownFirm]]:
+def lock_unlinked_parties(
+    session: Session, most: int
+) -> Sequence[tuple[AwaitedParty, Case, KnownFirm]]:
     """Lock a batch of imported cases whose designer or builder has since been approved."""
     found = (
         select(AwaitedParty, Case, KnownFirm)
@@ -75,7 +77,7 @@ def lock_joined(session: Session, most: int) -> Sequence[tuple[AwaitedParty, Cas
             _NAMED,
             and_(_NAMED.utility == AwaitedParty.utility, _NAMED.orgnr == AwaitedParty.orgnr),
         )
-        .join(KnownFirm, _STANDS_FOR)
+        .join(KnownFirm, _IS_APPROVED_FIRM)
     )
     utility = session.scalar(found.with_only_columns(AwaitedParty.utility).limit(1))
     if utility is None:

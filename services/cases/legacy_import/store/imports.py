@@ -26,7 +26,7 @@ from services.cases.model import (
 from services.cases.store import case_types
 from services.chassis.db import cursors
 
-MOST_SHOWN = 100
+MAX_LISTED = 100
 """Maximum unknown type and status names listed; the next ones appear as these are mapped."""
 _STAGE = """
 INSERT INTO staged_case AS known (utility, number, line, upload, repeated, cells, mended, state,
@@ -90,7 +90,7 @@ _LOST = text(
 )
 
 
-class Stage(NamedTuple):
+class StageCounts(NamedTuple):
     """Counts of new, changed and unchanged rows in a staged upload."""
 
     new: int
@@ -98,13 +98,15 @@ class Stage(NamedTuple):
     unchanged: int
 
 
-def stage(session: Session, utility: str, upload: str, rows: Sequence[dict[str, Any]]) -> Stage:
+def stage(
+    session: Session, utility: str, upload: str, rows: Sequence[dict[str, Any]]
+) -> StageCounts:
     """Upsert rows by case number. If a number is repeated in a file, its first row wins."""
     given = {"utility": utility, "upload": upload, "rows": json.dumps(rows, ensure_ascii=False)}
     written = session.connection().exec_driver_sql(_STAGE, given).all()
     new = sum(row.is_new for row in written)
     changed = sum(row.is_unread and not row.is_new for row in written)
-    return Stage(new, changed, len(written) - new - changed)
+    return StageCounts(new, changed, len(written) - new - changed)
 
 
 def lock_due(
@@ -236,7 +238,7 @@ def count_problems(session: Session, utility: str) -> Sequence[Row[Any]]:
 
 def count_words(session: Session, utility: str) -> Sequence[Row[Any]]:
     """Count staged rows per legacy type or status name that has no mapping."""
-    return session.execute(_WORDS, {"utility": utility, "most": MOST_SHOWN}).all()
+    return session.execute(_WORDS, {"utility": utility, "most": MAX_LISTED}).all()
 
 
 def count_lost(session: Session, utility: str) -> int:
@@ -254,12 +256,12 @@ def begin(session: Session, utility: str, by: PersonRef, at: datetime, *, go: bo
     )
 
 
-def find_begun(session: Session, utility: str) -> BringingOver | None:
+def find_run(session: Session, utility: str) -> BringingOver | None:
     """Return whether the import is running and who started it, or None if it never was."""
     return session.get(BringingOver, utility, populate_existing=True)
 
 
-def rest_where_done(session: Session) -> None:
+def stop_finished(session: Session) -> None:
     """Mark the import as stopped at every utility that has no rows left to process."""
     left = select(StagedCase.utility).where(StagedCase.state.in_(["unread", "ready"])).distinct()
     session.execute(

@@ -17,7 +17,7 @@ from services.cases.store import orders
 from services.cases.store.access import side_of
 from services.chassis.db.work import Work
 
-MOST_DAYS = timedelta(days=120)
+MAX_PERIOD = timedelta(days=120)
 _INSTANT = timedelta(microseconds=1)
 
 
@@ -28,7 +28,7 @@ def get_calendar(request: GetCalendar, work: Work) -> Calendar:
     """
     today = local_day(work.now)
     first = request.from_ or today - timedelta(days=today.weekday())
-    last = min(request.to or first + timedelta(days=6), first + MOST_DAYS)
+    last = min(request.to or first + timedelta(days=6), first + MAX_PERIOD)
     by_firm = side_of(work.actor) == "firm"
     zone = "" if by_firm else request.zone
     entries = [

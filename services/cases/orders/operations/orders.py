@@ -57,7 +57,7 @@ from services.cases.store import order_rules, orders
 from services.chassis.db.work import Work
 from services.chassis.messages import FieldError, InvalidRequest
 
-SHOWN = timedelta(days=21)
+DEFAULT_PERIOD = timedelta(days=21)
 """The period of bookable days returned when the request gives no end date."""
 PHONE_DIGITS = 8
 """Digits in a Norwegian phone number; the on-site contact must include one."""
@@ -79,11 +79,11 @@ def place_order(request: PlaceOrder, work: Work) -> OrderView:
     case.ensure_open("order_work")
     order = _place(case, request)
     if request.turn_on:
-        _order_on_again(case, request)
+        _place_turn_on(case, request)
     return order.view()
 
 
-def _order_on_again(case: LockedCase, request: PlaceOrder) -> None:
+def _place_turn_on(case: LockedCase, request: PlaceOrder) -> None:
     """Place the turn-on order that accompanies a shut-off; it has no affected residents."""
     details = request.details.model_copy(update={"affected": None})
     changes = {"kind": "turn_on", "wanted": request.turn_on, "urgent": False, "details": details}
@@ -100,8 +100,8 @@ def _place(case: LockedCase, request: PlaceOrder) -> LockedOrder:
     work, row = case.work, case.row
     setup = order_rules.lock(work.session, row.utility)
     book = OrderBook(work, order_rules.view(setup), zone=row.zone or "", kind=request.kind)
-    timeless = request.wanted is None and not request.urgent
-    _ensure_answered(book.rule, request.details, urgent=request.urgent, timeless=timeless)
+    time_missing = request.wanted is None and not request.urgent
+    _ensure_answered(book.rule, request.details, urgent=request.urgent, time_missing=time_missing)
     booked = book.take_for_firm(request.wanted) if request.wanted and not request.urgent else None
     order = LockedOrder.place(case, request, order_rules.next_number(setup, work.now))
     if booked:
@@ -127,7 +127,7 @@ def _ensure_offered(case: GuardedCase, kind: str) -> None:
 
 
 def _ensure_answered(
-    rule: OrderKindView, details: OrderDetails, *, urgent: bool = False, timeless: bool = False
+    rule: OrderKindView, details: OrderDetails, *, urgent: bool = False, time_missing: bool = False
 ) -> None:
     """Validate the order's required answers; an urgent order needs only a description."""
     if not details.plans_unchanged:
@@ -136,7 +136,7 @@ def _ensure_answered(
         missing = [] if details.description else ["description"]
     else:
         missing = [name for name in rule.asks if getattr(details, name) is None]
-    errors = [FieldError(field="wanted.date", code="no_time_chosen")] if timeless else []
+    errors = [FieldError(field="wanted.date", code="no_time_chosen")] if time_missing else []
     errors += [FieldError(field=f"details.{name}", code="required") for name in missing]
     if details.on_site and not urgent and sum(map(str.isdigit, details.on_site)) < PHONE_DIGITS:
         errors.append(FieldError(field="details.on_site", code="phone_missing"))
@@ -151,7 +151,7 @@ def list_order_days(request: ListOrderDays, work: Work) -> OrderDays:
     rules = order_rules.get(work.session, case.row.utility)
     book = OrderBook(work, rules, zone=case.row.zone or "", kind=request.kind)
     first = max(request.from_ or book.earliest, book.earliest)
-    days = book.days(first, request.to or first + SHOWN)
+    days = book.days(first, request.to or first + DEFAULT_PERIOD)
     return OrderDays(items=days, earliest=book.earliest)
 
 
@@ -204,7 +204,7 @@ def cancel_order(request: CancelOrder, work: Work) -> OrderView:
         zone_email=order.zone_email,
         turn_on_missing=stays_off,
     )
-    order.call_off_needless_turn_on(request.reason)
+    order.cancel_needless_turn_on(request.reason)
     return order.view()
 
 
@@ -242,11 +242,11 @@ def move_order(request: MoveOrder, work: Work) -> OrderView:
     order.book(booked)
     order.ensure_water_in_order()
     moved = before != order.window
-    if moved and book.is_odd(booked.at) and not (request.sure or order.row.urgent):
+    if moved and book.is_unusual(booked.at) and not (request.sure or order.row.urgent):
         raise InvalidRequest(errors=[FieldError(field="wanted.date", code="odd_time")])
-    stands = status in CONFIRMED and not moved
-    order.apply("move", reason=request.reason, status=status if stands else None)
-    if stands and not request.reason:
+    unchanged = status in CONFIRMED and not moved
+    order.apply("move", reason=request.reason, status=status if unchanged else None)
+    if unchanged and not request.reason:
         order.emit(OrderProgressed)
         return order.view()
     order.emit(
@@ -270,7 +270,7 @@ def reject_order(request: RejectOrder, work: Work) -> OrderView:
     if stays_off and not request.sure:
         raise InvalidRequest(errors=[FieldError(field="reason", code="water_stays_off")])
     order.emit(OrderRejected, reason=request.reason, turn_on_missing=stays_off)
-    order.call_off_needless_turn_on(request.reason)
+    order.cancel_needless_turn_on(request.reason)
     return order.view()
 
 
@@ -311,8 +311,8 @@ def reopen_order(request: ReopenOrder, work: Work) -> OrderView:
 def _progress(request: OrderAction, work: Work, reason: str = "") -> OrderView:
     order = LockedOrder.load(work, request.order_id, seen=request.seen)
     order.apply(request.action, reason=reason)
-    forgotten = order.row.status == "done" and order.water.is_forgotten
-    order.emit(OrderProgressed, reason=reason, turn_on_missing=forgotten)
+    left_off = order.row.status == "done" and order.water.is_forgotten
+    order.emit(OrderProgressed, reason=reason, turn_on_missing=left_off)
     return order.view()
 
 
@@ -338,5 +338,5 @@ def _postpone(request: OrderAction, work: Work, reason: str) -> OrderView:
     wasted = request.action == "wasted_trip"
     order.row.wasted_trips += wasted
     order.emit(OrderPostponed, reason=reason, wasted=wasted)
-    order.give_up_window()
+    order.release_window()
     return order.view()

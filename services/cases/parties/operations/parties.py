@@ -124,7 +124,7 @@ def end_party(request: EndParty, work: Work) -> Nothing:
     ensure_role(work.actor, *FIRM_WRITERS)
     party.state, party.ended_at = "ended", work.now
     parties.copy_to_case(work.session, row)
-    orders.hand_over(work.session, row, party.firm_id)
+    orders.reassign_to_applicant(work.session, row, party.firm_id)
     case = LockedCase(work, row)
     case.note("end_party", {"firm": party.firm.name, "role": party.role})
     case.emit(PartyEnded, party=party.firm, role=party.role)

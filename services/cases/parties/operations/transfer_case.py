@@ -83,7 +83,7 @@ def _hand_over(case: LockedCase, firm: FirmRef, facts: dict[str, Any]) -> None:
             party.state, party.ended_at = "ended", work.now
     parties.copy_to_case(work.session, row)
     row.firm, row.contact = firm, None
-    orders.hand_over(work.session, row, previous.firm_id)
+    orders.reassign_to_applicant(work.session, row, previous.firm_id)
     case.emit(FirmChangedOnCase, former=previous, former_contact=contact, reason=facts["reason"])
 
 

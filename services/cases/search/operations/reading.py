@@ -37,7 +37,7 @@ def list_cases(request: ListCases, work: Work) -> CasePage:
             searched_for = nearest if rows else ""
     listed = [row.case.id for row in rows]
     unread = dialogue.count_unread(work.session, work.actor, listed)
-    quotes = search.quote_answers(work.session, listed, request.q)
+    quotes = search.answer_excerpts(work.session, listed, request.q)
     items = [
         case_row(row, work.actor, unread.get(row.case.id, 0), quotes.get(row.case.id, ""))
         for row in rows

@@ -15,7 +15,7 @@ from services.chassis.db.work import Work
 
 METRES_AROUND = 300
 METRES_PER_DEGREE = 111_320
-MOST = 50
+MAX_RESULTS = 50
 _LAT = literal_column(PLACED_LAT, Double)
 _LON = literal_column(PLACED_LON, Double)
 
@@ -46,6 +46,6 @@ def list_nearby(work: Work, case_id: str, at: Position) -> list[PlacedCase]:
             _LON.between(lon - east, lon + east),
         )
         .order_by(Case.updated_at.desc(), Case.id)
-        .limit(MOST)
+        .limit(MAX_RESULTS)
     )
     return [PlacedCase(case, (its_lon, its_lat)) for case, its_lat, its_lon in found]

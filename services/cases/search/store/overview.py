@@ -17,10 +17,10 @@ from services.cases.store import parties, search
 from services.cases.store.access import in_list
 from services.chassis.db.work import Work
 
-MOST = 100
+MAX_COUNT = 100
 """Cap on counts: the page shows "100+", and the query costs the same for any firm."""
 RECENT = timedelta(days=30)
-SHOWN = 5
+MAX_LISTED = 5
 FIRMS_TURN = sorted(
     lifecycle.statuses_waiting_on("firm") - {"draft"} | {*TO_BE_BUILT, "completion_reported"}
 )
@@ -36,11 +36,11 @@ def count(work: Work) -> dict[str, int]:
     )
     row = work.session.execute(
         select(
-            _at_most(work, firm).label("ours"),
-            _at_most(work, and_(firm, _contributes(work)), shared=True).label("shared"),
+            _capped_count(work, firm).label("ours"),
+            _capped_count(work, and_(firm, _contributes(work)), shared=True).label("shared"),
             _invitations(work).label("invitations"),
-            _at_most(work, utility).label("theirs"),
-            _at_most(work, Case.status == "draft").label("drafts"),
+            _capped_count(work, utility).label("theirs"),
+            _capped_count(work, Case.status == "draft").label("drafts"),
             _unread(work).label("unread"),
         )
     ).one()
@@ -49,12 +49,12 @@ def count(work: Work) -> dict[str, int]:
 
 def count_with_status(work: Work, statuses: Sequence[Status]) -> int:
     """Count the visible cases with any of the statuses, up to `MAX_COUNT`."""
-    return work.session.scalar(select(_at_most(work, Case.status.in_(statuses)))) or 0
+    return work.session.scalar(select(_capped_count(work, Case.status.in_(statuses)))) or 0
 
 
 def list_waiting(work: Work) -> list[search.ListedCase]:
     """Return the first cases that wait on the firm, by deadline; drafts are excluded."""
-    waiting = ListCases(status=FIRMS_TURN, waiting_on="firm", sort="due", limit=SHOWN)
+    waiting = ListCases(status=FIRMS_TURN, waiting_on="firm", sort="due", limit=MAX_LISTED)
     rows, _ = search.page(work, waiting)
     return rows
 
@@ -68,11 +68,11 @@ def mark_seen(work: Work, case: Case) -> None:
     )
 
 
-def _at_most(
+def _capped_count(
     work: Work, condition: ColumnElement[bool], *, shared: bool = False
 ) -> ScalarSelect[int]:
     listed = in_list(work.actor, shared=shared)
-    some = select(Case.id).where(listed, condition).limit(MOST).subquery()
+    some = select(Case.id).where(listed, condition).limit(MAX_COUNT).subquery()
     return select(func.count()).select_from(some).scalar_subquery()
 
 
@@ -84,7 +84,7 @@ def _contributes(work: Work) -> ColumnElement[bool]:
 
 
 def _invitations(work: Work) -> ScalarSelect[int]:
-    some = select(CaseParty.id).where(parties.is_invited(work.actor)).limit(MOST).subquery()
+    some = select(CaseParty.id).where(parties.is_invited(work.actor)).limit(MAX_COUNT).subquery()
     return select(func.count()).select_from(some).scalar_subquery()
 
 
@@ -100,7 +100,7 @@ def _unread(work: Work) -> ScalarSelect[int]:
             news > work.now - RECENT,
             or_(CaseSeen.at.is_(None), CaseSeen.at < news),
         )
-        .limit(MOST)
+        .limit(MAX_COUNT)
         .subquery()
     )
     return select(func.count()).select_from(some).scalar_subquery()

@@ -10,7 +10,7 @@ from sqlalchemy.orm import Session
 
 from services.cases.model import PlaceWord
 
-ALIKE = 0.4
+MIN_SIMILARITY = 0.4
 """Minimum trigram similarity for a correction; one typo in eight letters gives about 0.5."""
 _WORD = re.compile(r"[^\W\d_]{4,}")
 """Matches words of four or more letters; shorter words resemble too many others."""
@@ -47,7 +47,9 @@ def _nearest(session: Session, utility: str, typed: str) -> str:
     likeness = func.similarity(PlaceWord.word, typed)
     found = session.scalar(
         select(PlaceWord.word)
-        .where(PlaceWord.utility == utility, PlaceWord.word.op("%")(typed), likeness >= ALIKE)
+        .where(
+            PlaceWord.utility == utility, PlaceWord.word.op("%")(typed), likeness >= MIN_SIMILARITY
+        )
         .order_by(likeness.desc(), PlaceWord.word)
         .limit(1)
     )

@@ -12,7 +12,7 @@ from services.cases.model import SavedView
 from services.chassis.db.work import Work
 from services.chassis.ids import new_id
 
-MOST = 20
+MAX_VIEWS = 20
 
 
 def list_own(work: Work) -> Sequence[SavedView]:
@@ -28,8 +28,8 @@ def save(work: Work, name: str, filters: CaseFilters) -> SavedView:
         if view.name == name:
             view.filters = chosen
             return view
-    if len(views) >= MOST:
-        raise TooManyViews(most=MOST)
+    if len(views) >= MAX_VIEWS:
+        raise TooManyViews(most=MAX_VIEWS)
     view = SavedView(
         id=new_id(),
         utility=work.actor.utility,

@@ -43,7 +43,7 @@ def on_document_rejected(event: DocumentRejected, work: Work) -> None:
     if row is None or row.submitted_at is None:
         return
     case, document_id = LockedCase(work, row), event.document_id
-    if completion.take_out(work.session, row.id, document_id):
+    if completion.remove_file(work.session, row.id, document_id):
         case.update_waiting_on()
         case.note("reject_document", {"filename": event.filename, "reason": event.reason})
         return
@@ -53,10 +53,10 @@ def on_document_rejected(event: DocumentRejected, work: Work) -> None:
     if not sent_in or letters.asks_to_replace(work.session, row.id, document_id):
         return
     if lifecycle.is_open(case.context, "reject_document"):
-        _ask_for_another(case, event)
+        _request_replacement(case, event)
 
 
-def _ask_for_another(case: LockedCase, event: DocumentRejected) -> None:
+def _request_replacement(case: LockedCase, event: DocumentRejected) -> None:
     """Request a replacement file in the open deficiency letter, or in a new minor one."""
     session, row = case.work.session, case.row
     letter = _open_or_new_letter(case)

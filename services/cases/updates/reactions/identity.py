@@ -70,8 +70,8 @@ def _upsert_firm(event: FirmEvent, work: Work, status: str, **facts: Any) -> Non
     before = identity.find_firm(session, event.firm_id, utility)
     known = (before.name, before.orgnr) if before else None
     facts |= {"name": event.name, "orgnr": event.orgnr, "status": status}
-    news = identity.upsert_firm(session, event.firm_id, utility, event.revision, facts)
-    if news and known != (event.name, event.orgnr):
+    is_newer = identity.upsert_firm(session, event.firm_id, utility, event.revision, facts)
+    if is_newer and known != (event.name, event.orgnr):
         batches.begin(work, "firm", event.firm_id, utility)
 
 
@@ -94,8 +94,8 @@ def on_person_changed(event: PersonChanged, work: Work) -> None:
 
 def on_person_erased(event: PersonErased, work: Work) -> None:
     """Erase a person's data; submitted cases retain the names recorded on them."""
-    nobody = {"name": "", "staff_of": [], "staff_roles": [], "works_for": [], "active": False}
-    identity.upsert_person(work.session, event.person_id, event.revision, nobody)
+    erased = {"name": "", "staff_of": [], "staff_roles": [], "works_for": [], "active": False}
+    identity.upsert_person(work.session, event.person_id, event.revision, erased)
     erasure.erase_person(work.session, event.person_id)
     inbox.forget(work.session, event.person_id)
 

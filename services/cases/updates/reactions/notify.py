@@ -36,7 +36,7 @@ def on_firm_handled_incident(event: FirmHandledIncident, work: Work) -> None:
         log.info("no_application_after_incident", reference=event.reference)
         return
     if not {*application.definition.professions} & {*firm.professions}:
-        work.emit(_left_to_others(event, firm, application))
+        work.emit(_documentation_owed(event, firm, application))
         return
     draft = begin_draft(
         work,
@@ -49,7 +49,7 @@ def on_firm_handled_incident(event: FirmHandledIncident, work: Work) -> None:
     draft.emit(ApplicationOwed, incident=event.reference)
 
 
-def _left_to_others(
+def _documentation_owed(
     event: FirmHandledIncident, firm: KnownFirm, application: CaseType
 ) -> DocumentationOwed:
     about = application.definition
@@ -64,7 +64,7 @@ def _left_to_others(
     )
 
 
-class NotHeardOfYet(Exception):
+class AttachmentNotKnownYet(Exception):
     """The upload event of an email attachment has not arrived yet; the event will be retried."""
 
 
@@ -78,14 +78,14 @@ def on_mail_answered(event: MailAnswered, work: Work) -> None:
         return
     files = documents.find(work.session, event.case_id, event.document_ids)
     if files.keys() != {*event.document_ids}:
-        raise NotHeardOfYet
+        raise AttachmentNotKnownYet
     work.session.add(MailAnswer(answer_id=event.answer_id, at=work.now))
-    sound = [each for each in event.document_ids if files[each].state != "rejected"]
-    said = SendMessage(case_id=event.case_id, text=event.text, document_ids=sound)
-    writer, taken = writing.writer_by_mail(work, event.case_id, event.person_id), False
+    usable = [each for each in event.document_ids if files[each].state != "rejected"]
+    message = SendMessage(case_id=event.case_id, text=event.text, document_ids=usable)
+    writer, taken = writing.actor_for_email(work, event.case_id, event.person_id), False
     if writer:
         with suppress(Refusal), work.savepoint():
-            writing.write(replace(work, actor=writer), said, by_mail=True)
+            writing.write(replace(work, actor=writer), message, by_mail=True)
             taken = True
     case = cases.lock_for_event(work.session, event.case_id, work.actor.utility)
     if case and not taken:

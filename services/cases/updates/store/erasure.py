@@ -8,7 +8,7 @@ from sqlalchemy.orm import Session
 from services.cases.model import Case, CaseSeen, DraftChange, MessageReading, SavedView, Zone
 from services.cases.store import absences
 
-NOBODY = "–"
+ERASED_NAME = "–"
 """Placeholder for an erased name; the same as in the identity service."""
 
 
@@ -20,17 +20,17 @@ def erase_person(session: Session, person_id: str) -> None:
     for own in (CaseSeen, SavedView):
         session.execute(delete(own).where(own.person_id == person_id))
     session.execute(
-        update(MessageReading).where(MessageReading.person_id == person_id).values(name=NOBODY)
+        update(MessageReading).where(MessageReading.person_id == person_id).values(name=ERASED_NAME)
     )
     session.execute(
-        update(DraftChange).where(DraftChange.by_id == person_id).values(by_name=NOBODY)
+        update(DraftChange).where(DraftChange.by_id == person_id).values(by_name=ERASED_NAME)
     )
     session.execute(
         update(Zone)
         .where(Zone.default_caseworker_id == person_id)
         .values(default_caseworker_id=None)
     )
-    absences.forget_person(session, person_id)
+    absences.delete_for_person(session, person_id)
     _erase_in_drafts(session, person_id)
 
 
@@ -38,6 +38,6 @@ def _erase_in_drafts(session: Session, person_id: str) -> None:
     draft = Case.submitted_at.is_(None)
     touched = select(DraftChange.case_id).where(DraftChange.by_id == person_id)
     named = update(Case).where(draft, Case.contact_id == person_id)
-    session.execute(named.values(contact_name=NOBODY))
+    session.execute(named.values(contact_name=ERASED_NAME))
     edited = update(Case).where(draft, Case.id.in_(touched), Case.edited_by_id == person_id)
-    session.execute(edited.values(edited_by_name=NOBODY))
+    session.execute(edited.values(edited_by_name=ERASED_NAME))

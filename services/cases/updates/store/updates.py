@@ -15,7 +15,7 @@ from services.cases.model import Case, CaseParty, CaseUpdate, KnownFirm, KnownPe
 from services.cases.model.updates import Changed
 from services.cases.store.parties import CURRENT
 
-AT_ONCE = 5
+BATCH_SIZE = 5
 """Cases locked per batch; small, because a request on any of them waits for the whole batch."""
 BY_TURN = (Case.waiting_on, Case.due_order, Case.id)
 """Sort order of `ix_case_firm_ball`, the index of a firm's open cases."""
@@ -63,7 +63,7 @@ def _find_of_renamed(session: Session, firm: KnownFirm, after: str | None) -> Se
     last = session.execute(select(*BY_TURN).where(Case.id == after)).one_or_none()
     if last is not None:
         query = query.where(tuple_(*BY_TURN) > tuple_(*last))
-    return session.scalars(query.order_by(*BY_TURN).limit(AT_ONCE)).all()
+    return session.scalars(query.order_by(*BY_TURN).limit(BATCH_SIZE)).all()
 
 
 def _find_of_merged(session: Session, firm: KnownFirm) -> Sequence[str]:
@@ -82,8 +82,8 @@ def _find_of_merged(session: Session, firm: KnownFirm) -> Sequence[str]:
         left,
         own.order_by(Case.updated_at.desc(), Case.id.desc()),
     ):
-        if len(found) < AT_ONCE:
-            found |= dict.fromkeys(session.scalars(query.limit(AT_ONCE)))
+        if len(found) < BATCH_SIZE:
+            found |= dict.fromkeys(session.scalars(query.limit(BATCH_SIZE)))
     return list(found)
 
 
@@ -100,7 +100,7 @@ def find_of_caseworker_who_left(session: Session, person_id: str) -> Sequence[st
             Case.status.not_in(ENDED),
             Case.utility.not_in(person.staff_of if handles else []),
         )
-        .limit(AT_ONCE)
+        .limit(BATCH_SIZE)
     ).all()
 
 

@@ -18,7 +18,7 @@ from services.chassis.db.work import Work
 from services.chassis.ids import new_id
 from services.chassis.messages import Nothing, Refusal
 
-NOBODY = "none"
+UNASSIGNED = "none"
 
 
 def assign_case(request: AssignCase, work: Work) -> CaseView:
@@ -30,7 +30,7 @@ def assign_case(request: AssignCase, work: Work) -> CaseView:
     case = LockedCase.load(work, request.case_id)
     case.ensure_open("assign")
     _ensure_handled_by(case.row.caseworker, request.instead_of)
-    _give(case, _find_receiver(work, request.person_id))
+    _assign(case, _find_assignee(work, request.person_id))
     return case.view()
 
 
@@ -41,7 +41,7 @@ def assign_cases(request: AssignCases, work: Work) -> Handovers:
     caseworker gets one notification. Raises RoleMissing, NoSuchCaseworker.
     """
     ensure_role(work.actor, "caseworker")
-    receiver = _find_receiver(work, request.person_id)
+    receiver = _find_assignee(work, request.person_id)
     chosen = list(dict.fromkeys(request.case_ids))
     # Lock in id order so that concurrent bulk assignments cannot deadlock.
     outcomes = {
@@ -76,13 +76,13 @@ def _hand_over(
         with work.savepoint():
             case.ensure_open("assign")
             _ensure_handled_by(former, instead_of)
-            _give(case, receiver, with_others=True)
+            _assign(case, receiver, with_others=True)
     except Refusal as refusal:
         return named.model_copy(update={"outcome": "refused", "code": refusal.code})
     return named.model_copy(update={"outcome": "given"})
 
 
-def _give(case: LockedCase, receiver: PersonRef | None, *, with_others: bool = False) -> None:
+def _assign(case: LockedCase, receiver: PersonRef | None, *, with_others: bool = False) -> None:
     """Assign the case to `receiver`, or unassign it if None; do nothing if already unassigned."""
     former, by = case.row.caseworker, case.work.actor
     if receiver is not None:
@@ -97,13 +97,13 @@ def _give(case: LockedCase, receiver: PersonRef | None, *, with_others: bool = F
 
 
 def _ensure_handled_by(current: PersonRef | None, expected: str | None) -> None:
-    if expected is not None and expected != (current.person_id if current else NOBODY):
+    if expected is not None and expected != (current.person_id if current else UNASSIGNED):
         raise HandledByAnother(name=current.name if current else "")
 
 
-def _find_receiver(work: Work, person_id: str) -> PersonRef | None:
+def _find_assignee(work: Work, person_id: str) -> PersonRef | None:
     """Resolve `person_id` to the caller, a colleague or None. Raises NoSuchCaseworker."""
-    if person_id == NOBODY:
+    if person_id == UNASSIGNED:
         return None
     actor = work.actor
     if person_id in {"", actor.user_id}:

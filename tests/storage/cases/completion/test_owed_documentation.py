@@ -48,7 +48,7 @@ def test_work_that_is_reported_late_leaves_three_working_days(desk: Desk) -> Non
 def test_those_who_were_reminded_do_not_stand_before_the_others(
     desk: Desk, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr(due, "AT_ONCE", 1)
+    monkeypatch.setattr(due, "BATCH_SIZE", 1)
     desk.at(MONDAY)
     owing = {_done(desk).number for _ in range(3)}
     desk.asked("Mangler kart", due_on=date(2026, 9, 14))

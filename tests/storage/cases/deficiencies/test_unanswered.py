@@ -266,7 +266,7 @@ def test_the_overdue_list_counts_what_is_open_of_the_letter_that_waits(desk: Des
 def test_those_who_were_told_do_not_stand_before_the_others(
     desk: Desk, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr(due, "AT_ONCE", 1)
+    monkeypatch.setattr(due, "BATCH_SIZE", 1)
     desk.at(_noon(2026, 9, 7))
     for day in (24, 25):
         desk.asked("Mangler kart", due_on=date(2026, 9, day))

@@ -9,7 +9,7 @@ import pytest
 from services.cases.contract.operations.dialogue import ListMessages, SendMessage
 from services.cases.contract.types.case import CaseView
 from services.cases.messages import writing
-from services.cases.updates.reactions.notify import NotHeardOfYet
+from services.cases.updates.reactions.notify import AttachmentNotKnownYet
 from services.identity.contract.events.people import PersonChanged
 from services.identity.contract.types.enums import FirmRole
 from services.identity.contract.types.people import FirmPlace
@@ -51,7 +51,7 @@ def taken(desk: Desk) -> list[bool]:
 def test_it_is_a_message_once_its_files_are_heard_of(desk: Desk) -> None:
     case = desk.assigned()
     desk.hear(person())
-    with pytest.raises(NotHeardOfYet):
+    with pytest.raises(AttachmentNotKnownYet):
         desk.hear(answered(case, "a1", "unheard"))
     file = desk.uploaded(case)
     for _ in range(2):  # told twice, it is one
@@ -73,7 +73,7 @@ def test_who_may_not_write_there_now_writes_nothing(
     desk.hear(answered(case, "a2"))
     desk.hear(person(revision=2))
     desk.hear(answered(draft, "a3"))
-    monkeypatch.setattr(writing, "MOST_MAILED", 1)
+    monkeypatch.setattr(writing, "MAX_EMAILED_MESSAGES", 1)
     desk.hear(answered(case, "a4"))
     desk.hear(answered(case, "a5"))
     desk.hear(person(revision=3, active=False))
@@ -86,7 +86,7 @@ def test_who_may_not_write_there_now_writes_nothing(
 def test_the_limit_counts_ones_own_mails_on_the_case_in_a_day(
     desk: Desk, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr(writing, "MOST_MAILED", 1)
+    monkeypatch.setattr(writing, "MAX_EMAILED_MESSAGES", 1)
     case, other = desk.assigned(), desk.assigned()
     desk.hear(person())
     desk.hear(person().model_copy(update={"person_id": "odd"}))

@@ -52,5 +52,5 @@ def test_without_the_predicate_a_stranger_reads(
         return select(Case).where(Case.id == bindparam("case_id"))
 
     monkeypatch.setattr(cases, "_one_visible", open_door)
-    monkeypatch.setattr(access, "standing_of", lambda _case, _actor: "read")
+    monkeypatch.setattr(access, "access_level_of", lambda _case, _actor: "read")
     assert desk.look(case, STRANGER).number == case.number

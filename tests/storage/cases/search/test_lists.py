@@ -192,7 +192,7 @@ def test_a_search_finds_the_same_wherever_it_looks_first(
     searches = {"aveien": [0, 2, 3], "veie": [0, 1, 2, 3], "aveien 7": [0, 3]}
     ways = ((-1, 9, 9), (-1, 2, 0), (1, 0, 9), (1, 0, 0))
     for (frequent, first, few), (q, expected) in product(ways, searches.items()):
-        for name, value in (("FREQUENT", frequent), ("FIRST", first), ("FEW", few)):
+        for name, value in (("FREQUENT", frequent), ("FIRST", first), ("MAX_ID_LOOKUPS", few)):
             monkeypatch.setattr(search, name, value)
         oldest = [sent[number] for number in expected]
         newest = oldest[::-1]

@@ -66,7 +66,7 @@ def test_a_count_never_counts_far(desk: Desk, monkeypatch: pytest.MonkeyPatch) -
     for _ in range(3):
         desk.ask(CreateCase(type="RORM"), FIRM)
     assert desk.ask(GetOverview(), FIRM).drafts == 3
-    monkeypatch.setattr(store, "MOST", 2)
+    monkeypatch.setattr(store, "MAX_COUNT", 2)
     assert desk.ask(GetOverview(), FIRM).drafts == 2
 
 
@@ -129,7 +129,7 @@ def test_a_saved_view_is_ones_own_and_replaced_by_its_name(desk: Desk) -> None:
 
 
 def test_there_is_an_end_to_saved_views(desk: Desk) -> None:
-    for number in range(saved_views.MOST):
+    for number in range(saved_views.MAX_VIEWS):
         desk.ask(SaveView(name=f"Utvalg {number}", filters=CaseFilters()), FIRM)
     refusal = desk.refused(SaveView(name="Ett til", filters=CaseFilters()), FIRM)
-    assert (refusal.code, refusal.facts) == ("TooManyViews", {"most": saved_views.MOST})
+    assert (refusal.code, refusal.facts) == ("TooManyViews", {"most": saved_views.MAX_VIEWS})

@@ -36,7 +36,7 @@ WHO: dict[str, Any] = {
 @pytest.fixture(autouse=True)
 def _two_at_once(monkeypatch: pytest.MonkeyPatch) -> None:
     """A handful of cases is many."""
-    monkeypatch.setattr(updates, "AT_ONCE", 2)
+    monkeypatch.setattr(updates, "BATCH_SIZE", 2)
 
 
 def renamed(name: str, revision: int) -> FirmChanged:
@@ -248,7 +248,7 @@ def test_all_cases_of_a_caseworker_who_left_come_back_to_the_queue(desk: Desk) -
 
 def test_the_last_look_comes_after_every_token_has_run_out() -> None:
 
-    assert timedelta(seconds=LIFETIME_SECONDS) < batches.LATE
+    assert timedelta(seconds=LIFETIME_SECONDS) < batches.FINAL_PASS_DELAY
 
 
 def test_who_is_no_caseworker_any_more_loses_their_running_cases_and_no_others(desk: Desk) -> None:

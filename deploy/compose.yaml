@@ -1,9 +1,9 @@
-# A whole site in containers, on one host; see docs/deployment.md. First write the files it reads:
+# A production site in containers on one host; see docs/deployment.md. Generate its settings first:
 #   python3 -m deploy.images site.env /etc/entreprenorportalen
 #   SITE=/etc/entreprenorportalen docker compose -f deploy/compose.yaml up --build --detach
 #
-# The TLS proxy is the only way in. Each of the portal's containers has a read-only root and no rights beyond its own; what it must
-# keep is in a named volume. `docker compose` 2.30 or newer, which takes the settings as they stand.
+# The TLS proxy is the only entry point. The portal's containers have a read-only root and no capabilities; persistent data is in
+# named volumes. Requires `docker compose` 2.30 or newer, for env files in `raw` format.
 
 name: entreprenorportalen
 
@@ -25,7 +25,7 @@ x-task: &task
   networks: [inside]
 
 services:
-  # Certificates come by themselves; ports 80 and 443 must be reachable for that.
+  # Caddy obtains certificates automatically, for which ports 80 and 443 must be reachable.
   proxy:
     image: caddy:2.11.2
     ports: ["80:80", "443:443"]
@@ -33,12 +33,12 @@ services:
       - ./proxy/Caddyfile:/etc/caddy/Caddyfile:ro
       - certificates:/data
       - lifeline:/srv/lifeline:ro
-    # The volume gets its owner from the first container that is made with it.
+    # The lifeline must be created first, because a volume takes its owner from the first container that mounts it.
     depends_on: [lifeline]
     restart: unless-stopped
     networks: { outside: { ipv4_address: 172.30.78.2 } }
 
-  # The version of Debian 12, which all tests use; the tools' pg_dump speaks it too.
+  # The same major version as Debian 12, which the tests and the tools image's pg_dump use.
   postgres:
     image: postgres:15.18-bookworm
     command: [postgres, -c, max_connections=120, -c, shared_buffers=256MB]
@@ -99,7 +99,7 @@ services:
     restart: unless-stopped
     networks: [storage]
 
-  # It has no way out, and only the inspector reaches it. Until freshclam has fetched signatures it ends and is started again.
+  # ClamAV has no outbound network, and only the inspector and doctor can reach it. It restarts until freshclam has fetched signatures.
   clamav:
     <<: *process
     build: { context: .., dockerfile: deploy/images/Containerfile, target: clamav }
@@ -294,7 +294,7 @@ services:
     depends_on:
       topology: { condition: service_completed_successfully }
 
-  # docker compose run --rm backup [restore [NAME]]; once a night by the host's clock.
+  # docker compose run --rm backup [restore [NAME]]. Schedule it nightly on the host.
   backup:
     <<: *task
     profiles: [tools]
@@ -351,7 +351,7 @@ services:
     restart: unless-stopped
     networks: [inside, outside]
 
-  # The overview, for whoever is logged in on the host: http://127.0.0.1:3000, as admin.
+  # The dashboard, reachable only from the host: http://127.0.0.1:3000, user admin.
   grafana:
     image: grafana/grafana:12.0.0
     environment:
@@ -382,15 +382,15 @@ volumes:
   lifeline:
 
 networks:
-  # Servers and services talk here and cannot be reached from elsewhere.
+  # The internal network of the servers and services, with no outside access.
   inside:
     internal: true
   scanning:
     internal: true
   storage:
     internal: true
-  # The way to Twilio, mail and the register, and from the TLS proxy to the gateway. The proxy has an address of its own, which
-  # TRUSTED_PROXIES names.
+  # Outbound access to Twilio, mail and the registers, and the link from the TLS proxy to the gateway. The proxy has a fixed
+  # address, which TRUSTED_PROXIES names.
   outside:
     ipam:
       config: [{ subnet: 172.30.78.0/24, gateway: 172.30.78.1, ip_range: 172.30.78.128/25 }]

@@ -22,7 +22,7 @@ WIDTH = 100
 
 
 def arguments() -> argparse.ArgumentParser:
-    """The command line."""
+    """Build the command-line parser."""
     parser = argparse.ArgumentParser(
         prog="entreprenorportalen doctor",
         description="Check the servers and providers. Exits with 1 if a check fails.",
@@ -39,7 +39,7 @@ def arguments() -> argparse.ArgumentParser:
 
 
 def report(diagnosis: Diagnosis, language: Language) -> str:
-    """One line per check, with its advice indented below."""
+    """Format the report: one line per check, with its advice indented below."""
     lines, margin = [], " " * INDENT
     for check in diagnosis.checks:
         lines.append(
@@ -60,7 +60,7 @@ def report(diagnosis: Diagnosis, language: Language) -> str:
 
 
 def main() -> int:
-    """Return the exit status."""
+    """Run the checks, print and store the report, and return the exit status."""
     parser = arguments()
     chosen = parser.parse_args()
     environments = read_environments(chosen.folder)

@@ -1,4 +1,4 @@
-"""What a check is, and what it returns."""
+"""The `Check` and `Problem` types that all doctor checks use."""
 
 from __future__ import annotations
 
@@ -6,7 +6,7 @@ from dataclasses import dataclass, field
 from typing import Literal
 
 TIMEOUT_SECONDS = 10.0
-"""For one network request of a check."""
+"""The timeout of one network request in a check."""
 
 
 @dataclass(frozen=True)

@@ -10,9 +10,9 @@ from deploy.doctor.runner import Environments
 
 
 def read_environments(folder: Path) -> Environments:
-    """From the `environment.json` that `up` writes, or the `env/*.env` of `deploy.images`.
+    """Read the `environment.json` of a local instance or the `env/*.env` files of a site.
 
-    Empty if the folder has neither.
+    The result is empty if the folder has neither.
     """
     local = folder / "environment.json"
     if local.exists():
@@ -22,5 +22,5 @@ def read_environments(folder: Path) -> Environments:
 
 
 def _read_env(file: Path) -> dict[str, str]:
-    """Compose's `raw` format: values have no quotes or escapes."""
+    """Parse an env file in Compose's `raw` format, which has no quotes or escapes."""
     return dict(line.split("=", 1) for line in file.read_text().split("\n") if "=" in line)

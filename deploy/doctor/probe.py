@@ -36,7 +36,7 @@ def probe(function: str, *arguments: str) -> list[Problem]:
 
 
 def _setting(location: tuple[int | str, ...]) -> str:
-    """`("inbox", "port")` is `INBOX.port`."""
+    """Format a validation error's location as a setting name, such as `INBOX.port`."""
     variable, *inner = [str(part) for part in location] or ["?"]
     return ".".join([variable.upper(), *inner])
 

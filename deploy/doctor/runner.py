@@ -26,7 +26,7 @@ Environments = Mapping[str, Mapping[str, str]]
 
 @cache
 def texts() -> Catalogue:
-    """Titles and advice in all languages."""
+    """Return the catalogue of check titles and advice in all languages."""
     return Catalogue.load([HERE / "locales"])
 
 
@@ -39,7 +39,7 @@ def diagnose(checks: Sequence[Check], environments: Environments, phone: str = "
 
 
 def run_check(check: Check, environments: Environments, phone: str = "") -> CheckResult:
-    """Run it for each of its processes. A problem that several have is reported once."""
+    """Run a check for each of its processes, reporting identical problems once."""
     problems: list[Problem] = []
     for process in check.processes:
         found = _probe(check, environments[process], phone)

@@ -1,5 +1,5 @@
-# What calls the people who run the portal. `severity: urgent` is for now, `soon` for the next working day.
-# Each alarm has a page in deploy/runbook; tests/unit/local/test_alarms.py shows when it sounds.
+# Alarms for the portal's operators. `severity: urgent` needs action now, `soon` by the next working day.
+# Each alarm has a page in deploy/runbook; tests/unit/local/test_alarms.py shows when it fires.
 groups:
   - name: emergencies
     rules:
@@ -11,20 +11,20 @@ groups:
         expr: lifeline_pending > 0
         for: 2m
         labels: { severity: urgent }
-        annotations: { summary: Nobody has been rung about an emergency report }
+        annotations: { summary: No on-call phone has been reached about an emergency report }
       - alert: LifelineDeaf
         expr: lifeline_broker_connected == 0
         for: 5m
         labels: { severity: soon }
-        annotations: { summary: The lifeline does not hear whom notify rings }
+        annotations: { summary: The lifeline is disconnected from RabbitMQ }
       - alert: HeartbeatUnheard
         expr: increase(heartbeats_total{outcome="not_heard"}[10m]) > 5
         labels: { severity: soon }
-        annotations: { summary: The watcher outside the site cannot be reached }
+        annotations: { summary: The external heartbeat monitor cannot be reached }
       - alert: TelephoneFails
         expr: sum by (provider, kind) (increase(telephone_requests_total{outcome=~"nottaken|unknown"}[15m])) > 5
         labels: { severity: urgent }
-        annotations: { summary: A telephone provider does not take our texts or calls }
+        annotations: { summary: A telephone provider is not accepting SMS or calls }
 
   - name: processes
     rules:
@@ -32,12 +32,12 @@ groups:
         expr: up == 0
         for: 2m
         labels: { severity: urgent }
-        annotations: { summary: A process does not answer }
+        annotations: { summary: A process is not responding }
       - alert: BrokerBlocks
         expr: rabbitmq_alarms_memory_used_watermark == 1 or rabbitmq_alarms_free_disk_space_watermark == 1
         for: 1m
         labels: { severity: urgent }
-        annotations: { summary: RabbitMQ takes no messages until it has memory or disk again }
+        annotations: { summary: RabbitMQ is blocking publishers because memory or disk is low }
       - alert: EventsParked
         expr: inbox_parked > 0
         for: 5m
@@ -47,7 +47,7 @@ groups:
         expr: outbox_waiting >= 100 or inbox_waiting > 500
         for: 10m
         labels: { severity: urgent }
-        annotations: { summary: What happens reaches other services late }
+        annotations: { summary: Events are backing up in an outbox or inbox }
       - alert: NobodyPublishes
         expr: max by (process) (relay_active) == 0
         for: 2m
@@ -56,11 +56,11 @@ groups:
       - alert: WorkFails
         expr: sum by (process, sweep) (increase(sweeps_total{outcome="failed"}[15m])) > 3
         labels: { severity: soon }
-        annotations: { summary: Work that is done by the clock fails again and again }
+        annotations: { summary: A periodic task is failing repeatedly }
       - alert: MessageRejected
         expr: sum by (queue) (increase(events_rejected_total[1h])) > 0
         labels: { severity: soon }
-        annotations: { summary: A message came that is no event of its publisher }
+        annotations: { summary: An invalid message was moved to a dead-letter queue }
       - alert: AccountRejected
         expr: provider_account_fault > 0 or telephone_account_fault > 0
         for: 5m
@@ -79,7 +79,7 @@ groups:
           sum(increase(http_requests_total{status=~"5.."}[10m])) > 10
           and sum(increase(http_requests_total{status=~"5.."}[10m])) > 0.01 * sum(increase(http_requests_total[10m]))
         labels: { severity: urgent }
-        annotations: { summary: More than one request in a hundred is answered with a fault of ours }
+        annotations: { summary: More than 1 % of requests fail with a server error }
       - alert: LoginProviderFault
         expr: time() - max by (utility, setting) (login_provider_fault_timestamp_seconds) < 3600
         labels: { severity: urgent }
@@ -88,7 +88,7 @@ groups:
         expr: histogram_quantile(0.95, sum by (le) (rate(http_seconds_bucket[10m]))) > 1
         for: 10m
         labels: { severity: soon }
-        annotations: { summary: One answer in twenty takes longer than a second }
+        annotations: { summary: The 95th percentile response time is above one second }
 
   - name: files
     rules:
@@ -96,7 +96,7 @@ groups:
         expr: virus_scanner_answers == 0
         for: 10m
         labels: { severity: urgent }
-        annotations: { summary: The virus scanner does not answer and every new file waits }
+        annotations: { summary: The virus scanner is not responding and new files stay in quarantine }
       - alert: VirusSignaturesOld
         expr: time() - (virus_signatures_timestamp_seconds > 0) > 7 * 86400
         for: 10m
@@ -106,7 +106,7 @@ groups:
         expr: documents_in_quarantine > 50 or letters_waiting > 20
         for: 15m
         labels: { severity: soon }
-        annotations: { summary: Files or letters come faster than they are done }
+        annotations: { summary: File inspection or letter rendering has a backlog }
       - alert: ObjectStoreFails
         expr: >-
           sum by (reason) (increase(object_store_failures_total{reason!="unavailable"}[15m])) > 0
@@ -121,4 +121,4 @@ groups:
         expr: time() - last_backup_timestamp_seconds > 26 * 3600
         for: 10m
         labels: { severity: urgent }
-        annotations: { summary: Nothing has been saved for more than 26 hours }
+        annotations: { summary: The last backup is more than 26 hours old }

@@ -1,4 +1,4 @@
-# Every process of the portal by the name of its container, and the broker.
+# Scrapes every portal process, by container name, and RabbitMQ.
 global: { scrape_interval: 15s, evaluation_interval: 15s }
 rule_files: [alerts.yml]
 alerting:

@@ -1,4 +1,4 @@
-"""How the pages word things: Norwegian bokmål, Norwegian time."""
+"""Labels and formatting for the sandbox's pages, in bokmål and Norwegian time."""
 
 from datetime import datetime
 
@@ -54,7 +54,7 @@ MODES = {
 
 
 def moment(value: datetime) -> str:
-    """``kl. 14.03`` today, ``2. mars kl. 14.03`` this year, with the year otherwise."""
+    """Format a time: `kl. 14.03` today, `2. mars kl. 14.03` this year, else with the year."""
     local, today = value.astimezone(clock.NORWAY), clock.now().astimezone(clock.NORWAY)
     time = f"kl.\N{NO-BREAK SPACE}{local:%H.%M}"
     if local.date() == today.date():
@@ -64,13 +64,13 @@ def moment(value: datetime) -> str:
 
 
 def status(message: Message) -> str:
-    """The status as a person would say it."""
+    """Return the Norwegian label for the status of an SMS or call."""
     words = CALL_STATUS if isinstance(message, Call) else SMS_STATUS
     return words.get(message.status, message.status)
 
 
 def duration(call: Call) -> str:
-    """Length of a conversation; empty while it goes on and when nobody answered."""
+    """Format a call's duration. Empty if it is in progress or was not answered."""
     if call.seconds is None or call.answered_at is None:
         return ""
     minutes, seconds = divmod(call.seconds, 60)
@@ -78,7 +78,7 @@ def duration(call: Call) -> str:
 
 
 def size(octets: int) -> str:
-    """A file's size with a decimal comma."""
+    """Format a file size with a decimal comma."""
     if octets < 1000:
         return f"{octets} byte"
     if octets < 1_000_000:
@@ -87,13 +87,13 @@ def size(octets: int) -> str:
 
 
 def fault(on: Fault) -> str:
-    """A fault that is on, in a sentence."""
+    """Describe an active fault in Norwegian."""
     only = f" (bare {on.to})" if on.to else ""
     return f"{TARGETS[on.target]} {MODES[on.mode]}{only}"
 
 
 def excerpt(message: Message) -> str:
-    """The first line of a message for a list."""
+    """Return a one-line preview of a message for lists."""
     if isinstance(message, Call):
         return f"Samtale: {status(message).lower()}"
     first = " ".join(message.text.split())

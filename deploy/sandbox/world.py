@@ -1,4 +1,4 @@
-"""Everything the sandbox is made of, put together once per process."""
+"""The sandbox's shared state, created once per process."""
 
 from datetime import datetime
 from typing import Annotated
@@ -24,7 +24,7 @@ from .vonage_callbacks import VonageCallbacks
 
 
 class World:
-    """The parts and how they depend on each other. ``open`` and ``close`` it in one loop."""
+    """Holds the sandbox's components. Call `open` and `close` in the same event loop."""
 
     def __init__(self, settings: Settings) -> None:
         self.settings = settings
@@ -68,7 +68,7 @@ class World:
         self.ledger.close()
 
     def fault_for(self, target: Target, to: str | None = None) -> Fault | None:
-        """The fault that hits this message, counted."""
+        """Return the fault that applies to this message, if any, and count it in the metrics."""
         fault = self.faults.take(target, to)
         if fault is not None:
             self.metrics.faults.labels(target, fault.mode).inc()
@@ -81,4 +81,4 @@ async def _world_of(request: Request) -> World:
 
 
 TheWorld = Annotated[World, Depends(_world_of)]
-"""What a route asks for to reach the world."""
+"""The FastAPI dependency that gives a route the sandbox's shared state."""

@@ -27,7 +27,7 @@ from services.chassis.transport import topology
 
 @dataclass(frozen=True)
 class Need:
-    """A permission, and an attempt that the broker answers with 403 without it."""
+    """A required broker permission, with a probe that fails with 403 if it is missing."""
 
     permission: str
     resource: str
@@ -35,7 +35,7 @@ class Need:
 
 
 def check_broker() -> Iterator[Problem]:
-    """The process can log in, and may use the exchanges and queues that it needs."""
+    """Check that the process can log in to the broker and use its exchanges and queues."""
     uri, process = settings().amqp_uri, os.environ.get("PROCESS", settings().service)
     try:
         parameters = pika.URLParameters(uri)
@@ -88,7 +88,7 @@ def _needs(service: str) -> list[Need]:
 
 
 def _read(queue: str) -> Need:
-    """The broker checks the permission and the queue first, then rejects the invalid priority."""
+    """Probe read access without consuming: the broker rejects the invalid priority last."""
 
     def attempt(channel: BlockingChannel) -> None:
         channel.basic_consume(queue, lambda *_: None, arguments={"x-priority": "doctor"})
@@ -97,7 +97,7 @@ def _read(queue: str) -> Need:
 
 
 def _write(exchange: str, routing_key: str) -> Need:
-    """The broker checks the permission on publish, and routes only on commit."""
+    """Probe write access without delivering: the message is published but never committed."""
 
     def attempt(channel: BlockingChannel) -> None:
         channel.tx_select()
@@ -108,7 +108,7 @@ def _write(exchange: str, routing_key: str) -> Need:
 
 
 def _bind(queue: str, exchange: str, routing_key: str) -> Need:
-    """The queue is exclusive, so the broker deletes it with the connection."""
+    """Probe bind access with an exclusive queue, which is deleted with the connection."""
 
     def attempt(channel: BlockingChannel) -> None:
         channel.queue_declare(queue, exclusive=True)
@@ -124,7 +124,7 @@ def _count_consumers(service: str, channel: BlockingChannel) -> None:
 def _reply_code(
     connection: pika.BlockingConnection, attempt: Callable[[BlockingChannel], object]
 ) -> int | None:
-    """The code with which the broker refused the attempt; None if it succeeded."""
+    """Return the broker's error code for the attempt, or None if it succeeded."""
     try:
         with connection.channel() as channel:
             attempt(channel)

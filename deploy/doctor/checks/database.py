@@ -24,7 +24,7 @@ DURABILITY = ("fsync", "full_page_writes", "synchronous_commit")
 
 
 def check_database() -> Iterator[Problem]:
-    """The service can write durably to a migrated database, and cannot alter its schema."""
+    """Check that the service can write durably to a migrated database but not alter it."""
     service, url = settings().service, settings().database_url
     dsn = url.replace("postgresql+psycopg2", "postgresql")
     try:

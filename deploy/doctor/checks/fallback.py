@@ -1,4 +1,4 @@
-"""The emergency fallback, fetched from PUBLIC_URL as Twilio would."""
+"""A check of the emergency call fallback, fetched from PUBLIC_URL as Twilio would."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ from services.notify.contract.telephony import fallback_name
 
 
 def check_fallback() -> Iterator[Problem]:
-    """The lifeline has written the utility's file, and the proxy serves it over TLS.
+    """Check that the lifeline has written the fallback TwiML and the proxy serves it over TLS.
 
     The file's name is secret, so no problem contains it.
     """

@@ -1,4 +1,4 @@
-"""Each OpenID Connect provider, as far as it can be checked without a user."""
+"""Checks of each OpenID Connect provider that need no user login."""
 
 from __future__ import annotations
 

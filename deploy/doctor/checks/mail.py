@@ -1,4 +1,4 @@
-"""The SMTP server and the IMAP mailbox, through the code that notify uses. No mail is sent."""
+"""Checks of the SMTP server and IMAP mailbox, using notify's own code. No mail is sent."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ from services.notify.settings import MailSettings, mail_settings, mailbox
 
 
 def check_smtp() -> Iterator[Problem]:
-    """Log in, and announce a mail from MAIL_FROM to itself."""
+    """Log in to the SMTP server and check that it accepts MAIL_FROM as sender and recipient."""
     settings = mail_settings()
     sender, server = settings.mail_from, f"{settings.smtp_host}:{settings.smtp_port}"
     if not (sender.isascii() and sender.isprintable() and "@" in sender):
@@ -81,7 +81,7 @@ def _token_problem(settings: MailSettings, password: SecretStr) -> Problem | Non
 
 
 def _problem(outcome: NotTaken, server: str) -> Problem:
-    """An SMTP reply is explained by the setting that it blames, and anything else by its cause."""
+    """Convert a send failure to a problem that names the faulty setting or the cause."""
     setting = outcome.setting if isinstance(outcome, AccountFault) else ""
     values = {"server": server, "setting": setting, "reply": outcome.problem.removeprefix("smtp ")}
     if outcome.problem.startswith("smtp "):
@@ -94,6 +94,8 @@ def _problem(outcome: NotTaken, server: str) -> Problem:
 
 
 def _needs_send_as(settings: MailSettings) -> bool:
-    """Exchange Online checks that right only after DATA."""
+    """Return whether Exchange Online's Send As permission is needed; it is only checked after
+    DATA.
+    """
     is_exchange_online = settings.smtp_host.lower().endswith(".office365.com")
     return is_exchange_online and settings.smtp_user.lower() != settings.mail_from.lower()

@@ -1,4 +1,4 @@
-"""The virus scanner's address, signatures and limits."""
+"""Checks of the virus scanner's address, signatures and limits."""
 
 from __future__ import annotations
 
@@ -18,11 +18,11 @@ from services.documents.settings import documents_settings
 SIGNATURE_AGE = timedelta(days=7)
 """ClamAV's own limit for its "database is older" warning."""
 NESTING = 20
-"""Deeper than ClamAV's default MaxRecursion of 17."""
+"""The depth of the nested test archive, above ClamAV's default MaxRecursion of 17."""
 
 
 def check_scanner() -> Iterator[Problem]:
-    """It finds the EICAR test file, reports what it cannot scan, and has recent signatures."""
+    """Check that ClamAV detects EICAR, flags unscannable files and has recent signatures."""
     try:
         version = signatures()
         if _scan(TEST_FILE) != "infected":
@@ -60,7 +60,7 @@ def _nested_zip() -> bytes:
 
 
 def _encrypted_zip() -> bytes:
-    """`zipfile` cannot encrypt, and the scanner reads only the flag in the two headers."""
+    """Build a ZIP that is flagged as encrypted. `zipfile` cannot encrypt, but the flag suffices."""
     content = bytearray(_zip(b"A harmless text."))
     content[6] |= 1
     content[content.index(b"PK\x01\x02") + 8] |= 1

@@ -1,4 +1,4 @@
-"""The file store: a round trip, and the bucket's region."""
+"""Checks of the object store: a write and read, and the bucket's region."""
 
 from __future__ import annotations
 
@@ -56,7 +56,7 @@ def _round_trip(store: ObjectStore) -> bool:
 
 
 def _other_region(address: S3Address) -> str:
-    """The bucket's region, if the server names another than the configured one."""
+    """Return the bucket's actual region if it differs from the configured one."""
     try:
         connect(address).bucket_exists(address.bucket)
     except CLIENT_ERRORS as error:

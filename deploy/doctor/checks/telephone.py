@@ -1,4 +1,4 @@
-"""The accounts at Twilio and Vonage, and the webhooks of the Twilio numbers."""
+"""Checks of the Twilio and Vonage accounts, and of the Twilio numbers' webhooks."""
 
 from __future__ import annotations
 
@@ -20,13 +20,13 @@ from services.notify.settings import addresses, twilio_settings, vonage_account
 
 INCOMING = "/hooks/twilio/voice/incoming"
 NUMBER = re.compile(r"\+?[1-9]\d{8,14}")
-"""With a country code. Vonage's dashboard shows numbers without the plus, and both forms work."""
+"""A phone number with country code. The plus is optional, as Vonage's dashboard omits it."""
 LOW_BALANCE = 10.0
-"""In the account's currency."""
+"""The balance below which doctor warns, in the account's currency."""
 
 
 def check_twilio() -> Iterator[Problem]:
-    """The account is active and paid, may call Norway, and has `TWILIO_FROM` with its webhooks."""
+    """Check the Twilio account's status, balance, permission to call Norway and webhooks."""
     client = open_client(twilio_settings(), pooled=False, timeout=TIMEOUT_SECONDS)
     try:
         yield from _check_account(client)
@@ -73,7 +73,7 @@ def _check_numbers(numbers: list[Any]) -> Iterator[Problem]:
 
 
 def _is_duty_number(number: Any, sender: str) -> bool:
-    """Other numbers of the account may belong to another installation."""
+    """Return whether a number is this site's duty number rather than another installation's."""
     url = number.voice_url or ""
     return INCOMING in url and (number.phone_number == sender or url.startswith(f"{_home()}/"))
 
@@ -103,7 +103,7 @@ def _check_webhook(
 
 
 def _check_fallback(number: Any, utility: str) -> Iterator[Problem]:
-    """The file's name is a secret, so no text shows it."""
+    """Check a number's fallback URL, without revealing the secret file name."""
     name = fallback_name(twilio_settings().twilio_auth_token.get_secret_value(), utility)
     url = (number.voice_fallback_url or "").partition("#")[0]
     values = {"number": number.phone_number, "url": f"{_home()}/fallback/", "utility": utility}
@@ -118,7 +118,7 @@ def _home() -> str:
 
 
 def check_vonage() -> Iterator[Problem]:
-    """Vonage accepts the application's key. That key cannot read the account or its numbers."""
+    """Check that Vonage accepts the application's key, which cannot read account details."""
     account = vonage_account()
     if account is None:
         yield Problem("not_configured", level="skipped")

@@ -21,17 +21,17 @@ from services.notify.settings import twilio_settings
 
 TEXT = "Prøve av varslingen fra Entreprenørportalen via {provider}."
 WAIT_SECONDS = 50
-"""For Twilio's final status. A call rings for 45 seconds."""
+"""How long to wait for Twilio's final status. A call rings for 45 seconds."""
 
 
 def check_sms(phone: str) -> Iterator[Problem]:
-    """Each provider accepts an SMS, and Twilio reports it as delivered."""
+    """Send a test SMS through each provider, and check that Twilio reports it as delivered."""
     client = open_client(twilio_settings(), pooled=False, timeout=TIMEOUT_SECONDS)
     return _try_each(phone, lambda by, text: by.text(phone, text, ""), client.messages)
 
 
 def check_call(phone: str) -> Iterator[Problem]:
-    """Each provider accepts a call, and Twilio reports it as answered."""
+    """Place a test call through each provider, and check that Twilio reports it as answered."""
     client = open_client(twilio_settings(), pooled=False, timeout=TIMEOUT_SECONDS)
     return _try_each(phone, lambda by, text: by.ring(phone, text, TEST, "", 0), client.calls)
 

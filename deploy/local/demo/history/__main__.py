@@ -28,7 +28,7 @@ from services.identity.contract.operations.utilities import ListUtilities
 REMINDERS = ("remind_of_letters", "remind_of_documentation", "give_interim_answers")
 REMINDED_EVERY = 3
 ALL_SWEPT_EVERY = 21
-"""In working days; the second is a multiple of the first."""
+"""Intervals of the periodic tasks, in working days. This one is a multiple of REMINDED_EVERY."""
 
 
 def sweeps(timeline: Timeline) -> Story:
@@ -54,7 +54,7 @@ def end_of_history(file: Path) -> datetime:
 
 
 def create_history(cluster: Cluster, data: DataFolder) -> None:
-    """Run all stories, then every sweep once more, so that nothing is due at start-up."""
+    """Run all stories, then every periodic task once more, so that nothing is due at start-up."""
     timeline = Timeline(cluster, end_of_history(data.history_end))
     people = People(timeline)
     set_clock(timeline.at(FOUNDED, 5))

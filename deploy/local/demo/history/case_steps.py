@@ -34,7 +34,7 @@ TEXTS = read_content("texts")
 
 
 class CaseSteps:
-    """One case with its applicant and caseworker. `case` is the reply to its latest move."""
+    """The scripted steps of one demo case. `case` is its state after the latest step."""
 
     case: CaseView
 
@@ -57,11 +57,11 @@ class CaseSteps:
         self._move(drafts.SubmitCase, self.firm)
 
     def withdraw(self) -> None:
-        """The firm withdraws the case."""
+        """Withdraw the case as the firm."""
         self._move(drafts.WithdrawCase, self.firm, reason=self._pick("withdrawals"))
 
     def assign(self) -> None:
-        """The caseworker takes the case."""
+        """Assign the case to the caseworker."""
         self._move(handling.AssignCase, self.caseworker)
 
     def ask(self) -> None:
@@ -70,13 +70,13 @@ class CaseSteps:
         self._move(deficiencies.RequestInformation, self.caseworker, missing=[item])
 
     def supplement(self) -> None:
-        """The firm answers the letter."""
+        """Answer the deficiency letter as the firm."""
         items = self.case.deficiencies[-1].items
         answers = [Answer(item_id=item.item_id, text=self._lack["answer"]) for item in items]
         self._move(deficiencies.SupplementCase, self.firm, answers=answers)
 
     def accept_supplement(self) -> None:
-        """The caseworker accepts the answer."""
+        """Accept the firm's answer to the deficiency letter."""
         self._move(sent_letters.AcceptSupplement, self.caseworker)
 
     def close_unanswered(self) -> None:
@@ -88,12 +88,12 @@ class CaseSteps:
         self._move(decisions.ProposeDecision, self.caseworker, outcome=outcome, **TEXTS[outcome])
 
     def decide(self) -> None:
-        """An approver other than the caseworker decides as proposed."""
+        """Make the proposed decision, as an approver other than the caseworker."""
         others = [each for each in self.people.staff("approver") if each != self.caseworker]
         self._move(decisions.DecideCase, self.script.dice.choice(others))
 
     def accept_notice(self) -> None:
-        """Take note of a notice."""
+        """Acknowledge a notice, which needs no decision."""
         self._move(endings.AcceptNotice, self.caseworker)
 
     def statement(self) -> None:
@@ -101,23 +101,23 @@ class CaseSteps:
         self._move(decisions.AnswerStatement, self.caseworker, **TEXTS["statement"])
 
     def appeal(self) -> None:
-        """The firm appeals the decision."""
+        """Appeal the decision as the firm."""
         self._move(appeals.AppealDecision, self.firm, text=TEXTS["appeal"])
 
     def order(self) -> None:
-        """Order work from the zone; the order goes on as a story of its own."""
+        """Order work from the utility, and add the order's own story to the timeline."""
         self.script.timeline.add(orders.story(self.script, self.people, self.case, self.firm))
 
     def start(self) -> None:
-        """The firm reports that work has begun."""
+        """Report as the firm that the work has started."""
         self._move(endings.ReportStart, self.firm)
 
     def complete(self) -> None:
-        """The firm reports completion; it owes the parts that it has not delivered."""
+        """Report completion as the firm, with some of the documentation still outstanding."""
         self._move(completion.DeliverCompletion, self.firm, orders="keep")
 
     def document(self) -> None:
-        """The firm delivers the required documentation and a survey, and reports completion."""
+        """Deliver the required documentation and a survey as the firm, and report completion."""
         for item in self.case.checklist.items:
             if item.condition:
                 self._send(completion.DeliverItem, self.firm, item=item.item, text=TEXTS["met"])
@@ -127,7 +127,7 @@ class CaseSteps:
         self.complete()
 
     def return_documentation(self) -> None:
-        """Return the first part of the documentation."""
+        """Send the first delivered documentation item back to the firm for correction."""
         first = next(item for item in self.case.checklist.items if item.status == "delivered")
         returned = [ReturnedItem(item=first.item, reason=TEXTS["returned"])]
         self._move(completion.ReturnDocumentation, self.caseworker, returned=returned)
@@ -141,22 +141,22 @@ class CaseSteps:
         self._move(endings.CloseCase, self.caseworker)
 
     def question(self) -> None:
-        """The firm asks the caseworker a question."""
+        """Send a question from the firm to the caseworker."""
         text = self._dialogue["question"]
         self._send(dialogue.SendMessage, self.firm, kind="question", text=text)
 
     def answer(self) -> None:
-        """The caseworker answers it."""
+        """Answer the firm's question as the caseworker."""
         text = self._dialogue["answer"]
         self._send(dialogue.SendMessage, self.caseworker, kind="answer", text=text)
 
     def note(self) -> None:
-        """The caseworker writes an internal note."""
+        """Write an internal note as the caseworker."""
         text = self._pick("notes")
         self._send(dialogue.SendMessage, self.caseworker, kind="internal_note", text=text)
 
     def mark_seen(self) -> None:
-        """The applicant opens the case, so that it is no longer marked as news."""
+        """Open the case as the applicant, which clears its unread marker."""
         self._send(overview.MarkCaseSeen, self.firm)
 
     def _fill_in(self, *, with_files: bool) -> None:

@@ -12,7 +12,7 @@ from deploy.local.demo.history.timeline import Script, Story, Timeline, read_con
 
 PLAN = read_content("cases")
 SEEN_AFTER = 10
-"""Working days after which the firm has certainly opened its case."""
+"""The age in working days from which a demo case is marked as read by the firm."""
 
 
 def stories(timeline: Timeline, people: People) -> Iterator[Story]:

@@ -25,7 +25,7 @@ MODULES = {"documents": "documents_worker", "notify": "notify_worker"}
 
 
 class Refused(Exception):
-    """A service refused a request of the history."""
+    """A service rejected a request while the demo history was being created."""
 
 
 class WorkerProcess:
@@ -46,7 +46,7 @@ class WorkerProcess:
             )
 
     def run(self, job: Job) -> Result:
-        """Raises EOFError or OSError when the worker has died; its traceback is in the log."""
+        """Run a job in the worker. Raises EOFError or OSError if it died; see its log."""
         self._connection.send(job)
         result: Result = self._connection.recv()
         return result
@@ -59,7 +59,7 @@ class WorkerProcess:
 
 
 class Cluster:
-    """An event is queued at its consumers before the job that committed it counts as done."""
+    """Routes calls and events between the workers. Events are queued before a job completes."""
 
     def __init__(self, environments: dict[str, dict[str, str]]) -> None:
         self._signer = TokenSigner(environments["identity"]["TOKEN_PRIVATE_KEYS"])
@@ -96,7 +96,7 @@ class Cluster:
         return future
 
     def checkpoint(self, service: str) -> Future[None]:
-        """Return a future that is done when the jobs now queued for the service are."""
+        """Return a future that completes after the service's currently queued jobs."""
         return self._workers[service].queue.submit(lambda: None)
 
     def settle(self) -> None:
@@ -105,7 +105,7 @@ class Cluster:
             self._jobs.popleft().result()
 
     def finish(self) -> None:
-        """Hand the databases over to the real processes."""
+        """Mark all events as published, so that the real services can take over."""
         self.settle()
         for service in self._workers:
             self.submit(service, "finish")

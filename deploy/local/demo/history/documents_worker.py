@@ -13,7 +13,7 @@ from services.documents.store.files import objects
 
 
 class DocumentsWorker(Worker):
-    """Inspects files and writes letters at once, so that they get the dates of their cases."""
+    """Inspects files and renders letters immediately, so that their dates match the case's."""
 
     def store_part(self, upload_id: str, content: bytes) -> None:
         """Store the only part of an upload, as the gateway does."""
@@ -25,7 +25,7 @@ class DocumentsWorker(Worker):
             pass
 
     def consume(self, envelope: Envelope) -> None:
-        """Also write the letter that the event may have ordered."""
+        """Handle an event, then render any letter that it requested."""
         super().consume(envelope)
         while write_next_letter():
             pass

@@ -46,7 +46,7 @@ def _text(x: float, y: float, text: str, size: int = 10, colour: str = BLACK) ->
 
 
 def _plan(label: str, form: Form) -> list[str]:
-    """A plot with a house, the mains in the street, the service pipes and a title block."""
+    """Draw a site plan: a plot with a house, the mains, the service pipes and a title block."""
     site = form.site
     house = 250 + site.bnr % 7 * 20
     water, sewer = house + 50, house + 90
@@ -75,7 +75,7 @@ def _plan(label: str, form: Form) -> list[str]:
 
 
 def _report(label: str, form: Form) -> list[str]:
-    """A letterhead, a table of facts and a signature line."""
+    """Draw a report page: a letterhead, a table of facts and a signature line."""
     site, applicant = form.site, form.applicant
     rows = {
         "Tiltak": form.variant["title"],
@@ -114,7 +114,7 @@ def _pdf(size: tuple[int, int], operators: list[str]) -> bytes:
 
 @cache
 def _trench(variant: int) -> bytes:
-    """An open trench seen from above, with a water pipe and a sewer pipe on gravel."""
+    """Draw an open trench from above, with a water pipe and a sewer pipe on gravel."""
     dice, size = Random(variant), (800, 600)  # noqa: S311 - repeatable demo data, no secret
     picture = Image.new("RGB", size, (92, 70, 50))
     draw = ImageDraw.Draw(picture)
@@ -141,7 +141,7 @@ def _to_utm() -> Transformer:
 
 
 def _survey(site: Site) -> bytes:
-    """A manhole and a water pipe on the property, in centimetres of EUREF89 UTM zone 32."""
+    """Generate a SOSI survey of a manhole and a pipe, in centimetres of EUREF89 UTM zone 32."""
     east, north = (round(metres * 100) for metres in _to_utm().transform(site.lon, site.lat))
     pipe = [f"{north + 450 * n} {east + 310 * n} {2210 + 12 * n}" for n in range(4)]
     lines = [

@@ -30,7 +30,7 @@ def stories(timeline: Timeline, people: People) -> Iterator[Story]:
 
 
 def _incident(script: Script, people: People, item: dict[str, Any]) -> Story:
-    """Every incident is acknowledged, so none pages anybody when the services start."""
+    """Script one incident. It is always acknowledged, so that start-up pages no on-call staff."""
     dice, reference = script.dice, reference_for(script.name)
     at = script.timeline.end - timedelta(hours=item["hours_ago"], minutes=dice.randrange(30))
     yield at

@@ -13,7 +13,7 @@ from services.chassis.messages import Envelope
 
 @dataclass(frozen=True)
 class Job:
-    """Call the worker's method of that name with its clock set to `at`."""
+    """A request to call the worker method named `method`, with the clock set to `at`."""
 
     method: str
     at: datetime
@@ -22,13 +22,13 @@ class Job:
 
 @dataclass(frozen=True)
 class Result:
-    """What the method returned, and the events committed since the previous job."""
+    """A job's return value, and the events committed since the previous job."""
 
     value: Any = None
     events: list[Envelope] = field(default_factory=list)
 
 
 def set_clock(at: datetime) -> None:
-    """Let this process's clock run from `at`; it refuses to be read outside the sandbox."""
+    """Set this process's clock to `at` through CLOCK_OFFSET, which only the sandbox allows."""
     moved = float(os.environ.get("CLOCK_OFFSET") or 0)
     os.environ["CLOCK_OFFSET"] = str(moved + (at - clock.now()).total_seconds())

@@ -20,7 +20,7 @@ FINAL_STATUS = {"sms": "delivered", "call": "completed"}
 
 @dataclass
 class Lane:
-    """A delivery lane that remembers having been woken."""
+    """A stand-in for notify's delivery queue of one urgency, with a flag for pending work."""
 
     urgency: Urgency
     is_idle: bool = True
@@ -30,7 +30,7 @@ class Lane:
         self.is_idle = False
 
     def drain(self) -> None:
-        """Claim what is due, and answer as a provider that delivers everything."""
+        """Claim the due deliveries and record them as successfully delivered."""
         self.is_idle = True
         while tasks := lanes.claim(self.urgency, lanes.MAILS_AT_ONCE):
             if mails := [task for task in tasks if task.channel == "email"]:
@@ -43,7 +43,7 @@ class Lane:
 
 
 class NotifyWorker(Worker):
-    """Leaves nothing for the running service to send."""
+    """The notify worker. It completes every delivery, so the real service sends none."""
 
     def __init__(self, name: str) -> None:
         super().__init__(name)
@@ -52,13 +52,13 @@ class NotifyWorker(Worker):
             on_wake(LANES[lane.urgency], lane)
 
     def sweep(self, *names: str) -> None:
-        """Also drain the lanes, as a postponed delivery wakes none."""
+        """Run periodic tasks, then drain all queues, since postponed deliveries wake none."""
         super().sweep(*names)
         for lane in self._lanes:
             lane.wake_up()
 
     def follow_up(self) -> None:
-        """Drain the lanes that the job has woken."""
+        """Drain the delivery queues in which the job created work."""
         for lane in self._lanes:
             if not lane.is_idle:
                 lane.drain()

@@ -1,4 +1,4 @@
-"""An order of work: placed, confirmed by the zone, and carried out once its day has come."""
+"""The story of a work order: placed, confirmed by the zone, and carried out on its date."""
 
 from __future__ import annotations
 

@@ -17,13 +17,13 @@ from services.identity.contract.types.people import PersonView
 
 ACCOUNTS = ("firms", "people", "staff")
 FOUNDED = 840
-"""Working days ago. An approval lapses after three years, so one case must be that old."""
+"""The utility's age in working days. One case must be old enough to lapse (three years)."""
 LAST_YEAR = 242
-"""Working days ago when today's accounts were created: too recent for an inactivity warning."""
+"""The age of the current accounts in working days, too low for an inactivity warning."""
 
 
 class People:
-    """The actors by e-mail address, each from the step that imports it."""
+    """The demo's actors by email address, added as their accounts are imported."""
 
     def __init__(self, timeline: Timeline) -> None:
         small, self.added = world.read_world(), read_content("people")
@@ -37,7 +37,7 @@ class People:
         return self.actors[email]
 
     def story(self) -> Story:
-        """From the first utility to the firms that registered this week."""
+        """Create the utilities, firms and accounts, up to this week's registrations."""
         timeline = self._timeline
         yield timeline.at(FOUNDED, 6)
         first = list(world.system_steps({**self.world, **self.added["founders"]}))

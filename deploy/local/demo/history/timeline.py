@@ -36,7 +36,7 @@ def read_content(name: str) -> dict[str, Any]:
 
 
 class Timeline:
-    """The stories that have steps left. No step is later than `end`, the present."""
+    """The queue of stories with remaining steps. No step is later than `end`, the present."""
 
     def __init__(self, cluster: Cluster, end: datetime) -> None:
         self.cluster = cluster

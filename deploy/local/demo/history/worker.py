@@ -51,7 +51,7 @@ class Worker:
         return list(specs.declared(self._service, kind))
 
     def start(self) -> set[str]:
-        """Run the service's start-up tasks; returns the event types that it consumes."""
+        """Run the service's start-up tasks and return the event types that it consumes."""
         for spec in self._declared(specs.StartSpec):
             with begin(Actor.system(self.name)) as work:
                 spec.run(work)
@@ -71,7 +71,7 @@ class Worker:
                 spec.run(spec.event.model_validate(envelope.data), work)
 
     def sweep(self, *names: str) -> None:
-        """Run the named sweeps, or all of them, until they find no more work."""
+        """Run the named periodic tasks, or all of them, until they find no more work."""
         by_name = {spec.name: spec for spec in self._declared(specs.SweepSpec)}
         for name in names or by_name:
             while sweep_once(by_name[name], self.name):
@@ -108,7 +108,7 @@ class Worker:
 
 
 def _skip_fsync(connection: Any, _record: Any) -> None:
-    """The last commits may be lost in a power failure; the next run repeats them."""
+    """Turn off synchronous commit. If a power failure loses commits, the next run repeats them."""
     with connection, connection.cursor() as cursor:
         cursor.execute("SET synchronous_commit = off")
 

@@ -1,4 +1,4 @@
-"""What can wait is told as its reader wishes: without a text, gathered, or not at all."""
+"""Apply the recipient's notification preferences: no SMS, daily digest, or muted."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ from services.notify.delivery.store.deliveries import NewDelivery
 
 
 def heed(work: Work, new: Sequence[NewDelivery], case_id: str) -> list[NewDelivery]:
-    """Those that are sent now; what is to be gathered is kept until it is due."""
+    """Return the deliveries to send now. Digest items are stored, and muted ones are dropped."""
     people = {each.person_id for each in new if each.person_id}
     chosen = preferences.of(work.session, people) if people else {}
     now: list[NewDelivery] = []

@@ -1,6 +1,6 @@
-"""Addresses at which an answer to a mail comes onto its case.
+"""Signed reply addresses, which route an e-mail reply to its case.
 
-What such an address alone lets somebody do stands in decision 0039.
+Decision 0039 describes what possession of such an address allows.
 """
 
 from __future__ import annotations
@@ -12,11 +12,11 @@ from services.notify.settings import mail_settings, mailbox
 
 _ID_BYTES, _PROOF_BYTES = 16, 10
 LONGEST_NAME = 64
-"""Before the `@` (RFC 5321, 4.5.3.1.1)."""
+"""The maximum length of an address's local part (RFC 5321, 4.5.3.1.1)."""
 
 
 def reply_address(delivery_id: str) -> str:
-    """Where the reader of that mail answers; empty when the mailbox takes no such addresses."""
+    """Return a delivery's reply address, or an empty string if subaddressing is unavailable."""
     account, portal = mailbox(), mail_settings().mail_from
     if account is None or not account.subaddresses:
         return ""
@@ -26,7 +26,7 @@ def reply_address(delivery_id: str) -> str:
 
 
 def delivery_of(address: str) -> str:
-    """The mail that gave the address; empty for one that no mail gave."""
+    """Return the delivery id in a reply address, or an empty string if the address is invalid."""
     token = address.partition("@")[0].rpartition("+")[2].lower()
     try:
         told = b32decode(token.upper() + "=" * (-len(token) % 8))
@@ -44,7 +44,6 @@ def without_reply_address(mail: bytes, delivery_id: str) -> bytes:
 
 
 def _token(delivery_id: str) -> str:
-    """In small letters, as some servers write all addresses so. A delivery is one person's, and of
-    one case."""
+    """Return the delivery id and its HMAC in base32, lower case because some servers fold case."""
     proof = bytes.fromhex(keyed_hash("mail_answer", delivery_id))[:_PROOF_BYTES]
     return b32encode(bytes.fromhex(delivery_id) + proof).decode().rstrip("=").lower()

@@ -12,10 +12,10 @@ CALLBACKS_KEPT = timedelta(days=1)
 
 
 def send_digests(work: Work) -> int:
-    """One person's gathered news of one utility, in one e-mail; returns how many it holds."""
+    """Send one person's digest for one utility; return the number of items in it."""
     return digests.send(work, preferences.take_due(work.session, work.now))
 
 
 def forget_stray_callbacks(work: Work) -> int:
-    """Drop callbacks that never found their message; returns how many."""
+    """Delete old callbacks that never matched a delivery; return the number deleted."""
     return callbacks.delete_early(work.session, work.now - CALLBACKS_KEPT)

@@ -1,4 +1,4 @@
-"""What notify's tables share."""
+"""The declarative base of notify's tables."""
 
 from __future__ import annotations
 
@@ -8,7 +8,7 @@ from services.chassis.db.base import COLUMN_TYPES, new_metadata
 
 
 class Base(DeclarativeBase):
-    """Notify's own tables."""
+    """The base class of notify's ORM models."""
 
     metadata = new_metadata()
     type_annotation_map = COLUMN_TYPES

@@ -1,4 +1,4 @@
-"""People, firms, utilities and cases as other services last described them."""
+"""Read-model tables for people, firms, utilities, cases and freeze windows."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ from services.notify.directory.base import Base
 
 
 class Contact(Base):
-    """A person as identity last described them."""
+    """A person's contact details, copied from identity's events."""
 
     __tablename__ = "contact"
 
@@ -23,12 +23,12 @@ class Contact(Base):
     mobile: Mapped[str | None]
     language: Mapped[str]
     posts: Mapped[list[Any]]
-    """At utilities, each with its roles: `StaffPost` of identity."""
+    """The person's staff positions (identity's `StaffPost`), each a utility with roles."""
     active: Mapped[bool]
 
 
 class FirmContact(Base):
-    """A firm's address as identity last described it."""
+    """A firm's contact details, copied from identity's events."""
 
     __tablename__ = "firm_contact"
 
@@ -38,14 +38,14 @@ class FirmContact(Base):
     name: Mapped[str]
     email: Mapped[str]
     professions: Mapped[list[Any]]
-    """Empty while no event has named them."""
+    """The firm's professions; empty until an event has supplied them."""
     language: Mapped[str]
     language_revision: Mapped[int]
-    """Not every event about a firm names its language."""
+    """The revision that last set the language, since not every firm event includes it."""
 
 
 class FirmStanding(Base):
-    """How a firm stands with a utility; the approved ones are told of freezes."""
+    """A firm's approval status at a utility. Approved firms are notified of freezes."""
 
     __tablename__ = "firm_standing"
 
@@ -56,7 +56,7 @@ class FirmStanding(Base):
 
 
 class Utility(Base):
-    """A utility's names; `sequence` is that of identity's event."""
+    """A utility's names, duty number and portal URLs. `sequence` is that of identity's event."""
 
     __tablename__ = "utility"
 
@@ -71,7 +71,7 @@ class Utility(Base):
 
 
 class CaseParty(Base):
-    """Who is on a case, for events that name only the case."""
+    """A case's parties and status, for handling events that carry only the case id."""
 
     __tablename__ = "case_party"
     __table_args__ = (
@@ -91,7 +91,7 @@ class CaseParty(Base):
 
 
 class Freeze(Base):
-    """A freeze window as cases last described it."""
+    """A freeze window, copied from the events of cases."""
 
     __tablename__ = "freeze_window"
 

@@ -1,4 +1,4 @@
-"""People, firms, utilities and cases as other services last described them (read models)."""
+"""Queries for the read models of people, firms, utilities and cases."""
 
 from __future__ import annotations
 
@@ -26,20 +26,20 @@ from services.notify.domain.delivery import Channel
 
 @dataclass(frozen=True)
 class Recipient:
-    """Somebody and how to reach them; a channel without an address is passed over."""
+    """A message recipient and their addresses. Channels without an address are skipped."""
 
     key: str
-    """`person:<id>` or `firm:<id>`."""
+    """The recipient's key: `person:<id>` or `firm:<id>`."""
     language: str
     email: str = ""
     mobile: str = ""
     person_id: str | None = None
     active: bool = True
     own: Mapping[str, str] = field(default_factory=dict, hash=False)
-    """Values of a message that only this one is told."""
+    """Template values that are specific to this recipient."""
 
     def address(self, channel: Channel) -> str:
-        """Where a message over that channel goes; empty when it cannot."""
+        """Return the recipient's address for the channel, or an empty string."""
         return self.email if channel == "email" else self.mobile
 
 
@@ -60,48 +60,48 @@ def find(
     people: Sequence[str] = (),
     firms: Sequence[str] = (),
 ) -> list[Recipient]:
-    """Those of them that are known: people first, then the firms."""
+    """Return the given people and firms as recipients, people first. Unknown ids are skipped."""
     asked = {"people": [person, *people] if person else list(people), "firms": list(firms)}
     rows = session.connection().exec_driver_sql(_FIND, asked, PLANNED)
     return [Recipient(*row) for row in rows]
 
 
 def is_staff(utility: str, *roles: str) -> ColumnElement[bool]:
-    """Somebody with a post there, and with those roles there."""
+    """Return an SQL condition for active staff of the utility who have all the given roles."""
     return and_(Contact.active, Contact.posts.contains([{"utility": utility, "roles": roles}]))
 
 
 def staff_by_mobile(session: Session, utility: str, mobile: str) -> Contact | None:
-    """Whoever of the utility's staff has that mobile; None when nobody does."""
+    """Return the staff member with this mobile number, or None."""
     found = select(Contact).where(Contact.mobile == mobile, is_staff(utility))
     return session.scalar(found.order_by(Contact.person_id).limit(1))
 
 
 def duty_officers(session: Session, utility: str) -> Sequence[Contact]:
-    """Everybody of the utility's duty centre who can be texted, by name."""
+    """Return the utility's duty officers who have a mobile number, sorted by name."""
     found = select(Contact).where(Contact.mobile.is_not(None), is_staff(utility, "duty_officer"))
     return session.scalars(found.order_by(Contact.name, Contact.person_id)).all()
 
 
 def mobiles_on_duty(session: Session, utility: str) -> dict[str, str]:
-    """How each of them is rung, by person."""
+    """Return the mobile numbers of the utility's duty officers, by person id."""
     officers = duty_officers(session, utility)
     return {each.person_id: each.mobile for each in officers if each.mobile}
 
 
 def mobile_of(session: Session, person_id: str) -> str | None:
-    """A person's mobile, if it is known."""
+    """Return a person's mobile number, or None."""
     return session.scalar(select(Contact.mobile).where(Contact.person_id == person_id))
 
 
 def people(session: Session, ids: Sequence[str]) -> dict[str, Contact]:
-    """Those of them that are known, by id."""
+    """Return the contacts with these ids, by id. Unknown ids are skipped."""
     found = session.scalars(select(Contact).where(Contact.person_id.in_(ids)))
     return {each.person_id: each for each in found}
 
 
 def find_utility(session: Session, utility: str) -> Utility | None:
-    """Its names and its duty number; None until it is heard of."""
+    """Return a utility's read model, or None if no event has described it yet."""
     return session.get(Utility, utility)
 
 
@@ -111,7 +111,7 @@ def utilities(session: Session) -> Sequence[str]:
 
 
 def staff_with(session: Session, utility: str, roles: Sequence[str]) -> list[Recipient]:
-    """Everybody who has one of the roles at the utility."""
+    """Return the utility's staff who have any of the roles, as recipients."""
     has_one = or_(*(is_staff(utility, role) for role in roles))
     people = session.scalars(select(Contact).where(has_one).order_by(Contact.person_id))
     return [
@@ -127,7 +127,7 @@ def staff_with(session: Session, utility: str, roles: Sequence[str]) -> list[Rec
 
 
 def approved_firms(session: Session, utility: str) -> list[Recipient]:
-    """Every firm the utility has approved."""
+    """Return the utility's approved firms as recipients."""
     approved = select(FirmStanding.firm_id).where(
         FirmStanding.utility == utility, FirmStanding.status == "approved"
     )
@@ -135,7 +135,7 @@ def approved_firms(session: Session, utility: str) -> list[Recipient]:
 
 
 def approved_firm(session: Session, utility: str, orgnr: str) -> FirmContact | None:
-    """The firm of that number, if the utility has approved it."""
+    """Return the firm with this organisation number, if the utility has approved it."""
     approved = select(FirmStanding.firm_id).where(
         FirmStanding.utility == utility, FirmStanding.status == "approved"
     )
@@ -144,18 +144,18 @@ def approved_firm(session: Session, utility: str, orgnr: str) -> FirmContact | N
 
 
 def case_party(session: Session, case_id: str) -> CaseParty | None:
-    """Who is on a case, if it is known."""
+    """Return a case's read model, or None."""
     return session.get(CaseParty, case_id, populate_existing=True)
 
 
 def numbered_case(session: Session, utility: str, number: str) -> CaseParty | None:
-    """The utility's case of that number."""
+    """Return the utility's case with this number, or None."""
     wanted = (CaseParty.number == number, CaseParty.utility == utility)
     return session.scalar(select(CaseParty).where(*wanted).limit(1)) if number else None
 
 
 def freeze(session: Session, freeze_id: str) -> Freeze | None:
-    """A freeze window, if it is known."""
+    """Return a freeze window's read model, or None."""
     return session.get(Freeze, freeze_id, populate_existing=True)
 
 
@@ -165,9 +165,9 @@ def upsert(
     facts: Mapping[str, Any],
     at_first: Mapping[str, Any] | None = None,
 ) -> bool:
-    """Store what an event says; False when the same or something newer is stored already.
+    """Store an event's fields; return False if the same or a newer revision is already stored.
 
-    `at_first` is stored with a new row only.
+    The fields in `at_first` are set only on insert.
     """
     first = at_first or {}
     stored = session.connection().exec_driver_sql(

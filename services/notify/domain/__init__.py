@@ -1,1 +1,4 @@
-"""Pure rules: what happens to a delivery, and whom an incident rings."""
+"""Pure rules that several features share, and the parsing of inbound mail.
+
+Imports no other feature, only the contract.
+"""

@@ -1,15 +1,15 @@
-"""Which roles may do what."""
+"""Role checks shared by notify's features."""
 
 from __future__ import annotations
 
 from services.chassis.messages import Actor, RoleMissing
 
 DUTY = ("duty_officer", "administrator")
-"""Who handles incidents, and answers for the number people ring and for who is rung."""
+"""The roles that handle incidents and manage the duty number and the on-call roster."""
 SCREEN = "screen"
-"""A board on a wall that nobody is logged in on: identity gives it this role, and no other."""
+"""The only role of a wall display, on which no person is logged in."""
 PUBLIC_VOICES = ("duty_officer", "zone_operator", "administrator")
-"""Who may write and release public notices."""
+"""The roles that may write and release public notices."""
 
 
 def ensure_role(actor: Actor, *roles: str) -> None:
@@ -19,10 +19,10 @@ def ensure_role(actor: Actor, *roles: str) -> None:
 
 
 def is_editor(actor: Actor, utility: str) -> bool:
-    """True for an editor of that utility."""
+    """Return whether the actor is an editor at the utility."""
     return actor.audience == "operator" and actor.has("editor") and actor.utility == utility
 
 
 def speaks_to_the_public(actor: Actor, utility: str) -> bool:
-    """True for whoever may write that utility's public notices."""
+    """Return whether the actor may write the utility's public notices."""
     return actor.audience == "operator" and actor.has(*PUBLIC_VOICES) and actor.utility == utility

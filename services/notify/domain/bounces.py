@@ -70,7 +70,9 @@ def failure_status(mail: Part, *, is_auto_reply: bool) -> str | None:
 
 
 def diagnostic(bounce: Part) -> str:
-    """Return the refusing server's words: the report's Diagnostic-Code, or else the notice."""
+    """Return the rejecting server's explanation: the report's Diagnostic-Code, or else the
+    notice.
+    """
     parts = list(islice(bounce.walk(), _MAX_PARTS))
     fields = "\n\n".join(_lowered(part) for part in parts if part.media_type in _REPORTS)
     if fields:

@@ -1,8 +1,8 @@
-"""What is done with a delivery when its time comes, and after each answer of a provider.
+"""Retry, lease and expiry rules for deliveries.
 
-Ambiguity is policy. A provider that never answered may or may not have sent: an emergency is sent
-again, an ordinary message is looked up first, a one-time code is never sent again by itself (its
-owner asks for a new one).
+If a provider's response is lost, the message may or may not have been sent. An emergency is then
+sent again, an ordinary SMS is looked up first, and a one-time code is never resent automatically
+(its owner requests a new one).
 """
 
 from __future__ import annotations
@@ -13,32 +13,32 @@ from typing import Literal
 
 Channel = Literal["sms", "email", "call"]
 Urgency = Literal["code", "emergency", "ordinary", "bulk"]
-"""Each has a lane of its own. What goes to many (`bulk`) thus holds up nobody's receipt."""
+"""The urgency of a delivery. Each has its own lane, so bulk mail does not delay receipts."""
 State = Literal["waiting", "sending", "sent", "delivered", "failed", "expired"]
 Step = Literal["send", "look_up", "expire", "give_up"]
 
 OVER: frozenset[str] = frozenset({"delivered", "failed", "expired"})
-"""Nothing more is done to these, except that a late callback may still say `delivered`."""
+"""The final states. Only a late callback can still change one to `delivered`."""
 
 LEASE: dict[Channel, timedelta] = {
     "sms": timedelta(seconds=30),
     "call": timedelta(seconds=30),
     "email": timedelta(seconds=90),
 }
-"""Longer than all waits of a provider together; a process that dies holds its claim no longer."""
+"""How long a claim lasts, by channel. Longer than all provider timeouts combined."""
 EMERGENCY_TIMEOUT = timedelta(seconds=15)
-"""An emergency without a callback is sent again."""
+"""How long an emergency waits for a callback before it is sent again."""
 LOOK_UP_AFTER = timedelta(minutes=10)
-"""An ordinary text without a callback is asked for."""
+"""How long an ordinary SMS waits for a callback before its status is looked up."""
 UNKNOWN_PAUSE: dict[Urgency, timedelta] = {
     "code": timedelta(seconds=30),
     "emergency": EMERGENCY_TIMEOUT,
     "ordinary": timedelta(seconds=60),
     "bulk": timedelta(seconds=60),
 }
-"""How long a callback may still decide an attempt whose answer was lost."""
+"""How long to wait for a callback after an attempt whose response was lost."""
 KEEP_TRYING = timedelta(days=3)
-"""An ordinary message older than this is news no more."""
+"""The default lifetime of a delivery, after which it expires unsent."""
 MOST_ATTEMPTS: dict[Urgency, int] = {
     "code": 5,
     "emergency": 12,
@@ -49,7 +49,7 @@ MOST_ATTEMPTS: dict[Urgency, int] = {
 
 @dataclass(frozen=True)
 class Due:
-    """A delivery whose time has come, as the rules see it."""
+    """The fields of a due delivery that the retry rules need."""
 
     urgency: Urgency
     channel: Channel
@@ -59,10 +59,10 @@ class Due:
 
 
 def next_step(due: Due, now: datetime) -> Step:
-    """What to do now.
+    """Return the next step for a due delivery.
 
-    `sending` means that the lease ran out: nobody knows what came of the attempt. `sent` means
-    that the callback the provider owes us did not come in time.
+    The state `sending` means that the lease expired with an unknown outcome. `sent` means that the
+    provider's callback is overdue.
     """
     if due.state == "waiting":
         return _first_or_next_try(due, now)
@@ -84,10 +84,10 @@ def _is_worthless(due: Due, now: datetime) -> bool:
 
 
 def pause_before_retry(urgency: Urgency, attempts: int) -> timedelta:
-    """How long to wait after an attempt the provider surely did not take.
+    """Return the back-off after an attempt that the provider certainly did not accept.
 
-    25 s, 100 s, 400 s, ... (seven tries in about a day), save for a code, which is worthless in
-    minutes, and an emergency.
+    25 s, 100 s, 400 s, ... (seven attempts in about a day). Codes, which expire in minutes, and
+    emergencies are retried within seconds.
     """
     if urgency == "emergency":
         return timedelta(seconds=2)
@@ -97,7 +97,7 @@ def pause_before_retry(urgency: Urgency, attempts: int) -> timedelta:
 
 
 def check_after_acceptance(urgency: Urgency, channel: Channel) -> timedelta | None:
-    """When to look again at a message the provider took; None when there is nothing to wait for."""
+    """Return how long to wait for a callback after acceptance, or None if none is awaited."""
     if channel == "email" or urgency == "code":
         return None
     return EMERGENCY_TIMEOUT if urgency == "emergency" else LOOK_UP_AFTER

@@ -19,7 +19,7 @@ _SUPERSETS = {
     "euc_kr": "cp949",
     "shift_jis": "cp932",
 }
-"""What mail clients write under each label, as in the WHATWG Encoding Standard."""
+"""The charset that mail clients actually use for each label, as in the WHATWG Encoding Standard."""
 _NOT_CHARSETS = frozenset({"idna", "punycode", "unicode-escape", "raw-unicode-escape"})
 _ESCAPED_AS_CP1252 = {
     0xDC00 + byte: bytes([byte]).decode("cp1252", "replace") for byte in range(0x80, 0x100)

@@ -59,20 +59,20 @@ class Part:
 
     @property
     def media_type(self) -> str:
-        """In lower case. A multipart whose boundary is missing counts as plain text."""
+        """The media type in lower case. A multipart without a boundary counts as plain text."""
         declared = Message.get_content_type(self.message)
         is_broken = declared.startswith("multipart/") and not self.message.is_multipart()
         return "text/plain" if is_broken else declared
 
     @property
     def filename(self) -> str:
-        """Empty when the part has none."""
+        """The part's file name; empty if it has none."""
         name = self.parameter("Content-Disposition", "filename")
         return name or self.parameter("Content-Type", "name")
 
     @property
     def children(self) -> list[Part]:
-        """Empty for a leaf."""
+        """The direct sub-parts; empty for a leaf."""
         payload = self.message.get_payload() if self.message.is_multipart() else []
         return [Part(each) for each in payload if isinstance(each, Message)]
 
@@ -95,7 +95,7 @@ class Part:
 
 
 def parse(content: bytes) -> Part:
-    """Raises UnreadableMail."""
+    """Parse a raw mail. Raises UnreadableMail if it exceeds the limits."""
     parts = 0
 
     class Limited(_Message):
@@ -134,7 +134,7 @@ class _Policy(Compat32):
 
 class _Message(Message):
     def set_raw(self, name: str, value: str) -> None:
-        """Raises UnreadableMail."""
+        """Add a header. Raises UnreadableMail if there are too many."""
         if len(self) >= MAX_HEADERS:
             raise UnreadableMail("too many headers")
         super().set_raw(name, value)

@@ -154,7 +154,10 @@ class _Original:
         self._position = 0
 
     def contains(self, line: str) -> bool:
-        """Call this in reading order: a short line counts if it continues the previous match."""
+        """Return whether the line is from the original mail.
+
+        Call in reading order: a short line counts if it continues the previous match.
+        """
         words = self._words(line)
         if not words.strip():
             return True
@@ -169,7 +172,9 @@ class _Original:
         return f" {' '.join(_WORD.findall(_LINK.sub(self._unless_ours, text).lower()))} "
 
     def _unless_ours(self, link: re.Match[str]) -> str:
-        """Link scanners such as Safe Links wrap the portal's links in their own."""
+        """Drop a link that is the portal's own, even if a scanner such as Safe Links has wrapped
+        it.
+        """
         target = unquote(link[0])
         is_ours = any(unquote(each) in target for each in self._links)
         return " " if is_ours or target.startswith("mailto:") else link[0]

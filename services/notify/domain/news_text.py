@@ -1,4 +1,4 @@
-"""What a news post may hold, and what its address is made of."""
+"""Slugs and picture validation for news articles."""
 
 from __future__ import annotations
 
@@ -14,14 +14,14 @@ from services.chassis.messages import FieldError, InvalidRequest
 from services.notify.contract.types.texts import Texts
 
 OWN_PICTURE = "bilde:"
-"""Begins the address of one of the post's own pictures."""
+"""The URL prefix that refers to one of the page's own pictures."""
 LONGEST_SLUG = 60
 _SPELLED = str.maketrans({"æ": "ae", "ø": "o", "å": "a", "ö": "o", "ä": "a", "é": "e"})
 _APART = re.compile("[^a-z0-9]+")
 
 
 def slug_of(title: str, taken: Collection[str]) -> str:
-    """`Fagdag 8. mars!` -> `fagdag-8-mars`, with a number when another post has that address."""
+    """Return a slug such as `fagdag-8-mars` for `Fagdag 8. mars!`, numbered if it is taken."""
     words = _APART.sub("-", title.lower().translate(_SPELLED)).strip("-")
     slug = words[:LONGEST_SLUG].rstrip("-")
     slug = slug if len(slug) > 2 else f"nyhet-{slug}".rstrip("-")
@@ -30,9 +30,9 @@ def slug_of(title: str, taken: Collection[str]) -> str:
 
 
 def ensure_own_pictures(text: Texts, field: str = "body") -> None:
-    """Raises InvalidRequest, naming the field, for Markdown pictures readers would see as broken.
+    """Raise InvalidRequest for Markdown pictures that would not be displayed.
 
-    Pages load nothing from other sites; one of the post's own stands on a line by itself.
+    Pages load nothing from other sites, and their own pictures must be on a line by themselves.
     """
     shown = [language for language, each in text.items() if _has_foreign_picture(each)]
     if shown:

@@ -41,11 +41,11 @@ class Answered:
     """A reply written by a person."""
 
     delivery_id: str
-    """The mail that it claims to answer; empty when it names none."""
+    """The delivery that the reply's headers refer to (unverified); empty if none."""
     sender: str
     sent_to: tuple[str, ...]
     body: str
-    """All its text, quotes included."""
+    """The reply's full text, including quotes."""
     files: tuple[MailedFile, ...]
 
     @property
@@ -63,7 +63,10 @@ class Answered:
 
 
 def understand(content: bytes) -> Bounced | Answered | None:
-    """Return None for automatic mail other than a bounce of ours. Raises UnreadableMail."""
+    """Classify a mail; return None for automatic mail that is not our bounce.
+
+    Raises UnreadableMail.
+    """
     mail = parse(content)
     is_auto_reply = _is_auto_reply(mail)
     if status := failure_status(mail, is_auto_reply=is_auto_reply):
@@ -86,7 +89,9 @@ def _answered_id(mail: Part) -> str:
 
 
 def _returned_id(bounce: Part) -> str:
-    """Servers return the mail, or its headers, or only name it in a header of their own."""
+    """Find the delivery id in a bounce: in the returned mail, its headers, or a server's own
+    header.
+    """
     parts = list(bounce.walk())
     inner = (f"Message-ID: {part.header('Message-ID')}".encode() for part in parts[1:])
     returned = b"\n".join([*(part.content for part in parts), *inner])
@@ -100,7 +105,7 @@ def _returned_id(bounce: Part) -> str:
 
 
 def _is_auto_reply(mail: Part) -> bool:
-    """Exim marks its bounces `Auto-Submitted: auto-replied`, so that header is not used here."""
+    """Detect an auto-reply. `Auto-Submitted` is not used, because Exim also sets it on bounces."""
     return bool(
         mail.header("X-Apple-Action").lower() == "vacation"
         or any(mail.header(name) for name in _AUTO_REPLY_HEADERS)

@@ -11,11 +11,14 @@ from datetime import datetime, timedelta
 BURST = 5
 """SMS that may leave at once after a quiet period."""
 LATEST = timedelta(minutes=1)
-"""A delivery that misses its slot by more gets a new one, so that a backlog is not sent at once."""
+"""How late a delivery may use its slot.
+
+After that it gets a new one, so a backlog is not sent at once.
+"""
 
 
 class TextPace:
-    """Hands out send times, `a_minute` of them each minute; 0 means no limit. Per process."""
+    """A per-process rate limiter that allots `a_minute` send times per minute; 0 means no limit."""
 
     def __init__(self, a_minute: int) -> None:
         self._interval = timedelta(minutes=1) / a_minute if a_minute else timedelta(0)

@@ -1,4 +1,4 @@
-"""When the alarm is tried: once a week, by Oslo's clocks."""
+"""The schedule of the weekly test alarm, in Oslo time."""
 
 from __future__ import annotations
 
@@ -16,13 +16,13 @@ WEEK = timedelta(days=7)
 
 @dataclass(frozen=True)
 class WeeklyTest:
-    """A day (1 is Monday) and a full hour."""
+    """The weekday (1 is Monday) and hour of the weekly test alarm."""
 
     weekday: Annotated[int, Field(ge=1, le=7)]
     hour: Annotated[int, Field(ge=0, le=23)]
 
     def latest(self, now: datetime) -> datetime:
-        """When it was due last."""
+        """Return the most recent scheduled time at or before `now`."""
         today = now.astimezone(OSLO).date()
         day = today - timedelta(days=(today.isoweekday() - self.weekday) % 7)
         at = at_local_time(day, time(self.hour))

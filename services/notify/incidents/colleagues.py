@@ -1,4 +1,4 @@
-"""Who has an incident, and what colleagues of the duty centre text each other about it."""
+"""Handover of an incident between duty officers, by call and SMS."""
 
 from __future__ import annotations
 
@@ -21,22 +21,22 @@ from services.notify.incidents.texts import page_values
 
 @dataclass(frozen=True)
 class Officer:
-    """Somebody who has an incident, or may take it."""
+    """A person who is responsible for an incident, or may acknowledge it."""
 
     name: str
     phone: str | None
     person_id: str | None = None
-    """Empty for a phone that none of the utility's staff is known to have."""
+    """The person's id; None if the phone belongs to no known staff member."""
 
     @classmethod
     def who_asks(cls, work: Work) -> Self:
-        """The actor, with the mobile identity told of."""
+        """Return the current actor as an officer, with their mobile number from the directory."""
         person_id = work.actor.user_id
         return cls(work.actor.name, contacts.mobile_of(work.session, person_id), person_id)
 
     @classmethod
     def with_phone(cls, work: Work, utility: str, phone: str) -> Self:
-        """Whoever of the staff has it; else the phone, masked."""
+        """Return the staff member with this phone, or an officer named after the masked number."""
         person = contacts.staff_by_mobile(work.session, utility, phone)
         if person is None:
             return cls(mask_phone(phone), phone)
@@ -44,7 +44,7 @@ class Officer:
 
 
 def ask_to_take_over(work: Work, incident: Incident, colleague: Contact, by: str) -> None:
-    """A call and a text, at any hour; a 1 to either takes it over."""
+    """Ask a colleague by call and SMS, at any hour, to take over. They accept by answering `1`."""
     report = EmergencyReport.model_validate(incident.report)
     said = page_values(report, links.incident(incident.reference))
     named = {name: said[name] for name in ("severity", "place", "description", "link")}
@@ -54,7 +54,7 @@ def ask_to_take_over(work: Work, incident: Incident, colleague: Contact, by: str
 
 
 def tell_taken_over(work: Work, incident: Incident, phone: str, by: str) -> None:
-    """Whoever had it need not do more."""
+    """Notify the previous officer by SMS that a colleague has taken over."""
     report = EmergencyReport.model_validate(incident.report)
     link = links.incident(incident.reference)
     values = {"place": page_values(report, link)["place"], "by": by, "link": link}
@@ -62,13 +62,13 @@ def tell_taken_over(work: Work, incident: Incident, phone: str, by: str) -> None
 
 
 def call_ended(work: Work, call: Delivery) -> None:
-    """Nobody answered, or somebody hung up: a colleague may have been asked in it."""
+    """Handle a failed or ended call, which may have been a handover request."""
     if call.channel == "call" and call.subject is not None:
         tell_not_taken_over(work, call.subject, call.recipient, call.id)
 
 
 def tell_not_taken_over(work: Work, reference: str, asked: str, call: str) -> None:
-    """The call to a colleague is over, and whoever asked still has it: told once a call."""
+    """Notify the responsible officer, once per call, that the colleague did not take over."""
     incident = work.session.get(Incident, reference)
     if incident is None or incident.asked_phone != asked:
         return

@@ -1,7 +1,6 @@
-"""The weekly test alarm: an incident that says it is a test, rings whoever is on call, and then the
-leader.
+"""The weekly test alarm: a test incident that pages the person on call and then the duty leader.
 
-It is rung apart from real ones, so that no call tells of both.
+It is paged separately from real incidents, so that no call covers both.
 """
 
 from __future__ import annotations
@@ -30,13 +29,13 @@ log = logger(__name__)
 Message = Literal["test_alarm", "test_alarm_untaken"]
 CHANNELS: tuple[Channel, ...] = ("call", "sms")
 HARMLESS = 4
-"""The severity a test stands in the list with."""
+"""The severity of a test incident."""
 ESCALATE_AFTER = timedelta(minutes=10)
-"""How long whoever is on call has to take it before the leader hears that nobody did."""
+"""How long the person on call has to acknowledge a test before the duty leader is paged."""
 
 
 def begin(work: Work, utility: str, due: datetime) -> bool:
-    """Ring the test of that hour, once; not while a real incident waits for somebody."""
+    """Start the test alarm that is due, once; skipped while a real incident is unacknowledged."""
     reference = test_reference_for(f"{utility}:{due.isoformat()}")
     known = contacts.find_utility(work.session, utility)
     is_rung = work.session.get(Incident, reference) is not None
@@ -65,7 +64,7 @@ def begin(work: Work, utility: str, due: datetime) -> bool:
 
 
 def tell_leaders(work: Work, untaken: Sequence[Incident]) -> int:
-    """Nobody took these: the leader hears of it, once. Returns how many there are."""
+    """Page the duty leader once about each unacknowledged test; return the number of tests."""
     for incident in untaken:
         incident.escalate_at = None
         if phones := _phones(work, incident.utility):
@@ -74,7 +73,7 @@ def tell_leaders(work: Work, untaken: Sequence[Incident]) -> int:
 
 
 def close_taken(work: Work) -> int:
-    """There is nothing more to do about a test that somebody took; returns how many were closed."""
+    """Close the acknowledged test incidents; return the number closed."""
     taken = incidents.taken_tests(work.session)
     for incident in taken:
         by = incident.acknowledged_by or ""
@@ -93,7 +92,7 @@ def close_taken(work: Work) -> int:
 
 
 def _phones(work: Work, utility: str) -> list[str]:
-    """First whoever a critical incident would ring now, last the leader, or who is rung last."""
+    """Return the phones that a critical incident would page now, followed by the duty leader's."""
     mobiles = contacts.mobiles_on_duty(work.session, utility)
     on_call = roster.roster(work.session, utility, work.now).phones(work.now, mobiles)
     rounds = escalation.rounds(work.session, [utility], work.now)
@@ -102,7 +101,7 @@ def _phones(work: Work, utility: str) -> list[str]:
 
 
 def _ring(work: Work, incident: Incident, phone: str, message: Message) -> None:
-    """Call and text; a phone that is not reached brings the leader's turn at once."""
+    """Queue a test call and SMS. If the phone is not reached, the test escalates immediately."""
     incident.called_with, incident.called_at = incident.reference, work.now
     incident.rung_steps = incident.texted_steps = incident.rung_steps + 1
     new = [

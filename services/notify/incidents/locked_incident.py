@@ -1,4 +1,4 @@
-"""An incident that is being changed: its state, its log and what is told of it go together."""
+"""Change a locked incident, so that its state, log and events stay consistent."""
 
 from __future__ import annotations
 
@@ -30,14 +30,14 @@ def write_log(
     text: str = "",
     photo: IncidentPhoto | None = None,
 ) -> None:
-    """One more entry of an incident's log."""
+    """Append an entry to an incident's log."""
     entry = IncidentEntry(id=new_id(), reference=reference, at=at, kind=kind, by_name=by, text=text)
     entry.photo = photo.model_dump(mode="json") if photo else None
     work.append(entry)
 
 
 def find_incident(work: Work, reference: str, *roles: str) -> Incident:
-    """One of the actor's duty centre, as it stands now; for those with the roles, else the duty's.
+    """Return an incident of the actor's utility without locking it. `roles` defaults to `DUTY`.
 
     Raises RoleMissing, and IncidentNotFound (also for another utility's).
     """
@@ -49,7 +49,7 @@ def find_incident(work: Work, reference: str, *roles: str) -> Incident:
 
 
 class LockedIncident:
-    """Nobody else changes it until the transaction ends."""
+    """An incident row, locked until the transaction ends."""
 
     def __init__(self, work: Work, row: Incident) -> None:
         self.work = work
@@ -57,7 +57,7 @@ class LockedIncident:
 
     @classmethod
     def load(cls, work: Work, reference: str, *, whole: bool = True) -> Self:
-        """For the duty centre; `whole`: what it was joined to, where all is done.
+        """Lock an incident for a duty officer. With `whole`, lock the incident it was merged into.
 
         Raises RoleMissing, and IncidentNotFound (also for another utility's).
         """
@@ -69,16 +69,16 @@ class LockedIncident:
 
     @property
     def officer(self) -> Officer | None:
-        """Whoever has it."""
+        """The officer who is responsible for the incident, if any."""
         row = self.row
         if row.acknowledged_by is None:
             return None
         return Officer(row.acknowledged_by, row.acknowledged_phone, row.acknowledged_by_id)
 
     def take(self, at: datetime | None = None, officer: Officer | None = None) -> None:
-        """The actor, or the officer, has it from now on, and nobody more is rung.
+        """Acknowledge the incident as `officer` (by default the actor) and stop paging.
 
-        Changes nothing when somebody has it already.
+        Does nothing if it is already acknowledged.
         """
         row, work = self.row, self.work
         if row.state != incidents.OPEN:
@@ -92,7 +92,7 @@ class LockedIncident:
         fall_silent(work, [row.reference])
 
     def take_over(self, officer: Officer) -> None:
-        """They have it instead of whoever had it, who is told. Raises IncidentMovedOn."""
+        """Make `officer` responsible and notify the previous officer. Raises IncidentMovedOn."""
         row = self.row
         if row.state in (incidents.OPEN, "resolved"):
             raise IncidentMovedOn(state=row.state)
@@ -106,7 +106,7 @@ class LockedIncident:
             tell_taken_over(self.work, row, former.phone, officer.name)
 
     def grade(self, severity: int) -> str:
-        """How grave it is from now on; what the log says of that, nothing when it stays."""
+        """Set the severity; return the log text for the change, or an empty string if unchanged."""
         before, self.row.severity = self.row.severity, severity
         if before == severity:
             return ""
@@ -127,7 +127,7 @@ class LockedIncident:
         by: str | None = None,
         photo: IncidentPhoto | None = None,
     ) -> None:
-        """Write down what somebody has done, by default the actor, and tell it."""
+        """Log an action (by default the actor's) and publish `IncidentChanged`."""
         work, row = self.work, self.row
         name, at = work.actor.name if by is None else by, work.now
         write_log(work, row.reference, what, by=name, at=at, text=text, photo=photo)
@@ -137,12 +137,12 @@ class LockedIncident:
         work.emit(changed, utility=row.utility)
 
     def is_water_off(self) -> bool:
-        """True when the crew shut it off, and has not turned it on since."""
+        """Return whether the crew has shut off the water and not yet turned it on again."""
         session, reference = self.work.session, self.row.reference
         parts = incidents.parts_of(session, [reference]).get(reference, ())
         return incident_log.is_water_off(session, [reference, *(each.reference for each in parts)])
 
     def view(self) -> IncidentRow:
-        """As the duty centre's list has it."""
+        """Return the incident as a row of the duty centre's list."""
         reference = self.row.reference
         return view(self.row, incidents.parts_of(self.work.session, [reference]).get(reference, ()))

@@ -1,4 +1,4 @@
-"""A message in one language with its values filled in: as a text, as an e-mail."""
+"""Render a message template as an SMS, an e-mail or the opening of a call."""
 
 from __future__ import annotations
 
@@ -17,22 +17,24 @@ from services.notify.delivery.messages.catalogue import OURS, message, word
 from services.notify.delivery.rules.text_length import with_gsm_punctuation
 
 MAY_LINK = OURS | {"link", "stop_link", "lead", "reason", "note", "items"}
-"""What the portal and the utility's staff write."""
+"""Placeholders that may contain links, because only the portal and the utility's staff write
+them.
+"""
 _ADDRESS = re.compile(r"[.\u3002\uff0e\uff61](?=[^\W\d_])|:(?=//)")
 TEMPLATES = Path(__file__).with_name("templates")
 
 
 @dataclass(frozen=True)
 class Mail:
-    """An e-mail ready to send: the same words as text and as HTML."""
+    """A rendered e-mail with plain-text and HTML bodies."""
 
     subject: str
     text: str
     html: str
     stop: str = ""
-    """Where its reader ends what they have by mail, with one press."""
+    """The one-click unsubscribe URL, if any."""
     reply_to: str = ""
-    """An answer there comes onto the case; empty: nobody reads answers."""
+    """The address at which replies are added to the case; empty if replies are not read."""
 
 
 def sms_of(key: str, language: str, values: Mapping[str, str]) -> str:
@@ -41,10 +43,10 @@ def sms_of(key: str, language: str, values: Mapping[str, str]) -> str:
 
 
 def email_of(key: str, language: str, values: Mapping[str, str], *, reply_to: str = "") -> Mail:
-    """The e-mail. KeyError when the message or a value is missing.
+    """Render an e-mail. Raises KeyError when the message or a value is missing.
 
-    In HTML every value is escaped by the template, whatever it holds. What somebody outside the
-    utility may have written is no link in any mail program.
+    The HTML template escapes every value. URLs in values that come from outside the utility are
+    defanged, so that mail clients do not link them.
     """
     texts = message(key).texts[as_language(language)]
     values = {name: _shown(name, value) for name, value in values.items()}
@@ -77,13 +79,13 @@ def email_of(key: str, language: str, values: Mapping[str, str], *, reply_to: st
 
 
 def _shown(name: str, value: str) -> str:
-    """A space without width parts what would be read as an address."""
+    """Defang URLs in an untrusted value by inserting zero-width spaces."""
     harmless = name in MAY_LINK or not holds_link(value)
     return value if harmless else _ADDRESS.sub("\\g<0>\u200b", value)
 
 
 def _paragraphs(body: str) -> list[list[str]]:
-    """Blank lines part paragraphs; line breaks within one are kept. Empty ones fall away."""
+    """Split a body into paragraphs at blank lines, and each paragraph into lines."""
     return [part.strip().splitlines() for part in body.split("\n\n")]
 
 

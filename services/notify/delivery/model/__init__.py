@@ -1,1 +1,1 @@
-"""Delivery: database tables."""
+"""Database tables for deliveries and notification preferences."""

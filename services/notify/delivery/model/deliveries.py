@@ -1,4 +1,4 @@
-"""Messages on their way, and what was sent."""
+"""Tables for the delivery queue, its attempts and callbacks, and account faults."""
 
 from __future__ import annotations
 
@@ -15,11 +15,11 @@ from services.notify.domain.delivery import Channel, State, Urgency
 
 
 class Delivery(Base):
-    """One message to one recipient over one channel; also the archive of what was sent.
+    """One message to one recipient over one channel; also the archive of sent messages.
 
-    `execute_after` is when something is to be done: send, or, while sending, when the lease ends,
-    or, when sent, when a missing callback is acted on; NULL when there is nothing to do. `sealed`
-    is the secret until it is sent or worthless; `values` never hold it.
+    `execute_after` is the time of the next action: the send, the end of the lease while sending, or
+    the callback timeout once sent. It is NULL when nothing remains to be done. `sealed` holds the
+    encrypted secret until it is sent or expires; `values` never contains it.
     """
 
     __tablename__ = "delivery"
@@ -51,7 +51,7 @@ class Delivery(Base):
     id: Mapped[SortedId] = mapped_column(primary_key=True)
     dedup_key: Mapped[str] = mapped_column(unique=True)
     cause: Mapped[str]
-    """The news it brings; news that was told once is not told again."""
+    """The message key and the event that caused it, used to deduplicate notifications."""
     utility: Mapped[str]
     channel: Mapped[Channel] = mapped_column(Text)
     message: Mapped[str]
@@ -62,14 +62,14 @@ class Delivery(Base):
     values: Mapped[dict[str, Any]]
     sealed: Mapped[str | None]
     subject: Mapped[str | None]
-    """What it is about, where that decides whether it is still wanted (an incident)."""
+    """The reference of the incident that a page is about; decides whether it is still needed."""
     case_id: Mapped[str | None]
-    """The case it tells of, where staff see when it did not arrive."""
+    """The related case, on which staff see failed deliveries."""
     resent_at: Mapped[datetime | None]
-    """When staff sent one that failed again, as another delivery."""
+    """When staff resent this failed delivery as a new one."""
     while_case: Mapped[str | None]
     while_status: Mapped[str | None]
-    """Wanted only while that case has that status; asked just before sending."""
+    """The status that the case `while_case` must still have at send time."""
     state: Mapped[State] = mapped_column(Text)
     attempts: Mapped[int]
     execute_after: Mapped[datetime | None]
@@ -83,7 +83,7 @@ class Delivery(Base):
 
 
 class Attempt(Base):
-    """One try to hand a delivery to a provider; `outcome` is NULL while nobody knows."""
+    """One attempt to submit a delivery to a provider. `outcome` is NULL until it is known."""
 
     __tablename__ = "attempt"
     __table_args__ = (
@@ -105,7 +105,9 @@ class Attempt(Base):
 
 
 class EarlyCallback(Base):
-    """A callback that overtook the provider's answer; applied when the answer is written."""
+    """A callback that arrived before the provider's response; applied when the response is
+    stored.
+    """
 
     __tablename__ = "early_callback"
 
@@ -116,7 +118,7 @@ class EarlyCallback(Base):
 
 
 class RejectedAccount(Base):
-    """A provider rejects this account. For a channel, the row pauses its queue."""
+    """A provider account that is currently rejected. For a channel, the row pauses its queue."""
 
     __tablename__ = "account_fault"
 

@@ -1,4 +1,4 @@
-"""How people want to hear of what happens, and what waits to be told gathered."""
+"""Tables for notification preferences and pending digest items."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ from services.notify.directory.base import Base
 
 
 class Preference(Base):
-    """Of somebody who has chosen; for all others the defaults of `Wishes` hold."""
+    """A user's notification preferences. Users without a row get the defaults of `Wishes`."""
 
     __tablename__ = "preference"
 
@@ -27,14 +27,14 @@ class Preference(Base):
 
 
 class Gathered(Base):
-    """A message that its reader has with others, in one e-mail."""
+    """A notification that is held for the recipient's next digest e-mail."""
 
     __tablename__ = "gathered"
     __table_args__ = (Index("ix_gathered_due_at", "due_at"),)
 
     id: Mapped[SortedId] = mapped_column(primary_key=True)
     told_as: Mapped[str] = mapped_column(unique=True)
-    """As a delivery's `dedup_key`: told once."""
+    """The deduplication key, in the same format as `Delivery.dedup_key`."""
     person_id: Mapped[str]
     utility: Mapped[str]
     message: Mapped[str]

@@ -1,1 +1,1 @@
-"""Delivery: RPC operations."""
+"""Request handlers for deliveries, preferences and practice messages."""

@@ -1,4 +1,4 @@
-"""What was sent, and what the providers say of it."""
+"""Operations on deliveries: status callbacks, listing, resending and previews."""
 
 from __future__ import annotations
 
@@ -48,18 +48,19 @@ from services.notify.settings import text_price_ore
 
 log = logger(__name__)
 HANDLERS = ("caseworker", "approver", "zone_operator", "administrator")
-"""Who sees to it that a firm hears of its case."""
+"""The roles that may see and resend a case's failed notifications."""
 LATELY = 200
-"""Messages that say how the channels do."""
+"""The number of recent deliveries from which channel health is judged."""
 ARRIVED = {"sms": {"delivered"}, "email": {"sent", "delivered"}}
-"""Nobody tells us more of a mail than that its server took it."""
+"""The states that count as delivered. For e-mail, only the server's acceptance is known."""
 
 
 def record_delivery_status(request: RecordDeliveryStatus, work: Work) -> Nothing:
-    """Forward only: repeated, late and reordered callbacks end alike; unknown words do nothing.
+    """Apply a provider's status callback. Idempotent and order-independent; ignores unknown
+    statuses.
 
-    A callback may overtake the provider's own answer, or come instead of it: `delivery_id` then
-    says which message it is, else it waits for the answer to name it.
+    A callback may arrive before the provider's response, or instead of it. `delivery_id` then
+    identifies the delivery; without it, the callback is stored until the response arrives.
     """
     state = meaning(request.status)
     if state is None:
@@ -93,7 +94,7 @@ def _resend_if_our_fault(delivery: LockedDelivery, request: RecordDeliveryStatus
 
 
 def list_deliveries(request: ListDeliveries, work: Work) -> Deliveries:
-    """The utility's, newest first; no text, no secret, no whole address. Refuses RoleMissing."""
+    """List the utility's deliveries, newest first, with masked addresses. Raises RoleMissing."""
     ensure_role(work.actor, "administrator")
     rows = deliveries.list_page(
         work.session,
@@ -122,7 +123,7 @@ def list_deliveries(request: ListDeliveries, work: Work) -> Deliveries:
 
 
 def list_failed_deliveries(request: ListFailedDeliveries, work: Work) -> Deliveries:
-    """Newest first; for whoever handles cases."""
+    """List a case's failed deliveries, newest first. Empty for staff who do not handle cases."""
     if not work.actor.has(*HANDLERS):
         return Deliveries(items=[])
     failed = failed_deliveries.list_of_case(work.session, work.actor.utility, request.case_id)
@@ -130,9 +131,9 @@ def list_failed_deliveries(request: ListFailedDeliveries, work: Work) -> Deliver
 
 
 def resend_delivery(request: ResendDelivery, work: Work) -> Nothing:
-    """The same words to the address of today; the one that failed stays as it was.
+    """Queue a copy of a failed delivery to the recipient's current address.
 
-    Refuses RoleMissing, DeliveryNotFound, NotSentAgain.
+    Raises RoleMissing, DeliveryNotFound, NotSentAgain.
     """
     ensure_role(work.actor, *HANDLERS)
     row = deliveries.lock(work.session, request.delivery_id)
@@ -163,7 +164,7 @@ def resend_delivery(request: ResendDelivery, work: Work) -> Nothing:
 
 
 def _may_be_resent(row: Delivery) -> bool:
-    """Once; never a code, which is worthless by then."""
+    """A failed delivery can be resent once, unless it held a secret, which has been erased."""
     kind = messages().get(row.message)
     return row.state == "failed" and row.resent_at is None and kind is not None and not kind.secret
 
@@ -176,7 +177,7 @@ def _address_of_today(work: Work, key: str, row: Delivery) -> str:
 
 
 def list_messages(request: ListMessages, work: Work) -> MessageKeys:
-    """Those that are read: calls have words of their own."""
+    """List the keys of the SMS and e-mail templates. Call-only templates have no text."""
     del request, work
     return MessageKeys(
         items=[key for key, kind in messages().items() if {*kind.channels} - {"call"}]
@@ -184,7 +185,10 @@ def list_messages(request: ListMessages, work: Work) -> MessageKeys:
 
 
 def preview_message(request: PreviewMessage, work: Work) -> MessagePreview:
-    """In each language over each channel, with made-up facts. Refuses MessageNotFound."""
+    """Render a template with example values in every language and channel.
+
+    Raises MessageNotFound.
+    """
     kind = messages().get(request.key)
     if kind is None:
         raise MessageNotFound
@@ -199,7 +203,7 @@ def preview_message(request: PreviewMessage, work: Work) -> MessagePreview:
 
 
 def check_channels(request: CheckChannels, work: Work) -> Channels:
-    """What became of the latest messages. Refuses RoleMissing."""
+    """Return the health of SMS and e-mail, judged by recent deliveries. Raises RoleMissing."""
     del request
     ensure_role(work.actor, "administrator")
     rows = deliveries.list_page(work.session, work.actor.utility, "", LATELY)
@@ -232,7 +236,7 @@ def _view(delivery: Delivery) -> DeliveryRow:
 
 
 def _recipient_hint(delivery: Delivery) -> str:
-    """`*** ** 815` or `o***@rorlegger.example`."""
+    """Mask the recipient's address, as in `*** ** 815` or `o***@rorlegger.example`."""
     if delivery.channel != "email":
         return mask_phone(delivery.recipient)
     local, _, domain = delivery.recipient.rpartition("@")

@@ -1,4 +1,4 @@
-"""Practice, from which no message leaves."""
+"""Show the messages that practice mode would have sent."""
 
 from __future__ import annotations
 
@@ -18,11 +18,14 @@ from services.notify.directory import store as contacts
 from services.notify.directory.model import Contact, Utility
 
 HIDDEN = "••••••"
-"""Stands for a code or a link, which nobody sees but in the message itself."""
+"""The mask that replaces a secret code or link token."""
 
 
 def list_practice_messages(request: ListPracticeMessages, work: Work) -> PracticeMessages:
-    """Of everybody in it, as all of them are one person. Raises NotPractising."""
+    """List the practice's messages to all recipients, since one user plays them all.
+
+    Raises NotPractising.
+    """
     utility = work.actor.utility
     if not is_practice(utility):
         raise NotPractising

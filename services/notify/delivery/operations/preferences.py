@@ -1,4 +1,4 @@
-"""How oneself wants to hear of what happens; what law or safety demands is not asked about."""
+"""Operations on the caller's notification preferences, which affect only optional messages."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ from services.notify.directory import store as contacts
 
 
 def get_preferences(request: GetPreferences, work: Work) -> Preferences:
-    """As chosen, or as it is for everybody."""
+    """Return the caller's preferences, or the defaults."""
     del request
     own = preferences.of(work.session, [work.actor.user_id]).get(work.actor.user_id)
     wishes = (
@@ -29,13 +29,13 @@ def get_preferences(request: GetPreferences, work: Work) -> Preferences:
 
 
 def set_preferences(request: SetPreferences, work: Work) -> Preferences:
-    """From the next message on."""
+    """Replace the caller's preferences. They apply from the next message."""
     preferences.put(work.session, work.actor.user_id, **request.model_dump())
     return _changed(work)
 
 
 def mute_case(request: MuteCase, work: Work) -> Preferences:
-    """Of other cases nothing changes."""
+    """Mute or unmute one case for the caller."""
     own = preferences.of(work.session, [work.actor.user_id]).get(work.actor.user_id)
     others = [each for each in (own.muted_cases if own else []) if each != request.case_id]
     muted = [*others, request.case_id] if request.muted else others
@@ -50,12 +50,12 @@ def _changed(work: Work) -> Preferences:
 
 
 def _is_told_anyway(kind: Message) -> bool:
-    """Of what is told of cases."""
+    """Return whether this is a case notification that preferences cannot suppress."""
     return not kind.can_wait and kind.urgency == "ordinary" and "number" in kind.values
 
 
 def _muted(work: Work, case_id: str) -> MutedCase:
-    """By its number, for those whose case it is."""
+    """Describe a muted case. The number is shown only to the case's own firm or utility."""
     case, actor = contacts.case_party(work.session, case_id), work.actor
     is_own = case is not None and (
         case.firm_id == actor.firm_id

@@ -43,18 +43,18 @@ class Inbox:
         return len(self._search("FLAGGED"))
 
     def size(self, uid: str) -> int:
-        """In bytes; 0 when another session has removed the mail."""
+        """Return a mail's size in bytes, or 0 if another session has removed it."""
         lines = (each for each in self._run("FETCH", uid, "(RFC822.SIZE)") if each)
         found = _SIZE.search(b" ".join(lines))
         return int(found[1]) if found else 0
 
     def read(self, uid: str, *, only_headers: bool = False) -> bytes | None:
-        """Return None when another session has removed the mail."""
+        """Return a mail's raw content, or None if another session has removed it."""
         answer = self._run("FETCH", uid, f"(BODY.PEEK[{'HEADER' if only_headers else ''}])")
         return next((each[1] for each in answer if isinstance(each, tuple)), None)
 
     def delete(self, uid: str) -> None:
-        """Mark the mail; the server removes it when a session closes."""
+        """Mark the mail as deleted; the server removes it when a session closes."""
         self._run("STORE", uid, "+FLAGS.SILENT", "(\\Deleted)")
 
     def set_aside(self, uid: str) -> None:
@@ -134,7 +134,7 @@ def _log_in(
 
 
 def _authenticate(server: imaplib.IMAP4, mechanism: str, response: bytes) -> None:
-    """A second challenge describes an error, and gets an empty answer."""
+    """Authenticate with SASL. A second challenge describes an error and gets an empty response."""
     responses = iter([response])
     server.authenticate(mechanism, lambda _challenge: next(responses, b""))
 

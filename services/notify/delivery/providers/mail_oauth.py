@@ -23,7 +23,7 @@ SETTING = "MAIL_OAUTH"
 TIMEOUT_SECONDS = 10.0
 RENEW_BEFORE = timedelta(minutes=5)
 SECRET_EXPIRED = 7000222
-"""Entra's AADSTS code."""
+"""Microsoft Entra's AADSTS error code for an expired client secret."""
 
 _tokens: dict[OAuthClient, tuple[str, datetime]] = {}
 """Each client's token, and when to renew it. This grant has no refresh tokens."""
@@ -46,7 +46,7 @@ def xoauth2(user: str, settings: MailSettings) -> bytes:
 
 
 def discard_token(settings: MailSettings) -> None:
-    """Call after a refused login: only a new token carries a permission granted since."""
+    """Drop the cached token after a rejected login, so that the next has any new permissions."""
     _tokens.pop(settings.mail_oauth, None)
 
 
@@ -68,7 +68,7 @@ def _request_token(client: OAuthClient, private_ca: str) -> tuple[str, datetime]
 
 
 def _post(client: OAuthClient, private_ca: str) -> tuple[int, bytes]:
-    """Redirects are not followed, so the secret goes to the configured host only."""
+    """POST the token request. Redirects are not followed, so only that host sees the secret."""
     url = urlsplit(client.token_url)
     form = {
         "grant_type": "client_credentials",

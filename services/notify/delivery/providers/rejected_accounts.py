@@ -15,19 +15,19 @@ FAULTS = Gauge(
     ["provider", "account", "setting"],
 )
 LASTS_SECONDS = 6 * 3600
-"""The second provider may not be used again for weeks, so a fault also ends by itself."""
+"""How long a fault is reported. It must expire, as the second provider may be unused for weeks."""
 _until: dict[tuple[str, str, str], float] = {}
 
 
 def note_rejected(provider: str, channel: str, setting: str) -> None:
-    """Raise the metric for `sms` or `call`."""
+    """Set the provider's fault metric for the channel `sms` or `call`."""
     labels = (provider, channel, setting)
     _until[labels] = clock.monotonic() + LASTS_SECONDS
     FAULTS.labels(*labels).set_function(lambda: clock.monotonic() < _until[labels])
 
 
 def note_accepted(provider: str, channel: str) -> None:
-    """End the provider's faults on this channel."""
+    """Clear the provider's fault metric for this channel."""
     for labels in list(_until):
         if labels[:2] == (provider, channel):
             _until[labels] = float("-inf")

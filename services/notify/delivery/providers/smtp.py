@@ -1,4 +1,4 @@
-"""E-mail over SMTP; a server that broke off after the data leaves the outcome unknown."""
+"""Send e-mail over SMTP. If the connection drops after the data, the outcome is `Unknown`."""
 
 from __future__ import annotations
 
@@ -27,17 +27,17 @@ from services.notify.settings import MailSettings
 
 EOL = "\r\n"
 KEEP_OPEN_SECONDS = 5.0
-"""How long a connection waits for another mail; servers close theirs after minutes."""
+"""How long an idle SMTP connection stays open. Servers close theirs after minutes."""
 MOST_CONNECTIONS = 3
-"""Exchange Online's limit for one mailbox."""
+"""Exchange Online's limit on concurrent connections per mailbox."""
 WAIT_SECONDS = 15.0
-"""For a free connection."""
+"""How long to wait for a free SMTP connection."""
 NO_NEW_LOGIN = timedelta(seconds=5)
-"""After a rejected login, so that the workers that were already sending do not each repeat it."""
+"""The pause after a rejected login, so that concurrent workers do not each repeat it."""
 
 
 class PostOffice:
-    """Sends mail. A connection is reused for as long as the server accepts every mail on it."""
+    """A pooled SMTP client. A connection is reused while the server accepts every mail on it."""
 
     def __init__(self, settings: MailSettings) -> None:
         self._settings = settings
@@ -47,7 +47,7 @@ class PostOffice:
         self._rejected: tuple[AccountFault, datetime] | None = None
 
     def send(self, to: str, mail: Mail, *, delivery_id: str, sender: str) -> Outcome:
-        """Submit the mail. A repetition has the same Message-ID, so readers see it once."""
+        """Submit the mail. A retry has the same Message-ID, so mail clients show it once."""
         if not self._settings.mail_from.isascii():
             return AccountFault(NOT_AN_ADDRESS, "MAIL_FROM")
         try:
@@ -66,7 +66,7 @@ class PostOffice:
             self._connections.release()
 
     def close_idle(self, seconds: float = KEEP_OPEN_SECONDS) -> None:
-        """Close the connections that have been idle for so long."""
+        """Close the connections that have been idle for at least `seconds`."""
         latest = clock.monotonic() - seconds
         rested = [server for used_at, server in self._idle if used_at <= latest]
         self._idle = [entry for entry in self._idle if entry[0] > latest]
@@ -78,7 +78,7 @@ class PostOffice:
             _, server = self._idle.pop()
             if announce(server, self._settings.mail_from, to) is None:
                 return self._hand_over(server, letter)
-            server.close()  # the session may have ended, or its token expired: a new one decides
+            server.close()  # the session or its token may have expired; retry on a new one
         if self._rejected and clock.now() < self._rejected[1]:
             return self._rejected[0]
         try:
@@ -101,10 +101,10 @@ class PostOffice:
         return outcome
 
     def _letter(self, to: str, mail: Mail, delivery_id: str, sender: str) -> bytes:
-        """Two versions of the same words (RFC 2046, 5.1.4).
+        """Build a multipart/alternative message (RFC 2046, 5.1.4).
 
-        Written out, since the standard library's classes took longer than all else that is done
-        for a mail. Raises ValueError for a header of more than one line.
+        Built by hand, because the standard library's classes dominated the time per mail. Raises
+        ValueError for a header that contains a line break.
         """
         domain = self._settings.mail_from.rpartition("@")[2]
         boundary = f"=_{delivery_id}"  # quoted-printable never holds `=_`
@@ -134,7 +134,7 @@ class PostOffice:
 
 
 def _one_press(address: str) -> dict[str, str]:
-    """What mail programs make their own button of (RFC 8058)."""
+    """Return the one-click unsubscribe headers (RFC 8058)."""
     return {
         "List-Unsubscribe": f"<{address}>",
         "List-Unsubscribe-Post": "List-Unsubscribe=One-Click",
@@ -157,7 +157,10 @@ def _part(kind: str, text: str) -> str:
 
 
 def _encode_domain(address: str) -> str:
-    """`post@rør.example` -> `post@xn--rr-lka.example`. Raises ValueError for a bad address."""
+    """IDNA-encode the domain: `post@rør.example` -> `post@xn--rr-lka.example`.
+
+    Raises ValueError.
+    """
     mailbox, at, domain = address.rpartition("@")
     if not (mailbox.isascii() and address.isprintable()):
         raise ValueError(NOT_AN_ADDRESS)
@@ -165,7 +168,7 @@ def _encode_domain(address: str) -> str:
 
 
 def _send_data(server: smtplib.SMTP, letter: bytes) -> Outcome:
-    """A line that begins with a dot gets another, since a dot alone ends it (RFC 5321, 4.5.2)."""
+    """Send the message data with dot-stuffing (RFC 5321, 4.5.2) and classify the reply."""
     try:
         server.send(letter.replace(b"\r\n.", b"\r\n..") + b".\r\n")
         code, text = server.getreply()

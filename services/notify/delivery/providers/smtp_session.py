@@ -1,4 +1,4 @@
-"""Open an encrypted, authenticated SMTP session, and announce a mail in it."""
+"""Open an encrypted, authenticated SMTP session, and send a mail's envelope."""
 
 from __future__ import annotations
 
@@ -47,7 +47,10 @@ def open_session(settings: MailSettings) -> smtplib.SMTP:
 def announce(
     server: smtplib.SMTP, sender: str, to: str, *, with_data: bool = True
 ) -> NotTaken | Refused | None:
-    """Send the envelope (ASCII addresses); None if accepted. Close the connection otherwise."""
+    """Send the envelope (ASCII addresses).
+
+    Return None, or an error after which the caller must disconnect.
+    """
     commands: dict[Stage, str] = {
         "mail": f"MAIL FROM:{smtplib.quoteaddr(sender)}",
         "rcpt": f"RCPT TO:{smtplib.quoteaddr(to)}",

@@ -1,4 +1,4 @@
-"""The telephone: whichever provider takes a text or a call first, the usual one when it can."""
+"""Send SMS and calls through the primary provider, with failover to the secondary."""
 
 from __future__ import annotations
 
@@ -24,16 +24,19 @@ from services.notify.delivery.rules.outcome import (
 from services.notify.settings import addresses, twilio_settings, vonage_account
 
 TIMEOUT_SECONDS = 6.0
-"""To connect, and again to answer: two providers that hang must not outlast a delivery's lease."""
+"""The connect timeout and the read timeout.
+
+Two hung providers must not outlast a delivery's lease.
+"""
 REST_SECONDS = 30.0
-"""How long a provider that failed is asked after the other, so that nobody waits for it again."""
+"""How long a provider that failed is tried last, so that deliveries do not wait for it again."""
 SENT = Counter(
     "telephone_requests", "What providers were asked to carry", ["provider", "kind", "outcome"]
 )
 
 
 class Provider(Protocol):
-    """Carries texts and calls; every answer is one of our outcomes."""
+    """The interface of an SMS and voice provider. Errors are returned as outcomes, not raised."""
 
     name: str
 
@@ -41,23 +44,23 @@ class Provider(Protocol):
         """Send an SMS. The provider drops it after `valid_for` seconds in its queue."""
 
     def ring(self, to: str, words: str, reference: str, delivery_id: str, more: int) -> Outcome:
-        """Call a person about an incident; the words are said before anybody else is asked."""
+        """Call a person about an incident. `words` are spoken before the gateway is contacted."""
 
     def status_of(self, provider_id: str) -> Found:
-        """How a text message of that name is doing."""
+        """Look up the status of an SMS by its provider id."""
 
     def find(self, to: str, body: str, known: Collection[str]) -> Found:
-        """A text message whose name was lost."""
+        """Search for an SMS whose provider id was lost, excluding the ids in `known`."""
 
     def end_ringing(self, provider_id: str) -> Found:
-        """End one of its calls that nobody has answered; another's it has never seen."""
+        """Cancel an unanswered call. Returns `NeverSeen` for another provider's call."""
 
 
 class Telephone:
-    """Asks its providers in turn until one takes it.
+    """Failover across telephony providers: each is tried until one accepts.
 
-    A lost answer means that it may have arrived. Then only an emergency goes to the next provider
-    as well: a phone that rings twice is better than one that does not ring.
+    After a lost response the message may have been sent. Only an emergency then goes to the next
+    provider too, because a duplicate call is better than none.
     """
 
     def __init__(self, providers: Sequence[Provider]) -> None:
@@ -89,25 +92,29 @@ class Telephone:
         more: int = 0,
         attempt: int = 1,
     ) -> Outcome:
-        """Call a person about an incident; `more` is how many further ones the call tells of.
+        """Call a person about an incident; `more` is the number of other incidents in the call.
 
-        The call brings `words` with it, so they are heard with the gateway away.
+        `words` are sent with the request, so they are spoken even if the gateway is down.
         """
         return self._ask(
             "call", True, attempt, lambda by: by.ring(to, words, reference, delivery_id, more)
         )
 
     def status_of(self, provider_id: str) -> Found:
-        """How a text message we know the name of is doing."""
+        """Look up the status of an SMS by its provider id, at every provider."""
         return _found([each.status_of(provider_id) for each in self._providers])
 
     def find(self, to: str, body: str, known: Collection[str]) -> Found:
-        """A text message whose name was lost: these words to that number, by no name we know."""
+        """Search every provider for an SMS with this recipient and body whose id is not in
+        `known`.
+        """
         return _found([each.find(to, body, known) for each in self._providers])
 
     def end_ringing(self, provider_id: str) -> Found:
-        """A phone that rings falls silent, and the call is over; one in which somebody talks goes
-        on. Who rests is not asked: a phone that rings on does no harm."""
+        """Cancel a call that is still ringing.
+
+        Providers that failed recently are skipped, because a call that keeps ringing is harmless.
+        """
         now = clock.monotonic()
         awake = [each for each in self._providers if self._rests_until[each.name] <= now]
         return _found([each.end_ringing(provider_id) for each in awake])
@@ -129,7 +136,9 @@ class Telephone:
         return _combined(outcomes)
 
     def _in_turn(self, attempt: int) -> list[Provider]:
-        """The usual one first; the next one for what it took and nobody heard of again."""
+        """Order the providers: primary first, rotated on each retry, with recently failed ones
+        last.
+        """
         turn, now = (attempt - 1) % len(self._providers), clock.monotonic()
         turned = [*self._providers[turn:], *self._providers[:turn]]
         return sorted(turned, key=lambda each: self._rests_until[each.name] > now)
@@ -158,7 +167,7 @@ def _combined(outcomes: Sequence[Outcome]) -> Outcome:
 
 
 def _found(answers: Sequence[Found]) -> Found:
-    """Where one has it, that counts; where one could not say, nobody knows."""
+    """Combine look-up results: `Accepted` wins over `Unknown`, which wins over `NeverSeen`."""
     for kind in (Accepted, Unknown):
         for answer in answers:
             if isinstance(answer, kind):
@@ -167,7 +176,7 @@ def _found(answers: Sequence[Found]) -> Found:
 
 
 def open_telephone(*, pooled: bool, timeout: float = TIMEOUT_SECONDS) -> Telephone:
-    """Return a telephone over the configured providers."""
+    """Return a `Telephone` that uses the configured providers."""
     return Telephone(open_providers(pooled=pooled, timeout=timeout))
 
 

@@ -1,4 +1,4 @@
-"""Text messages and calls through Twilio; every answer becomes one of our outcomes."""
+"""Send SMS and calls through Twilio, and map its responses to outcomes."""
 
 from __future__ import annotations
 
@@ -30,7 +30,7 @@ from services.notify.settings import TwilioSettings
 RING_SECONDS = 45
 LONGEST_TEXT = 1600
 A_CALL = "CA"
-"""What Twilio's names of calls begin with."""
+"""The prefix of Twilio's call SIDs."""
 CALL_EVENTS = ["initiated", "ringing", "answered", "completed"]
 LONGEST_VALIDITY = 36_000
 """Seconds that an SMS may wait in Twilio's queue; its default and its maximum."""
@@ -53,7 +53,7 @@ class _HttpClient(TwilioHttpClient):  # type: ignore[misc]  # the package has no
 
 
 def open_client(settings: TwilioSettings, *, pooled: bool, timeout: float) -> Client:
-    """Return a client of the REST API, or of the stand-in if the settings name one."""
+    """Return a Twilio REST client, pointed at a mock server if the settings name one."""
     client = Client(
         settings.twilio_account_sid,
         settings.twilio_auth_token.get_secret_value(),
@@ -93,7 +93,9 @@ class Twilio:
         )
 
     def ring(self, to: str, words: str, reference: str, delivery_id: str, more: int) -> Outcome:
-        """Call a person about an incident: the words, then what the gateway says and asks."""
+        """Call a person about an incident: speak `words`, then redirect to the gateway's
+        webhook.
+        """
         about = urlencode({"ref": reference, **({"more": more} if more else {})})
         url = f"{self._public_url}/hooks/twilio/voice/announce?{about}"
         said = VoiceResponse()
@@ -113,11 +115,13 @@ class Twilio:
         )
 
     def status_of(self, provider_id: str) -> Found:
-        """How a text message we know the name of is doing."""
+        """Look up the status of an SMS by its SID."""
         return _look_up(lambda: [self._client.messages(provider_id).fetch()], lambda _: True)
 
     def find(self, to: str, body: str, known: Collection[str]) -> Found:
-        """A text message whose name was lost: these words to that number, by no name we know."""
+        """Search recent SMS to this number for one with this body and a SID that is not in
+        `known`.
+        """
 
         def is_it(message: Any) -> bool:
             return bool(message.body == shortened(body, LONGEST_TEXT) and message.sid not in known)
@@ -125,7 +129,7 @@ class Twilio:
         return _look_up(lambda: self._client.messages.list(to=to, limit=50), is_it)
 
     def end_ringing(self, provider_id: str) -> Found:
-        """`canceled` ends a call that is queued or rings, and none that is in progress."""
+        """Cancel a queued or ringing call. A call in progress is not affected."""
         if not provider_id.startswith(A_CALL):
             return NeverSeen()
         return _look_up(
@@ -150,7 +154,10 @@ def _attempt(to: str, request: Callable[[], Any]) -> Outcome:
 
 
 def _outcome_of(error: TwilioRestException, to: str) -> Outcome:
-    """An error that is not listed is retried, since nothing shows that it is the recipient's."""
+    """Classify a Twilio error.
+
+    An unlisted one is retried, as nothing shows the recipient is at fault.
+    """
     problem = f"twilio {error.code or error.status}"
     if listed := classify(str(error.code), to, problem):
         return listed

@@ -19,14 +19,14 @@ def rate_limited(problem: str, headers: Mapping[str, str]) -> NotTaken:
 
 
 def what_of(problem: Exception) -> NotTaken | Unknown:
-    """Surely not taken when no byte of the request can have left; else nobody knows."""
+    """Return `NotTaken` if the request was certainly never sent, and `Unknown` otherwise."""
     if isinstance(problem, requests.ConnectTimeout) or _never_connected(problem):
         return NotTaken("not reached")
     return Unknown("answer lost")
 
 
 def _never_connected(problem: Exception) -> bool:
-    """True for no route, refused, unknown name."""
+    """Return whether the connection failed: no route, refused, or unknown host."""
     if not isinstance(problem, requests.ConnectionError):
         return False
     cause = problem.args[0] if problem.args else None

@@ -1,4 +1,4 @@
-"""Text messages and calls through Vonage's Messages and Voice APIs.
+"""Send SMS and calls through Vonage's Messages and Voice APIs.
 
 https://developer.vonage.com/en/api/messages and https://developer.vonage.com/en/api/voice
 """
@@ -36,7 +36,7 @@ TOKEN_SECONDS = 60
 
 
 class Vonage:
-    """One application at Vonage, with a time limit on every request."""
+    """A client for one Vonage application, with a timeout on every request."""
 
     name = "vonage"
 
@@ -61,7 +61,9 @@ class Vonage:
         return self._post("/v1/messages", {**message, **about}, "message_uuid", to)
 
     def ring(self, to: str, words: str, reference: str, delivery_id: str, more: int) -> Outcome:
-        """Call a person about an incident: the words, then what the gateway says and asks."""
+        """Call a person about an incident: speak `words`, then continue with the gateway's
+        webhook.
+        """
         go_on = {
             "action": "notify",
             "payload": {"to": to},
@@ -79,19 +81,24 @@ class Vonage:
         return self._post("/v1/calls", call, "uuid", to)
 
     def status_of(self, provider_id: str) -> Found:
-        """A text it has named is on its way: it cannot be asked, and tells the rest by itself."""
+        """Treat any Vonage id as submitted: Vonage has no status query and reports by callback."""
         try:
             return Accepted(str(UUID(provider_id)), "submitted")
         except ValueError:
             return NeverSeen()
 
     def find(self, to: str, body: str, known: Collection[str]) -> Found:
-        """None: it tells of each text it has taken within seconds, and names the delivery."""
+        """Return `NeverSeen`: Vonage would have identified an accepted SMS by callback within
+        seconds.
+        """
         del to, body, known
         return NeverSeen()
 
     def end_ringing(self, provider_id: str) -> Found:
-        """It would end one in progress too: whoever asks has not heard that somebody answered."""
+        """Hang up a call.
+
+        This also ends a call in progress, so use it only for unanswered calls.
+        """
         try:
             call = UUID(provider_id)
         except ValueError:
@@ -144,7 +151,7 @@ class Vonage:
         return _outcome_of(answer, to) if is_rejected else answer
 
     def _token(self) -> str:
-        """Proves the application: RS256, and good for a minute."""
+        """Return an RS256 JWT that authenticates the application for one minute."""
         now = int(clock.now().timestamp())
         claims = {
             "application_id": self._account.application_id,
@@ -165,7 +172,7 @@ def _outcome_of(answer: requests.Response, to: str) -> NotTaken | Refused:
 
 
 def _error_code(answer: requests.Response) -> str:
-    """The code is the fragment of the problem's `type`."""
+    """Return the error code, which is the URL fragment of the problem's `type`."""
     try:
         return str(answer.json()["type"]).rpartition("#")[2]
     except (ValueError, KeyError, TypeError):

@@ -1,1 +1,1 @@
-"""Delivery: pure rules."""
+"""Pure delivery rules: outcomes, error classification, rate limits and quiet hours."""

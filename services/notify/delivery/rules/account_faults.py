@@ -10,19 +10,24 @@ from datetime import timedelta
 from typing import Literal
 
 Account = Literal["sms", "email", "call", "inbox", "sender"]
-"""A channel, whose queue pauses; the IMAP mailbox; or our sender address, as bounces report it."""
+"""An account that can be rejected: a channel, the IMAP mailbox, or our sender address (from
+bounces).
+"""
 
 SHORTEST_PAUSE = timedelta(seconds=15)
 LONGEST_PAUSE = timedelta(minutes=2)
-"""Between two probes. Frequent failed logins lock an account."""
+"""The longest pause between two probes.
+
+Probes back off, as frequent failed logins lock an account.
+"""
 OTHERS_FIRST = timedelta(seconds=10)
 """A rejected delivery waits this long past the next probe, so that another one is tried."""
 LONGEST_WAIT = timedelta(days=30)
-"""A pause no longer extends the life of a message of this age."""
+"""The age after which a paused channel no longer extends a message's expiry."""
 ALERT_AFTER = timedelta(minutes=10)
-"""A shorter fault, such as a rate limit, needs no administrator."""
+"""How long a fault lasts before administrators are alerted; rate limits clear sooner."""
 SENDER_FAULT_LASTS = timedelta(hours=6)
-"""From the latest bounce that blamed our sender. Nothing reports that such a fault is fixed."""
+"""How long a sender fault lasts after the latest bounce. Nothing reports when it is fixed."""
 
 
 def pause_before_probe(lasted: timedelta) -> timedelta:

@@ -1,9 +1,8 @@
-"""How often a phone on call is used, and which reports it hears of one by one.
+"""Rate limits for calls and SMS to an on-call phone.
 
-No report is refused and none is left out. What is limited is how they are told: every source (a
-caller's network) has its first few reports told in their own words, and what it sends beyond them
-is gathered, so that a flood from some does not hide a report from another. The service and the
-lifeline keep the same rules, each by its own count.
+No report is rejected or dropped. The first few reports from each source (the reporter's network)
+get their own SMS, and later ones are batched, so that a flood from one source cannot hide a report
+from another. The service and the lifeline apply the same rules with separate counters.
 """
 
 from __future__ import annotations
@@ -12,37 +11,42 @@ from collections.abc import Sequence
 from datetime import datetime, timedelta
 
 A_MINUTE = timedelta(seconds=70)
-"""A minute, and what may pass between the decision to call and the ring."""
+"""The rate-limit window: one minute plus the delay between queueing a call and the phone
+ringing.
+"""
 MOST_CALLS = 3
-"""To one phone within a minute. The service and the lifeline together: six."""
+"""Calls to one phone per window. The service and the lifeline together can make six."""
 MOST_GATHERED_CALLS = 2
-"""Of those, calls that tell only of gathered reports: one is always left for another source."""
+"""Calls per window about batched reports only, so that one call is left for another source."""
 MOST_TEXTS = (90, 20, 10)
-"""Texts to one phone within a minute, beyond which a source's first, second and third report is
-gathered. The first has the most room: many sources that flood leave some for one that does not."""
+"""SMS per phone and window, above which a source's first, second and third report is batched.
+
+The first has the highest limit, so that flooding sources leave room for a new one.
+"""
 GATHERING = timedelta(seconds=10)
-"""How long gathered reports wait for more of them before the phone is called."""
+"""How long batched reports wait for more before the phone is called."""
 
 
 def is_gathered(source_count: int) -> bool:
-    """True for what a source sends beyond its first few reports."""
+    """Return whether a report is batched because its source has already sent several."""
     return source_count > len(MOST_TEXTS)
 
 
 def has_own_text(source_count: int, texts_lately: int) -> bool:
-    """True when a report is texted in its own words to a phone that had so many texts lately."""
+    """Return whether a report gets its own SMS, given how many the phone was sent recently."""
     return not is_gathered(source_count) and texts_lately < MOST_TEXTS[source_count - 1]
 
 
 def free_at(source_count: int, calls: Sequence[datetime]) -> datetime | None:
-    """When a phone may be called, by its calls of the last minute, oldest first; None: at once.
+    """Return when a phone may be called again, or None if it may be called now.
 
-    `source_count` is that of the report the call begins with, the lowest among those it tells of.
+    `calls` are the times of its calls in the current window, oldest first. `source_count` is the
+    lowest among the reports in the call.
     """
     most = MOST_GATHERED_CALLS if is_gathered(source_count) else MOST_CALLS
     return calls[-most] + A_MINUTE if len(calls) >= most else None
 
 
 def call_order(source_count: int, reported_at: datetime) -> tuple[int, float]:
-    """Sorts reports for one call: sources that sent the fewest first, then the newest."""
+    """Return the sort key of a report within a call: least active source first, then newest."""
     return source_count, -reported_at.timestamp()

@@ -1,8 +1,8 @@
-"""A provider's words about a message as our states; the order of callbacks never matters.
+"""Map provider statuses to delivery states, so that the order of callbacks does not matter.
 
-Words of messages: https://www.twilio.com/docs/messaging/api/message-resource#message-status-values
-Words of calls: https://www.twilio.com/docs/voice/api/call-resource#call-status-values
-Vonage's: https://developer.vonage.com/en/messages/concepts/messages-status-callbacks and
+Twilio SMS: https://www.twilio.com/docs/messaging/api/message-resource#message-status-values
+Twilio calls: https://www.twilio.com/docs/voice/api/call-resource#call-status-values
+Vonage: https://developer.vonage.com/en/messages/concepts/messages-status-callbacks and
 https://developer.vonage.com/en/voice/voice-api/webhook-reference#event-webhook
 """
 
@@ -35,7 +35,7 @@ _MEANS: dict[str, State] = {
     "timeout": "failed",
 }
 CALL_ENDED = "completed"
-"""Somebody or something had answered, and hung up."""
+"""The provider status of a call that a person or voicemail answered and then ended."""
 _RANK: dict[State, int] = {
     "waiting": 0,
     "expired": 0,
@@ -47,14 +47,17 @@ _RANK: dict[State, int] = {
 
 
 def meaning(word: str) -> State | None:
-    """Our state for the provider's word; None for a word we do not know.
+    """Return the delivery state for a provider status, or None if the status is unknown.
 
-    A cancelled call is none of them: the portal itself ended it, and has written that down.
+    A cancelled call also gives None: the portal cancelled it and has already recorded that.
     """
     return _MEANS.get(word)
 
 
 def furthest(one: State, other: State) -> State:
-    """The later of two states: commutative, associative and idempotent, so any order, repetition
-    or loss of earlier callbacks ends alike. What was delivered stays delivered."""
+    """Return the more advanced of two states.
+
+    Commutative, associative and idempotent, so reordered, repeated or lost callbacks give the same
+    result. `delivered` is final.
+    """
     return one if _RANK[one] >= _RANK[other] else other

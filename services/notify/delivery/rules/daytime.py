@@ -1,7 +1,7 @@
-"""When a text may wake somebody up, and when gathered news goes out.
+"""Quiet hours for SMS, and the time of the daily digest.
 
-Deadlines end at midnight and reminders follow them, so without this rule a phone on a bedside table
-would ring then. Codes, calls to the duty officer and security notices are not held back.
+Deadlines end at midnight and reminders follow them, so without quiet hours SMS would arrive at
+night. Codes, calls to the duty officer and security notices are never delayed.
 """
 
 from __future__ import annotations
@@ -15,15 +15,17 @@ from services.chassis.norway.calendar import at_local_time, is_working_day
 
 @dataclass(frozen=True)
 class Daytime:
-    """From one full hour (0-23) until another (1-24, exclusive) on Oslo's clocks, every day."""
+    """The daily period for sending SMS, in Oslo time: hour `first` (0-23) to `last` (1-24,
+    exclusive).
+    """
 
     first: int
     last: int
     working_days_only: bool = False
-    """Weekends and public holidays are one long night."""
+    """Whether weekends and public holidays are quiet all day."""
 
     def begins_after(self, at: datetime) -> datetime | None:
-        """When it begins next, in UTC; None when it is daytime."""
+        """Return the next start of daytime in UTC, or None if `at` is within daytime."""
         wall = at.astimezone(OSLO)
         day = wall.date()
         if wall.hour >= self.first:
@@ -39,5 +41,5 @@ class Daytime:
 
 
 def next_digest(at: datetime) -> datetime:
-    """Seven o'clock on the next working day: what came until then is told at once."""
+    """Return the time of the next digest: the next 07:00 on a working day."""
     return Daytime(7, 7, working_days_only=True).begins_after(at) or at

@@ -1,4 +1,4 @@
-"""What came of one attempt to hand a message to a provider."""
+"""The outcomes of one attempt to submit a message to a provider."""
 
 from __future__ import annotations
 
@@ -9,7 +9,10 @@ NOT_AN_ADDRESS = "not an address"
 
 @dataclass(frozen=True)
 class Accepted:
-    """The provider has it; `provider_id` names it there, `status` is in the provider's words."""
+    """The provider accepted the message under `provider_id`.
+
+    `status` is the provider's own term.
+    """
 
     provider_id: str
     status: str = "queued"
@@ -17,7 +20,7 @@ class Accepted:
 
 @dataclass(frozen=True)
 class NotTaken:
-    """The provider surely did not take it: another try may help."""
+    """The provider certainly did not accept the message, so a retry is safe and may succeed."""
 
     problem: str
     retry_after: int = field(default=0, kw_only=True)
@@ -36,7 +39,7 @@ class AccountFault(NotTaken):
 
 @dataclass(frozen=True)
 class Refused:
-    """The provider said no for good: another try gives the same answer."""
+    """The provider rejected the message permanently; a retry would fail too."""
 
     problem: str
     bad_address: bool = False
@@ -45,14 +48,14 @@ class Refused:
 
 @dataclass(frozen=True)
 class Unknown:
-    """The answer was lost: it may have been sent."""
+    """The provider's response was lost, so the message may have been sent."""
 
     problem: str
 
 
 @dataclass(frozen=True)
 class NeverSeen:
-    """A look-up found no trace of it at the provider."""
+    """A look-up found no record of the message at the provider."""
 
 
 Outcome = Accepted | NotTaken | Refused | Unknown

@@ -99,7 +99,10 @@ def _our_setting(status: str, words: str) -> str | None:
 
 
 def _is_relay_denied(status: str, words: str) -> bool:
-    """Postfix's "User unknown in relay recipient table" is not."""
+    """Return whether relaying was denied.
+
+    Postfix's "User unknown in relay recipient table" is not that.
+    """
     return status in _RELAY_STATUS or bool(_RELAY.search(words) and not _UNKNOWN_USER.search(words))
 
 
@@ -115,5 +118,7 @@ def _status(text: str) -> str:
 
 
 def _words(text: str) -> str:
-    """Addresses are removed, so that `post@relay.example` says nothing about relaying."""
+    """Lower-case a reply and remove addresses, so that `post@relay.example` does not match
+    "relay".
+    """
     return " ".join(word for word in text[:_MAX_TEXT].lower().split() if "@" not in word)

@@ -1,4 +1,4 @@
-"""Classify the providers' error codes: our account, a passing condition, or the recipient.
+"""Classify provider error codes as account faults, transient errors or recipient errors.
 
 https://www.twilio.com/docs/api/errors (five digits)
 https://developer.vonage.com/en/api-errors/messages (four digits)
@@ -37,11 +37,17 @@ _PER_COUNTRY = {
     **dict.fromkeys(("21606", "30018", "30024"), "TWILIO_FROM"),
     **dict.fromkeys(("1120", "1420", "cannot_route"), "VONAGE"),
 }
-"""Faults of our account if they affect Norway. For another country, only that message fails."""
+"""Errors that are account faults for a Norwegian number.
+
+For another country, only the message fails.
+"""
 _NORWAY = re.compile(r"\+47(?!8|79)")
-"""Service numbers (8) and Svalbard (79) may have permissions of their own."""
+"""Ordinary Norwegian numbers.
+
+Service numbers (8) and Svalbard (79) may have their own permissions.
+"""
 _PASSING = {"10004", "14107", "20429", "21611", "30001", "30017", "30036", "1000", "1241"}
-"""Rate limits, a full queue, and a message that expired in the queue."""
+"""Transient errors: rate limits, a full queue, and a message that expired in the queue."""
 _RECIPIENT = {
     *("13223", "13224", "13225", "13226", "21201", "21202", "21211", "21214", "21216", "21217"),
     *("21265", "21266", "21268", "21401", "21407", "21604", "21610", "21612", "21614", "21635"),

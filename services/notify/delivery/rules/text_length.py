@@ -9,7 +9,7 @@ _PLAIN = frozenset(
     "¡ABCDEFGHIJKLMNOPQRSTUVWXYZÄÖÑÜ§¿abcdefghijklmnopqrstuvwxyzäöñüà"
 )
 _DOUBLE = frozenset("^{}\\[~]|€\f")
-"""Takes the room of two letters."""
+"""GSM-7 extension characters, which count as two."""
 _LOOKALIKES = {
     "'": "\u2018\u2019\u201a\u201b\u2032\u2039\u203a\u02bc\u00b4`",
     '"': "\u201c\u201d\u201e\u201f\u2033«»",
@@ -40,8 +40,10 @@ def shortened(text: str, limit: int) -> str:
 
 
 def parts(text: str) -> int:
-    """One up to 160 letters, or 70 when a sign is not in the alphabet of phones; then longer ones
-    are put together of pieces of 153 or 67.
+    """Return the number of SMS segments.
+
+    One segment holds 160 GSM-7 characters, or 70 if any character is outside GSM-7. Longer texts
+    are split into segments of 153 or 67.
     """
     if _PLAIN.union(_DOUBLE).issuperset(text):
         length, whole, piece = len(text) + sum(each in _DOUBLE for each in text), 160, 153

@@ -1,1 +1,1 @@
-"""Delivery: database queries."""
+"""Database queries for deliveries, callbacks, account faults and preferences."""

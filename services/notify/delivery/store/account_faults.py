@@ -116,7 +116,9 @@ def _waiting(account: Account) -> list[ColumnElement[bool]]:
 def _update_waiting(
     session: Session, channel: Channel, *conditions: ColumnElement[bool], **values: object
 ) -> None:
-    """Locked rows are skipped: their workers may be waiting for the fault's row, which we hold."""
+    """Update waiting deliveries, skipping locked rows: their workers may be waiting for our fault
+    row.
+    """
     free = select(Delivery.id).where(*_waiting(channel), *conditions)
     changed = update(Delivery).where(Delivery.id.in_(free.with_for_update(skip_locked=True)))
     session.execute(changed.values(values), execution_options=_UNSYNCHRONIZED)

@@ -1,4 +1,4 @@
-"""What providers call a message, and their callbacks, one of which may come before the name."""
+"""Queries for provider ids, and for callbacks that arrive before their provider id is stored."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ from services.notify.domain.delivery import State
 
 
 def lock_named(session: Session, provider_id: str) -> Delivery | None:
-    """The delivery one of whose attempts the provider calls by that name, locked."""
+    """Lock and return the delivery that has an attempt with this provider id."""
     return session.scalars(
         select(Delivery)
         .join(Attempt, Attempt.delivery_id == Delivery.id)
@@ -30,13 +30,12 @@ def is_resent(session: Session, provider_id: str) -> bool:
 
 
 def lock_name(session: Session, provider_id: str) -> None:
-    """Let the provider's answer and its callback about one name follow each other; taken before
-    any row is locked."""
+    """Serialise the response and the callbacks for a provider id. Call before locking any row."""
     session.execute(select(func.pg_advisory_xact_lock(func.hashtextextended(provider_id, 0))))
 
 
 def last_unanswered(session: Session, delivery_id: str) -> int | None:
-    """The number of the latest attempt whose answer was lost."""
+    """Return the number of the latest attempt whose response was lost."""
     return session.scalar(
         select(Attempt.number)
         .where(Attempt.delivery_id == delivery_id, Attempt.provider_id.is_(None))
@@ -47,7 +46,7 @@ def last_unanswered(session: Session, delivery_id: str) -> int | None:
 
 
 def provider_ids(session: Session, recipient: str) -> frozenset[str]:
-    """The provider's names for everything sent to the recipient lately, as far as we know them."""
+    """Return the provider ids of the latest 200 attempts to the recipient."""
     names = session.scalars(
         select(Attempt.provider_id)
         .join(Delivery, Attempt.delivery_id == Delivery.id)
@@ -59,7 +58,10 @@ def provider_ids(session: Session, recipient: str) -> frozenset[str]:
 
 
 def add_early(session: Session, provider_id: str, state: State, error: str, at: datetime) -> None:
-    """A callback about a name we have not been given yet; the furthest of several is stored."""
+    """Store a callback for an unknown provider id.
+
+    Of several, the most advanced state is retained.
+    """
     session.execute(
         insert(EarlyCallback)
         .values(provider_id=provider_id, state="waiting", error="", at=at)
@@ -74,7 +76,7 @@ def add_early(session: Session, provider_id: str, state: State, error: str, at: 
 
 
 def take_early(session: Session, provider_id: str) -> EarlyCallback | None:
-    """The callback that came before its name, if one did; taken once."""
+    """Remove and return the stored early callback for a provider id, if any."""
     return session.execute(
         delete(EarlyCallback)
         .where(EarlyCallback.provider_id == provider_id)
@@ -83,7 +85,7 @@ def take_early(session: Session, provider_id: str) -> EarlyCallback | None:
 
 
 def delete_early(session: Session, before: datetime) -> int:
-    """Drop callbacks that never found their message."""
+    """Delete early callbacks that never matched a delivery; return the number deleted."""
     dropped = session.execute(
         delete(EarlyCallback).where(EarlyCallback.at < before).returning(EarlyCallback.provider_id)
     ).all()

@@ -1,4 +1,4 @@
-"""Deliveries and the attempts to send them."""
+"""Queries for the delivery queue and its attempts."""
 
 from __future__ import annotations
 
@@ -25,7 +25,7 @@ class NewDelivery:
 
     cause: str
     to: str
-    """Tells the recipients of one cause apart."""
+    """The recipient's key, which distinguishes the deliveries of one cause."""
     utility: str
     channel: Channel
     message: str
@@ -43,7 +43,7 @@ class NewDelivery:
     while_status: str | None = None
 
     def row(self) -> dict[str, Any]:
-        """Its columns; a cause reaches a recipient over a channel once."""
+        """Return the column values, with a `dedup_key` made of cause, recipient and channel."""
         columns = {name: value for name, value in vars(self).items() if name != "to"}
         key = f"{self.cause}:{self.to}:{self.channel}"
         expires_at = self.expires_at and self.expires_at.isoformat()
@@ -55,7 +55,7 @@ TaskStep = Literal["send", "look_up", "end_ringing"]
 
 @dataclass(frozen=True)
 class Task:
-    """A delivery one worker may act on until its lease ends, and what is to be done with it."""
+    """A claimed delivery and the step that one worker may perform until its lease ends."""
 
     step: TaskStep
     delivery_id: str
@@ -73,13 +73,15 @@ class Task:
     provider_id: str | None
     trace: str
     sender: str
-    """The utility's name, as it stands in the texts."""
+    """The utility's name, as shown in the message."""
     portals: Sequence[str]
-    """Where its portals for firms and for staff are; empty for the installation's own."""
+    """The utility's contractor and operator portal URLs; empty for the installation's defaults."""
     is_answerable: bool
-    """It tells somebody of a firm, not staff, of a case that was sent in."""
+    """Whether replies are accepted: the recipient is a firm's user and the case has been
+    submitted.
+    """
     is_probe: bool = False
-    """Its channel is paused, and resumes if the provider accepts it."""
+    """Whether the channel is paused, and resumes if the provider accepts this delivery."""
 
 
 _ADD = """
@@ -98,10 +100,10 @@ ON CONFLICT (dedup_key) DO NOTHING
 def add(
     session: Session, new: Sequence[NewDelivery], at: datetime, *, unless_told: str = ""
 ) -> int:
-    """Store each once: one with the key of an earlier one is that one. Returns how many are new.
+    """Insert deliveries, skipping duplicate keys; return the number inserted.
 
-    Nothing is stored when somebody was told of the cause `unless_told` before. They are sent in
-    the order given.
+    Inserts nothing if a delivery with the cause `unless_cause` exists. They are sent in the given
+    order.
     """
     if not new:
         return 0
@@ -146,7 +148,7 @@ EXISTS (SELECT FROM account_fault WHERE account = channel AND probe_at > %(now)s
     AND (expires_at IS NULL OR expires_at > %(now)s) AND strpos(utility, '-') = 0
     AND NOT (urgency = 'code' AND delivery.problem IS NULL AND tried_at <= %(rested)s))
 """
-"""The delivery's channel is paused, and it is neither due as a probe nor expired."""
+"""SQL condition: the delivery's channel is paused, and it is neither due as a probe nor expired."""
 _NEXT = f"""
 WITH due AS (
     SELECT id AS delivery_id, state = 'waiting' AND expires_at > %(now)s
@@ -163,18 +165,18 @@ _THIS = "WITH due AS (SELECT %(id)s AS delivery_id, true AS is_ready, now() AS d
 
 
 def is_one_due(urgency: Urgency, now: datetime) -> bool:
-    """Whether a delivery of the lane was due by then; paused channels do not count."""
+    """Return whether the lane has a delivery that was due by `now`, ignoring paused channels."""
     with plain_connection() as connection:
         asked = {"urgency": urgency, "now": now}
         return bool(connection.exec_driver_sql(_IS_ONE_DUE, asked).scalar_one())
 
 
 def take_next(urgency: Urgency, now: datetime, at_once: int) -> Sequence[Task | str]:
-    """Take the deliveries of a lane that are longest overdue; what others hold is passed over.
+    """Fetch a lane's most overdue deliveries, skipping rows that other workers have locked.
 
-    Most mails and codes depend on nothing but the time: they are taken at once. For any other, and
-    all of a practice (whose code has a hyphen), the id is returned: whether it is to be sent now is
-    for the rules to say.
+    Most mails and codes depend only on the time, and are returned as claimed tasks. For all others,
+    including those of a practice (whose utility code has a hyphen), only the id is returned, and
+    the caller applies the claim rules.
     """
     asked = {"urgency": urgency, "now": now, "at_once": at_once, "rested": now - SHORTEST_PAUSE}
     given = {**asked, "step": "send", "lease_ends": _lease_ends(now)}
@@ -184,7 +186,7 @@ def take_next(urgency: Urgency, now: datetime, at_once: int) -> Sequence[Task | 
 
 
 def take(session: Session, delivery_id: str, step: TaskStep, now: datetime) -> Task:
-    """Take one that is locked; when it is to be sent, that is another attempt."""
+    """Claim a locked delivery for a step. The step "send" starts a new attempt."""
     given = {"id": delivery_id, "now": now, "step": step, "lease_ends": _lease_ends(now)}
     return Task(*session.connection().exec_driver_sql(_THIS + _TAKE, given).one()[1:])
 
@@ -209,7 +211,7 @@ FROM sent WHERE delivery.id = sent.id AND attempts = sent.attempt
 
 
 def note_mails_sent(tasks: Sequence[Task], now: datetime) -> None:
-    """The mail server took them. No callback follows, and nothing else depends on a mail."""
+    """Mark mails as accepted by the server. No callback or other processing follows."""
     ids, attempts = [task.delivery_id for task in tasks], [task.attempt for task in tasks]
     given = {"ids": ids, "attempts": attempts, "now": now}
     with plain_connection() as connection:
@@ -234,14 +236,14 @@ def release(session: Session, tasks: Sequence[Task]) -> None:
 
 
 def lock(session: Session, delivery_id: str) -> Delivery | None:
-    """One delivery, locked until the transaction ends."""
+    """Lock and return a delivery, or None if it does not exist."""
     return session.scalars(
         select(Delivery).where(Delivery.id == delivery_id).with_for_update()
     ).one_or_none()
 
 
 def note_attempt(session: Session, delivery_id: str, number: int, **result: Any) -> None:
-    """What came of an attempt, or what the provider calls it."""
+    """Update an attempt with its outcome or provider id."""
     session.execute(
         update(Attempt)
         .where(Attempt.delivery_id == delivery_id, Attempt.number == number)
@@ -253,8 +255,10 @@ def note_attempt(session: Session, delivery_id: str, number: int, **result: Any)
 def keys_of_told(
     session: Session, causes: Sequence[str], *, before: datetime | None = None
 ) -> set[str]:
-    """Keys of everybody told of news that begins so, save where the sending failed; `before` leaves
-    out those told later."""
+    """Return the keys of the recipients notified of causes with these prefixes.
+
+    Failed and expired deliveries are ignored, as are those created at or after `before`.
+    """
     told = select(Delivery.dedup_key, Delivery.cause).where(
         or_(*(Delivery.cause.startswith(cause, autoescape=True) for cause in causes)),
         Delivery.state.not_in(["failed", "expired"]),
@@ -264,13 +268,13 @@ def keys_of_told(
 
 
 def count_told(session: Session, cause: str) -> int:
-    """To how many that news was sent, or is on its way."""
+    """Return the number of deliveries, sent or queued, with this cause."""
     told = select(func.count()).select_from(Delivery).where(Delivery.cause == cause)
     return session.scalar(told) or 0
 
 
 def recipient_key(delivery: Delivery) -> str:
-    """`person:<id>`, `firm:<id>` or another, as it was told."""
+    """Return the delivery's recipient key, such as `person:<id>` or `firm:<id>`."""
     told = delivery.dedup_key.removeprefix(f"{delivery.cause}:")
     return told.removesuffix(f":{delivery.channel}")
 
@@ -278,7 +282,9 @@ def recipient_key(delivery: Delivery) -> str:
 def list_page(
     session: Session, utility: str, before: str, limit: int, *, failed: bool = False
 ) -> Sequence[Delivery]:
-    """The utility's, newest first, older than the id `before`; all, or what still fails."""
+    """List the utility's deliveries with ids below `before`, newest first; optionally only failed
+    ones.
+    """
     query = select(Delivery).where(Delivery.utility == utility)
     if failed:
         query = query.where(Delivery.state == "failed", Delivery.resent_at.is_(None))

@@ -1,4 +1,4 @@
-"""Deliveries that did not arrive, until they are sent again."""
+"""Queries for failed deliveries that have not been resent."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ from services.notify.delivery.model.deliveries import Delivery
 
 
 def list_of_case(session: Session, utility: str, case_id: str) -> Sequence[Delivery]:
-    """What did not arrive and was not sent again, newest first."""
+    """List a case's failed deliveries that have not been resent, newest first."""
     failed = select(Delivery).where(
         Delivery.case_id == case_id,
         Delivery.state == "failed",
@@ -25,7 +25,7 @@ def list_of_case(session: Session, utility: str, case_id: str) -> Sequence[Deliv
 def mark_sent_again(
     session: Session, utility: str, message: str, person_id: str, at: datetime
 ) -> None:
-    """The same message goes to that person anew, perhaps to another address."""
+    """Mark a person's failed deliveries of a message as resent, because a new one replaces them."""
     failed = Delivery.state == "failed", Delivery.resent_at.is_(None)
     theirs = Delivery.person_id == person_id, Delivery.message == message
     here = update(Delivery).where(Delivery.utility == utility, *theirs, *failed)

@@ -1,4 +1,4 @@
-"""How often a phone on call was called and texted lately, and which phones ring now."""
+"""Queries for recent calls and SMS to an on-call phone, used for rate limiting."""
 
 from __future__ import annotations
 
@@ -11,17 +11,17 @@ from sqlalchemy.orm import Session
 from services.notify.delivery.model.deliveries import Attempt, Delivery
 
 _TRIED_FOR = timedelta(hours=1)
-"""No delivery to a phone on call is tried for longer."""
+"""An upper bound on how long a delivery to an on-call phone is retried."""
 
 
 def lock(session: Session, phone: str) -> None:
-    """Let those who count a phone's calls and then call it follow each other."""
+    """Take an advisory lock that serialises rate-limit checks and calls for a phone."""
     key = f"phone:{phone}"
     session.execute(select(func.pg_advisory_xact_lock(func.hashtextextended(key, 0))))
 
 
 def calls(session: Session, phone: str, since: datetime) -> Sequence[datetime]:
-    """When it was called, oldest first; what the provider surely did not take is left out."""
+    """Return the times of calls to the phone, oldest first, excluding rejected attempts."""
     return session.scalars(
         select(Attempt.started_at)
         .join(Delivery, Attempt.delivery_id == Delivery.id)
@@ -37,7 +37,7 @@ def calls(session: Session, phone: str, since: datetime) -> Sequence[datetime]:
 
 
 def planned_calls(session: Session, phone: str, since: datetime) -> Sequence[datetime]:
-    """When calls were decided on that have not been tried yet, oldest first."""
+    """Return the creation times of queued calls that have no attempt yet, oldest first."""
     return session.scalars(
         select(Delivery.created_at)
         .where(
@@ -52,7 +52,7 @@ def planned_calls(session: Session, phone: str, since: datetime) -> Sequence[dat
 
 
 def texts(session: Session, phone: str, since: datetime) -> int:
-    """How many texts about emergencies were written to it."""
+    """Return the number of emergency SMS queued for the phone after `since`."""
     written = select(func.count()).where(
         Delivery.recipient == phone,
         Delivery.created_at > since,

@@ -1,4 +1,4 @@
-"""How people want to hear of what happens, and what waits for them."""
+"""Queries for notification preferences and pending digest items."""
 
 from __future__ import annotations
 
@@ -15,13 +15,13 @@ from services.notify.delivery.rules.daytime import Daytime
 
 
 def of(session: Session, people: Collection[str]) -> Mapping[str, Preference]:
-    """Those of them who have chosen, by person."""
+    """Return the stored preferences of these people, by person id."""
     found = session.scalars(select(Preference).where(Preference.person_id.in_(people)))
     return {each.person_id: each for each in found}
 
 
 def daytime_of(session: Session, person_id: str | None) -> Daytime | None:
-    """When somebody takes texts; None when they have not said."""
+    """Return the hours in which a person accepts SMS, or None if they have no preferences."""
     own = session.get(Preference, person_id) if person_id else None
     if own is None:
         return None
@@ -29,7 +29,7 @@ def daytime_of(session: Session, person_id: str | None) -> Daytime | None:
 
 
 def put(session: Session, person_id: str, **values: Any) -> None:
-    """What somebody chooses; the rest stays, or is as for all who have not chosen."""
+    """Upsert the given preferences. Other fields retain their values or get the defaults."""
     first = {**_UNCHOSEN, **values, "person_id": person_id}
     new = insert(Preference).values(first)
     session.execute(new.on_conflict_do_update(index_elements=["person_id"], set_=values))
@@ -46,13 +46,13 @@ _UNCHOSEN: Mapping[str, Any] = {
 
 
 def gather(session: Session, rows: Sequence[Mapping[str, Any]]) -> None:
-    """Keep them until they are due; one that is there already is that one."""
+    """Store digest items, skipping duplicates."""
     if rows:
         session.execute(insert(Gathered).values(rows).on_conflict_do_nothing())
 
 
 def take_due(session: Session, at: datetime) -> Sequence[Gathered]:
-    """All that waits for one person at one utility and is due, oldest first; taken once."""
+    """Remove and return the due digest items of one person at one utility, oldest first."""
     first = session.scalars(
         select(Gathered)
         .where(Gathered.due_at <= at)
@@ -72,6 +72,6 @@ def take_due(session: Session, at: datetime) -> Sequence[Gathered]:
 
 
 def forget(session: Session, person_id: str) -> None:
-    """What somebody chose and what waited for them."""
+    """Delete a person's preferences and pending digest items."""
     session.execute(delete(Preference).where(Preference.person_id == person_id))
     session.execute(delete(Gathered).where(Gathered.person_id == person_id))

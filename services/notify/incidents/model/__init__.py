@@ -1,1 +1,1 @@
-"""Incidents: database tables."""
+"""Database tables for incidents and shift handover notes."""

@@ -1,4 +1,4 @@
-"""Emergencies."""
+"""Tables for incidents and their logs."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ from services.notify.directory.base import Base
 
 
 class Incident(Base):
-    """An emergency report and what was done with it. `escalate_at` rings the next phone."""
+    """An emergency report and its handling. `escalate_at` is when the next phone is paged."""
 
     __tablename__ = "incident"
     __table_args__ = (
@@ -40,40 +40,40 @@ class Incident(Base):
     report: Mapped[dict[str, Any]]
     source: Mapped[str]
     source_count: Mapped[int]
-    """As in the report."""
+    """The number of reports that the source had sent within ten minutes, including this one."""
     state: Mapped[IncidentState] = mapped_column(Text)
     rung_steps: Mapped[int]
-    """How many times somebody was rung because of it."""
+    """The number of escalation steps that have been paged."""
     texted_steps: Mapped[int]
-    """For how many of those it was texted in its own words."""
+    """The latest escalation step for which the incident had its own SMS."""
     called_with: Mapped[str | None]
-    """The first incident of the latest call that told of this one: itself when it was alone."""
+    """The lead incident of the latest call that covered this one; itself if it was alone."""
     paged_at: Mapped[datetime | None]
-    """When a provider first had a call or text about it."""
+    """When a provider first accepted a call or SMS about the incident."""
     called_at: Mapped[datetime | None]
-    """When the latest call about it was decided on."""
+    """When the latest call about the incident was queued."""
     escalate_at: Mapped[datetime | None]
     acknowledged_at: Mapped[datetime | None]
     acknowledged_by: Mapped[str | None]
     acknowledged_phone: Mapped[str | None]
     acknowledged_by_id: Mapped[str | None]
     asked_phone: Mapped[str | None]
-    """Of a colleague who was asked to take over, until somebody does."""
+    """The phone of the colleague who was asked to take over; cleared after a handover."""
     part_of: Mapped[str | None]
-    """The incident it was joined to."""
+    """The incident that this one was merged into."""
     state_before: Mapped[IncidentState | None] = mapped_column(Text)
-    """How far the work had come when it was closed last."""
+    """The state before the incident was last closed, restored on reopening."""
     resolved_at: Mapped[datetime | None]
     resolved_by: Mapped[str | None]
     note: Mapped[str | None]
     cause: Mapped[IncidentCause | None] = mapped_column(Text)
     facts: Mapped[dict[str, Any]]
-    """`IncidentFacts`: what has been found out."""
+    """The duty centre's findings, as a serialised `IncidentFacts`."""
     created_at: Mapped[datetime]
 
 
 class IncidentEntry(Base):
-    """What somebody did about an incident, or wrote of it; never changed."""
+    """An immutable entry in an incident's log."""
 
     __tablename__ = "incident_entry"
     __table_args__ = (Index("ix_incident_entry_reference", "reference", "at"),)
@@ -87,4 +87,4 @@ class IncidentEntry(Base):
     by_name: Mapped[str]
     text: Mapped[str]
     photo: Mapped[dict[str, Any] | None]
-    """`IncidentPhoto`, where the entry is one."""
+    """The entry's photo, if any, as a serialised `IncidentPhoto`."""

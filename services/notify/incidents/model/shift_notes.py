@@ -1,4 +1,4 @@
-"""What one shift tells the next."""
+"""The table of shift handover notes."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ from services.notify.directory.base import Base
 
 
 class ShiftNote(Base):
-    """Written at the end of a shift; never changed."""
+    """An immutable handover note, written at the end of a shift."""
 
     __tablename__ = "shift_note"
     __table_args__ = (Index("ix_shift_note_utility", "utility", "id"),)

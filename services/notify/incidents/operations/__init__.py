@@ -1,1 +1,1 @@
-"""Incidents: RPC operations."""
+"""Request handlers for incidents."""

@@ -1,4 +1,4 @@
-"""Somebody takes an incident: in the portal, by a key press or by a text; or takes it over."""
+"""Acknowledge an incident in the portal, by key press or by SMS, and hand it over."""
 
 from __future__ import annotations
 
@@ -33,17 +33,16 @@ from services.notify.incidents.texts import headline, written_phone
 from services.notify.incidents.views import public_view, view
 
 TEXTS_ANSWERED = timedelta(days=1)
-"""How long a text about an emergency can be answered."""
+"""How long an emergency SMS can be answered."""
 ANSWER_WAITS = timedelta(minutes=10)
-"""Later than that nobody expects one."""
+"""The lifetime of our reply to an incoming SMS; a later reply would be useless."""
 
 
 def acknowledge_incident(request: AcknowledgeIncident, work: Work) -> IncidentRow:
-    """Somebody takes it as duty officer, or by a key press all that a call told of.
+    """Acknowledge one incident in the portal, or all incidents of a call by key press.
 
-    Nobody more is rung. The first who takes it stands, and the answer says who that was; a
-    repetition changes nothing. Refuses IncidentNotFound (also for another utility's) and
-    RoleMissing.
+    Paging stops. The first acknowledgement wins and is named in the response; a repetition changes
+    nothing. Raises IncidentNotFound (also for another utility's) and RoleMissing.
     """
     at = min(request.at or work.now, work.now)
     if work.actor.audience not in ("public", "system") or not request.phone:
@@ -59,7 +58,7 @@ def acknowledge_incident(request: AcknowledgeIncident, work: Work) -> IncidentRo
 
 
 def _told_on_the_phone(work: Work, incident: Incident) -> IncidentRow:
-    """Nothing of the report, but who has it: another may have been first."""
+    """Return the response to a key press: no report details, but who acknowledged first."""
     whole = _whole(work, incident)
     told = public_view(incident).model_copy(update={"state": whole.state})
     if whole.acknowledged_by is None:
@@ -69,23 +68,24 @@ def _told_on_the_phone(work: Work, incident: Incident) -> IncidentRow:
 
 
 def _whole(work: Work, incident: Incident) -> Incident:
-    """What it was joined to, where all is done."""
+    """Return the incident that this one was merged into, or else itself."""
     whole = work.session.get(Incident, incident.part_of) if incident.part_of else None
     return whole or incident
 
 
 def _name(incident: Incident) -> str:
-    """Of whoever has it; a phone nobody is known to have has none."""
+    """Return the responsible officer's name, or a generic word if the person is unknown."""
     known = incident.acknowledged_by if incident.acknowledged_by_id else None
     return known or word("colleague", "nb")
 
 
 def acknowledge_by_text(request: AcknowledgeByText, work: Work) -> TextAnswer:
-    """A `1` takes the worst that the phone was told of and nobody has, with all of the same call.
+    """Handle an SMS from an on-call phone.
 
-    It also takes over what a colleague has asked that phone to. The answer says what was taken and
-    what else waits, or who was first. Any other text takes nothing, and is answered only while
-    something waits. A phone that was told of nothing for a day is not on call: it learns nothing.
+    `1` acknowledges the most severe open incident paged to the phone, with the others in the same
+    call, or accepts a handover. The reply says what was acknowledged and what remains, or who was
+    first. Any other text is answered only while an incident is open. A phone that has not been
+    paged for a day gets no information.
     """
     told, waiting = _told_and_waiting(work, request.phone)
     if not told:
@@ -107,7 +107,9 @@ def acknowledge_by_text(request: AcknowledgeByText, work: Work) -> TextAnswer:
 
 
 def _told_and_waiting(work: Work, phone: str) -> tuple[list[Incident], list[Incident]]:
-    """What the phone was told of, latest first; and what of that it may take, worst first."""
+    """Return the incidents paged to the phone (latest first) and those it can take (most severe
+    first).
+    """
     told = incidents.told_to(work.session, phone, work.now - TEXTS_ANSWERED)
     waiting = [each for each in told if each.state == incidents.OPEN or each.asked_phone == phone]
     return told, sorted(waiting, key=lambda each: (is_test(each.reference), each.severity))
@@ -120,7 +122,9 @@ def _headline(incident: Incident) -> str:
 
 
 def _thanks(incident: Incident, left: list[Incident]) -> str:
-    """What was taken, whom to ring, and what another `1` would take."""
+    """Compose the reply: what was acknowledged, whom to call back, and what another `1` would
+    take.
+    """
     if is_test(incident.reference):
         return word("test_alarm.worked", "nb")
     said = [word("text_answer.taken", "nb", what=_headline(incident))]
@@ -132,7 +136,9 @@ def _thanks(incident: Incident, left: list[Incident]) -> str:
 
 
 def _too_late(work: Work, incident: Incident, phone: str) -> str:
-    """Who has it, when that is somebody else."""
+    """Compose the reply when nothing is left to acknowledge, naming any other responsible
+    officer.
+    """
     whole = _whole(work, incident)
     if whole.state == "resolved" or whole.acknowledged_phone == phone:
         return word("text_answer.nothing_open", "nb")
@@ -157,7 +163,7 @@ def _text_back(work: Work, phone: str, said: str, utility: str) -> None:
 
 
 def _take_by_phone(work: Work, incident: Incident, phone: str, at: datetime) -> None:
-    """Whoever has the phone takes all that the latest call told of."""
+    """Acknowledge all incidents of the latest call as the phone's owner, or accept a handover."""
     officer = Officer.with_phone(work, incident.utility, phone)
     taken = incidents.acknowledge_call(
         work.session,
@@ -185,9 +191,9 @@ def _take_by_phone(work: Work, incident: Incident, phone: str, at: datetime) -> 
 
 
 def take_over_incident(request: TakeOverIncident, work: Work) -> IncidentRow:
-    """The actor has it instead of a colleague, who is told; their own changes nothing.
+    """Make the actor responsible and notify the previous officer, if that is another person.
 
-    Refuses RoleMissing, IncidentNotFound, and IncidentMovedOn when nobody has it or it is closed.
+    Raises RoleMissing, IncidentNotFound, and IncidentMovedOn if it is unacknowledged or closed.
     """
     incident = LockedIncident.load(work, request.reference)
     incident.take_over(Officer.who_asks(work))
@@ -195,9 +201,9 @@ def take_over_incident(request: TakeOverIncident, work: Work) -> IncidentRow:
 
 
 def ask_colleague(request: AskColleague, work: Work) -> IncidentRow:
-    """Somebody has it all the time: whoever has it keeps it until the colleague takes over.
+    """Ask a colleague to take over. The current officer stays responsible until they accept.
 
-    Refuses RoleMissing, IncidentNotFound, IncidentMovedOn when it is closed, ColleagueNotFound.
+    Raises RoleMissing, IncidentNotFound, IncidentMovedOn if it is closed, ColleagueNotFound.
     """
     incident = LockedIncident.load(work, request.reference)
     if incident.row.state == "resolved":
@@ -207,14 +213,14 @@ def ask_colleague(request: AskColleague, work: Work) -> IncidentRow:
     if asked is None:
         raise ColleagueNotFound
     incident.row.asked_phone = asked.mobile
-    fall_silent(work, [incident.row.reference])  # whoever was asked before need not answer
+    fall_silent(work, [incident.row.reference])  # cancel the call to any colleague asked earlier
     incident.note("ask_colleague", asked.name)
     ask_to_take_over(work, incident.row, asked, work.actor.name)
     return incident.view()
 
 
 def hear_incident(request: HearIncident, work: Work) -> Alarm:
-    """The report, and whether there is anything left to take. Refuses IncidentNotFound."""
+    """Return the report to read out, and who has acknowledged it. Raises IncidentNotFound."""
     incident = work.session.get(Incident, request.reference)
     if incident is None:
         raise IncidentNotFound
@@ -227,9 +233,9 @@ def hear_incident(request: HearIncident, work: Work) -> Alarm:
 
 
 def pass_on_incident(request: PassOnIncident, work: Work) -> IncidentRow:
-    """The next is rung at once about all that the call told of, or whoever asked hears the no.
+    """Decline a call: escalate its incidents now, or report a declined handover to the requester.
 
-    Changes nothing when somebody has it. Refuses IncidentNotFound.
+    An acknowledged incident is not escalated. Raises IncidentNotFound.
     """
     incident = work.session.get(Incident, request.reference)
     if incident is None:
@@ -245,9 +251,9 @@ def pass_on_incident(request: PassOnIncident, work: Work) -> IncidentRow:
 
 
 def ring_next(request: RingNext, work: Work) -> IncidentRow:
-    """Whoever is next in line is rung now, not when the last one's time is over.
+    """Page the next person on call now, without waiting for the current step to time out.
 
-    Refuses RoleMissing, IncidentNotFound, and IncidentMovedOn when somebody has it.
+    Raises RoleMissing, IncidentNotFound, and IncidentMovedOn if it is acknowledged.
     """
     incident = LockedIncident.load(work, request.reference)
     if incident.row.state != incidents.OPEN:

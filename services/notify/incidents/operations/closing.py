@@ -1,4 +1,4 @@
-"""Incidents are closed, one or a flood; and a closing undone."""
+"""Close incidents, singly or by source, and reopen them."""
 
 from __future__ import annotations
 
@@ -29,10 +29,11 @@ MOST_OF_PLACE = 200
 
 
 def resolve_incident(request: ResolveIncident, work: Work) -> IncidentRow:
-    """Close it and what was joined to it. The first note stands; a second one goes into the log.
+    """Close an incident and those merged into it. If it is already closed, a new note is only
+    logged.
 
-    Refuses RoleMissing, IncidentNotFound (also for another utility's), and InvalidRequest while the
-    water is off and nobody says whether it stays so.
+    Raises RoleMissing, IncidentNotFound (also for another utility's), and InvalidRequest if the
+    water is off and `water` is not given.
     """
     incident = LockedIncident.load(work, request.reference)
     row = incident.row
@@ -64,7 +65,7 @@ def _close(
     whole_source: bool = False,
     only: Collection[str] | None = None,
 ) -> list[str]:
-    """With the same note in the log of each; which they were."""
+    """Close the incidents, log the note on each, and return their references."""
     closed = incidents.close(
         work.session,
         incident,
@@ -82,7 +83,7 @@ def _close(
 
 
 def _ask_the_firm(incident: LockedIncident) -> None:
-    """Once: what a firm did without a case, it has to send in afterwards."""
+    """Ask the firm, once, to document work that it did without a case."""
     row, facts = incident.row, IncidentFacts.model_validate(incident.row.facts)
     if not facts.orgnr or facts.case_number or facts.case_id or facts.asked_firm == facts.orgnr:
         return
@@ -98,10 +99,10 @@ def _ask_the_firm(incident: LockedIncident) -> None:
 
 
 def resolve_source(request: ResolveSource, work: Work) -> ClosedIncidents:
-    """Close a flood: what is chosen of the source's open ones, and what was joined to it.
+    """Close all or the selected open incidents from one source, and those merged into them.
 
-    Refuses RoleMissing, and IncidentNotFound (also for another utility's, and for one whose source
-    is not known).
+    Raises RoleMissing, and IncidentNotFound (also for another utility's, or if the source is
+    unknown).
     """
     incident = find_incident(work, request.reference)
     if not incident.source:
@@ -122,9 +123,10 @@ def resolve_source(request: ResolveSource, work: Work) -> ClosedIncidents:
 
 
 def reopen_incident(request: ReopenIncident, work: Work) -> IncidentRow:
-    """Undo a closing, of one or of a flood. Who undoes it takes what nobody had taken.
+    """Reopen all incidents that were closed together. The actor acknowledges any unacknowledged
+    ones.
 
-    Changes nothing when it is open. Refuses RoleMissing, and IncidentNotFound (also for another
+    Does nothing if the incident is open. Raises RoleMissing, and IncidentNotFound (also for another
     utility's).
     """
     incident, by = find_incident(work, request.reference), work.actor.name

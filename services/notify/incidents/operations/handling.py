@@ -1,4 +1,4 @@
-"""What is done about an incident between taking and closing it."""
+"""Operations that record the handling of an incident."""
 
 from __future__ import annotations
 
@@ -20,9 +20,9 @@ from services.notify.incidents.views import version
 
 
 def record_step(request: RecordStep, work: Work) -> IncidentRow:
-    """One step on; the same step again changes nothing. Who takes a step takes the incident.
+    """Record a handling step, acknowledging the incident if needed. Repeating a step does nothing.
 
-    Refuses RoleMissing, IncidentNotFound, IncidentMovedOn.
+    Raises RoleMissing, IncidentNotFound, IncidentMovedOn.
     """
     incident = LockedIncident.load(work, request.reference)
     reached = state_after(incident.row.state, request.step)
@@ -34,9 +34,9 @@ def record_step(request: RecordStep, work: Work) -> IncidentRow:
 
 
 def write_incident_log(request: WriteIncidentLog, work: Work) -> IncidentRow:
-    """A line for whoever reads it later, also when the incident is closed.
+    """Add a note to an incident's log, even if it is closed.
 
-    Refuses RoleMissing, IncidentNotFound.
+    Raises RoleMissing, IncidentNotFound.
     """
     incident = LockedIncident.load(work, request.reference)
     incident.note("note", request.text)
@@ -44,9 +44,9 @@ def write_incident_log(request: WriteIncidentLog, work: Work) -> IncidentRow:
 
 
 def remove_photo(request: RemovePhoto, work: Work) -> IncidentRow:
-    """From the incident, or from a report that was joined to it; documents erases it.
+    """Remove a photo from an incident or a merged report. The documents service erases the file.
 
-    Refuses RoleMissing, IncidentNotFound.
+    Raises RoleMissing, IncidentNotFound.
     """
     incident = LockedIncident.load(work, request.reference)
     parts = incidents.lock_parts(work.session, incident.row.reference)
@@ -63,12 +63,12 @@ def remove_photo(request: RemovePhoto, work: Work) -> IncidentRow:
 
 
 def describe_incident(request: DescribeIncident, work: Work) -> IncidentRow:
-    """How grave it is, who is without water, and who works there.
+    """Update an incident's severity, affected streets, crew, firm and case.
 
-    When it is graver than thought and nobody has it, the next is rung at once.
+    Raising the severity of an unacknowledged incident escalates it immediately.
 
-    Refuses RoleMissing, IncidentNotFound, Overtaken, and InvalidRequest for a firm that is not
-    approved or a case that is not there.
+    Raises RoleMissing, IncidentNotFound, Overtaken, and InvalidRequest for an unapproved firm or an
+    unknown case.
     """
     incident = LockedIncident.load(work, request.reference)
     request.ensure_newest(version(incident.row))
@@ -101,6 +101,6 @@ def describe_incident(request: DescribeIncident, work: Work) -> IncidentRow:
 
 
 def _said(severity: str, found: IncidentFacts) -> str:
-    """What the log keeps of it."""
+    """Return the log text for updated findings."""
     said = (severity, found.streets, found.crew, found.firm, found.case_number)
     return "\n".join(part for part in said if part)

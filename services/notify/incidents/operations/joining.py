@@ -1,4 +1,4 @@
-"""Several reports of one incident."""
+"""Merge and split reports of the same incident."""
 
 from __future__ import annotations
 
@@ -13,21 +13,21 @@ from services.notify.incidents.store import incidents
 
 
 def join_incidents(request: JoinIncidents, work: Work) -> IncidentRow:
-    """All is done in the other from now on, which has the worst and the furthest of both.
+    """Merge an incident into another, which gets the higher severity and the more advanced state.
 
-    Whoever has the other keeps it, else whoever had this one; who joins them takes what nobody had.
-    An officer whose incident somebody else has now is told.
+    The responsible officer is the target's, else the merged incident's, else the actor. An officer
+    who loses an incident is notified.
 
-    Refuses RoleMissing, IncidentNotFound (also for another utility's), and NotToBeJoined for one
-    that is closed, or the same.
+    Raises RoleMissing, IncidentNotFound (also for another utility's), and NotToBeJoined if either
+    is closed or they are the same.
     """
     whole, other = (
         find_incident(work, each).part_of or each for each in (request.into, request.reference)
     )
-    # In one order: who joins the same two the other way round waits for us, and we never for them.
+    # Lock in sorted order, so that a concurrent merge in the other direction cannot deadlock.
     locked = {each: LockedIncident.load(work, each, whole=False) for each in sorted({whole, other})}
     into, joined = locked[whole], locked[other]
-    is_part = into.row.part_of or joined.row.part_of  # joined by somebody else a moment ago
+    is_part = into.row.part_of or joined.row.part_of  # merged by a concurrent request
     if into is joined or is_part or "resolved" in (into.row.state, joined.row.state):
         raise NotToBeJoined
     _bring_along(into, joined)
@@ -55,9 +55,9 @@ def _bring_along(into: LockedIncident, joined: LockedIncident) -> None:
 
 
 def _all_facts(into: IncidentFacts, joined: IncidentFacts) -> IncidentFacts:
-    """Every street and crew of both; one firm with its case and order, the other's if it has none.
+    """Merge findings: all streets and crews, and the target's firm, case and order if it has any.
 
-    What does not fit stands in the log.
+    Values that are dropped or truncated remain in the log.
     """
     work = into if into.orgnr or into.case_number or into.order_id else joined
     streets = dict.fromkeys([*into.streets.splitlines(), *joined.streets.splitlines()])
@@ -67,9 +67,9 @@ def _all_facts(into: IncidentFacts, joined: IncidentFacts) -> IncidentFacts:
 
 
 def part_incident(request: PartIncident, work: Work) -> IncidentRow:
-    """It goes its own way again, in the hands of whoever parts them; one that was not joined stays.
+    """Split a merged report off and make the actor responsible. Does nothing if it is not merged.
 
-    Refuses RoleMissing, IncidentNotFound.
+    Raises RoleMissing, IncidentNotFound.
     """
     incident = LockedIncident.load(work, request.reference, whole=False)
     if former := incident.row.part_of:

@@ -1,4 +1,4 @@
-"""What the duty centre has done, afterwards."""
+"""The duty centre's logbook and statistics."""
 
 from __future__ import annotations
 
@@ -20,7 +20,7 @@ LONGEST_PERIOD = 10 * YEAR
 
 
 def read_logbook(request: ReadLogbook, work: Work) -> Logbook:
-    """Page by page. Refuses RoleMissing."""
+    """Return a page of incidents with their logs. Raises RoleMissing."""
     ensure_role(work.actor, *DUTY)
     period = start_of_day(request.since), end_of_day(request.until)
     after = cursors.read_time(request.cursor)
@@ -34,10 +34,9 @@ def read_logbook(request: ReadLogbook, work: Work) -> Logbook:
 
 
 def count_incidents(request: CountIncidents, work: Work) -> IncidentCounts:
-    """By month and severity, both days included.
+    """Return incident statistics by month and severity for an inclusive date range.
 
-    Refuses RoleMissing, and InvalidRequest for a period that ends before it begins or is longer
-    than ten years.
+    Raises RoleMissing, and InvalidRequest if the range is reversed or longer than ten years.
     """
     ensure_role(work.actor, *DUTY)
     until = request.until or work.now.astimezone(OSLO).date()

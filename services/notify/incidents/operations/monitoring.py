@@ -1,4 +1,4 @@
-"""Whether emergencies ring in time."""
+"""Health check of emergency paging."""
 
 from __future__ import annotations
 
@@ -16,9 +16,10 @@ URGENT: tuple[Urgency, ...] = ("emergency", "code")
 
 
 def check_watch(request: CheckWatch, work: Work) -> WatchState:
-    """Name what is late; any entry stops the heartbeat.
+    """Return the stages of paging that are late; any entry stops the heartbeat.
 
-    With both mail and SMS rejected, the heartbeat is the only way left to raise an alarm.
+    When both the mail and SMS accounts are rejected, the heartbeat is the only way to raise an
+    alarm.
     """
     del request
     before = work.now - LATE

@@ -1,4 +1,4 @@
-"""The duty centre's list, and one incident of it."""
+"""Operations that read incidents."""
 
 from __future__ import annotations
 
@@ -12,9 +12,10 @@ from services.notify.incidents.views import view, whole_view
 
 
 def list_incidents(request: ListIncidents, work: Work) -> Incidents:
-    """The utility's, the worst first, at most 200; a screen on a wall reads the open ones.
+    """List up to 200 of the utility's incidents, most severe first. A wall display may list open
+    ones.
 
-    Refuses RoleMissing.
+    Raises RoleMissing.
     """
     ensure_role(work.actor, *DUTY, *([SCREEN] if request.open_only else []))
     rows = incident_list.for_utility(work.session, work.actor.utility, open_only=request.open_only)
@@ -26,9 +27,9 @@ def list_incidents(request: ListIncidents, work: Work) -> Incidents:
 
 
 def get_incident(request: GetIncident, work: Work) -> IncidentView:
-    """With everything that happened to it.
+    """Return an incident with its details and log.
 
-    Refuses RoleMissing, and IncidentNotFound (also for another utility's).
+    Raises RoleMissing, and IncidentNotFound (also for another utility's).
     """
     incident = find_incident(work, request.reference)
     return whole_view(work.session, incident, reader=work.actor.user_id, at=work.now)

@@ -1,4 +1,4 @@
-"""An emergency is reported."""
+"""Operations that report an emergency."""
 
 from __future__ import annotations
 
@@ -27,11 +27,10 @@ from services.notify.incidents.views import public_view, version
 
 
 def report_emergency(request: ReportEmergency, work: Work) -> IncidentRow:
-    """Store it once by its reference, and ring the person on call.
+    """Store a report, idempotently by reference, and page the person on call.
 
-    What a source sends beyond its first few waits to be gathered. When the lifeline has rung
-    already, or somebody has taken it, nobody is rung now; the next phone is, as always, if nobody
-    acknowledges in time.
+    Reports beyond a source's first few are batched. The first page is skipped if the lifeline has
+    already called or the incident is acknowledged; escalation continues as usual.
     """
     incident = new_incident(work, request.report)
     is_new = incidents.add(work.session, incident)
@@ -48,10 +47,10 @@ def report_emergency(request: ReportEmergency, work: Work) -> IncidentRow:
 
 
 def write_down_report(request: WriteDownReport, work: Work) -> IncidentRow:
-    """What somebody said on the phone: no source, so that no flood hides it, and nobody is rung.
+    """Record a report taken by phone and acknowledge it as the actor, without paging.
 
-    Whoever writes it has what nobody had taken. What stood there of the call goes into the log.
-    Refuses RoleMissing, IncidentNotFound, Overtaken.
+    A new report has no source, so it is never batched or closed with a flood. For an existing
+    incident, the previous text is logged. Raises RoleMissing, IncidentNotFound, Overtaken.
     """
     ensure_role(work.actor, *DUTY)
     said = {name: getattr(request, name) for name in type(request).model_fields if name != "seen"}
@@ -72,7 +71,7 @@ def write_down_report(request: WriteDownReport, work: Work) -> IncidentRow:
 
 
 def _add_phoned(work: Work, said: dict[str, Any]) -> Incident:
-    """Under a reference that is free."""
+    """Store a phoned-in report under an unused reference."""
     while True:
         report = EmergencyReport(
             reference=new_reference(),
@@ -87,7 +86,7 @@ def _add_phoned(work: Work, said: dict[str, Any]) -> Incident:
 
 
 def follow_report(request: FollowReport, work: Work) -> ReportProgress:
-    """Whether somebody has taken it, without who. Refuses IncidentNotFound."""
+    """Return a report's status, without naming the officer. Raises IncidentNotFound."""
     reported = work.session.get(Incident, request.reference)
     if reported is None:
         raise IncidentNotFound
@@ -107,7 +106,7 @@ def follow_report(request: FollowReport, work: Work) -> ReportProgress:
 
 
 def keep_recording(request: KeepRecording, work: Work) -> Nothing:
-    """Into the incident's log. Refuses IncidentNotFound."""
+    """Add a voicemail's URL to the incident's log. Raises IncidentNotFound."""
     incident = work.session.get(Incident, request.reference)
     if incident is None:
         raise IncidentNotFound
@@ -116,7 +115,7 @@ def keep_recording(request: KeepRecording, work: Work) -> Nothing:
 
 
 def _note_ring_of_lifeline(incident: Incident, request: ReportEmergency, work: Work) -> None:
-    """Remember when the lifeline's ring was accepted, and tell it that we have the report."""
+    """Record the time of the lifeline's call, and publish `PageAccepted` to confirm receipt."""
     rung_at = request.paged_by_lifeline
     if rung_at is not None and incident.paged_at is None:
         incident.paged_at = rung_at

@@ -1,4 +1,4 @@
-"""What one shift tells the next."""
+"""Operations on shift handover notes."""
 
 from __future__ import annotations
 
@@ -13,7 +13,10 @@ from services.notify.incidents.store import shift_notes
 
 
 def write_shift_note(request: WriteShiftNote, work: Work) -> ShiftNote:
-    """Stands on top of the duty centre's list until the next is written. Refuses RoleMissing."""
+    """Store a handover note, shown above the incident list until the next one.
+
+    Raises RoleMissing.
+    """
     ensure_role(work.actor, *DUTY)
     by, utility = work.actor.name, work.actor.utility
     work.append(Row(id=new_id(), utility=utility, at=work.now, by_name=by, text=request.text))
@@ -22,7 +25,7 @@ def write_shift_note(request: WriteShiftNote, work: Work) -> ShiftNote:
 
 
 def list_shift_notes(request: ListShiftNotes, work: Work) -> ShiftNotes:
-    """The latest first. Refuses RoleMissing."""
+    """List handover notes, newest first. Raises RoleMissing."""
     ensure_role(work.actor, *DUTY)
     rows = shift_notes.latest(work.session, work.actor.utility, request.limit)
     return ShiftNotes(items=[ShiftNote(at=row.at, by=row.by_name, text=row.text) for row in rows])

@@ -5,7 +5,7 @@ from __future__ import annotations
 from fastapi import APIRouter, Request
 from starlette.responses import JSONResponse
 
-from gateway.features.administration.health import Health, is_whole
+from gateway.features.administration.health import Health, is_healthy
 from gateway.platform.state import gateway_of
 from gateway.ui.site_context import SiteContextCache
 
@@ -28,4 +28,4 @@ async def alive(request: Request, domain: str = "") -> JSONResponse:
 async def ready(request: Request) -> JSONResponse:
     """Report each dependency's status; 503 if one is down. Emergencies are accepted even then."""
     parts = await Health.of(request).parts(gateway_of(request))
-    return JSONResponse(parts, 200 if is_whole(parts) else 503)
+    return JSONResponse(parts, 200 if is_healthy(parts) else 503)

@@ -12,7 +12,7 @@ from dataclasses import dataclass, replace
 
 from gateway.emergency.lane import EmergencyLane
 from gateway.emergency.receipt import LONGEST_WAIT
-from gateway.features.incidents.logbook import national
+from gateway.features.incidents.logbook import national_phone
 from gateway.platform.rpc import CallFailed
 from gateway.platform.state import Gateway
 from gateway.platform.texts import texts
@@ -155,7 +155,7 @@ def _summary(report: EmergencyReport | None) -> str:
 def _details(report: EmergencyReport) -> str:
     """Return the spoken details: location, full description, and the reporter's name and number."""
     name = report.reporter.name or texts().text("incoming.caller", "nb")
-    phone = national(report.reporter.phone)
+    phone = national_phone(report.reporter.phone)
     ring = _say("voice.reporter", name=name, phone=phone) if phone else name
     return _sentences([where(report.place), report.description, ring])
 

@@ -21,8 +21,8 @@ from services.documents.contract import operations as documents
 from services.identity.contract.operations.trail import ListTrail, TrailOf
 from services.notify.contract.operations import housekeeping as notify
 
-AWAY = ("unavailable", "late")
-_TRAILS: dict[TrailOf, type[ListTrailRequest]] = {
+UNAVAILABLE_KINDS = ("unavailable", "late")
+_AUDIT_LOG_REQUESTS: dict[TrailOf, type[ListTrailRequest]] = {
     "cases": cases.ListTrail,
     "documents": documents.ListTrail,
     "notify": notify.ListTrail,
@@ -55,15 +55,15 @@ class WholeTrail(Message):
     next: str | None
 
 
-async def whole_trail(caller: Caller, request: ListTrail) -> WholeTrail:
+async def search_audit_logs(caller: Caller, request: ListTrail) -> WholeTrail:
     """Return a page of the merged audit log of all services.
 
     The identity service is called first and must succeed, because it records who searched for what.
     """
     pages: dict[TrailOf, TrailPage | None] = {"identity": await caller.call(request)}
     filters = request.model_dump(exclude={"service"})
-    others = [each for each in _TRAILS if request.service in (None, each)]
-    answers = [_unless_away(caller, _TRAILS[each](**filters)) for each in others]
+    others = [each for each in _AUDIT_LOG_REQUESTS if request.service in (None, each)]
+    answers = [_page_or_none(caller, _AUDIT_LOG_REQUESTS[each](**filters)) for each in others]
     pages |= zip(others, await asyncio.gather(*answers), strict=True)
     return merge(pages, request.limit)
 
@@ -74,7 +74,7 @@ async def own_activity(caller: Caller, cursor: str, limit: int = 25) -> WholeTra
     Account events such as logins are not included; see `ListSecurityEvents`.
     """
     requests = (request(cursor=cursor, limit=limit) for request in _ACTIVITY.values())
-    answers = await asyncio.gather(*(_unless_away(caller, request) for request in requests))
+    answers = await asyncio.gather(*(_page_or_none(caller, request) for request in requests))
     return merge(dict(zip(_ACTIVITY, answers, strict=True)), limit)
 
 
@@ -107,7 +107,7 @@ def merge(pages: Mapping[TrailOf, TrailPage | None], limit: int) -> WholeTrail:
     )
 
 
-async def _unless_away(caller: Caller, request: Request[TrailPage]) -> TrailPage | None:
+async def _page_or_none(caller: Caller, request: Request[TrailPage]) -> TrailPage | None:
     """Return a service's audit log page, or None if the service is unavailable.
 
     Raises RemoteRefusal if the service rejects the request.
@@ -115,7 +115,7 @@ async def _unless_away(caller: Caller, request: Request[TrailPage]) -> TrailPage
     try:
         return await caller.call(request)
     except RemoteRefusal as refusal:
-        if refusal.kind not in AWAY:
+        if refusal.kind not in UNAVAILABLE_KINDS:
             raise
     except CallFailed:
         pass

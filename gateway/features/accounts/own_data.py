@@ -27,14 +27,14 @@ from services.notify.contract.operations.housekeeping import ExportMine as OfNot
 
 Part = Literal["cases", "documents", "notify"]
 PARTS: tuple[Part, ...] = get_args(Part)
-_ASKS: dict[Part, type[ExportMineRequest]] = {
+_EXPORT_REQUESTS: dict[Part, type[ExportMineRequest]] = {
     "cases": OfCases,
     "documents": OfDocuments,
     "notify": OfNotify,
 }
-MOST_PAGES = 500
+MAX_PAGES = 500
 """Page limit per service in one export file. The file gives a cursor for the remainder."""
-AGAIN = "/api/v1/me/export/{part}"
+RETRY_PATH = "/api/v1/me/export/{part}"
 
 
 class MissingPart(Message):
@@ -58,7 +58,7 @@ class WholeExport(PersonExport):
 
 
 @dataclass
-class Gathering:
+class ExportStream:
     """An export in progress, holding the identity data and each service's first page."""
 
     caller: Caller
@@ -85,7 +85,7 @@ class Gathering:
     async def _pages(self, part: Part, first: OwnEntries) -> AsyncIterator[OwnEntries]:
         yield first
         cursor = first.next
-        for number in range(1, MOST_PAGES):
+        for number in range(1, MAX_PAGES):
             if cursor is None:
                 return
             try:
@@ -99,15 +99,17 @@ class Gathering:
             self.missing.append(_missing(self.caller, part, None, cursor))
 
     async def _after(self, part: Part, cursor: str, number: int) -> OwnEntries:
-        return await self.caller.call(_ASKS[part](cursor=cursor), step=f"{part}.{number}")
+        return await self.caller.call(
+            _EXPORT_REQUESTS[part](cursor=cursor), step=f"{part}.{number}"
+        )
 
 
-async def gather(caller: Caller) -> Gathering:
+async def start_export(caller: Caller) -> ExportStream:
     """Fetch every service's first page concurrently, marking unavailable services as missing."""
     known, answers = await asyncio.gather(
         caller.call(ExportMe()), asyncio.gather(*(_first(caller, part) for part in PARTS))
     )
-    gathering = Gathering(caller, known, {})
+    gathering = ExportStream(caller, known, {})
     for part, answer in zip(PARTS, answers, strict=True):
         if isinstance(answer, MissingPart):
             gathering.missing.append(answer)
@@ -116,7 +118,7 @@ async def gather(caller: Caller) -> Gathering:
     return gathering
 
 
-def as_file(gathering: Gathering) -> StreamingResponse:
+def as_file(gathering: ExportStream) -> StreamingResponse:
     """Stream the export as a download. The file name shows if it is known to be incomplete."""
     name = "mine-data-ufullstendig.json" if gathering.missing else "mine-data.json"
     headers = {
@@ -128,16 +130,16 @@ def as_file(gathering: Gathering) -> StreamingResponse:
 
 async def page_of(caller: Caller, part: Part, cursor: str, limit: int) -> OwnEntries:
     """Return one page of the caller's personal data from one service."""
-    return await caller.call(_ASKS[part](cursor=cursor, limit=limit))
+    return await caller.call(_EXPORT_REQUESTS[part](cursor=cursor, limit=limit))
 
 
 async def _first(caller: Caller, part: Part) -> OwnEntries | MissingPart:
     try:
-        return await caller.call(_ASKS[part](), step=part)
+        return await caller.call(_EXPORT_REQUESTS[part](), step=part)
     except CallFailed as failure:
         return _missing(caller, part, failure, "")
 
 
 def _missing(caller: Caller, part: Part, failure: CallFailed | None, cursor: str) -> MissingPart:
     why = problem_of(failure, caller.language, caller.trace).title if failure else ""
-    return MissingPart(part=part, why=why, again=AGAIN.format(part=part), cursor=cursor)
+    return MissingPart(part=part, why=why, again=RETRY_PATH.format(part=part), cursor=cursor)

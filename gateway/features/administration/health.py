@@ -15,7 +15,7 @@ from gateway.platform.rpc import CallFailed
 from gateway.platform.state import Gateway
 from services.chassis import clock
 
-WHOLE_SECONDS, LACKING_SECONDS = 1.0, 0.2
+HEALTHY_CACHE_SECONDS, UNHEALTHY_CACHE_SECONDS = 1.0, 0.2
 """Cache lifetimes of a health result. Failures expire sooner, so recovery shows quickly."""
 TIMEOUT_SECONDS = 1.5
 
@@ -39,19 +39,21 @@ class Health:
     async def parts(self, gateway: Gateway) -> dict[str, str]:
         """Return each component's state: `ok` or the name of the exception that it raised."""
         async with self._asking:
-            remembered = WHOLE_SECONDS if is_whole(self._parts) else LACKING_SECONDS
+            remembered = (
+                HEALTHY_CACHE_SECONDS if is_healthy(self._parts) else UNHEALTHY_CACHE_SECONDS
+            )
             if clock.monotonic() - self._at > remembered:
-                self._parts = await _look(gateway)
+                self._parts = await _check_all(gateway)
                 self._at = clock.monotonic()
         return self._parts
 
 
-def is_whole(parts: Mapping[str, str]) -> bool:
+def is_healthy(parts: Mapping[str, str]) -> bool:
     """Return whether every component is healthy."""
     return all(state == "ok" for state in parts.values())
 
 
-async def _look(gateway: Gateway) -> dict[str, str]:
+async def _check_all(gateway: Gateway) -> dict[str, str]:
     checks: dict[str, Awaitable[Any]] = {
         service: gateway.services.call(module.Canary()) for service, module in HOUSEKEEPING.items()
     }

@@ -45,7 +45,7 @@ PointName = Literal[
 ]
 State = Literal["ready", "missing", "unknown"]
 POINTS: tuple[PointName, ...] = get_args(PointName)
-STAFFED: dict[PointName, tuple[StaffRole, int]] = {
+REQUIRED_STAFF: dict[PointName, tuple[StaffRole, int]] = {
     "administrators": ("administrator", 2),
     "caseworkers": ("caseworker", 1),
     "approvers": ("approver", 1),
@@ -54,9 +54,9 @@ STAFFED: dict[PointName, tuple[StaffRole, int]] = {
 """Minimum staff per role. Two administrators are needed so that each can help the other."""
 CONTACTS = {"emergency", "portal_help", "firm_registration"}
 """Contact points required before go-live, because firms look for them first."""
-CLOCK_SECONDS = 20.0
+MAX_CLOCK_DRIFT_SECONDS = 20.0
 """Maximum clock drift that authenticator apps and signed URLs tolerate."""
-BACKUP_AGE = timedelta(hours=36)
+MAX_BACKUP_AGE = timedelta(hours=36)
 
 
 class ReadinessPoint(Message):
@@ -79,14 +79,14 @@ async def readiness_of(gateway: Gateway, caller: Caller) -> Readiness:
     asked: dict[PointName, Awaitable[bool | None]] = {
         "encryption": _is_encrypted(gateway, caller.utility),
         "clock": _is_clock_right(gateway),
-        "files": _are_files_kept(gateway.objects),
+        "files": _is_object_store_reachable(gateway.objects),
         "backup": _is_backed_up(gateway.objects),
-        "office": _are_office_files_seen(caller),
+        "office": _has_office_previews(caller),
         "zones": _has_zones(caller),
         "contacts": _has_contacts(caller),
-        "on_call": _is_somebody_on_call(caller),
+        "on_call": _has_on_call_staff(caller),
         "opening": _has_opening(caller),
-        **{name: _has_staff(caller, *needed) for name, needed in STAFFED.items()},
+        **{name: _has_staff(caller, *needed) for name, needed in REQUIRED_STAFF.items()},
     }
     answers, channels, diagnosis = await asyncio.gather(
         asyncio.gather(*asked.values()), _channels(caller), last_diagnosis(gateway, caller.utility)
@@ -138,10 +138,10 @@ async def _is_encrypted(gateway: Gateway, utility: str) -> bool:
 
 async def _is_clock_right(gateway: Gateway) -> bool | None:
     off = await gateway.addresses.seconds_off()
-    return None if off is None else off < CLOCK_SECONDS
+    return None if off is None else off < MAX_CLOCK_DRIFT_SECONDS
 
 
-async def _are_files_kept(objects: ObjectStore) -> bool:
+async def _is_object_store_reachable(objects: ObjectStore) -> bool:
     try:
         await to_thread.run_sync(objects.ensure_reachable)
     except Exception:  # any error from the storage client means files cannot be stored
@@ -156,14 +156,14 @@ async def _is_backed_up(objects: ObjectStore) -> bool | None:
         return datetime.fromisoformat(json.loads(b"".join(objects.get(LAST_BACKUP)))["at"])
 
     try:
-        return clock.now() - await to_thread.run_sync(read) < BACKUP_AGE
+        return clock.now() - await to_thread.run_sync(read) < MAX_BACKUP_AGE
     except NoSuchObject:
         return False
     except Exception:  # a storage error or an invalid timestamp: the state is unknown
         return None
 
 
-async def _are_office_files_seen(caller: Caller) -> bool | None:
+async def _has_office_previews(caller: Caller) -> bool | None:
     found = await or_none(caller.call(GetStoredFiles()))
     return None if found is None else found.shows_office
 
@@ -183,7 +183,7 @@ async def _has_contacts(caller: Caller) -> bool | None:
     return None if found is None else {point.purpose for point in found.items} >= CONTACTS
 
 
-async def _is_somebody_on_call(caller: Caller) -> bool | None:
+async def _has_on_call_staff(caller: Caller) -> bool | None:
     found = await or_none(caller.call(GetOnCall()))
     return None if found is None else bool(found.now)
 

@@ -15,7 +15,7 @@ from services.chassis import clock
 from services.chassis.norway import Day
 
 router = contractor_pages()
-GONE = ("rejected", "cancelled")
+CANCELLED_STATUSES = ("rejected", "cancelled")
 
 
 @router.get("/kalender")
@@ -25,7 +25,7 @@ async def show_week(
     """Show the week containing the date `uke`. Weekend days appear only if they have entries."""
     week = Week.of(uke)
     found = await caller.call(GetCalendar(from_=week.monday, to=week.sunday))
-    entries = [entry for entry in found.items if entry.status not in GONE]
+    entries = [entry for entry in found.items if entry.status not in CANCELLED_STATUSES]
     return await page(
         request,
         caller,

@@ -32,7 +32,7 @@ PATH = "/api/v1/calendar.ics"
 BEHIND, AHEAD = timedelta(days=14), timedelta(days=100)
 """The date range of the feed. Calendar clients drop the events outside it."""
 CACHING = "private, max-age=900"
-GONE = ("rejected", "cancelled")
+CANCELLED_STATUSES = ("rejected", "cancelled")
 
 
 def feed_url(request: Request, caller: Caller, made: NewCalendarAddress) -> str:
@@ -91,7 +91,7 @@ def _event(entry: CalendarEntry, home: str, language: Language) -> CalendarEvent
     say = texts().bound(language)
     title = entry.title.get(language) or entry.title["nb"]
     summary = title if entry.kind == "order" else f"{say(f'calendar.kind.{entry.kind}')}: {title}"
-    gone = entry.status in GONE
+    gone = entry.status in CANCELLED_STATUSES
     if entry.status and (gone or entry.status == "sent"):
         summary = f"{say(f'orders.status.{entry.status}')}: {title}"
     return CalendarEvent(

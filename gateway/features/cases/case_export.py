@@ -33,7 +33,9 @@ FALLBACK = "fordeling"
 """The code of the queue for cases that match no zone. It has no zone name."""
 
 
-async def case_lines(caller: Caller, asked: ExportCases, page: CasePage) -> AsyncIterator[bytes]:
+async def stream_cases_csv(
+    caller: Caller, asked: ExportCases, page: CasePage
+) -> AsyncIterator[bytes]:
     """Yield the CSV header and rows, fetching each page only when the client has read the last."""
     say = texts().bound(caller.language)
     yield (BOM + lines([[say(f"csv.{column}") for column in COLUMNS]])).encode()

@@ -23,8 +23,8 @@ from services.cases.contract.types.moves import Judgement, Move, StaffMove
 from services.chassis.messages.contracts import declared_in
 
 Read = Callable[[PostedForm], dict[str, Any]]
-MOST_ROWS = 30
-UNTOUCHED = {
+MAX_ROWS = 30
+DEFAULT_ROW = {
     "code": "missing_document",
     "reason": "missing",
     "target": "",
@@ -34,7 +34,7 @@ UNTOUCHED = {
 """The default values of a new item row in the deficiency letter form."""
 
 
-def missing_rows(form: PostedForm) -> list[dict[str, str]]:
+def deficiency_rows(form: PostedForm) -> list[dict[str, str]]:
     """Return the form's deficiency letter rows, including empty ones."""
     return [
         {
@@ -44,14 +44,14 @@ def missing_rows(form: PostedForm) -> list[dict[str, str]]:
             "text": form.text(f"missing.{at}.text"),
             "mark": form.text(f"missing.{at}.mark"),
         }
-        for at in range(MOST_ROWS)
+        for at in range(MAX_ROWS)
         if f"missing.{at}.text" in form.data
     ]
 
 
-def begun_rows(form: PostedForm) -> list[dict[str, str]]:
+def edited_rows(form: PostedForm) -> list[dict[str, str]]:
     """Return the deficiency letter rows that differ from the defaults."""
-    return [row for row in missing_rows(form) if row != UNTOUCHED]
+    return [row for row in deficiency_rows(form) if row != DEFAULT_ROW]
 
 
 def row_of(item: MissingItem) -> dict[str, str]:
@@ -78,7 +78,7 @@ def _taking(form: PostedForm) -> dict[str, Any]:
 
 def _deficiencies(form: PostedForm) -> dict[str, Any]:
     return {
-        "missing": [_item(row) for row in begun_rows(form)],
+        "missing": [_item(row) for row in edited_rows(form)],
         "due_on": form.text("due_on") or None,
         "severity": form.text("severity", "minor"),
         "sure": form.text("sure") == "yes",
@@ -172,13 +172,13 @@ FORMS: dict[str, tuple[type[Move], Read]] = {
     "stadfest": (appeals.UpholdDecision, _reason),
 }
 _SHOWN = {move for move, _read in FORMS.values()}
-REASONED = {
+REASON_ONLY_MOVES = {
     move.action: move
     for move in declared_in("services.cases.contract.operations", StaffMove)
     if move not in _SHOWN and move.model_fields.keys() == {"case_id", "reason"}
 }
 """Actions that need only a reason. They share a generic form, posted to the action's name."""
-FORMS.update({action: (move, _reason) for action, move in REASONED.items()})
+FORMS.update({action: (move, _reason) for action, move in REASON_ONLY_MOVES.items()})
 
 
 def read_move(move: type[Move], read: Read, form: PostedForm) -> dict[str, Any]:

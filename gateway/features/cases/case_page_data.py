@@ -10,7 +10,7 @@ from typing import Any
 from fastapi import Response
 from starlette.background import BackgroundTask
 
-from gateway.features.cases.case_way import is_closed_unapproved, way_of
+from gateway.features.cases.case_way import is_closed_unapproved, progress_steps
 from gateway.features.cases.dialogue import recent_messages
 from gateway.platform.rpc import or_none
 from gateway.platform.session import Caller
@@ -42,7 +42,7 @@ class CasePageData:
     def values(self) -> dict[str, Any]:
         """The template context shared by both portals' case pages."""
         by_id = {each.document_id: each for each in self.documents or []}
-        sent = self._told_as_sent
+        sent = self._sent_document_ids
         unsent = [name for name, each in by_id.items() if not each.sent_at and name not in sent]
         return {
             "case": self.case,
@@ -60,7 +60,7 @@ class CasePageData:
             "fields": fields_of(self.type),
             "steps": answers_by_step(self.type, self.case.values, by_id),
             "on_map": self._is_on_map,
-            "way": way_of(self.case, self.timeline),
+            "way": progress_steps(self.case, self.timeline),
             "closed_unapproved": is_closed_unapproved(self.case, self.timeline),
             "closed_because": self._closed_because,
             "manholes": self.count_manholes(),
@@ -115,7 +115,7 @@ class CasePageData:
         return placed or any(self.case.values.get(name) for name in drawn)
 
     @property
-    def _told_as_sent(self) -> set[str]:
+    def _sent_document_ids(self) -> set[str]:
         """Ids of files that the cases service records as sent; the documents service may lag."""
         sent = [each.document_ids for each in self.dialogue.items] if self.dialogue else []
         sent += [entry.facts.get("document_ids", []) for entry in self.timeline]

@@ -10,7 +10,7 @@ from services.cases.contract.types.enums import Status
 
 State = Literal["done", "now", "ahead"]
 STEPS = ("sent", "handled", "decided", "work", "finished")
-_AT: dict[Status, int] = {
+_STEP_OF_STATUS: dict[Status, int] = {
     "submitted": 0,
     "received": 0,
     "approved": 3,
@@ -21,7 +21,7 @@ _AT: dict[Status, int] = {
     "closed": 5,
 }
 """The progress step of each status. Other statuses belong to the `handled` step."""
-_LEFT_THE_WAY: frozenset[Status] = frozenset(
+_ENDED_EARLY: frozenset[Status] = frozenset(
     {"refused", "dismissed", "withdrawn", "lapsed", "closed_unanswered"}
 )
 
@@ -32,13 +32,13 @@ _BUILT: frozenset[Status] = frozenset(
 )
 
 
-def way_of(case: CaseView, timeline: Sequence[TimelineEntry]) -> list[tuple[str, State]]:
+def progress_steps(case: CaseView, timeline: Sequence[TimelineEntry]) -> list[tuple[str, State]]:
     """Return each progress step and its state. Empty if the case has no work or ended early."""
-    if not case.order_kinds or case.status in _LEFT_THE_WAY or not case.submitted_at:
+    if not case.order_kinds or case.status in _ENDED_EARLY or not case.submitted_at:
         return []
     if case.status == "closed" and _BUILT.isdisjoint(_statuses(timeline)):
         return []
-    at = _AT.get(case.status, 1)
+    at = _STEP_OF_STATUS.get(case.status, 1)
     return [
         (step, "done" if place < at else "now" if place == at else "ahead")
         for place, step in enumerate(STEPS)

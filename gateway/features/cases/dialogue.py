@@ -11,14 +11,14 @@ from gateway.ui.uploads import upload_files
 from services.cases.contract.operations.dialogue import ListMessages, ReadMessages, SendMessage
 from services.cases.contract.types.dialogue import Dialogue
 
-MOST_SHOWN = 30
+MAX_SHOWN = 30
 FIELDS = {"text": "message_text", "kind": "message_kind"}
 """Maps request fields to form fields, which are prefixed as other forms also have `text`."""
 
 
 async def recent_messages(caller: Caller, case_id: str) -> Dialogue | None:
     """Return the case's latest messages, or None if they are unavailable."""
-    return await or_none(caller.call(ListMessages(case_id=case_id, limit=MOST_SHOWN)))
+    return await or_none(caller.call(ListMessages(case_id=case_id, limit=MAX_SHOWN)))
 
 
 async def mark_messages_read(caller: Caller, case_id: str, shown: Dialogue | None) -> None:

@@ -20,7 +20,7 @@ from services.cases.contract.operations.reading import ListCases
 from services.cases.contract.types.overview import CaseFilters
 
 FILTERS = ("status", "type", "waiting_on", "zone", "assignee", "due", "urgent", "sort")
-EVERY = "alle"
+ALL_CASES_TAB = "alle"
 """The slug of the unfiltered tab, which both portals have."""
 
 
@@ -73,7 +73,7 @@ class Listing:
     @classmethod
     def of(cls, query: ListingQuery, views: Sequence[View]) -> Listing:
         """Select the requested tab, or the first. A full case number searches all cases."""
-        wanted = EVERY if is_case_number(query.q) else query.vis
+        wanted = ALL_CASES_TAB if is_case_number(query.q) else query.vis
         view = next((view for view in views if view.slug == wanted), views[0])
         return cls(query.model_copy(update={"vis": view.slug}), view, views)
 
@@ -120,4 +120,4 @@ async def list_context(caller: Caller, listing: Listing) -> dict[str, Any]:
 
 def _address(filters: CaseFilters) -> str:
     chosen = filters.model_dump(mode="json", exclude_defaults=True, exclude_none=True)
-    return urlencode({"vis": EVERY, **chosen}, doseq=True)
+    return urlencode({"vis": ALL_CASES_TAB, **chosen}, doseq=True)

@@ -17,7 +17,7 @@ from services.chassis.objects import ObjectStore
 from services.documents.contract.types import CaseFiles, OmittedDocument
 
 
-class _Outlet(io.RawIOBase):
+class _ZipBuffer(io.RawIOBase):
     """A buffer that holds the ZIP writer's output until it is streamed."""
 
     def __init__(self) -> None:
@@ -45,7 +45,7 @@ def archive(objects: ObjectStore, files: CaseFiles, language: Language) -> Itera
     Raises NoSuchObject when a file is missing. The archive is then truncated, which unzip programs
     report.
     """
-    outlet = _Outlet()
+    outlet = _ZipBuffer()
     taken: set[str] = set()
     with ZipFile(outlet, "w") as packed:
         if files.omitted:

@@ -18,7 +18,7 @@ COLUMNS = (
 )
 
 
-async def journal_lines(
+async def stream_journal_csv(
     caller: Caller, asked: ListJournal, page: JournalPage
 ) -> AsyncIterator[bytes]:
     """Yield the CSV header and rows, fetching each page only when the client has read the last."""

@@ -7,7 +7,7 @@ from typing import Annotated
 from fastapi import Query
 from fastapi.responses import StreamingResponse
 
-from gateway.features.documents.journal_export import journal_lines
+from gateway.features.documents.journal_export import stream_journal_csv
 from gateway.platform.api.bodies import from_body
 from gateway.platform.api.router import WRITES, resource
 from gateway.platform.formats.spreadsheet import MEDIA_TYPE
@@ -46,7 +46,7 @@ async def export_journal(
 ) -> StreamingResponse:
     first = await caller.call(request)  # fail before streaming; later errors abort the download
     return StreamingResponse(
-        journal_lines(caller, request, first),
+        stream_journal_csv(caller, request, first),
         media_type=MEDIA_TYPE,
         headers={"Content-Disposition": 'attachment; filename="journal.csv"'},
     )

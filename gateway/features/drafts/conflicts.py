@@ -10,7 +10,7 @@ from typing import Any
 from fastapi import Request, Response
 
 from gateway.features.cases.case_page_data import documents_by_id
-from gateway.features.drafts.step_page import Place
+from gateway.features.drafts.step_page import DraftStep
 from gateway.platform.session import Caller
 from gateway.ui.case_type import fields_of
 from gateway.ui.form_answers import Answered, AnsweredStep, answers_by_step, as_written
@@ -39,7 +39,7 @@ class Choice:
 
 
 async def conflict_page(
-    request: Request, caller: Caller, here: Place, conflicts: Iterable[FieldConflict]
+    request: Request, caller: Caller, here: DraftStep, conflicts: Iterable[FieldConflict]
 ) -> Response:
     """Render the conflicting answers side by side, preserving the user's input."""
     documents = await documents_by_id(caller, here.case.case_id)
@@ -69,7 +69,7 @@ def _read(text: str) -> Any:
         return text
 
 
-def _choice(here: Place, conflict: FieldConflict, documents: dict[str, DocumentView]) -> Choice:
+def _choice(here: DraftStep, conflict: FieldConflict, documents: dict[str, DocumentView]) -> Choice:
     def shown(value: Any) -> AnsweredStep:
         if conflict.unfinished:
             label = fields_of(here.type)[conflict.field].label

@@ -13,12 +13,12 @@ from services.cases.contract.types.case import CaseView
 from services.cases.contract.types.drafts import DraftComparison
 
 Values = dict[str, Any]
-ROUNDS = 3
+MAX_MERGE_ATTEMPTS = 3
 """Maximum merge attempts when other users save concurrently."""
 
 
 @dataclass(frozen=True)
-class Written:
+class PostedAnswers:
     """The answers posted by a form page, the draft version they are based on, and the page's id."""
 
     case: CaseView
@@ -40,7 +40,7 @@ class Saved:
         return {name: value for name, value in values.items() if name not in theirs}
 
 
-async def save(caller: Caller, written: Written, step: str = "all") -> CaseView:
+async def save(caller: Caller, written: PostedAnswers, step: str = "all") -> CaseView:
     """Save answers, even incomplete ones. Raises StaleVersion, ActionNotOpen or InvalidForm."""
     return await caller.call(
         SaveForm(
@@ -53,7 +53,7 @@ async def save(caller: Caller, written: Written, step: str = "all") -> CaseView:
     )
 
 
-async def save_beside_others(caller: Caller, written: Written) -> Saved:
+async def save_and_merge(caller: Caller, written: PostedAnswers) -> Saved:
     """Save answers, preserving other users' changes and reporting conflicts unresolved.
 
     Raises ActionNotOpen, InvalidForm, or StaleVersion if others save during every merge attempt.
@@ -62,12 +62,12 @@ async def save_beside_others(caller: Caller, written: Written) -> Saved:
         return Saved(await save(caller, written))
     except RemoteRefusal as refusal:
         stale = refusal
-    for attempt in range(ROUNDS):
+    for attempt in range(MAX_MERGE_ATTEMPTS):
         if stale.code != "StaleVersion":
             break
         others = await compare_with_saved(caller, written)
         try:
-            now = await _take_in(caller, written, others, f"beside{attempt}")
+            now = await _save_own_changes(caller, written, others, f"beside{attempt}")
         except RemoteRefusal as refusal:
             stale = refusal
         else:
@@ -75,7 +75,7 @@ async def save_beside_others(caller: Caller, written: Written) -> Saved:
     raise stale
 
 
-async def compare_with_saved(caller: Caller, written: Written) -> DraftComparison:
+async def compare_with_saved(caller: Caller, written: PostedAnswers) -> DraftComparison:
     """Compare the posted answers with the changes that other users have saved since."""
     return await caller.call(
         CompareDraft(
@@ -87,8 +87,8 @@ async def compare_with_saved(caller: Caller, written: Written) -> DraftCompariso
     )
 
 
-async def _take_in(
-    caller: Caller, written: Written, others: DraftComparison, step: str
+async def _save_own_changes(
+    caller: Caller, written: PostedAnswers, others: DraftComparison, step: str
 ) -> CaseView:
     if not others.mine:
         return await caller.call(GetCase(case_id=written.case.case_id))

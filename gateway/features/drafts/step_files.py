@@ -7,7 +7,7 @@ from typing import Any
 
 from fastapi import Request
 
-from gateway.features.drafts.step_page import Place
+from gateway.features.drafts.step_page import DraftStep
 from gateway.platform.problem import FieldProblem, Problem
 from gateway.platform.rpc import RemoteRefusal
 from gateway.platform.session import Caller
@@ -18,7 +18,7 @@ Values = dict[str, Any]
 
 
 async def take_files(
-    request: Request, caller: Caller, here: Place, form: PostedForm, values: Values
+    request: Request, caller: Caller, here: DraftStep, form: PostedForm, values: Values
 ) -> Problem | None:
     """Upload the step's files and add their ids to `values`. Return a rejected file's error."""
     for view in here.step.fields:

@@ -24,11 +24,11 @@ from services.cases.contract.types.drafts import Duplicate
 from services.cases.contract.types.forms import CheckView
 from services.chassis import clock
 
-STILL_THERE = timedelta(minutes=15)
+RECENT_EDIT_WINDOW = timedelta(minutes=15)
 
 
 @dataclass(frozen=True)
-class Place:
+class DraftStep:
     """A draft, its case type and the form step being edited."""
 
     case: CaseView
@@ -52,7 +52,7 @@ class Place:
 async def step_page(
     request: Request,
     caller: Caller,
-    here: Place,
+    here: DraftStep,
     *,
     problem: Problem | None = None,
     typed: dict[str, Any] | None = None,
@@ -96,10 +96,10 @@ async def step_page(
 
 def is_recent(at: datetime) -> bool:
     """Return whether a save is recent enough that its author may still be editing."""
-    return clock.now() - at < STILL_THERE
+    return clock.now() - at < RECENT_EDIT_WINDOW
 
 
-def _duplicates(here: Place, check: CheckView | None) -> list[Duplicate]:
+def _duplicates(here: DraftStep, check: CheckView | None) -> list[Duplicate]:
     """Return possible duplicate cases, but only on the step that has the property field."""
     places = any(view.type == "properties" for view in here.step.fields)
     return check.duplicates if check and places else []

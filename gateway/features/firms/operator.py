@@ -46,7 +46,7 @@ LETTERS: dict[str, FirmDecision] = {
     "opphev": "lifted",
 }
 """The actions that send the firm a decision letter."""
-SEVERAL = ("professions",)
+MULTI_VALUE_FIELDS = ("professions",)
 """The form fields that can have several values."""
 
 
@@ -130,7 +130,9 @@ async def decide_firm(request: Request, caller: Registrar, firm_id: str, move: s
         raise PageNotFound
     operation, fields = MOVES[move]
     form = await read_form(request)
-    said = {name: form.all(name) if name in SEVERAL else form.text(name) for name in fields}
+    said = {
+        name: form.all(name) if name in MULTI_VALUE_FIELDS else form.text(name) for name in fields
+    }
     await submit(request, caller, operation, firm_id=firm_id, **said)
     return redirect(f"/foretak/{form.text('into') if move == 'sla-sammen' else firm_id}")
 

@@ -24,7 +24,7 @@ from services.notify.contract.types.news import NewsList, NewsRow
 from services.notify.contract.types.public_notices import PublicNotices, PublicNoticeView
 from services.notify.contract.types.seminars import SeminarList, SeminarRow
 
-SECONDS = 2.0
+CACHE_SECONDS = 2.0
 NEWS_SHOWN = 3
 SEMINARS_SHOWN = 2
 
@@ -39,28 +39,28 @@ class FrontPage:
     types: list[CaseTypeSummary]
 
 
-class _Questions:
+class _CachedQueries:
     """The cached service queries behind one utility's front page."""
 
     def __init__(self, services: Services, utility: str) -> None:
         self.notices = LastKnown(
             lambda: services.call(ListPublicNotices(utility=utility, which="holding")),
-            SECONDS,
+            CACHE_SECONDS,
             PublicNotices(items=[]),
         )
         self.news = LastKnown(
             lambda: services.call(ListNews(utility=utility, limit=NEWS_SHOWN)),
-            SECONDS,
+            CACHE_SECONDS,
             NewsList(items=[]),
         )
         self.seminars = LastKnown(
             lambda: services.call(ListSeminars(utility=utility, limit=SEMINARS_SHOWN)),
-            SECONDS,
+            CACHE_SECONDS,
             SeminarList(items=[]),
         )
         self.types = LastKnown(
             lambda: services.call(ListCaseTypes(utility=utility)),
-            SECONDS,
+            CACHE_SECONDS,
             Catalogue(items=[], opens_at=None),
         )
 
@@ -70,7 +70,7 @@ class FrontPageCache:
 
     def __init__(self, services: Services) -> None:
         self._services = services
-        self._asked: dict[str, _Questions] = {}
+        self._asked: dict[str, _CachedQueries] = {}
 
     def on_event(self, envelope: Envelope) -> None:
         """Expire the cached notices, news or seminars when one is published or withdrawn."""
@@ -88,7 +88,7 @@ class FrontPageCache:
         """Return a utility's front page, with stale or empty parts if a service is down."""
         utility = utility_shown(utility)
         if utility not in self._asked:
-            self._asked[utility] = _Questions(self._services, utility)
+            self._asked[utility] = _CachedQueries(self._services, utility)
         asked = self._asked[utility]
         notices, news, seminars, types = await asyncio.gather(
             asked.notices.get(), asked.news.get(), asked.seminars.get(), asked.types.get()

@@ -14,7 +14,7 @@ from gateway.emergency.duty_centre import duty_centre_of
 from gateway.emergency.lane import EmergencyLane
 from gateway.emergency.receipt import Receipt, secret_of
 from gateway.emergency.report import EmergencyBody
-from gateway.features.incidents.photos import own_report, take_photo
+from gateway.features.incidents.photos import own_report, upload_photo
 from gateway.platform.api.bodies import PathId
 from gateway.platform.api.json_types import TYPES_OF_JSON
 from gateway.platform.api.photo_form import PHOTO_FORM
@@ -70,7 +70,7 @@ async def follow_report(
 async def send_photo(
     http: Request, caller: AnyOrigin, reference: PathId, secret: PathId
 ) -> Response:
-    await take_photo(http, caller, await own_report(http, caller, reference, secret))
+    await upload_photo(http, caller, await own_report(http, caller, reference, secret))
     return Response(status_code=204)
 
 

@@ -10,7 +10,7 @@ from gateway.emergency import receipt
 from gateway.emergency.duty_centre import duty_centre_of
 from gateway.emergency.lane import EmergencyLane
 from gateway.emergency.report import EmergencyBody
-from gateway.features.incidents.photos import own_report, take_photo
+from gateway.features.incidents.photos import own_report, upload_photo
 from gateway.features.incidents.reporter import find_reporter
 from gateway.platform.session import AnyOrigin, Caller
 from gateway.platform.state import gateway_of
@@ -45,7 +45,7 @@ async def report_emergency(request: Request, caller: AnyOrigin) -> Response:
     form = await read_form(request)
     values = _values(form)
     if form.text("from_device"):
-        values["reporter"] = await _with_who_is_known(request, caller, values["reporter"])
+        values["reporter"] = await _fill_from_session(request, caller, values["reporter"])
     body = validate(EmergencyBody, values)
     utility = await duty_centre_of(request, caller)
     facts = {**body.facts(), "utility": utility, "language": caller.language}
@@ -81,11 +81,11 @@ async def send_photo(request: Request, caller: AnyOrigin, reference: str, secret
     """Add one photo to a submitted report, for browsers without JavaScript."""
     report = await own_report(request, caller, reference, secret)
     caller = with_idempotency_key(caller, await read_form(request))
-    await take_photo(request, caller, report)
+    await upload_photo(request, caller, report)
     return redirect(f"/akutt/{reference}/{secret}?bilde=mottatt")
 
 
-async def _with_who_is_known(
+async def _fill_from_session(
     request: Request, caller: Caller, said: dict[str, str]
 ) -> dict[str, str]:
     """Fill empty reporter fields from the session, which a cached offline form could not do."""

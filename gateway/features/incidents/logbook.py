@@ -24,7 +24,7 @@ def heading(caller: Caller) -> bytes:
     return (BOM + lines([[say(f"logbook.column.{column}") for column in COLUMNS]])).encode()
 
 
-async def log_lines(
+async def stream_logbook_csv(
     caller: Caller, portal: str, asked: ReadLogbook, page: Logbook
 ) -> AsyncIterator[bytes]:
     """Yield the CSV header and rows, fetching each page only when the client has read the last.
@@ -39,7 +39,7 @@ async def log_lines(
         page = await caller.call(asked.model_copy(update={"cursor": page.next}))
 
 
-def lines_of(caller: Caller, portal: str, incident: IncidentView) -> bytes:
+def incident_log_csv(caller: Caller, portal: str, incident: IncidentView) -> bytes:
     """Return one incident's log as CSV."""
     return heading(caller) + lines(_rows(incident, caller, portal)).encode()
 
@@ -52,7 +52,7 @@ def _rows(
     cause = say(f"incident.causes.{incident.cause}") if incident.cause else ""
     about = [incident.reference, incident.place, say(f"severity.{incident.severity}"), cause]
     for entry in incident.log:
-        what, phone = say(f"incident.did.{entry.kind}"), national(entry.phone)
+        what, phone = say(f"incident.did.{entry.kind}"), national_phone(entry.phone)
         answered = "" if entry.answered is None else say(f"answer.{_yes_or_no(entry.answered)}")
         text = entry.text
         if entry.photo:
@@ -65,7 +65,7 @@ def _yes_or_no(said: bool) -> str:
     return "yes" if said else "no"
 
 
-def national(phone: str) -> str:
+def national_phone(phone: str) -> str:
     """Format a phone number nationally, without the plus that spreadsheets read as a formula."""
     try:
         return show_phone(phone)

@@ -24,7 +24,7 @@ RETRY_SECONDS = 5
 
 
 @dataclass(frozen=True)
-class Photographed:
+class PhotoTarget:
     """An incident that the caller may add photos to."""
 
     reference: str
@@ -33,7 +33,7 @@ class Photographed:
     """`utility` and `source` are set only for an anonymous reporter's upload."""
 
 
-async def own_report(request: Request, caller: Caller, reference: str, secret: str) -> Photographed:
+async def own_report(request: Request, caller: Caller, reference: str, secret: str) -> PhotoTarget:
     """Authorise a reporter's photo upload by the report's secret, before reading the body.
 
     Raises PageNotFound, TooManyRequests, or OutOfService until the duty centre has the report.
@@ -41,18 +41,18 @@ async def own_report(request: Request, caller: Caller, reference: str, secret: s
     gateway_of(request).rates.count_stranger(caller.address, writes=True)
     ensure_own(reference, secret)
     try:
-        told = await caller.call(FollowReport(reference=reference))
+        report = await caller.call(FollowReport(reference=reference))
     except RemoteRefusal:  # notify has not received the report yet
         raise OutOfService(retry_after=RETRY_SECONDS) from None
-    return Photographed(reference, told.utility, told.source)
+    return PhotoTarget(reference, report.utility, report.source)
 
 
-async def incident_on_duty(caller: Caller, reference: str) -> Photographed:
+async def incident_on_duty(caller: Caller, reference: str) -> PhotoTarget:
     """Authorise a duty officer's photo upload to an incident. Raises IncidentNotFound."""
-    return Photographed((await caller.call(GetIncident(reference=reference))).reference)
+    return PhotoTarget((await caller.call(GetIncident(reference=reference))).reference)
 
 
-async def take_photo(request: Request, caller: Caller, incident: Photographed) -> None:
+async def upload_photo(request: Request, caller: Caller, incident: PhotoTarget) -> None:
     """Upload the form's `photo`. It appears in the incident log after inspection.
 
     Raises InvalidRequest if there is no photo, and the errors of `StartPhoto`.

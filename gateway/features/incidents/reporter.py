@@ -30,9 +30,9 @@ class KnownReporter:
     orgnr: str = ""
 
 
-async def find_reporter(request: Request, stranger: Caller) -> KnownReporter:
+async def find_reporter(request: Request, anonymous: Caller) -> KnownReporter:
     """Return the reporter details found within one second; anonymous if identity is down."""
-    found = KnownReporter(stranger)
+    found = KnownReporter(anonymous)
     with suppress(CallFailed, Refusal, TimeoutError):
         async with asyncio.timeout(LONGEST_WAIT):
             caller = await recognise(request, gateway_of(request), required=False, any_origin=True)

@@ -8,10 +8,10 @@ from fastapi import Query, Request, Response
 from starlette.responses import RedirectResponse
 
 from gateway.features.login.pages.login import (
-    HOME,
+    HOME_PAGES,
     login_page,
-    login_under_way,
     open_portal,
+    pending_login,
     remember_login,
     to_second_factor,
 )
@@ -36,7 +36,7 @@ async def go_to_provider(
 ) -> Response:
     """Redirect to the SSO provider. This is a GET, as the CSP forbids cross-site form targets."""
     if caller.session:
-        return redirect(local_path(til, HOME[caller.portal]))
+        return redirect(local_path(til, HOME_PAGES[caller.portal]))
     try:
         sent = await caller.call(BeginProviderLogin(utility=caller.default_utility))
     except FAILURES as failure:
@@ -48,9 +48,9 @@ async def go_to_provider(
 
 
 @router.get(PATH + "/svar")
-async def come_back(request: Request, caller: Public) -> Response:
+async def complete_provider_login(request: Request, caller: Public) -> Response:
     """Handle the SSO callback: open the session, or continue to the portal's second factor."""
-    login = login_under_way(request)
+    login = pending_login(request)
     asked = request.query_params
     values = {
         "attempt": login_attempt(request),

@@ -15,10 +15,10 @@ from services.notify.contract.events.public_files import PublicFilesChanged
 from services.notify.contract.operations.manual import ListManualChapters, NoteManualQuestion
 from services.notify.contract.types.manual import ManualChapters
 
-SECONDS = 60.0
+CACHE_SECONDS = 60.0
 LONGEST_WAIT = 1.0
 """Seconds to wait for an unanswered search to be recorded before giving up."""
-MOST_LETTERS = 200
+MAX_QUESTION_LENGTH = 200
 CHANGES = {ManualChanged.type_name(), PublicFilesChanged.type_name()}
 
 
@@ -40,7 +40,7 @@ class Library:
         if utility not in self._own:
             self._own[utility] = LastKnown(
                 lambda: self._services.call(ListManualChapters(utility=utility)),
-                SECONDS,
+                CACHE_SECONDS,
                 ManualChapters(items=[]),
             )
         own = await self._own[utility].get()
@@ -66,7 +66,7 @@ class Library:
     async def note_unanswered(self, caller: Caller, question: str) -> None:
         """Record an unanswered search anonymously. A slow or failed call is ignored."""
         asked = NoteManualQuestion(
-            utility=caller.utility, portal=caller.portal, words=question[:MOST_LETTERS]
+            utility=caller.utility, portal=caller.portal, words=question[:MAX_QUESTION_LENGTH]
         )
         nobody = self._services.call(asked, key=caller.key, trace=caller.trace)
         await or_none(nobody, within=LONGEST_WAIT)

@@ -20,7 +20,7 @@ from services.chassis.objects import NoSuchObject, ObjectStore
 from services.documents.contract.manual import PrintedChapter, PrintedPart
 from services.documents.contract.operations import PrintManual
 
-MOST_KEPT = 12
+MAX_CACHED = 12
 """Maximum number of cached PDFs, each a few hundred kilobytes."""
 FREEZE = "{{freeze}}"
 """The placeholder for current freeze windows, which is removed from the PDF."""
@@ -60,7 +60,7 @@ class Printer:
                 made = await caller.call(asked.model_copy(update={"pictures": pictures}))
                 self._kept[version] = base64.b64decode(made.pdf)
             self._kept.move_to_end(version)
-            if len(self._kept) > MOST_KEPT:
+            if len(self._kept) > MAX_CACHED:
                 self._kept.popitem(last=False)
             return self._kept[version]
 

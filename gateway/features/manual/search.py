@@ -20,23 +20,23 @@ from services.chassis.norway import plain_words
 _WORDS: Mapping[str, str] = yaml.safe_load(
     Path(__file__).with_name("words.yaml").read_text("utf-8")
 )
-ASIDE = frozenset(plain_words(_WORDS["aside"]))
+STOP_WORDS = frozenset(plain_words(_WORDS["aside"]))
 """Stop words, which are ignored in both the index and the query."""
 _ENDINGS = sorted(_WORDS["endings"].split(), key=len, reverse=True)
 _SHORTEST_STEM = 3
 _SHORTEST_PART = 4
 """Minimum length of a substring match. Shorter words occur inside too many others."""
-_SHORTEST_BLURRED = 5
+_SHORTEST_FUZZY = 5
 
 TITLE, ASKED_AS, CHAPTER, TEXT = 8.0, 8.0, 3.0, 1.0
 """The weight of a word by the field in which it occurs."""
-SAME, BENT, MISSPELT, LONGER, PART = 1.0, 0.9, 0.7, 0.6, 0.5
+SAME, INFLECTED, MISSPELT, LONGER, PART = 1.0, 0.9, 0.7, 0.6, 0.5
 """Score factors by match type: exact, inflected, misspelt, inside a longer word, compound's end."""
-MUST_FIT = 0.35
+MIN_MATCH_SHARE = 0.35
 """The minimum share of the query, by weight, that a section must match."""
 UNKNOWN = 0.5
 """The weight of a query word absent from the manual, relative to the manual's rarest words."""
-MOST_HITS = 10
+MAX_HITS = 10
 
 
 @dataclass(frozen=True)
@@ -59,12 +59,12 @@ class Index:
                 self._weights[word][number] = max(before, weight)
         self._blurred: dict[str, set[str]] = defaultdict(set)
         for word in self._weights:
-            for blurred in _blur(word):
+            for blurred in _deletion_variants(word):
                 self._blurred[blurred].add(word)
 
     def search(self, question: str) -> list[Hit]:
         """Return the best matching section of each matching chapter, best first."""
-        asked = [word for word in dict.fromkeys(plain_words(question)) if word not in ASIDE]
+        asked = [word for word in dict.fromkeys(plain_words(question)) if word not in STOP_WORDS]
         found = [self._find(stem(word)) for word in asked]
         if not any(found):
             return []
@@ -77,18 +77,22 @@ class Index:
                 fits[number] += each
         best: dict[str, Hit] = {}
         for number, _ in sorted(scores.items(), key=lambda pair: (-pair[1], pair[0])):
-            if fits[number] >= MUST_FIT * sum(worth):
+            if fits[number] >= MIN_MATCH_SHARE * sum(worth):
                 best.setdefault(self._hits[number].chapter.slug, self._hits[number])
-        return list(best.values())[:MOST_HITS]
+        return list(best.values())[:MAX_HITS]
 
     def _find(self, asked: str) -> Mapping[int, float]:
         """Return the score of each section that contains the stem or a similar one."""
         alike = {word: fit for word in self._weights if (fit := _fit(asked, word))}
         best = max(alike.values(), default=0.0)
         if best <= PART:
-            close = {word for blurred in _blur(asked) for word in self._blurred.get(blurred, ())}
+            close = {
+                word
+                for blurred in _deletion_variants(asked)
+                for word in self._blurred.get(blurred, ())
+            }
             alike |= dict.fromkeys(close, MISSPELT)
-        elif best >= BENT:  # a close match excludes matches on compound parts
+        elif best >= INFLECTED:  # a close match excludes matches on compound parts
             alike = {word: fit for word, fit in alike.items() if fit != PART}
         places: dict[int, float] = {}
         for word, fit in alike.items():
@@ -120,7 +124,7 @@ def _weighted(hit: Hit) -> Iterator[tuple[str, float]]:
         (hit.place.text, TEXT),
     ):
         for word in plain_words(text):
-            if word not in ASIDE:
+            if word not in STOP_WORDS:
                 yield stem(word), weight
 
 
@@ -136,14 +140,14 @@ def _fit(asked: str, word: str) -> float:
     if len(shorter) < _SHORTEST_PART:
         return 0.0
     if longer.startswith(shorter) and len(longer) - len(shorter) < _SHORTEST_PART:
-        return BENT
+        return INFLECTED
     if longer == word:
         return LONGER if shorter in longer else 0.0
     return PART if longer.endswith(shorter) else 0.0
 
 
-def _blur(word: str) -> set[str]:
+def _deletion_variants(word: str) -> set[str]:
     """Return the word and its one-letter deletions. Words one edit apart share a variant."""
-    if len(word) < _SHORTEST_BLURRED:
+    if len(word) < _SHORTEST_FUZZY:
         return set()
     return {word, *(word[:at] + word[at + 1 :] for at in range(len(word)))}

@@ -25,13 +25,13 @@ async def ask(request: Request, caller: Public) -> Response:
     email = (await read_form(request)).text("email")
     asked = {"utility": caller.utility, "email": email, "language": caller.language}
     await submit(request, caller, AskForNews, **asked)
-    return await _said(request, caller, "asked")
+    return await _subscription_page(request, caller, "asked")
 
 
 @router.get("/nyheter/bekreft/{secret}")
 async def show_confirmation(request: Request, caller: Public) -> Response:
     """Ask the recipient to confirm the news subscription."""
-    return await _said(request, caller, "confirm")
+    return await _subscription_page(request, caller, "confirm")
 
 
 @router.post("/nyheter/bekreft/{secret}")
@@ -39,13 +39,13 @@ async def show_confirmation(request: Request, caller: Public) -> Response:
 async def confirm(request: Request, caller: Public, secret: str) -> Response:
     """Confirm the news subscription."""
     await submit(request, caller, ConfirmNews, secret=secret)
-    return await _said(request, caller, "confirmed")
+    return await _subscription_page(request, caller, "confirmed")
 
 
 @router.get("/nyheter/avslutt/{secret}")
 async def show_end(request: Request, caller: Public) -> Response:
     """Ask the recipient to confirm unsubscribing from news."""
-    return await _said(request, caller, "end")
+    return await _subscription_page(request, caller, "end")
 
 
 @router.post("/nyheter/avslutt/{secret}")
@@ -53,8 +53,8 @@ async def show_end(request: Request, caller: Public) -> Response:
 async def end(request: Request, caller: Public, secret: str) -> Response:
     """End the news subscription."""
     await submit(request, caller, EndNews, secret=secret)
-    return await _said(request, caller, "ended")
+    return await _subscription_page(request, caller, "ended")
 
 
-async def _said(request: Request, caller: Caller, what: str) -> Response:
+async def _subscription_page(request: Request, caller: Caller, what: str) -> Response:
     return await page(request, caller, "contractor/news_by_mail.html", what=what)

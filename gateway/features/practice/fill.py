@@ -33,9 +33,9 @@ from services.notify.contract.types.emergencies import EmergencyReport
 
 log = logger(__name__)
 Reply = TypeVar("Reply", bound=BaseModel)
-CASES_AT_ONCE = 2
+MAX_CONCURRENT_CASES = 2
 """Maximum cases seeded concurrently per gateway process, to leave capacity for real work."""
-NOT_HEARD_OF_YET = {"NotADutyOfficer", "CaseUnknown", "DocumentNotReady"}
+RETRY_CODES = {"NotADutyOfficer", "CaseUnknown", "DocumentNotReady"}
 """Errors to retry: they mean that a service has not yet consumed another service's event."""
 TRIES, PAUSE_SECONDS = 20, 0.5
 HAND_OVER = time(8)
@@ -43,7 +43,7 @@ ZONE = "ovelse"
 
 
 @dataclass(frozen=True)
-class _Somebody:
+class _FictionalUser:
     """A service client that acts as one of a practice's fictional users."""
 
     services: Services
@@ -56,7 +56,7 @@ class _Somebody:
             try:
                 return await self.services.call(request, token=self.token, key=key, trace=key)
             except RemoteRefusal as refusal:
-                if refusal.code not in NOT_HEARD_OF_YET:
+                if refusal.code not in RETRY_CODES:
                     raise
             await asyncio.sleep(PAUSE_SECONDS)
         return await self.services.call(request, token=self.token, key=key, trace=key)
@@ -71,7 +71,7 @@ class PracticeFilling:
     def __init__(self, services: Services, objects: ObjectStore) -> None:
         self._services = services
         self._objects = objects
-        self._turns = asyncio.Semaphore(CASES_AT_ONCE)
+        self._turns = asyncio.Semaphore(MAX_CONCURRENT_CASES)
         self._under_way: set[asyncio.Task[None]] = set()
 
     def begin(self, cast: PracticeCast) -> None:
@@ -82,7 +82,7 @@ class PracticeFilling:
 
     async def _fill(self, cast: PracticeCast) -> None:
         people = {
-            name: _Somebody(self._services, getattr(cast, name))
+            name: _FictionalUser(self._services, getattr(cast, name))
             for name in ("firm", "staff", "colleague", "neighbour")
         }
         await self._try("zone", _set_up_zone(people["colleague"]))
@@ -97,7 +97,7 @@ class PracticeFilling:
             except CallFailed as problem:
                 log.warning("practice_incomplete", missing=what, problem=str(problem))
 
-    async def _make_case(self, planned: PlannedCase, people: dict[str, _Somebody]) -> None:
+    async def _make_case(self, planned: PlannedCase, people: dict[str, _FictionalUser]) -> None:
         firm = people["neighbour" if planned.neighbour else "firm"]
         form = plan().forms[planned.form]
         case = await firm.does(CreateCase(type=form.type, title=planned.title))
@@ -109,11 +109,11 @@ class PracticeFilling:
         await firm.does(SaveForm(case_id=case.case_id, version=case.version, values=values))
         for name in planned.moves:
             move = MOVES[name]
-            somebody = firm if move.by == "firm" else people[move.by]
+            user = firm if move.by == "firm" else people[move.by]
             case = await firm.does(GetCase(case_id=case.case_id))
-            await somebody.does(move.request(case))
+            await user.does(move.request(case))
 
-    async def _upload(self, firm: _Somebody, case_id: str, kind: str) -> str:
+    async def _upload(self, firm: _FictionalUser, case_id: str, kind: str) -> str:
         content = PLAN_OF_PIPES.read_bytes()
         announced = StartUpload(
             case_id=case_id, filename=PLAN_OF_PIPES.name, size=len(content), kind=kind
@@ -124,18 +124,18 @@ class PracticeFilling:
         return (await firm.does(CompleteUpload(upload_id=upload.upload_id))).document_id
 
 
-async def _set_up_zone(colleague: _Somebody) -> None:
+async def _set_up_zone(colleague: _FictionalUser) -> None:
     everywhere = ZoneRange(kommunenr=KOMMUNENR, gnr_from=1, gnr_to=99_999)
     await colleague.does(SetZone(code=ZONE, name="Øvingssonen", ranges=[everywhere]))
 
 
-async def _set_up_duty(player: _Somebody, cast: PracticeCast) -> None:
+async def _set_up_duty(player: _FictionalUser, cast: PracticeCast) -> None:
     """Put the practising user on call and report a sample leak."""
     since = clock.today() - timedelta(days=1)
     turns = SetRotation(
         line="first", begins_on=since, hand_over=HAND_OVER, days=7, people=[cast.player_id]
     )
     await player.does(turns)
-    told = {"reference": new_reference(), "utility": cast.utility, "reported_at": clock.now()}
-    report = EmergencyReport.model_validate({**told, **plan().emergency})
-    await _Somebody(player.services, "").does(ReportEmergency(report=report))
+    metadata = {"reference": new_reference(), "utility": cast.utility, "reported_at": clock.now()}
+    report = EmergencyReport.model_validate({**metadata, **plan().emergency})
+    await _FictionalUser(player.services, "").does(ReportEmergency(report=report))

@@ -34,7 +34,7 @@ Path = Annotated[str, Query(max_length=200)]
 async def show_practice(request: Request, caller: SignedIn) -> Response:
     """Show the practice's tasks and messages, first entering it if on a real utility's portal."""
     if not is_practice(caller.utility):
-        return await _go(request, caller, OpenPractice())
+        return await _open_practice(request, caller, OpenPractice())
     progress, sent = await asyncio.gather(
         progress_of(caller), or_none(caller.call(ListPracticeMessages()))
     )
@@ -48,7 +48,7 @@ async def show_practice(request: Request, caller: SignedIn) -> Response:
 
 
 @router.get(f"{HOME}/inn")
-async def come_in(
+async def enter_practice(
     request: Request, caller: Arriving, billett: Path = "", til: Path = HOME
 ) -> Response:
     """Exchange a ticket for a session.
@@ -76,7 +76,7 @@ async def change_sides(
         raise PageNotFound
     portal = "operator" if kollega else OTHER_SIDE[caller.portal]
     asked = OpenPractice.model_validate({"portal": portal, "as_colleague": bool(kollega)})
-    return await _go(request, caller, asked, til)
+    return await _open_practice(request, caller, asked, til)
 
 
 @router.get(f"{HOME}/ut")
@@ -89,14 +89,16 @@ async def leave(request: Request, caller: SignedIn) -> Response:
 
 @router.post(f"{HOME}/nullstill")
 @on_refusal(show_practice)
-async def begin_anew(request: Request, caller: SignedIn) -> Response:
+async def reset_practice(request: Request, caller: SignedIn) -> Response:
     """Reset the practice to its initial cases."""
     if not is_practice(caller.utility):
         raise PageNotFound
-    return await _go(request, caller, OpenPractice(afresh=True))
+    return await _open_practice(request, caller, OpenPractice(afresh=True))
 
 
-async def _go(request: Request, caller: Caller, asked: OpenPractice, til: str = HOME) -> Response:
+async def _open_practice(
+    request: Request, caller: Caller, asked: OpenPractice, til: str = HOME
+) -> Response:
     """Open a practice and redirect to the training utility's portal with a ticket.
 
     Other portals must link here with GET, because the CSP forbids cross-site form targets.

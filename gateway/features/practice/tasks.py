@@ -22,7 +22,7 @@ TaskName = Literal[
     "approve_documentation",
 ]
 """The exercise's case actions, in order."""
-OF_THE_FIRM = {"submit", "supplement", "deliver_completion", "deliver_item"}
+FIRM_TASKS = {"submit", "supplement", "deliver_completion", "deliver_item"}
 
 
 @dataclass(frozen=True)
@@ -54,7 +54,7 @@ async def progress_of(caller: Caller) -> Progress:
     entries = await or_none(caller.call(GetTimeline(case_id=case_id))) if case_id else None
     happened = {entry.action for entry in entries.items} if entries else set()
     tasks = [
-        Task(name, "contractor" if name in OF_THE_FIRM else "operator", name in happened)
+        Task(name, "contractor" if name in FIRM_TASKS else "operator", name in happened)
         for name in get_args(TaskName)
     ]
     return Progress(case_id, tasks)

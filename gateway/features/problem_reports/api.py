@@ -37,8 +37,8 @@ async def get_status(http: Request, caller: Public) -> PortalStatus:
 
 @router.post("/issues", status_code=201, summary="Report a problem with the portal")
 async def report_issue(caller: Public, request: Annotated[ReportIssue, _report]) -> Reported:
-    told = await caller.call(request)
-    return Reported(reference=told.reference, secret=secret_of(told.reference))
+    report = await caller.call(request)
+    return Reported(reference=report.reference, secret=secret_of(report.reference))
 
 
 @router.get("/issues/{reference}/{secret}", summary="Get a problem report's status")

@@ -24,7 +24,7 @@ from services.notify.contract.types.issues import WhichIssues
 
 router = operator_pages()
 Administrator = Annotated[Caller, operator("administrator")]
-MOST_TO_JOIN = 100
+MAX_MERGE_CANDIDATES = 100
 
 
 @router.get("/feilmeldinger")
@@ -46,7 +46,7 @@ async def show_issue(request: Request, caller: Administrator, reference: str) ->
     """Show a problem report, with its pictures if the documents service is available."""
     issue, others, pictures = await asyncio.gather(
         caller.call(GetIssue(reference=reference)),
-        caller.call(ListIssues(limit=MOST_TO_JOIN)),
+        caller.call(ListIssues(limit=MAX_MERGE_CANDIDATES)),
         or_none(caller.call(ListDocuments(case_id=reference))),
     )
     return await page(

@@ -52,7 +52,7 @@ async def show_issue_form(
 async def report_issue(request: Request, caller: Public) -> Response:
     """Submit a problem report and redirect to its status page, where pictures can be added."""
     form = await read_form(request)
-    told = await submit(
+    report = await submit(
         request,
         caller,
         ReportIssue,
@@ -62,7 +62,7 @@ async def report_issue(request: Request, caller: Public) -> Response:
         seen=_seen(request, form.text("page"), form.text("request_id")),
         language=caller.language,
     )
-    return redirect(f"/meld-feil/{told.reference}/{secret_of(told.reference)}")
+    return redirect(f"/meld-feil/{report.reference}/{secret_of(report.reference)}")
 
 
 @router.get("/meld-feil/{reference}/{secret}")

@@ -8,7 +8,7 @@ from fastapi import Request
 
 from gateway.emergency.keyed import keyed
 from gateway.emergency.sources import source_of
-from gateway.features.incidents.photos import Photographed, take_photo
+from gateway.features.incidents.photos import PhotoTarget, upload_photo
 from gateway.platform.refusals import PageNotFound
 from gateway.platform.session import Caller
 from services.notify.contract.operations.issues import FollowIssue
@@ -34,5 +34,5 @@ async def add_picture(request: Request, caller: Caller, issue: IssueProgress) ->
 
     The upload is always anonymous, because the picture belongs to no firm.
     """
-    pictured = Photographed(issue.reference, issue.utility, source_of(caller.address))
-    await take_photo(request, caller.signed_out(), pictured)
+    pictured = PhotoTarget(issue.reference, issue.utility, source_of(caller.address))
+    await upload_photo(request, caller.signed_out(), pictured)

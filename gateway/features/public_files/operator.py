@@ -108,7 +108,7 @@ async def _add(request: Request, caller: Caller, kind: PublicFileKind, shown_on:
     """Validate the file's texts first, so that no unused file is stored, then upload it."""
     async with request.form() as data:
         form = PostedForm(data)
-        operation, words = await _words(request, kind)
+        operation, words = await _read_texts(request, kind)
         validate(operation, {"shown_on": shown_on, "document_id": "new", **words})
         chosen = form.files("file")
         if not chosen:
@@ -124,12 +124,12 @@ async def _add(request: Request, caller: Caller, kind: PublicFileKind, shown_on:
 async def _put(
     request: Request, caller: Caller, kind: PublicFileKind, shown_on: str, document_id: str
 ) -> Response:
-    operation, words = await _words(request, kind)
+    operation, words = await _read_texts(request, kind)
     await submit(request, caller, operation, shown_on=shown_on, document_id=document_id, **words)
     return redirect(_home(shown_on))
 
 
-async def _words(
+async def _read_texts(
     request: Request, kind: PublicFileKind
 ) -> tuple[type[PutPicture | PutAttachment], dict[str, Any]]:
     """Return the request type for a kind of file, and its text fields from the form."""

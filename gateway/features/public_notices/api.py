@@ -79,7 +79,7 @@ async def public_notice_feed(
         [
             feed.Entry(
                 title=notice.title[language],
-                description=_everything(notice, language),
+                description=_full_text(notice, language),
                 address=f"{home}/driftsmeldinger/{notice.notice_id}",
                 published_at=notice.published_at,
             )
@@ -116,7 +116,7 @@ async def get_notice_map(
     )
 
 
-def _everything(notice: PublicNoticeView, language: Language) -> str:
+def _full_text(notice: PublicNoticeView, language: Language) -> str:
     """Return a notice's full text and advice, because feed readers may show nothing else."""
     note = notice.note.get(language) or notice.note.get("nb", "")
     return "\n".join(filter(None, (notice.lead[language], note, notice.advice[language])))

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable
 
-from gateway.features.incidents.logbook import national
+from gateway.features.incidents.logbook import national_phone
 from gateway.platform.formats.icalendar import CalendarEvent, global_uid, write
 from gateway.platform.formats.spreadsheet import BOM, lines
 from gateway.platform.texts import texts
@@ -64,7 +64,7 @@ def sign_up_file(rows: Iterable[SignUpRow], language: Language) -> bytes:
 def _cell(row: SignUpRow, column: str) -> str:
     value = getattr(row, column)
     if column == "phone":
-        return national(value)
+        return national_phone(value)
     if isinstance(value, list):
         return ", ".join(value)
     return "" if value is None else str(value)

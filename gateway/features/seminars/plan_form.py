@@ -9,16 +9,16 @@ from gateway.ui.forms import PostedForm
 from gateway.ui.positions import read_position
 from services.notify.contract.types.seminars import ProgrammeItem
 
-MOST_SLOTS = 8
+MAX_SLOTS = 8
 _PARTS = ("at", "title", "speaker")
-FIELDS = {f"slots.{place}.programme": f"slots.{place}.programme" for place in range(MOST_SLOTS)}
+FIELDS = {f"slots.{place}.programme": f"slots.{place}.programme" for place in range(MAX_SLOTS)}
 """Maps errors on any programme item to the slot's single programme text area."""
 
 
 def read_plan(form: PostedForm) -> dict[str, Any]:
     """Convert the seminar form to `WriteSeminar` fields."""
     lat, lon = read_position(form.text("position")) or (form.text("position") or None, None)
-    slots = [_slot(form, f"slots.{place}.") for place in range(MOST_SLOTS)]
+    slots = [_slot(form, f"slots.{place}.") for place in range(MAX_SLOTS)]
     while len(slots) > 1 and not any(slots[-1].values()):
         slots.pop()
     return {

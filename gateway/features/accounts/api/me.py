@@ -8,7 +8,7 @@ from fastapi import Query, Request, Response
 from fastapi.responses import StreamingResponse
 
 from gateway.features.accounts.audit_logs import WholeTrail, own_activity
-from gateway.features.accounts.own_data import Part, WholeExport, as_file, gather, page_of
+from gateway.features.accounts.own_data import Part, WholeExport, as_file, page_of, start_export
 from gateway.platform.api.bodies import from_body
 from gateway.platform.api.router import WRITES, resource
 from gateway.platform.session import SignedIn, cookies
@@ -84,7 +84,7 @@ async def list_activity(
     responses={200: {"model": WholeExport}},
 )
 async def export_me(caller: SignedIn) -> Response:
-    return as_file(await gather(caller))
+    return as_file(await start_export(caller))
 
 
 @router.get("/me/export/{part}", summary="List one service's part of your personal data")

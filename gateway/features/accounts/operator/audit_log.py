@@ -11,7 +11,7 @@ from urllib.parse import urlencode
 from fastapi import Query, Request, Response
 from pydantic import BaseModel, Field
 
-from gateway.features.accounts.audit_logs import WholeTrail, whole_trail
+from gateway.features.accounts.audit_logs import WholeTrail, search_audit_logs
 from gateway.platform.session import Caller, operator
 from gateway.ui.forms import FAILURES, problem_for, validate
 from gateway.ui.page import page
@@ -28,8 +28,8 @@ from services.identity.contract.operations.users import ListUsers
 router = operator_pages()
 Reader = Annotated[Caller, operator("administrator", "auditor")]
 _ID = re.compile(r"[0-9a-f]{32}")
-NOTHING = WholeTrail(items=[], chains=[], missing=[], next=None)
-MOST_MEANT = 10
+EMPTY_PAGE = WholeTrail(items=[], chains=[], missing=[], next=None)
+MAX_NAME_MATCHES = 10
 
 
 class TrailFilters(BaseModel):
@@ -48,24 +48,24 @@ class TrailFilters(BaseModel):
 
 
 @router.get("/sporing")
-async def show_trail(
+async def show_audit_log(
     request: Request, caller: Reader, typed: Annotated[TrailFilters, Query()]
 ) -> Response:
     """Show the audit log, newest first. The search is itself audited.
 
     If the person filter is a name, the page lists the matching people to choose from.
     """
-    problem, found = None, NOTHING
+    problem, found = None, EMPTY_PAGE
     meant = await _people_matching(caller, typed.person.strip())
     try:
         if meant is None:
-            filters = _trail_filters(typed)
+            filters = _request_filters(typed)
             if typed.case.strip():
                 filters["chain"] = await _chain_of_case(caller, typed.case)
-            found = await whole_trail(caller, validate(ListTrail, filters))
+            found = await search_audit_logs(caller, validate(ListTrail, filters))
     except FAILURES as failure:
         problem = problem_for(caller, failure)
-    kept = {name: value for name, value in typed.model_dump(exclude={"cursor"}).items() if value}
+    active = {name: value for name, value in typed.model_dump(exclude={"cursor"}).items() if value}
     return await page(
         request,
         caller,
@@ -78,12 +78,12 @@ async def show_trail(
         did=did,
         choices=choices(caller.language),
         chosen=_name_of(typed.person, found) if _ID.fullmatch(typed.person) else "",
-        query=urlencode(kept),
-        without_person=urlencode({k: v for k, v in kept.items() if k not in ("person", "chain")}),
+        query=urlencode(active),
+        without_person=urlencode({k: v for k, v in active.items() if k not in ("person", "chain")}),
     )
 
 
-def _trail_filters(typed: TrailFilters) -> dict[str, Any]:
+def _request_filters(typed: TrailFilters) -> dict[str, Any]:
     return {
         "person_id": typed.person.strip(),
         "tag": typed.what,
@@ -105,13 +105,13 @@ async def _chain_of_case(caller: Caller, number: str) -> str:
     return f"case:{cases[0].case_id}"
 
 
-async def _people_matching(caller: Caller, words: str) -> dict[str, str] | None:
+async def _people_matching(caller: Caller, query: str) -> dict[str, str] | None:
     """Return the names of matching people by id, or None if the query is empty or an id."""
-    if not words or _ID.fullmatch(words):
+    if not query or _ID.fullmatch(query):
         return None
     users, staff = await asyncio.gather(
-        caller.call(ListUsers(q=words, limit=MOST_MEANT)),
-        caller.call(ListStaff(q=words, limit=MOST_MEANT)),
+        caller.call(ListUsers(q=query, limit=MAX_NAME_MATCHES)),
+        caller.call(ListStaff(q=query, limit=MAX_NAME_MATCHES)),
     )
     named = {row.person_id: f"{row.name}, {row.firm_name}" for row in users.items}
     return named | {row.person_id: f"{row.name}, {row.email}" for row in staff.items}
@@ -124,12 +124,12 @@ def _name_of(person_id: str, found: WholeTrail) -> str:
     return now or then or person_id[-8:]
 
 
-def _day(join_point: str, *, after: int = 0) -> datetime | str | None:
+def _day(text: str, *, after: int = 0) -> datetime | str | None:
     """Parse a date and return midnight `after` days later. Invalid text is returned unchanged."""
-    if not join_point:
+    if not text:
         return None
     try:
-        day = datetime.strptime(join_point, "%Y-%m-%d").date()  # noqa: DTZ007 - date only
+        day = datetime.strptime(text, "%Y-%m-%d").date()  # noqa: DTZ007 - date only
     except ValueError:
-        return join_point
+        return text
     return start_of_day(day + timedelta(days=after))

@@ -16,14 +16,14 @@ from services.identity.contract.operations.people import GetMe
 
 
 @dataclass(frozen=True)
-class CameFor:
+class FirmPreselection:
     """The unverified firm and utility named in a login URL or form."""
 
     firm: Annotated[str, Query(max_length=100)] = ""
     utility: Annotated[str, Query(max_length=40)] = ""
 
     @classmethod
-    def of(cls, form: PostedForm) -> CameFor:
+    def of(cls, form: PostedForm) -> FirmPreselection:
         """Read the preselected firm and utility from the login form."""
         return cls(firm=form.text("firm")[:100], utility=form.text("utility")[:40])
 
@@ -37,7 +37,7 @@ class ChosenFirm:
     name: str
 
 
-async def chosen_firm(caller: Caller, came_for: CameFor) -> ChosenFirm | None:
+async def chosen_firm(caller: Caller, came_for: FirmPreselection) -> ChosenFirm | None:
     """Look up the preselected firm. Return None if none was given or it does not exist."""
     if not came_for.firm or caller.portal != "contractor":
         return None

@@ -67,7 +67,7 @@ async def _code_page(request: Request, caller: Caller, token: str, **values: Any
 
 @router.post("/invitasjon/{token}/kode")
 @on_refusal(_code_page)
-async def prove(request: Request, caller: Public, token: str) -> Response:
+async def verify_code(request: Request, caller: Public, token: str) -> Response:
     """Verify the SMS code and create the account, or resend the code."""
     form = await read_form(request)
     if form.text("go") == "resend":

@@ -7,7 +7,7 @@ from typing import Annotated
 from fastapi import Query, Request, Response
 
 from gateway.features.accounts.audit_logs import own_activity
-from gateway.features.accounts.own_data import as_file, gather
+from gateway.features.accounts.own_data import as_file, start_export
 from gateway.platform.rpc import or_none
 from gateway.platform.session import Public, SignedIn, cookies
 from gateway.platform.session.check import SessionCheck
@@ -22,7 +22,7 @@ from services.identity.contract.operations.privacy import EraseMe
 from services.identity.contract.operations.sessions import ActFor
 
 router = shared_pages()
-A_YEAR = 365 * 24 * 3600
+LANGUAGE_COOKIE_SECONDS = 365 * 24 * 3600
 
 
 @router.get("/min-side")
@@ -51,7 +51,12 @@ async def choose_language(request: Request, caller: Public) -> Response:
         gateway_of(request).part(SessionCheck).forget(caller.secret, caller.portal)
     response = redirect(local_path(form.text("til")))
     response.set_cookie(
-        cookies.LANGUAGE, language, max_age=A_YEAR, httponly=True, samesite="lax", path="/"
+        cookies.LANGUAGE,
+        language,
+        max_age=LANGUAGE_COOKIE_SECONDS,
+        httponly=True,
+        samesite="lax",
+        path="/",
     )
     return response
 
@@ -77,7 +82,7 @@ async def download_own_data(
     request: Request, caller: SignedIn, likevel: Annotated[str, Query(max_length=1)] = ""
 ) -> Response:
     """Download the personal data export. If a service is down, first ask whether to proceed."""
-    gathering = await gather(caller)
+    gathering = await start_export(caller)
     if gathering.missing and not likevel:
         missing = [each.part for each in gathering.missing]
         return await page(

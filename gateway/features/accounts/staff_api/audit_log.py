@@ -6,7 +6,7 @@ from typing import Annotated
 
 from fastapi import Query
 
-from gateway.features.accounts.audit_logs import WholeTrail, whole_trail
+from gateway.features.accounts.audit_logs import WholeTrail, search_audit_logs
 from gateway.platform.api.router import SESSION, resource
 from gateway.platform.session import Caller, operator
 from services.identity.contract.operations.trail import ListTrail
@@ -17,4 +17,4 @@ Reader = Annotated[Caller, operator("administrator", "auditor")]
 
 @router.get("/operator/audit", summary="Search the audit log, newest first")
 async def list_trail(caller: Reader, request: Annotated[ListTrail, Query()]) -> WholeTrail:
-    return await whole_trail(caller, request)
+    return await search_audit_logs(caller, request)

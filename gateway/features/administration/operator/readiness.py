@@ -24,7 +24,7 @@ from services.identity.contract.types.utilities import CoordinateSystem, Theme
 router = operator_pages()
 Administrator = Annotated[Caller, operator("administrator")]
 SYSTEMS: tuple[CoordinateSystem, ...] = get_args(CoordinateSystem)
-WHERE = {
+FIX_PAGES = {
     "sms": "/drift",
     "email": "/drift",
     "administrators": "/ansatte",
@@ -49,7 +49,7 @@ async def show_readiness(request: Request, caller: Administrator) -> Response:
         "operator/readiness.html",
         points=found.items,
         diagnosis=found.diagnosis,
-        where=WHERE,
+        where=FIX_PAGES,
     )
 
 

@@ -30,7 +30,7 @@ Administrator = Annotated[Caller, operator("administrator")]
 
 
 @dataclass(frozen=True)
-class Place:
+class MenuEntry:
     """An administration menu entry: URL, text keys, and required roles (empty for all staff)."""
 
     href: str
@@ -39,39 +39,39 @@ class Place:
     roles: tuple[str, ...] = ()
 
 
-PLACES = (
-    Place("/oppsett/klart", "ready.title", "administration.ready", ("administrator",)),
-    Place("/katalog", "type_desk.title", "administration.types", ("administrator",)),
-    Place("/soner", "zones.title", "administration.zones"),
-    Place("/nedetid", "freezes.title", "administration.freezes"),
-    Place(
+MENU = (
+    MenuEntry("/oppsett/klart", "ready.title", "administration.ready", ("administrator",)),
+    MenuEntry("/katalog", "type_desk.title", "administration.types", ("administrator",)),
+    MenuEntry("/soner", "zones.title", "administration.zones"),
+    MenuEntry("/nedetid", "freezes.title", "administration.freezes"),
+    MenuEntry(
         "/kontaktpunkter",
         "contacts.title",
         "administration.contacts",
         ("editor", "administrator", "duty_officer", "zone_operator"),
     ),
-    Place("/hjelpesider", "manual_desk.title", "manual_desk.place", ("editor",)),
-    Place("/ansatte", "staff.title", "administration.staff", ("administrator",)),
-    Place("/skjermer", "screens.title", "screens.lead", ("duty_officer", "administrator")),
-    Place("/oppsett", "setup.title", "administration.setup"),
-    Place("/oppsett/oving", "practices.title", "practices.lead", ("administrator",)),
-    Place("/import", "legacy.title", "administration.legacy", ("administrator",)),
-    Place("/sporing", "trail.title", "administration.trail", ("administrator", "auditor")),
-    Place("/meldinger", "sent_texts.title", "sent_texts.lead"),
-    Place("/feilmeldinger", "issues.title", "issues.lead", ("administrator",)),
-    Place("/drift", "running.title", "administration.running", ("administrator",)),
+    MenuEntry("/hjelpesider", "manual_desk.title", "manual_desk.place", ("editor",)),
+    MenuEntry("/ansatte", "staff.title", "administration.staff", ("administrator",)),
+    MenuEntry("/skjermer", "screens.title", "screens.lead", ("duty_officer", "administrator")),
+    MenuEntry("/oppsett", "setup.title", "administration.setup"),
+    MenuEntry("/oppsett/oving", "practices.title", "practices.lead", ("administrator",)),
+    MenuEntry("/import", "legacy.title", "administration.legacy", ("administrator",)),
+    MenuEntry("/sporing", "trail.title", "administration.trail", ("administrator", "auditor")),
+    MenuEntry("/meldinger", "sent_texts.title", "sent_texts.lead"),
+    MenuEntry("/feilmeldinger", "issues.title", "issues.lead", ("administrator",)),
+    MenuEntry("/drift", "running.title", "administration.running", ("administrator",)),
 )
 
 
-def places_for(actor: Actor) -> list[Place]:
+def menu_for(actor: Actor) -> list[MenuEntry]:
     """Return the administration menu entries that the actor may open."""
-    return [place for place in PLACES if not place.roles or actor.has(*place.roles)]
+    return [place for place in MENU if not place.roles or actor.has(*place.roles)]
 
 
 @router.get("/administrasjon")
-async def show_places(request: Request, caller: Staff) -> Response:
+async def show_menu(request: Request, caller: Staff) -> Response:
     """Show the administration menu."""
-    places = places_for(caller.actor)
+    places = menu_for(caller.actor)
     return await page(request, caller, "operator/administration.html", open_to=places)
 
 

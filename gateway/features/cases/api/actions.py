@@ -19,7 +19,7 @@ from services.chassis.messages import Request
 from services.chassis.messages.contracts import declared_in
 
 OPERATIONS = "services.cases.contract.operations"
-LAGGING = ("DocumentNotReady",)
+RETRY_CODES = ("DocumentNotReady",)
 """Errors to retry: the cases service may not yet know of a file that was just uploaded."""
 
 router = resource("actions", *WRITES)
@@ -30,7 +30,7 @@ def _add(move: type[Move], access: Any) -> None:
         caller: Annotated[Caller, access],
         request: Annotated[Request[CaseView], from_body(move, "case_id")],
     ) -> LabelledCase:
-        return with_labels(await caller.call_with_retry(request, *LAGGING), caller.language)
+        return with_labels(await caller.call_with_retry(request, *RETRY_CODES), caller.language)
 
     router.add_api_route(
         f"/cases/{{case_id}}/actions/{move.action}",

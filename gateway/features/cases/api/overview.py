@@ -7,7 +7,7 @@ from typing import Annotated
 from fastapi import Query
 from fastapi.responses import StreamingResponse
 
-from gateway.features.cases.case_export import case_lines
+from gateway.features.cases.case_export import stream_cases_csv
 from gateway.platform.api.bodies import PathId, from_body
 from gateway.platform.api.router import SESSION, WRITES, problems, resource
 from gateway.platform.formats.spreadsheet import MEDIA_TYPE
@@ -47,7 +47,7 @@ async def export_cases(
     asked = ExportCases.model_validate(filters.model_dump())
     first = await caller.call(asked)  # fail before streaming; later errors abort the download
     return StreamingResponse(
-        case_lines(caller, asked, first),
+        stream_cases_csv(caller, asked, first),
         media_type=MEDIA_TYPE,
         headers={"Content-Disposition": 'attachment; filename="saker.csv"'},
     )

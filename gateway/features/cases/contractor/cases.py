@@ -7,7 +7,7 @@ from typing import Annotated, Any, get_args
 
 from fastapi import Query, Request, Response
 
-from gateway.features.cases.listing import EVERY, Listing, ListingQuery, View, list_context
+from gateway.features.cases.listing import ALL_CASES_TAB, Listing, ListingQuery, View, list_context
 from gateway.platform.rpc import or_none
 from gateway.platform.session import Caller, Contractor
 from gateway.ui.forms import on_refusal, read_form, submit
@@ -28,7 +28,7 @@ DECIDED: list[Status] = ["approved", "approved_with_conditions", "statement_give
 PAGE, FEW = 25, 5
 
 VIEWS = (
-    View(EVERY, {}),
+    View(ALL_CASES_TAB, {}),
     View("hos-dere", {"waiting_on": "firm", "sort": "due"}),
     View("hos-oss", {"waiting_on": "utility"}),
     View("medvirker", {"shared": True}),
@@ -56,7 +56,7 @@ async def show_cases(
             view=listing.view,
             q=query.q,
         )
-    at_first = listing.view.slug == EVERY and not query.chosen and not query.cursor
+    at_first = listing.view.slug == ALL_CASES_TAB and not query.chosen and not query.cursor
     (found, others), context, overview = await asyncio.gather(
         _find(caller, listing),
         list_context(caller, listing),

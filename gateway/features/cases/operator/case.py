@@ -10,7 +10,7 @@ from typing import Annotated, Any
 
 from fastapi import Query, Request, Response
 
-from gateway.features.cases.case_forms import REASONED, begun_rows, row_of
+from gateway.features.cases.case_forms import REASON_ONLY_MOVES, edited_rows, row_of
 from gateway.features.cases.case_page_data import CasePageData, case_page_data, mark_case_seen
 from gateway.features.cases.dialogue import mark_messages_read
 from gateway.features.cases.versions import versions_page
@@ -88,7 +88,7 @@ async def case_page(request: Request, caller: Caller, case_id: str, **more: Any)
         mark_messages_read(caller, case_id, data.dialogue),
     )
     values = _values(caller, data)
-    values["rows"] = begun_rows(await read_form(request)) or values["rows"]
+    values["rows"] = edited_rows(await read_form(request)) or values["rows"]
     refused = refused_form(request)
     if refused and refused.problem.code == "CaseChanged":
         refused.typed["outcome"] = ""  # chosen before the case changed
@@ -122,7 +122,7 @@ def _values(caller: Caller, data: CasePageData) -> dict[str, Any]:
         "rows": [row_of(item) for item in prepared.missing] if prepared else [{}],
         "due_on": _due_on(data).isoformat(),
         "answer_by": last_day(case.due_at).isoformat() if case.due_at else "",
-        "reasoned": list(REASONED),
+        "reasoned": list(REASON_ONLY_MOVES),
     }
 
 

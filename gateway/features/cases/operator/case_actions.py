@@ -7,7 +7,7 @@ from typing import Annotated, Any
 from fastapi import Request, Response
 
 from gateway.features.cases import dialogue
-from gateway.features.cases.case_forms import ALTERNATIVES, FORMS, missing_rows, read_move
+from gateway.features.cases.case_forms import ALTERNATIVES, FORMS, deficiency_rows, read_move
 from gateway.features.cases.operator.case import case_page
 from gateway.platform.letter_previews import PREVIEWS, preview_letter
 from gateway.platform.refusals import PageNotFound
@@ -115,7 +115,7 @@ async def make_move(request: Request, caller: Staff, case_id: str, move: str) ->
         raise PageNotFound
     form = await read_form(request)
     if form.text("go") == "add":
-        rows = [*missing_rows(form), {}]
+        rows = [*deficiency_rows(form), {}]
         return await case_page(request, caller, case_id, typed=form.typed(), rows=rows, tried=move)
     usual, read = FORMS[move]
     operation = ALTERNATIVES.get((move, form.text("go")), usual)

@@ -10,7 +10,7 @@ from fastapi import Query, Request, Response
 from pydantic import Field
 
 from gateway.features.cases.case_export import FALLBACK
-from gateway.features.cases.listing import EVERY, Listing, ListingQuery, View, list_context
+from gateway.features.cases.listing import ALL_CASES_TAB, Listing, ListingQuery, View, list_context
 from gateway.features.cases.start import start_page
 from gateway.platform.rpc import or_none
 from gateway.platform.session import Caller, operator
@@ -42,7 +42,7 @@ VIEWS = (
     View("fordeling", {"zone": FALLBACK, "waiting_on": "utility", "sort": "due"}),
     View("godkjenning", {"status": ["awaiting_approval"], "sort": "due"}),
     View("hos-foretak", {"waiting_on": "firm", "sort": "due"}),
-    View(EVERY, {"sort": "-updated"}),
+    View(ALL_CASES_TAB, {"sort": "-updated"}),
 )
 
 

@@ -26,7 +26,7 @@ from services.documents.contract.parts import size_of_part
 from services.documents.contract.types import DocumentView, UploadView
 
 router = resource("uploads", *WRITES)
-NOT_THE_CLIENTS: Filled = {"survey_case": lambda _: None}
+SERVER_FIELDS: Filled = {"survey_case": lambda _: None}
 
 
 class PartLink(Message):
@@ -70,7 +70,7 @@ class UploadLinks(Message):
 async def start_upload(
     http: Request,
     caller: SignedIn,
-    request: Annotated[StartUpload, from_body(StartUpload, "case_id", fill=NOT_THE_CLIENTS)],
+    request: Annotated[StartUpload, from_body(StartUpload, "case_id", fill=SERVER_FIELDS)],
 ) -> UploadLinks:
     announced = await with_survey_case(caller, request)
     return with_links(http, caller, await caller.call_with_retry(announced, "CaseUnknown"))

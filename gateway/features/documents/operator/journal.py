@@ -56,11 +56,11 @@ async def show_journal(
         views=VIEWS,
         since=asked.fra,
         until=asked.til,
-        file=_file_of(wanted),
+        file=_csv_url(wanted),
     )
 
 
-def _file_of(wanted: ListJournal) -> str:
+def _csv_url(wanted: ListJournal) -> str:
     """Return the URL of the tab's CSV export."""
     whole = wanted.model_copy(update={"cursor": ""})
     asked = whole.model_dump(mode="json", exclude_defaults=True)

@@ -9,9 +9,9 @@ from fastapi import Request, Response
 from gateway.features.drafts.autosaving import autosave
 from gateway.features.drafts.conflicts import SETTLE, chosen_answers, conflict_page
 from gateway.features.drafts.row_buttons import PressedRows, look_up_unchosen, press_row_button
-from gateway.features.drafts.saving import Written, save_beside_others
+from gateway.features.drafts.saving import PostedAnswers, save_and_merge
 from gateway.features.drafts.step_files import drop_file, take_files
-from gateway.features.drafts.step_page import Place, step_page
+from gateway.features.drafts.step_page import DraftStep, step_page
 from gateway.platform.problem import Problem
 from gateway.platform.refusals import PageNotFound
 from gateway.platform.rpc import RemoteRefusal
@@ -35,7 +35,7 @@ AUTOSAVE, LEFT = "autosave", "left"
 @router.get(PATH)
 async def show_step(request: Request, caller: Contractor, case_id: str, key: str) -> Response:
     """Show a step of a draft, or redirect to the case page if it has been submitted."""
-    here = await _place(caller, case_id, key)
+    here = await _load_step(caller, case_id, key)
     if here.case.status != "draft":
         return redirect(f"/saker/{case_id}")
     return await step_page(request, caller, here)
@@ -46,7 +46,7 @@ async def save_step(request: Request, caller: Contractor, case_id: str, key: str
     """Save a step and perform the action of the pressed button."""
     form = await read_form(request)
     caller = with_idempotency_key(caller, form)
-    here = await _place(caller, case_id, key)
+    here = await _load_step(caller, case_id, key)
     wanted = form.text("go", "next")
     if wanted == AUTOSAVE:
         return await autosave(caller, here, _draft_of_form(form, here, read_step(form, here.step)))
@@ -58,11 +58,11 @@ async def save_step(request: Request, caller: Contractor, case_id: str, key: str
             [kind] = [view.type for view in here.step.fields if view.name == pressed.name]
             values[pressed.name] = answered_rows(kind, pressed.rows)
         refused = await take_files(request, caller, here, form, values)
-        saved = await save_beside_others(caller, _draft_of_form(form, here, values))
+        saved = await save_and_merge(caller, _draft_of_form(form, here, values))
     except FAILURES as failure:
         problem = problem_for(caller, failure)
         return await step_page(request, caller, here, problem=problem, typed=values)
-    here = Place(saved.case, here.type, here.step)
+    here = DraftStep(saved.case, here.type, here.step)
     if saved.others and saved.others.conflicts:
         return await conflict_page(request, caller, here, saved.others.conflicts)
     return await _after(
@@ -79,7 +79,7 @@ async def save_step(request: Request, caller: Contractor, case_id: str, key: str
 async def _after(
     request: Request,
     caller: Caller,
-    here: Place,
+    here: DraftStep,
     form: PostedForm,
     *,
     pressed: PressedRows | None,
@@ -96,7 +96,7 @@ async def _after(
     if problem is None and wanted == "next":
         check = await caller.call(CheckCase(case_id=here.case.case_id))
         problem, shown = _problem_of_step(caller, here, check), None
-        asked = _asks_where(here, check, form)
+        asked = _needs_location_confirmation(here, check, form)
     if problem is not None or asked:
         lookup = await look_up_unchosen(request, form, here.step.fields) if problem else None
         return await step_page(
@@ -109,7 +109,7 @@ async def _after(
     return redirect(f"/saker/{here.case.case_id}/skjema/{here.step.key}")
 
 
-def _asks_where(here: Place, check: CheckView, form: PostedForm) -> bool:
+def _needs_location_confirmation(here: DraftStep, check: CheckView, form: PostedForm) -> bool:
     """Return whether to ask the user to confirm a property outside the utility's area.
 
     The question is asked once; continuing again confirms it.
@@ -118,7 +118,7 @@ def _asks_where(here: Place, check: CheckView, form: PostedForm) -> bool:
     return places and not set(check.elsewhere) <= set(form.all("elsewhere"))
 
 
-def _problem_of_step(caller: Caller, here: Place, check: CheckView) -> Problem | None:
+def _problem_of_step(caller: Caller, here: DraftStep, check: CheckView) -> Problem | None:
     """Return the current step's validation errors, or None."""
     errors = [
         FieldError(field=found.field, code=found.code, facts=found.facts)
@@ -130,17 +130,17 @@ def _problem_of_step(caller: Caller, here: Place, check: CheckView) -> Problem |
     return problem_for(caller, RemoteRefusal("FormIncomplete", "invalid", errors=errors))
 
 
-async def _place(caller: Caller, case_id: str, key: str) -> Place:
+async def _load_step(caller: Caller, case_id: str, key: str) -> DraftStep:
     """Load a draft and one of its steps. Raises CaseNotFound, or PageNotFound for a bad step."""
     case = await caller.call(GetCase(case_id=case_id))
     case_type = await type_of(caller, case)
     for step in case_type.steps:
         if step.key == key:
-            return Place(case, case_type, step)
+            return DraftStep(case, case_type, step)
     raise PageNotFound
 
 
-def _draft_of_form(form: PostedForm, here: Place, values: dict[str, Any]) -> Written:
+def _draft_of_form(form: PostedForm, here: DraftStep, values: dict[str, Any]) -> PostedAnswers:
     given = form.text("version")
     version = int(given) if given.isdigit() else here.case.version
-    return Written(here.case, version, values, form.text("page")[:40])
+    return PostedAnswers(here.case, version, values, form.text("page")[:40])

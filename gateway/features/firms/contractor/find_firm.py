@@ -25,7 +25,7 @@ async def find_firm(
     """List matching firms with login links, or offer registration if there are none."""
     hits: FirmHits | None = None
     problem = None
-    private = is_private(q)
+    private = is_national_id(q)
     if q.strip() and not private:
         try:
             gateway_of(request).rates.searches.count(caller.address)
@@ -46,7 +46,7 @@ async def find_firm(
     )
 
 
-def is_private(typed: str) -> bool:
+def is_national_id(typed: str) -> bool:
     """Return whether the input looks like a national identity number, which is never shown."""
     compact = "".join(typed.split())
     return compact.isdigit() and len(compact) == NATIONAL_ID_DIGITS

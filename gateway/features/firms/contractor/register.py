@@ -8,8 +8,8 @@ from urllib.parse import quote
 
 from fastapi import Query, Request, Response
 
-from gateway.features.firms.contractor.find_firm import is_private
-from gateway.features.login.pages.login import from_cookie
+from gateway.features.firms.contractor.find_firm import is_national_id
+from gateway.features.login.pages.login import read_json_cookie
 from gateway.platform.rpc import or_none
 from gateway.platform.session import Caller, Public
 from gateway.ui.forms import (
@@ -40,10 +40,10 @@ from services.identity.contract.types.users import AccountWarning
 router = contractor_pages()
 PROGRESS = "registration"
 """The name of the cookie that stores registration progress. It holds no secrets."""
-_A_DAY = 24 * 3600
+_PROGRESS_COOKIE_SECONDS = 24 * 3600
 _LONGEST_ID = 100
 WARNINGS = get_args(AccountWarning)
-SENT_AGAIN = {"resend": "mobile", "resend-email": "email"}
+RESEND_BUTTONS = {"resend": "mobile", "resend-email": "email"}
 """Maps each resend button to the contact detail that it verifies."""
 
 
@@ -79,7 +79,7 @@ async def prove_mobile(request: Request, caller: Public, registration_id: str) -
     """Verify the SMS code, or resend the code or the verification email."""
     form = await read_form(request)
     known = {"registration_id": registration_id}
-    if proves := SENT_AGAIN.get(form.text("go")):
+    if proves := RESEND_BUTTONS.get(form.text("go")):
         again = {**known, "proves": proves, "caller": caller.origin}
         await submit(request, caller, ResendRegistrationCode, **again)
         return await _progress_page(request, caller, registration_id, sent_again=proves)
@@ -154,7 +154,7 @@ async def _look_up(request: Request, caller: Caller, form: PostedForm) -> Respon
 
 def prefill(q: str) -> dict[str, str]:
     """Return a failed search as a prefilled organisation number or firm name."""
-    if not q.strip() or is_private(q):
+    if not q.strip() or is_national_id(q):
         return {}
     is_number = all(part.isdigit() for part in q.split())
     return {"orgnr" if is_number else "firm.name": q.strip()}
@@ -165,7 +165,7 @@ async def _form_page(
 ) -> Response:
     """Render the registration form with the professions from the identity service."""
     trades = await caller.call(ListTrades(utility=caller.default_utility))
-    private = is_private(str(typed.get("orgnr", "")))
+    private = is_national_id(str(typed.get("orgnr", "")))
     return await page(
         request,
         caller,
@@ -180,11 +180,11 @@ async def _form_page(
 async def _progress_page(
     request: Request, caller: Caller, registration_id: str, *, sent_again: str = ""
 ) -> Response:
-    kept = from_cookie(request, PROGRESS)
+    kept = read_json_cookie(request, PROGRESS)
     known = kept if kept.get("id") == registration_id else {}
     if len(registration_id) <= _LONGEST_ID:  # the link may have been opened on another device
         asked = GetRegistration(registration_id=registration_id)
-        known = known | _as_kept(await or_none(caller.call(asked)))
+        known = known | _cookie_values(await or_none(caller.call(asked)))
     return await page(
         request,
         caller,
@@ -198,7 +198,7 @@ async def _progress_page(
     )
 
 
-def _as_kept(receipt: RegistrationReceipt | None) -> dict[str, str]:
+def _cookie_values(receipt: RegistrationReceipt | None) -> dict[str, str]:
     """Return the progress cookie's values from a receipt, except for its warnings."""
     if receipt is None:
         return {}
@@ -215,12 +215,12 @@ def _to_progress(receipt: RegistrationReceipt) -> Response:
     kept = {
         "id": receipt.registration_id,
         "warnings": " ".join(receipt.warnings),
-        **_as_kept(receipt),
+        **_cookie_values(receipt),
     }
     response.set_cookie(
         PROGRESS,
         quote(json.dumps(kept)),
-        max_age=_A_DAY,
+        max_age=_PROGRESS_COOKIE_SECONDS,
         httponly=True,
         samesite="lax",
         path="/registrer",

@@ -6,7 +6,7 @@ from typing import Annotated
 
 from fastapi import Query, Request, Response
 
-from gateway.features.login.pages.login import HOME
+from gateway.features.login.pages.login import HOME_PAGES
 from gateway.platform.session import SignedIn
 from gateway.platform.session.check import SessionCheck
 from gateway.platform.state import gateway_of
@@ -32,4 +32,4 @@ async def end_introduction(request: Request, caller: SignedIn) -> Response:
     """Mark the onboarding as finished or skipped, and redirect to the home page."""
     await submit(request, caller, EndIntroduction)
     gateway_of(request).part(SessionCheck).forget(caller.secret, caller.portal)
-    return redirect(HOME[caller.portal])
+    return redirect(HOME_PAGES[caller.portal])

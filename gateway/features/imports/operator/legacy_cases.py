@@ -36,7 +36,7 @@ from services.identity.contract.types.registry import RegistryAnswer
 
 router = operator_pages()
 Administrator = Annotated[Caller, operator("administrator")]
-LOOKED_UP = 20
+MAX_REGISTRY_LOOKUPS = 20
 """Maximum number of firms looked up in Enhetsregisteret per page view."""
 
 
@@ -82,7 +82,7 @@ async def stage_upload(request: Request, caller: Administrator) -> Response:
 
 @router.post("/import/forklar")
 @on_refusal(show_import)
-async def explain_word(request: Request, caller: Administrator) -> Response:
+async def map_legacy_value(request: Request, caller: Administrator) -> Response:
     """Map a legacy value to its meaning and re-parse every row that contains it."""
     form = await read_form(request)
     await submit(request, caller, ExplainLegacyWord, **form.texts("column", "written", "means"))
@@ -130,7 +130,7 @@ async def show_row(
 
 @router.post("/import/rad")
 @on_refusal(show_row)
-async def mend_row(
+async def correct_row(
     request: Request, caller: Administrator, nr: Annotated[str, Query(max_length=60)]
 ) -> Response:
     """Save corrections to a staged row. An empty field means no value."""
@@ -142,7 +142,7 @@ async def mend_row(
 
 async def _registered(caller: Caller, found: LegacyImport) -> dict[str, RegistryAnswer]:
     """Look up the missing firms in Enhetsregisteret, as some may no longer exist."""
-    asked = [firm.orgnr for firm in found.firms[:LOOKED_UP]]
+    asked = [firm.orgnr for firm in found.firms[:MAX_REGISTRY_LOOKUPS]]
     looked_up = (LookUpFirm(orgnr=orgnr, caller=caller.origin) for orgnr in asked)
     answers = await asyncio.gather(
         *(or_none(caller.call(one, step=one.orgnr), within=1.0) for one in looked_up)

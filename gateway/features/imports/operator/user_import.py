@@ -16,34 +16,34 @@ from gateway.ui.routes import operator_pages
 router = operator_pages()
 Administrator = Annotated[Caller, operator("administrator")]
 Registrar = Annotated[Caller, operator("firm_registrar")]
-OF_USERS, OF_FIRMS = "operator/user_import.html", "operator/firm_import.html"
+USERS_TEMPLATE, FIRMS_TEMPLATE = "operator/user_import.html", "operator/firm_import.html"
 
 
 @router.get("/brukere/import")
 async def show_user_import(request: Request, caller: Administrator) -> Response:
     """Show the user import form and the expected file format."""
-    return await page(request, caller, OF_USERS, report=None, layout=None, kept=[])
+    return await page(request, caller, USERS_TEMPLATE, report=None, layout=None, kept=[])
 
 
 @router.post("/brukere/import")
 async def import_users(request: Request, caller: Administrator) -> Response:
     """Import users from a file, as a dry run unless confirmed."""
-    return await _bring_in(request, caller, OF_USERS, USERS)
+    return await _run_import(request, caller, USERS_TEMPLATE, USERS)
 
 
 @router.get("/foretak/import")
 async def show_firm_import(request: Request, caller: Registrar) -> Response:
     """Show the firm import form and the expected file format."""
-    return await page(request, caller, OF_FIRMS, report=None, layout=None, kept=[])
+    return await page(request, caller, FIRMS_TEMPLATE, report=None, layout=None, kept=[])
 
 
 @router.post("/foretak/import")
 async def import_firms(request: Request, caller: Registrar) -> Response:
     """Import firms from a file, as a dry run unless confirmed."""
-    return await _bring_in(request, caller, OF_FIRMS, FIRMS)
+    return await _run_import(request, caller, FIRMS_TEMPLATE, FIRMS)
 
 
-async def _bring_in(
+async def _run_import(
     request: Request, caller: Caller, template: str, imported: FileImport[Any, Any]
 ) -> Response:
     """Import only after a dry run with the same choices; otherwise do a dry run."""

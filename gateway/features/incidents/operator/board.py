@@ -19,7 +19,7 @@ from services.notify.contract.types.on_call import OnCallNow
 
 router = operator_pages()
 Staff = Annotated[Caller, operator()]
-Keeper = Annotated[Caller, operator("duty_officer", "administrator")]
+ScreenManager = Annotated[Caller, operator("duty_officer", "administrator")]
 Wall = Annotated[Caller, public(portal="operator")]
 
 
@@ -55,21 +55,21 @@ async def _board(
 
 
 @router.get("/skjermer")
-async def show_screens(request: Request, caller: Keeper) -> Response:
+async def show_screens(request: Request, caller: ScreenManager) -> Response:
     """List the wall screens and show the form for a new one."""
     return await _screens(request, caller)
 
 
 @router.post("/skjermer")
 @on_refusal(show_screens)
-async def make_screen(request: Request, caller: Keeper) -> Response:
+async def make_screen(request: Request, caller: ScreenManager) -> Response:
     """Register a wall screen and show its URL once. The URL is not stored."""
     made = await submit(request, caller, MakeScreen, name=(await read_form(request)).text("name"))
     return await _screens(request, caller, screen_url(request, caller, made))
 
 
 @router.post("/skjermer/{screen_id}/avslutt")
-async def end_screen(request: Request, caller: Keeper, screen_id: str) -> Response:
+async def end_screen(request: Request, caller: ScreenManager, screen_id: str) -> Response:
     """Revoke a wall screen's URL."""
     await submit(request, caller, EndScreen, screen_id=screen_id)
     return redirect("/skjermer")

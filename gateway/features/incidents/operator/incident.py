@@ -7,7 +7,7 @@ from typing import Annotated, Any, get_args
 
 from fastapi import Query, Request, Response
 
-from gateway.features.incidents.photos import incident_on_duty, take_photo
+from gateway.features.incidents.photos import incident_on_duty, upload_photo
 from gateway.platform.refusals import PageNotFound
 from gateway.platform.session import Caller, operator
 from gateway.ui.firm_choice import find_firms, named_firm
@@ -122,7 +122,7 @@ async def add_photo(request: Request, caller: Duty, reference: str) -> Response:
     """Add a duty officer's photo to the incident, for browsers without JavaScript."""
     incident = await incident_on_duty(caller, reference)
     caller = with_idempotency_key(caller, await read_form(request))
-    await take_photo(request, caller, incident)
+    await upload_photo(request, caller, incident)
     return redirect(f"/hendelser/{reference}")
 
 

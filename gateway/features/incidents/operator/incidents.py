@@ -42,7 +42,7 @@ async def show_incidents(
         return fragment(request, caller, "operator/parts/incident_list.html", **values)
     values["notes"] = (await caller.call(ListShiftNotes())).items
     values["unreleased"] = await _unreleased(caller)
-    values["still_told"] = await _still_told(caller, values["closed_now"])
+    values["still_told"] = await _active_notices(caller, values["closed_now"])
     return await page(request, caller, "operator/incidents.html", **values)
 
 
@@ -54,7 +54,7 @@ async def _unreleased(caller: Caller) -> list[PublicNoticeView]:
     return [each for each in found if each.desk and each.desk.two_persons]
 
 
-async def _still_told(caller: Caller, reference: str) -> list[IncidentNotice]:
+async def _active_notices(caller: Caller, reference: str) -> list[IncidentNotice]:
     """Return the public notices that are still active for a just-closed incident."""
     closed = await or_none(caller.call(GetIncident(reference=reference))) if reference else None
     return [each for each in closed.notices if each.holds and each.may_end] if closed else []

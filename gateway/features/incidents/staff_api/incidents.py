@@ -7,8 +7,8 @@ from typing import Annotated, Literal
 from fastapi import Query, Request, Response
 from fastapi.responses import StreamingResponse
 
-from gateway.features.incidents.logbook import lines_of, log_lines
-from gateway.features.incidents.photos import incident_on_duty, take_photo
+from gateway.features.incidents.logbook import incident_log_csv, stream_logbook_csv
+from gateway.features.incidents.photos import incident_on_duty, upload_photo
 from gateway.features.incidents.recordings import fetch_recording
 from gateway.platform.api.bodies import PathId, from_body
 from gateway.platform.api.downloads import playable
@@ -114,7 +114,7 @@ async def get_incident_log(caller: Staff, reference: PathId) -> Log:
 async def export_incident_log(http: Request, caller: Staff, reference: PathId) -> Response:
     found = await caller.call(GetIncident(reference=reference))
     named = {"Content-Disposition": f'attachment; filename="{found.reference}.csv"'}
-    content = lines_of(caller, _portal(http, caller), found)
+    content = incident_log_csv(caller, _portal(http, caller), found)
     return Response(content, media_type=MEDIA_TYPE, headers=named)
 
 
@@ -142,7 +142,7 @@ async def export_logbook(http: Request, caller: Staff, since: Day, until: Day) -
     asked = ReadLogbook(since=since, until=until)
     first = await caller.call(asked)  # fail before streaming; later errors abort the download
     return StreamingResponse(
-        log_lines(caller, _portal(http, caller), asked, first),
+        stream_logbook_csv(caller, _portal(http, caller), asked, first),
         media_type=MEDIA_TYPE,
         headers={"Content-Disposition": 'attachment; filename="vaktlogg.csv"'},
     )
@@ -182,7 +182,7 @@ async def write_incident_log(
     openapi_extra=PHOTO_FORM,
 )
 async def add_incident_photo(http: Request, caller: Duty, reference: PathId) -> Response:
-    await take_photo(http, caller, await incident_on_duty(caller, reference))
+    await upload_photo(http, caller, await incident_on_duty(caller, reference))
     return Response(status_code=204)
 
 

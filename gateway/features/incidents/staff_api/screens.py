@@ -14,7 +14,7 @@ from services.identity.contract.operations.screens import EndScreen, ListScreens
 from services.identity.contract.types.screens import Screens, ScreenView
 
 router = resource("operator: incidents", *WRITES)
-Keeper = Annotated[Caller, operator("duty_officer", "administrator")]
+ScreenManager = Annotated[Caller, operator("duty_officer", "administrator")]
 
 
 class OpenScreen(ScreenView):
@@ -24,13 +24,13 @@ class OpenScreen(ScreenView):
 
 
 @router.get("/operator/screens", summary="List the wall screens that show the incident board")
-async def list_screens(caller: Keeper) -> Screens:
+async def list_screens(caller: ScreenManager) -> Screens:
     return await caller.call(ListScreens())
 
 
 @router.post("/operator/screens", status_code=201, summary="Register a wall screen")
 async def make_screen(
-    http: Request, caller: Keeper, request: Annotated[MakeScreen, from_body(MakeScreen)]
+    http: Request, caller: ScreenManager, request: Annotated[MakeScreen, from_body(MakeScreen)]
 ) -> OpenScreen:
     made = await caller.call(request)
     return OpenScreen(**made.model_dump(exclude={"secret"}), url=screen_url(http, caller, made))
@@ -39,6 +39,6 @@ async def make_screen(
 @router.delete(
     "/operator/screens/{screen_id}", status_code=204, summary="Revoke a wall screen immediately"
 )
-async def end_screen(caller: Keeper, screen_id: PathId) -> Response:
+async def end_screen(caller: ScreenManager, screen_id: PathId) -> Response:
     await caller.call(EndScreen(screen_id=screen_id))
     return Response(status_code=204)

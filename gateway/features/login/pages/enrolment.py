@@ -6,7 +6,7 @@ from typing import Annotated
 
 from fastapi import Query, Request, Response
 
-from gateway.features.login.pages.login import login_under_way, open_portal
+from gateway.features.login.pages.login import open_portal, pending_login
 from gateway.platform.session import Caller, Public, cookies
 from gateway.platform.session.cookies import login_attempt
 from gateway.ui.forms import on_refusal, read_form, submit
@@ -47,7 +47,7 @@ async def enrol(request: Request, caller: Public) -> Response:
     if form.text("stage") == "code":
         code = "".join(form.text("code").split())
         opened = await submit(request, caller, ConfirmMobileEnrolment, code=code, **known)
-        return open_portal(opened, caller, login_under_way(request))
+        return open_portal(opened, caller, pending_login(request))
     mobile, proof = form.text("mobile"), form.text("token")
     await submit(request, caller, BeginMobileEnrolment, mobile=mobile, proof=proof, **known)
     return await page(request, caller, TEMPLATE, stage="code", token="")

@@ -11,8 +11,8 @@ from urllib.parse import quote, unquote
 from fastapi import Depends, Query, Request, Response
 
 from gateway.features.accounts.pages.chosen_firm import (
-    CameFor,
     ChosenFirm,
+    FirmPreselection,
     chosen_firm,
     offer_switch,
 )
@@ -32,9 +32,9 @@ from services.identity.contract.operations.sessions import EndSession
 from services.identity.contract.types.login import LoginStep, OpenedSession
 
 router = shared_pages()
-UNDER_WAY = "login"
+PENDING_LOGIN_COOKIE = "login"
 """The cookie with a pending login's masked number, methods and return URL. It has no secrets."""
-_TEN_MINUTES = 600
+_PENDING_LOGIN_SECONDS = 600
 RESET = "passord"
 """The logout reason in the login URL after a password reset."""
 LATE = "tid"
@@ -42,14 +42,14 @@ LATE = "tid"
 _OWN_KEY = ids.secret().encode()
 _UNANSWERED: dict[str, Any] = {"next": "factor", "methods": ["sms", "totp", "recovery"], "hint": ""}
 """The login step assumed when the identity service's reply is lost: offer every code method."""
-HOME = {"contractor": "/saker", "operator": "/start"}
+HOME_PAGES = {"contractor": "/saker", "operator": "/start"}
 
 
 @router.get("/logg-inn")
 async def show_login(
     request: Request,
     caller: Public,
-    came_for: Annotated[CameFor, Depends()],
+    came_for: Annotated[FirmPreselection, Depends()],
     til: Annotated[str, Query(max_length=500)] = "",
     utlogget: Annotated[str, Query(max_length=10)] = "",
 ) -> Response:
@@ -58,7 +58,7 @@ async def show_login(
     if caller.session and chosen:
         return await offer_switch(request, caller, chosen)
     if caller.session:
-        return redirect(local_path(til, HOME[caller.portal]))
+        return redirect(local_path(til, HOME_PAGES[caller.portal]))
     return await login_page(request, caller, til, why=utlogget, chosen=chosen)
 
 
@@ -66,7 +66,7 @@ async def show_login(
 async def begin_login(request: Request, caller: Public) -> Response:
     """Check the password and send the code, or show the form again with the error."""
     form = await read_form(request)
-    til = local_path(form.text("til"), HOME[caller.portal])
+    til = local_path(form.text("til"), HOME_PAGES[caller.portal])
     attempt = _attempt_of(with_idempotency_key(caller, form).key)
     try:
         step = await submit(
@@ -90,7 +90,7 @@ async def begin_login(request: Request, caller: Public) -> Response:
             til,
             problem=problem_for(caller, failure),
             typed=form.typed(),
-            chosen=await chosen_firm(caller, CameFor.of(form)),
+            chosen=await chosen_firm(caller, FirmPreselection.of(form)),
         )
     return to_second_factor(step, til)
 
@@ -141,16 +141,16 @@ async def _provider_name(caller: Caller) -> str:
 async def show_code(request: Request, caller: Public) -> Response:
     """Show the second factor form."""
     if caller.session:
-        return redirect(HOME[caller.portal])
+        return redirect(HOME_PAGES[caller.portal])
     login_attempt(request)
-    return await page(request, caller, "shared/login_code.html", login=login_under_way(request))
+    return await page(request, caller, "shared/login_code.html", login=pending_login(request))
 
 
 @router.post("/logg-inn/kode")
 async def complete_login(request: Request, caller: Public) -> Response:
     """Verify the second factor and open the session, or resend the SMS code."""
     form = await read_form(request)
-    login = login_under_way(request)
+    login = pending_login(request)
     attempt = login_attempt(request)
     try:
         if form.text("go") == "resend":
@@ -196,13 +196,13 @@ def to_second_factor(step: LoginStep, til: str) -> Response:
 def open_portal(opened: OpenedSession, caller: Caller, login: dict[str, str]) -> Response:
     """Set the session cookies and redirect to the page that the user originally requested."""
     wanted = local_path(login["til"])
-    response = redirect(HOME[caller.portal] if wanted == "/" else wanted)
+    response = redirect(HOME_PAGES[caller.portal] if wanted == "/" else wanted)
     cookies.open_session(response, opened.secret, csrf_token(opened.secret))
     cookies.know_device(response, opened.known_as)
     response.set_cookie(
         cookies.LANGUAGE, opened.person.language, max_age=31536000, httponly=True, samesite="lax"
     )
-    response.delete_cookie(UNDER_WAY, path="/logg-inn")
+    response.delete_cookie(PENDING_LOGIN_COOKIE, path="/logg-inn")
     return response
 
 
@@ -210,21 +210,26 @@ def remember_login(response: Response, step: LoginStep, til: str) -> None:
     """Store the display state of a pending login in a cookie for the next page."""
     shown = {"hint": step.hint, "methods": " ".join(step.methods), "til": til}
     response.set_cookie(
-        UNDER_WAY,
+        PENDING_LOGIN_COOKIE,
         quote(json.dumps(shown)),
-        max_age=_TEN_MINUTES,
+        max_age=_PENDING_LOGIN_SECONDS,
         httponly=True,
         samesite="lax",
         path="/logg-inn",
     )
 
 
-def login_under_way(request: Request) -> dict[str, str]:
+def pending_login(request: Request) -> dict[str, str]:
     """Return a pending login's state from its cookie. It is unverified and for display only."""
-    return {"hint": "", "methods": "sms", "til": "", **from_cookie(request, UNDER_WAY)}
+    return {
+        "hint": "",
+        "methods": "sms",
+        "til": "",
+        **read_json_cookie(request, PENDING_LOGIN_COOKIE),
+    }
 
 
-def from_cookie(request: Request, name: str) -> dict[str, str]:
+def read_json_cookie(request: Request, name: str) -> dict[str, str]:
     """Return the strings stored in a JSON cookie, or an empty dict if it is missing or invalid."""
     try:
         kept = json.loads(_unquoted(request.cookies.get(name, "")) or "{}")

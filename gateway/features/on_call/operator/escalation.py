@@ -15,7 +15,7 @@ from services.notify.contract.operations.escalation import ListEscalationPlans, 
 router = operator_pages()
 DutyCentre = Annotated[Caller, operator("duty_officer", "administrator")]
 PAGE = "/vaktplan/varsling"
-MOST_STEPS = 10
+MAX_STEPS = 10
 """Step rows in the form. Equals a plan's maximum, so that saving never drops a step."""
 
 
@@ -28,7 +28,7 @@ async def show_plans(request: Request, caller: DutyCentre) -> Response:
         caller,
         "operator/escalation.html",
         plans=plans,
-        rows=range(MOST_STEPS),
+        rows=range(MAX_STEPS),
         tried=str(request.path_params.get("severity", "")),
     )
 
@@ -38,7 +38,7 @@ async def show_plans(request: Request, caller: DutyCentre) -> Response:
 async def set_plan(request: Request, caller: DutyCentre, severity: str) -> Response:
     """Save a severity's escalation plan, skipping steps with no on-call tier."""
     form = await read_form(request)
-    steps = [_step(form, row) for row in range(MOST_STEPS) if form.text(f"line-{row}")]
+    steps = [_step(form, row) for row in range(MAX_STEPS) if form.text(f"line-{row}")]
     said = {"severity": severity, "steps": steps, "times": form.text("times")}
     await submit(request, caller, SetEscalationPlan, **said)
     return redirect(PAGE)

@@ -28,7 +28,7 @@ from services.notify.contract.types.on_call import Watch
 router = operator_pages()
 DutyCentre = Annotated[Caller, operator("duty_officer", "administrator")]
 PAGE = "/vaktplan"
-MOST_PEOPLE = 6
+MAX_PEOPLE = 6
 """Person fields in the rotation form. Larger rotations must be set through the API."""
 
 
@@ -55,7 +55,7 @@ async def show_rosters(
         own=own,
         weeks=uker,
         rung=ringt,
-        places=range(MOST_PEOPLE),
+        places=range(MAX_PEOPLE),
         holiday_in=_holiday_in,
         tried=request.url.path.removeprefix(f"{PAGE}/") if request.method == "POST" else "",
     )

@@ -42,7 +42,7 @@ Staff = Annotated[Caller, operator()]
 Planner = Annotated[Caller, operator("zone_operator", "duty_officer")]
 Checker = Annotated[Caller, operator("caseworker", "approver", "zone_operator")]
 WAITING = ("sent", "postponed")
-GONE = ("rejected", "cancelled")
+CANCELLED_STATUSES = ("rejected", "cancelled")
 NO_CREW = ("", "")
 Cell = tuple[str, str, date]
 """A schedule cell's key: zone, crew name and day. Crew names are unique only within a zone."""
@@ -69,7 +69,7 @@ async def show_week(
         caller.call(GetCalendar(from_=week.monday, to=week.sunday, zone=sone)),
     )
     crews = [crew for crew in rules.crews if sone in {"", crew.zone}]
-    rows = _rows([each for each in placed if each.status not in GONE], crews)
+    rows = _rows([each for each in placed if each.status not in CANCELLED_STATUSES], crews)
     busy = {day for _, _, day in rows}
     days = [day for day in week.days if day.weekday() < WORKING_DAYS or day in busy]
     return await page(
@@ -137,8 +137,8 @@ MOVES: dict[str, type[OrderAction]] = {
         ReportWastedTrip,
     )
 }
-SILENT = ("accept", "start")
-ASKED_IF_SURE = ("move", "reject")
+MOVES_WITHOUT_REASON = ("accept", "start")
+MOVES_NEEDING_CONFIRMATION = ("move", "reject")
 CHECKED = {"approve": True, "return": False, "undo": None}
 """Maps each review button to the checklist item's `approved` value."""
 
@@ -153,11 +153,11 @@ async def move_order(request: Request, caller: Planner, order_id: str, move: str
     if move not in MOVES:
         raise PageNotFound
     form = await read_form(request)
-    said: dict[str, Any] = {} if move in SILENT else form.texts("reason")
+    said: dict[str, Any] = {} if move in MOVES_WITHOUT_REASON else form.texts("reason")
     said["seen"] = form.text("seen") or None
     if move == "move":
         said |= {"wanted": _wanted(form), "crew": form.text("crew")}
-    if move in ASKED_IF_SURE:
+    if move in MOVES_NEEDING_CONFIRMATION:
         said["sure"] = form.text("sure") == "yes"
     await submit(request, caller, MOVES[move], order_id=order_id, **said)
     return redirect(f"/bestillinger/{order_id}")

@@ -7,7 +7,7 @@ from typing import Annotated
 
 from fastapi import Query, Request, Response
 
-from gateway.features.seminars.plan_form import FIELDS, MOST_SLOTS, read_plan, write_programme
+from gateway.features.seminars.plan_form import FIELDS, MAX_SLOTS, read_plan, write_programme
 from gateway.platform.session import Caller, operator
 from gateway.ui.forms import LANGUAGES, on_refusal, read_form, submit
 from gateway.ui.page import page, redirect
@@ -117,7 +117,7 @@ async def _show_form(request: Request, caller: Caller, known: SeminarView | None
         caller,
         "operator/seminar_form.html",
         known=known,
-        slots=[*slots, *[None] * min(max(1, 2 - len(slots)), MOST_SLOTS - len(slots))],
+        slots=[*slots, *[None] * min(max(1, 2 - len(slots)), MAX_SLOTS - len(slots))],
         position=write_position(venue.lat, venue.lon) if venue and venue.lat else "",
         professions=to_choose(await professions(caller), chosen),
         programme_of=write_programme,

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from gateway.features.administration.operator.setup import PLACES, places_for
+from gateway.features.administration.operator.setup import MENU, menu_for
 from gateway.ui import rendering
 from tests.unit.gateway.people import SIGRID
 
@@ -18,12 +18,12 @@ from tests.unit.gateway.people import SIGRID
             ["editor"],
             ["/soner", "/nedetid", "/kontaktpunkter", "/hjelpesider", "/oppsett", "/meldinger"],
         ),
-        (["administrator"], [place.href for place in PLACES if place.roles != ("editor",)]),
+        (["administrator"], [place.href for place in MENU if place.roles != ("editor",)]),
     ],
 )
 def test_everybody_finds_what_they_may_open(roles: list[str], places: list[str]) -> None:
     somebody = SIGRID.model_copy(update={"roles": frozenset(roles)})
-    assert [place.href for place in places_for(somebody)] == places
+    assert [place.href for place in menu_for(somebody)] == places
 
 
 def test_the_menu_marks_administration_while_one_is_there() -> None:
@@ -31,4 +31,4 @@ def test_the_menu_marks_administration_while_one_is_there() -> None:
     assert made.loader is not None
     written, _, _ = made.loader.get_source(made, "operator/header.html")
     marked = written.split('"/administrasjon": [')[1].split("]")[0]
-    assert sorted(marked.replace('"', "").split(", ")) == sorted(place.href for place in PLACES)
+    assert sorted(marked.replace('"', "").split(", ")) == sorted(place.href for place in MENU)

@@ -10,7 +10,7 @@ from typing import Any
 import pytest
 from httpx import AsyncClient
 
-from gateway.features.cases.case_export import COLUMNS, case_lines
+from gateway.features.cases.case_export import COLUMNS, stream_cases_csv
 from gateway.platform.formats.spreadsheet import BOM, harmless
 from gateway.platform.rpc import RemoteRefusal, ServiceUnavailable
 from gateway.platform.session import Caller
@@ -120,7 +120,7 @@ async def test_a_file_that_breaks_off_is_not_taken_for_whole() -> None:
         address="",
         device="",
     )
-    lines = case_lines(caller, ExportCases(), CasePage(items=[row("Første")], next="two"))
+    lines = stream_cases_csv(caller, ExportCases(), CasePage(items=[row("Første")], next="two"))
     assert "Saksnummer" in (await anext(lines)).decode()
     assert "Første" in (await anext(lines)).decode()
     with pytest.raises(ServiceUnavailable):

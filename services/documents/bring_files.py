@@ -32,32 +32,33 @@ from services.documents.store import cases, documents
 from services.documents.store.files import objects
 
 INTERNAL = "internt"
-MOST_WAITING = 20
+MAX_QUARANTINED = 20
 """The import pauses while this many files, from any source, are in quarantine."""
 PAUSE_SECONDS = 0.5
-SHORTEST_TITLE = 3
+MIN_TITLE_LENGTH = 3
 Outcome = Literal["taken", "known", "refused"]
 
 
-def bring(folder: Path, utility: str) -> Iterator[str]:
+def import_files(folder: Path, utility: str) -> Iterator[str]:
     """Import the folder's files, yielding a line per skipped case or file and then the totals."""
     by = Actor.system("legacy-files", utility)
     with begin(by) as work:
         numbers = cases.list_numbers(work.session, utility)
     known = {_as_folder(number): case_id for number, case_id in numbers.items()}
     counts: Counter[Outcome] = Counter()
-    for place in sorted(each for each in folder.iterdir() if each.is_dir()):
-        case_id = known.get(_as_folder(place.name))
+    for case_folder in sorted(each for each in folder.iterdir() if each.is_dir()):
+        case_id = known.get(_as_folder(case_folder.name))
         if case_id is None:
-            yield f"{place.name}: no such case"
+            yield f"{case_folder.name}: no such case"
             continue
-        for file in sorted(each for each in place.rglob("*") if each.is_file()):
+        for file in sorted(each for each in case_folder.rglob("*") if each.is_file()):
             try:
-                counts[_take(file, file.relative_to(place), case_id, by)] += 1
+                counts[_import_file(file, file.relative_to(case_folder), case_id, by)] += 1
             except Refusal as refusal:
                 counts["refused"] += 1
                 yield f"{file.relative_to(folder)}: {refusal.code}"
-    yield f"{counts['taken']} taken, {counts['known']} here before, {counts['refused']} refused"
+    imported, known, rejected = counts["taken"], counts["known"], counts["refused"]
+    yield f"{imported} imported, {known} already imported, {rejected} rejected"
 
 
 def _as_folder(number: str) -> str:
@@ -65,7 +66,7 @@ def _as_folder(number: str) -> str:
     return "".join(letter if letter.isalnum() else "-" for letter in number).casefold()
 
 
-def _take(file: Path, within: Path, case_id: str, by: Actor) -> Outcome:
+def _import_file(file: Path, within: Path, case_id: str, by: Actor) -> Outcome:
     """Store and quarantine one file. Raises FileTypeNotAllowed, FileEmpty, FileTooLarge."""
     upload_id = hashlib.sha256(f"{case_id}/{within.as_posix()}".encode()).hexdigest()[:32]
     with begin(by) as work:
@@ -73,7 +74,7 @@ def _take(file: Path, within: Path, case_id: str, by: Actor) -> Outcome:
             return "known"
     filename, size = filenames.clean(file.name), file.stat().st_size
     ensure_allowed(filename, size, kinds.ANY_KIND)
-    _wait_for_room(by)
+    _wait_for_capacity(by)
     with file.open("rb") as content:
         for number in range(1, part_count(size) + 1):
             length = size_of_part(number, size)
@@ -81,7 +82,7 @@ def _take(file: Path, within: Path, case_id: str, by: Actor) -> Outcome:
     title = filenames.stem(filename)
     entry = Entry(
         journal_type="X" if within.parts[0].casefold() == INTERNAL else "I",
-        title=title if len(title) >= SHORTEST_TITLE else filename,
+        title=title if len(title) >= MIN_TITLE_LENGTH else filename,
         dated_on=datetime.fromtimestamp(file.stat().st_mtime, OSLO).date(),
     )
     with begin(by) as work:
@@ -110,25 +111,25 @@ def _take(file: Path, within: Path, case_id: str, by: Actor) -> Outcome:
     return "taken"
 
 
-def _wait_for_room(by: Actor) -> None:
+def _wait_for_capacity(by: Actor) -> None:
     while True:
         with begin(by) as work:
-            if documents.count_quarantined(work.session) < MOST_WAITING:
+            if documents.count_quarantined(work.session) < MAX_QUARANTINED:
                 return
         time.sleep(PAUSE_SECONDS)
 
 
-def main(typed: Sequence[str] | None = None) -> int:
+def main(argv: Sequence[str] | None = None) -> int:
     """Import one folder for one utility and return the exit status."""
     parser = argparse.ArgumentParser(prog="python -m services.documents.bring_files")
-    parser.add_argument("folder", type=Path, help="with a folder for each case")
-    parser.add_argument("--utility", required=True, help="whose cases they are: its short name")
-    asked = parser.parse_args(typed)
-    if not asked.folder.is_dir():
-        sys.stderr.write(f"{asked.folder} is no folder.\n")
+    parser.add_argument("folder", type=Path, help="a folder with one subfolder per case")
+    parser.add_argument("--utility", required=True, help="the short name of the cases' utility")
+    args = parser.parse_args(argv)
+    if not args.folder.is_dir():
+        sys.stderr.write(f"{args.folder} is not a folder.\n")
         return 1
-    for told in bring(asked.folder, asked.utility):
-        sys.stdout.write(f"{told}\n")
+    for line in import_files(args.folder, args.utility):
+        sys.stdout.write(f"{line}\n")
     return 0
 
 

@@ -120,15 +120,15 @@ def database(system: Description, name: str, statement: str) -> list[tuple[Any, 
 
 def nobody_tells_while_looked_at(system: Description, monkeypatch: pytest.MonkeyPatch) -> None:
     """No service can commit an event from the first database's moment to the last one's."""
-    look_at = moment.look_at
+    verify_file = moment.verify_file
 
     def tried(server: Server, readers: ExitStack, name: str) -> Connection:
         for other in DATABASES:
             with pytest.raises(LockNotAvailable):
                 database(system, other, PAST_THE_HOLD)
-        return look_at(server, readers, name)
+        return verify_file(server, readers, name)
 
-    monkeypatch.setattr(moment, "look_at", tried)
+    monkeypatch.setattr(moment, "verify_file", tried)
     with moment.one_moment(Server.at(system.superuser_url)) as seen:
         assert set(seen) == set(DATABASES)
         database(system, "cases", PAST_THE_HOLD)

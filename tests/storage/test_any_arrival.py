@@ -112,7 +112,7 @@ def _handled(service: str, spec: ListenerSpec, event: Event, told: Envelope) -> 
         with begin(actor, trace=told.trace, cause=told) as work:
             spec.run(spec.event.model_validate(told.data), work)
     except Exception as problem:
-        if type(problem).__name__ not in {"NotHeardOfYet"}:
+        if not type(problem).__name__.endswith("Yet"):
             raise
         return False
     return True

@@ -50,7 +50,7 @@ class Kinds(BaseModel):
         groups = {name for named in self.kinds.values() for name in named}
         extensions = [e for each in self.formats.values() for e in each.extensions]
         if used != self.formats.keys() or groups != self.groups.keys():
-            raise ValueError("a group or a kind names what is not there, or nobody uses it")
+            raise ValueError("a format or group is undefined or unused")
         if ANY_KIND not in self.kinds or len(extensions) != len(set(extensions)):
             raise ValueError(f"{ANY_KIND} is missing, or two formats share an extension")
         return self

@@ -42,9 +42,9 @@ class Bases(BaseModel):
     def _is_consistent(self) -> Bases:
         codes = [basis.code for basis in self.bases]
         if len(codes) != len(set(codes)):
-            raise ValueError("a code is given twice")
+            raise ValueError("duplicate legal basis code")
         if {basis.restriction for basis in self.bases} != self.restrictions.keys():
-            raise ValueError("a ground names a restriction that is not there, or nobody uses one")
+            raise ValueError("a restriction is undefined or unused")
         return self
 
 

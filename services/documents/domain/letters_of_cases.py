@@ -35,15 +35,15 @@ Contact = dict[str, Any] | None
 
 
 def letter_of(
-    event: CaseEvent, told_at: datetime, contact: Contact, files: Mapping[str, int]
+    event: CaseEvent, published_at: datetime, contact: Contact, files: Mapping[str, int]
 ) -> LetterContent:
     """Build the letter data for an event in `EVENTS`.
 
     `files` maps document ids to journal numbers.
     """
     if isinstance(event, InformationRequested):
-        return _deficiency(event, told_at, contact, files)
-    return _LETTERS[type(event)](event, told_at, contact)
+        return _deficiency(event, published_at, contact, files)
+    return _LETTERS[type(event)](event, published_at, contact)
 
 
 def receipt_of(event: CaseReceived, contact: Contact) -> ReceiptContent:
@@ -73,14 +73,14 @@ def _common_facts(event: CaseEvent, dated: datetime, contact: Contact) -> dict[s
 
 
 def _deficiency(
-    event: InformationRequested, told_at: datetime, contact: Contact, files: Mapping[str, int]
+    event: InformationRequested, published_at: datetime, contact: Contact, files: Mapping[str, int]
 ) -> LetterContent:
     """Build a deficiency letter that lists the open items, dated at the time of the request.
 
     Adding an item later publishes a new event, so the letter is reissued.
     """
     return DeficiencyContent(
-        **_common_facts(event, told_at, contact),
+        **_common_facts(event, published_at, contact),
         letter=event.letter,
         severity=event.severity,
         due_at=event.due_at,
@@ -99,7 +99,7 @@ def _deficiency(
     )
 
 
-def _decision(event: DecisionEvent, _told_at: datetime, contact: Contact) -> LetterContent:
+def _decision(event: DecisionEvent, _published_at: datetime, contact: Contact) -> LetterContent:
     return DecisionContent(
         **_common_facts(event, event.decided_at, contact),
         signed_by=event.decided_by.name,
@@ -113,7 +113,9 @@ def _decision(event: DecisionEvent, _told_at: datetime, contact: Contact) -> Let
     )
 
 
-def _correction(event: DecisionCorrected, _told_at: datetime, contact: Contact) -> LetterContent:
+def _correction(
+    event: DecisionCorrected, _published_at: datetime, contact: Contact
+) -> LetterContent:
     """Build a replacement decision letter, with the date and author of the correction."""
     decision = _decision(event, event.decided_at, contact)
     return decision.model_copy(
@@ -128,7 +130,7 @@ def _correction(event: DecisionCorrected, _told_at: datetime, contact: Contact) 
     )
 
 
-def _appeal(event: AppealPrepared, _told_at: datetime, contact: Contact) -> LetterContent:
+def _appeal(event: AppealPrepared, _published_at: datetime, contact: Contact) -> LetterContent:
     return AppealContent(
         **_common_facts(event, event.prepared_at, contact),
         signed_by=event.prepared_by.name,
@@ -138,7 +140,7 @@ def _appeal(event: AppealPrepared, _told_at: datetime, contact: Contact) -> Lett
     )
 
 
-def _statement(event: StatementGiven, _told_at: datetime, contact: Contact) -> LetterContent:
+def _statement(event: StatementGiven, _published_at: datetime, contact: Contact) -> LetterContent:
     return StatementContent(
         **_common_facts(event, event.given_at, contact),
         signed_by=event.given_by.name,
@@ -148,7 +150,7 @@ def _statement(event: StatementGiven, _told_at: datetime, contact: Contact) -> L
     )
 
 
-def _interim(event: InterimAnswerGiven, _told_at: datetime, contact: Contact) -> LetterContent:
+def _interim(event: InterimAnswerGiven, _published_at: datetime, contact: Contact) -> LetterContent:
     return InterimContent(
         **_common_facts(event, event.given_at, contact),
         received_at=event.received_at,
@@ -156,7 +158,9 @@ def _interim(event: InterimAnswerGiven, _told_at: datetime, contact: Contact) ->
     )
 
 
-def _closing(event: CaseClosedUnanswered, _told_at: datetime, contact: Contact) -> LetterContent:
+def _closing(
+    event: CaseClosedUnanswered, _published_at: datetime, contact: Contact
+) -> LetterContent:
     return ClosingContent(
         **_common_facts(event, event.closed_at, contact),
         asked_at=event.asked_at,

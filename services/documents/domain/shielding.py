@@ -11,12 +11,12 @@ from services.chassis.clock import OSLO
 from services.chassis.messages import Actor, FieldError, InvalidRequest, RoleMissing
 from services.chassis.norway import end_of_day
 
-SHIELDERS = ("caseworker", "approver", "archivist")
+SHIELDING_ROLES = ("caseworker", "approver", "archivist")
 
 
 def ensure_may_shield(actor: Actor) -> None:
     """Raise RoleMissing unless the actor is a caseworker, approver or archivist."""
-    if not actor.has(*SHIELDERS):
+    if not actor.has(*SHIELDING_ROLES):
         raise RoleMissing
 
 
@@ -38,10 +38,12 @@ def names_file(content: Any, filename: str) -> bool:
     """
     if isinstance(content, str):
         around = pairwise(content.split(filename))
-        return any(not _is_of_name(a[-1:]) and not _is_of_name(b[:1]) for a, b in around)
+        return any(
+            not _is_name_character(a[-1:]) and not _is_name_character(b[:1]) for a, b in around
+        )
     held = content.values() if isinstance(content, dict) else content
     return isinstance(held, Iterable) and any(names_file(each, filename) for each in held)
 
 
-def _is_of_name(character: str) -> bool:
+def _is_name_character(character: str) -> bool:
     return character.isalnum() or character in {"-", "_"}

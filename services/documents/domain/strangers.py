@@ -7,16 +7,16 @@ from typing import NamedTuple
 
 from services.documents.contract.errors import EnoughPhotos
 
-SENDERS = "source:"
+ANONYMOUS_PREFIX = "source:"
 """The prefix of anonymous uploaders' ids, which identify a network rather than an account."""
-LATELY = timedelta(days=1)
-MOST_OF_INCIDENT = 12
-MOST_OF_SOURCE = 30
-MOST_BYTES = 2 * 1024**3
+QUOTA_WINDOW = timedelta(days=1)
+MAX_PER_INCIDENT = 12
+MAX_PER_SOURCE = 30
+MAX_BYTES = 2 * 1024**3
 """The limit on all anonymous uploads to one utility within the quota window."""
 
 
-class Sent(NamedTuple):
+class QuotaUsage(NamedTuple):
     """Recent anonymous uploads to a utility: counts per incident and per network, and total
     size.
     """
@@ -29,14 +29,14 @@ class Sent(NamedTuple):
 
 def sender_id(source: str) -> str:
     """Return the pseudo user id of an anonymous uploader's network."""
-    return f"{SENDERS}{source}"
+    return f"{ANONYMOUS_PREFIX}{source}"
 
 
-def ensure_room(sent: Sent, size: int) -> None:
+def ensure_within_quota(sent: QuotaUsage, size: int) -> None:
     """Raise EnoughPhotos if another photo of `size` bytes would exceed a quota."""
     if (
-        sent.of_incident >= MOST_OF_INCIDENT
-        or sent.of_source >= MOST_OF_SOURCE
-        or sent.size + size > MOST_BYTES
+        sent.of_incident >= MAX_PER_INCIDENT
+        or sent.of_source >= MAX_PER_SOURCE
+        or sent.size + size > MAX_BYTES
     ):
         raise EnoughPhotos

@@ -9,7 +9,7 @@ from typing import NamedTuple
 from services.documents.contract.types import RejectionReason
 
 _FOUND = re.compile(r"stream: (\S+) FOUND")
-_NOT_LOOKED_THROUGH: dict[str, RejectionReason] = {
+_INCOMPLETE_SCAN_REASONS: dict[str, RejectionReason] = {
     "Heuristics.Encrypted.": "encrypted",
     "Heuristics.Limits.Exceeded.MaxScanTime": "too_complex",
     "Heuristics.Limits.Exceeded": "nested",
@@ -30,7 +30,7 @@ class Verdict(NamedTuple):
     finding: str = ""
 
 
-def meaning(answer: str) -> Verdict | None:
+def parse_verdict(answer: str) -> Verdict | None:
     """Parse a ClamAV scan reply into a verdict, or return None if it is not recognised."""
     if answer == "stream: OK":
         return Verdict(None)
@@ -39,7 +39,7 @@ def meaning(answer: str) -> Verdict | None:
     found = _FOUND.fullmatch(answer)
     if found is None:
         return None
-    for beginning, reason in _NOT_LOOKED_THROUGH.items():
+    for beginning, reason in _INCOMPLETE_SCAN_REASONS.items():
         if found[1].startswith(beginning):
             return Verdict(reason, found[1])
     return Verdict("infected", found[1])

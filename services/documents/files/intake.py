@@ -13,7 +13,7 @@ from services.documents.domain import filenames
 from services.documents.journal.locked_document import LockedDocument
 from services.documents.model import Document, Upload
 from services.documents.store import cases, documents
-from services.documents.store.inspector_calls import call_inspector
+from services.documents.store.inspector_calls import wake_inspector
 
 
 def ensure_allowed(filename: str, size: int, kind: str) -> None:
@@ -71,9 +71,9 @@ def quarantine(
         shielding_revision=0,
     )
     if redacts:
-        documents.take_place(work.session, row)
+        documents.link_redacted_copy(work.session, row)
     work.session.add(row)
-    call_inspector(work.session)
+    wake_inspector(work.session)
     upload.document_id = row.id
     document = LockedDocument(work, row)
     document.upload(entry.shield if entry else None)

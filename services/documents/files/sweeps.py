@@ -11,14 +11,14 @@ from services.documents.model import Upload
 from services.documents.store import documents, pages, public_files
 from services.documents.store.files import lock_content, objects
 
-UPLOADS_AT_ONCE = 4
+BATCH_SIZE = 4
 """The batch size. It is small because a 2 GiB upload has 256 parts to delete."""
 UNUSED_FOR = timedelta(days=1)
 
 
 def clear_staging(work: Work) -> int:
     """Delete the parts of expired and inspected uploads. Safe to retry after a crash."""
-    found = uploads.lock_to_clear(work.session, work.now, UPLOADS_AT_ONCE)
+    found = uploads.lock_to_clear(work.session, work.now, BATCH_SIZE)
     for upload in found:
         for key in uploads.part_keys(upload):
             objects().delete(key)
@@ -31,7 +31,7 @@ def erase_removed(work: Work) -> int:
 
     Content and previews shared with another document are retained. Safe to retry after a crash.
     """
-    found = documents.lock_removed(work.session, UPLOADS_AT_ONCE)
+    found = documents.lock_removed(work.session, BATCH_SIZE)
     for row in found:
         upload = work.session.get(Upload, row.upload_id) if row.upload_id else None
         for key in uploads.part_keys(upload) if upload else ():
@@ -56,4 +56,4 @@ def remove_unused_public_files(work: Work) -> int:
 
 def forget_virus_checks(work: Work) -> int:
     """Delete virus scan results that no document refers to."""
-    return virus_checks.forget_unused(work.session, work.now)
+    return virus_checks.delete_unused(work.session, work.now)

@@ -15,16 +15,16 @@ from pathlib import Path
 from typing import IO, BinaryIO
 
 from services.documents.inspection.confinement import (
-    keep_from_network,
-    keep_to_folders,
+    block_network,
     landlock_version,
+    restrict_file_access,
 )
-from services.documents.inspection.whole import WHOLE
+from services.documents.inspection.whole import END_MARKER
 
 LIBREOFFICE = Path("/usr/lib/libreoffice/program/soffice.bin")
 """The path of LibreOffice on Debian."""
 DRAWING = Path(__file__).with_name("drawing.py")
-ITS_OWN = [
+READABLE_PATHS = [
     Path(place)
     for place in (
         "/usr",
@@ -44,12 +44,12 @@ SOCKETS = Path("/tmp")  # noqa: S108 - LibreOffice requires this path
 """The folder in which LibreOffice creates its single-instance socket, which is never used here."""
 CPU_SECONDS = 20
 """The CPU limit per conversion. A 100-page report takes about three seconds."""
-SECONDS = 45
+TIMEOUT_SECONDS = 45
 """The wall-clock limit per conversion. Must be below `isolation.DEADLINE_SECONDS`."""
 MEMORY = 3 * 1024**3
 """The converter's address space limit in bytes. It typically uses a tenth."""
-MOST_BYTES = 100 * 1024 * 1024
-STARTS_ANEW = 81
+MAX_BYTES = 100 * 1024 * 1024
+RESTART_EXIT_CODE = 81
 """The exit status with which LibreOffice asks to be restarted after creating its profile."""
 SETTINGS = (
     ("Office.Common/Security/Scripting", "MacroSecurityLevel", "3"),
@@ -60,7 +60,7 @@ SETTINGS = (
 """LibreOffice settings: no macros, no linked images, and Norwegian number and date formats."""
 
 
-def is_possible(format: str) -> bool:
+def can_convert(format: str) -> bool:
     """Return whether the format's converter is installed and the kernel can sandbox it."""
     return landlock_version() > 0 and (format == "dxf" or LIBREOFFICE.exists())
 
@@ -74,11 +74,11 @@ def write_pdf(file: BinaryIO, format: str, out: IO[bytes]) -> None:
         _write_settings(folder / "profile" / "user")
         if format == "dxf":
             _run([sys.executable, "-I", str(DRAWING)], folder)
-        elif _run(_office(folder, format), folder) == STARTS_ANEW:
+        elif _run(_office(folder, format), folder) == RESTART_EXIT_CODE:
             _run(_office(folder, format), folder)
         with (folder / "document.pdf").open("rb") as made:
             shutil.copyfileobj(made, out)
-        out.write(WHOLE)
+        out.write(END_MARKER)
 
 
 def _office(folder: Path, format: str) -> list[str]:
@@ -105,7 +105,7 @@ def _run(command: list[str], folder: Path) -> int:
         stdout=subprocess.DEVNULL,
         stderr=subprocess.DEVNULL,
         close_fds=False,  # ours are not inheritable; closing needs privileges or is slow
-        timeout=SECONDS,
+        timeout=TIMEOUT_SECONDS,
         preexec_fn=lambda: _confine(folder),
         check=False,
     )
@@ -117,10 +117,10 @@ def _run(command: list[str], folder: Path) -> int:
 def _confine(folder: Path) -> None:
     resource.setrlimit(resource.RLIMIT_CPU, (CPU_SECONDS, CPU_SECONDS + 1))
     resource.setrlimit(resource.RLIMIT_AS, (MEMORY, MEMORY))
-    resource.setrlimit(resource.RLIMIT_FSIZE, (MOST_BYTES, MOST_BYTES))
+    resource.setrlimit(resource.RLIMIT_FSIZE, (MAX_BYTES, MAX_BYTES))
     resource.setrlimit(resource.RLIMIT_CORE, (0, 0))
-    keep_to_folders(ITS_OWN, folder, SOCKETS)
-    keep_from_network()
+    restrict_file_access(READABLE_PATHS, folder, SOCKETS)
+    block_network()
 
 
 def _write_settings(folder: Path) -> None:

@@ -26,7 +26,7 @@ _ARCHITECTURES = {"x86_64": (0xC000003E, 41), "aarch64": (0xC00000B7, 198)}
 """Each architecture's seccomp identifier and its system call number for socket(2)."""
 _IO_URING_SETUP = 425
 """io_uring is blocked because it could open connections that bypass the seccomp filter."""
-_OTHER_NUMBERS = 0x40000000
+_X32_SYSCALL_BASE = 0x40000000
 """The first system call number of the x32 ABI, which is blocked."""
 _LOAD, _IS, _IS_AT_LEAST, _ANSWER = 0x20, 0x15, 0x35, 0x06
 _ALLOWED, _REFUSED = 0x7FFF0000, 0x00050000 | 13
@@ -38,7 +38,7 @@ def landlock_version() -> int:
     return max(0, int(_LIBC.syscall(_CREATE_RULESET, None, 0, _ASK_VERSION)))
 
 
-def keep_to_folders(readable: Iterable[Path], writable: Path, sockets: Path) -> None:
+def restrict_file_access(readable: Iterable[Path], writable: Path, sockets: Path) -> None:
     """Restrict this process to reading `readable`, writing `writable` and creating `sockets`.
 
     Readable paths that do not exist are skipped. Raises OSError if the kernel cannot enforce the
@@ -51,12 +51,12 @@ def keep_to_folders(readable: Iterable[Path], writable: Path, sockets: Path) -> 
         _allow(rules, place, read)
     _allow(rules, writable, everything)
     _allow(rules, sockets, _MAKE_SOCKET)
-    _forgo_privileges()
+    _set_no_new_privileges()
     _call(_RESTRICT_SELF, rules, 0)
     os.close(rules)
 
 
-def keep_from_network() -> None:
+def block_network() -> None:
     """Block this process from creating any socket other than a Unix domain socket."""
     architecture, socket = _ARCHITECTURES[platform.machine()]
     steps = [
@@ -64,7 +64,7 @@ def keep_from_network() -> None:
         (_IS, 0, 6, architecture),
         (_LOAD, 0, 0, 0),  # load the system call number
         (_IS, 4, 0, _IO_URING_SETUP),
-        (_IS_AT_LEAST, 3, 0, _OTHER_NUMBERS),
+        (_IS_AT_LEAST, 3, 0, _X32_SYSCALL_BASE),
         (_IS, 0, 3, socket),
         (_LOAD, 0, 0, 16),  # load the first argument: the address family
         (_IS, 1, 0, 1),  # AF_UNIX
@@ -72,10 +72,10 @@ def keep_from_network() -> None:
         (_ANSWER, 0, 0, _ALLOWED),
     ]
     program = ctypes.create_string_buffer(b"".join(struct.pack("=HBBI", *step) for step in steps))
-    _forgo_privileges()
+    _set_no_new_privileges()
     described = struct.pack("HP", len(steps), ctypes.addressof(program))
     if _LIBC.prctl(_SET_SECCOMP, _MODE_FILTER, described, 0, 0):
-        raise OSError(ctypes.get_errno(), "the network cannot be closed to it")
+        raise OSError(ctypes.get_errno(), "cannot install the seccomp filter")
 
 
 def _allow(rules: int, place: Path, rights: int) -> None:
@@ -84,15 +84,15 @@ def _allow(rules: int, place: Path, rights: int) -> None:
     os.close(opened)
 
 
-def _forgo_privileges() -> None:
+def _set_no_new_privileges() -> None:
     """Set no_new_privs, which Landlock and seccomp require of an unprivileged process."""
     if _LIBC.prctl(_NO_NEW_PRIVILEGES, 1, 0, 0, 0):
-        raise OSError(ctypes.get_errno(), "privileges cannot be forgone")
+        raise OSError(ctypes.get_errno(), "cannot set no_new_privs")
 
 
 def _call(number: int, *arguments: int | bytes) -> int:
     given = [each if isinstance(each, bytes) else ctypes.c_long(each) for each in arguments]
     answer = int(_LIBC.syscall(ctypes.c_long(number), *given))
     if answer < 0:
-        raise OSError(ctypes.get_errno(), "it cannot be kept to its folders")
+        raise OSError(ctypes.get_errno(), "cannot apply the Landlock rules")
     return answer

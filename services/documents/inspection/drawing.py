@@ -22,20 +22,20 @@ from ezdxf.lldxf.const import DXFValueError
 from ezdxf.math import Matrix44, Vec2
 from ezdxf.path import Command
 
-POINTS_A_MM = 72 / 25.4
-LONGEST_SIDE = 841 * POINTS_A_MM
-MARGIN = 10 * POINTS_A_MM
-THINNEST = 0.13
+POINTS_PER_MM = 72 / 25.4
+LONGEST_SIDE = 841 * POINTS_PER_MM
+MARGIN = 10 * POINTS_PER_MM
+MIN_LINE_WIDTH = 0.13
 """The minimum line width in millimetres."""
 WHITE = "1.00 1.00 1.00"
-PASS_OVER: Any = lambda *_: None  # noqa: E731 - no-op for unused backend methods
+NO_OP: Any = lambda *_: None  # noqa: E731 - no-op for unused backend methods
 
 
 def main() -> None:
     """Convert the drawing. Raises ezdxf's errors, and ValueError if the drawing is empty."""
     document, _ = recover.readfile("document.dxf")
     _define_missing_layers(document)
-    player, lines = _record(document), _Lines()
+    player, lines = _record(document), _PdfBackend()
     size = _place(player)
     player.replay(lines)
     sheet = pikepdf.new()
@@ -76,7 +76,7 @@ def _place(player: Player) -> tuple[float, float]:
     return size
 
 
-class _Lines(BackendInterface):
+class _PdfBackend(BackendInterface):
     """An ezdxf backend that emits PDF path operators (ISO 32000-1, 8.5)."""
 
     def __init__(self) -> None:
@@ -111,8 +111,8 @@ class _Lines(BackendInterface):
         sides = " ".join(f"{_at(each)} l" for each in others)
         self.drawn.append(f"{_colour(properties)} rg {_at(first)} m {sides} f*")
 
-    set_background = draw_image = configure = clear = finalize = PASS_OVER
-    enter_entity = exit_entity = PASS_OVER
+    set_background = draw_image = configure = clear = finalize = NO_OP
+    enter_entity = exit_entity = NO_OP
 
 
 def _colour(properties: BackendProperties) -> str:
@@ -121,7 +121,7 @@ def _colour(properties: BackendProperties) -> str:
 
 
 def _pen(properties: BackendProperties) -> str:
-    width = max(properties.lineweight, THINNEST) * POINTS_A_MM
+    width = max(properties.lineweight, MIN_LINE_WIDTH) * POINTS_PER_MM
     colour = _colour(properties)
     return f"{'0 0 0' if colour == WHITE else colour} RG {width:.2f} w"  # white is for dark UIs
 

@@ -23,7 +23,7 @@ from services.documents.inspection import as_pdf, binding, office, page_pictures
 from services.documents.inspection.inspect import inspect
 from services.documents.inspection.private_memory import keep_memory_private
 from services.documents.inspection.subject import Rejected, Subject
-from services.documents.inspection.whole import WHOLE
+from services.documents.inspection.whole import END_MARKER
 from services.documents.surveys import survey
 from services.documents.surveys.checks import Expected
 
@@ -37,7 +37,7 @@ The largest legitimate photo (progressive, 80 megapixels, 30 MB) takes two secon
 """
 CPU_SECONDS_TO_DRAW = {"heic": 15, "tiff": 15}
 """Higher CPU limits for rendering. A 48-megapixel HEIC or an A0 scan takes about five seconds."""
-SURVEY_BYTES_A_SECOND = 2 * 1024 * 1024
+SURVEY_BYTES_PER_SECOND = 2 * 1024 * 1024
 """A survey gets one extra CPU second per this many bytes. Parsing is about twice that fast."""
 NICENESS = 10
 """A low CPU priority, so that malicious files cannot slow down request handling."""
@@ -51,7 +51,7 @@ def main() -> None:
     with socket.socket(fileno=int(sys.argv[1])) as requests:
         requests.setblocking(True)  # eventlet in the parent makes sockets non-blocking
         keep_memory_private()  # or a compromised child could alter other files' verdicts
-        load_readers()
+        preload_parsers()
         requests.send(b"ready")
         while True:
             request, received, _, _ = socket.recv_fds(requests, MAX_REQUEST_BYTES, 2)
@@ -63,7 +63,7 @@ def main() -> None:
             os.close(reply)
 
 
-def load_readers() -> None:
+def preload_parsers() -> None:
     """Preload what the parsers would load lazily, because a sandboxed child cannot open files."""
     magic.from_buffer(b"", mime=True)
     Image.init()
@@ -99,7 +99,7 @@ def _cpu_seconds(about: dict[str, Any]) -> int:
     if "page" in about:
         return CPU_SECONDS_TO_DRAW.get(about["format"], CPU_SECONDS)
     survey_bytes: int = about["size"] if about.get("expected") else 0
-    return CPU_SECONDS + min(survey_bytes, survey.MOST_BYTES) // SURVEY_BYTES_A_SECOND
+    return CPU_SECONDS + min(survey_bytes, survey.MAX_BYTES) // SURVEY_BYTES_PER_SECOND
 
 
 def _inspect(subject: Subject, reply: int) -> None:
@@ -136,15 +136,15 @@ def _bind(
         return
     with os.fdopen(reply, "wb", closefd=False) as out:
         binding.bind(file, wanted, out)
-        out.write(WHOLE)
+        out.write(END_MARKER)
 
 
 def _verdict(subject: Subject) -> bytes:
     """Return `accepted`, a rejection reason, or the class name of an unexpected exception."""
     try:
         inspect(subject)
-    except Rejected as no:
-        return no.reason.encode()
+    except Rejected as rejection:
+        return rejection.reason.encode()
     except MemoryError:
         return b"too_complex"
     except Exception as problem:
@@ -155,7 +155,7 @@ def _verdict(subject: Subject) -> bytes:
 def _survey(subject: Subject, expected: Expected) -> bytes:
     """Return the survey report as JSON, or the exception's class name on failure."""
     subject.file.seek(0)
-    content = subject.file.read(survey.MOST_BYTES + 1)
+    content = subject.file.read(survey.MAX_BYTES + 1)
     gc.disable()  # a survey is many small objects without cycles, and this process ends soon
     try:
         return json.dumps(survey.read_survey(content, subject.format or "", expected)).encode()
@@ -165,9 +165,9 @@ def _survey(subject: Subject, expected: Expected) -> bytes:
         return type(problem).__name__.encode()
 
 
-def _write(reply: int, said: bytes) -> None:
-    while said:
-        said = said[os.write(reply, said) :]
+def _write(reply: int, data: bytes) -> None:
+    while data:
+        data = data[os.write(reply, data) :]
 
 
 def confine(cpu_seconds: int = CPU_SECONDS) -> None:

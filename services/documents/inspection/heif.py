@@ -5,8 +5,8 @@ from __future__ import annotations
 import struct
 from typing import BinaryIO
 
-MOST_BOXES = 1000
-MOST_METADATA = 4 * 1024 * 1024
+MAX_BOXES = 1000
+MAX_METADATA_BYTES = 4 * 1024 * 1024
 
 
 def largest_picture(file: BinaryIO) -> int:
@@ -28,13 +28,13 @@ def has_rotation(file: BinaryIO) -> bool:
 def _metadata(file: BinaryIO) -> bytes:
     """Return the `meta` box, which some cameras write after the picture data."""
     at = 0
-    for _ in range(MOST_BOXES):
+    for _ in range(MAX_BOXES):
         file.seek(at)
         size, name, long_size = struct.unpack(">I4sQ", file.read(16).ljust(16, b"\0"))
         size = long_size if size == 1 else size
         if name == b"meta":
             file.seek(at)
-            return file.read(min(size or MOST_METADATA, MOST_METADATA))
+            return file.read(min(size or MAX_METADATA_BYTES, MAX_METADATA_BYTES))
         if not 8 <= size < 2**32:
             break
         at += size

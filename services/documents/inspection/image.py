@@ -7,7 +7,7 @@ import struct
 from PIL import Image
 
 from services.documents.inspection import heif
-from services.documents.inspection.jpeg import MAX_SCANS, scans
+from services.documents.inspection.jpeg import MAX_SCANS, count_scans
 from services.documents.inspection.subject import Rejected, Subject
 
 MAX_PIXELS = 80_000_000
@@ -33,7 +33,7 @@ def image(subject: Subject) -> None:
             raise Rejected("unreadable")
         _ensure_small(pixels, MAX_PIXELS)
     elif subject.format in _OPENED:
-        if subject.format == "jpeg" and scans(subject.file) > MAX_SCANS:
+        if subject.format == "jpeg" and count_scans(subject.file) > MAX_SCANS:
             raise Rejected("too_complex")
         _open(subject, _OPENED[subject.format])
 

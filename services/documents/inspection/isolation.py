@@ -63,9 +63,9 @@ class ForkServer:
             )
         if not self._requests.recv(CHUNK):
             self.close()
-            raise RuntimeError("the readers of files do not load")
+            raise RuntimeError("the fork server failed to start")
 
-    def answer(self, request: bytes, file: BinaryIO, out: IO[bytes], most: int) -> None:
+    def answer(self, request: bytes, file: BinaryIO, out: IO[bytes], max_bytes: int) -> None:
         """Send a request and copy the child's reply, up to the byte limit, to `out`.
 
         Nothing is written if the child crashed. Raises InspectionFailed on timeout and OSError if
@@ -79,7 +79,7 @@ class ForkServer:
                     socket.send_fds(self._requests, [request], fds)
             finally:
                 os.close(writing)
-            _copy_to_end(reply, out, most)
+            _copy_to_end(reply, out, max_bytes)
 
     def close(self) -> None:
         """Kill the server and any running child."""
@@ -89,15 +89,15 @@ class ForkServer:
         self.process.wait()
 
 
-def _copy_to_end(reply: io.FileIO, out: IO[bytes], most: int) -> None:
+def _copy_to_end(reply: io.FileIO, out: IO[bytes], max_bytes: int) -> None:
     """Copy the reply, draining it until the child exits so that the server is free again."""
     received, deadline = 0, clock.monotonic() + DEADLINE_SECONDS
     while select.select([reply], [], [], max(0.0, deadline - clock.monotonic()))[0]:
         more = reply.read(CHUNK)
         if not more:
             return
-        if received < most:
-            received += out.write(more[: most - received])
+        if received < max_bytes:
+            received += out.write(more[: max_bytes - received])
     raise InspectionFailed("deadline")
 
 
@@ -105,7 +105,7 @@ idle: queue.SimpleQueue[ForkServer] = queue.SimpleQueue()
 """The pool of idle fork servers. It grows to the peak number of concurrent files."""
 
 
-def keep_secrets_from_readers() -> None:
+def protect_process_memory() -> None:
     """Protect this process's memory from the parsers.
 
     Production only, as it blocks memory measurement.
@@ -128,8 +128,8 @@ def inspect_isolated(subject: Subject) -> SurveyReport | None:
     """
     known = (field.name for field in fields(subject) if field.name != "file")
     about = {name: getattr(subject, name) for name in known}
-    said = read_isolated(about, subject.file).decode("ascii", "replace")
-    verdict, _, survey = said.partition("\n")
+    output = read_isolated(about, subject.file).decode("ascii", "replace")
+    verdict, _, survey = output.partition("\n")
     if verdict in get_args(RejectionReason):
         raise Rejected(cast(RejectionReason, verdict))
     if verdict != "accepted":
@@ -137,14 +137,14 @@ def inspect_isolated(subject: Subject) -> SurveyReport | None:
     return _report(survey) if subject.expected else None
 
 
-def _report(said: str) -> SurveyReport:
+def _report(output: str) -> SurveyReport:
     """Parse the child's survey report. A parser failure becomes a finding, not a rejection."""
     try:
-        return SurveyReport.model_validate_json(said)
+        return SurveyReport.model_validate_json(output)
     except ValidationError:
-        code: SurveyFaultCode = "too_complex" if said.endswith("too_complex") else "not_read"
+        code: SurveyFaultCode = "too_complex" if output.endswith("too_complex") else "not_read"
     if code == "not_read":
-        log.warning("survey_not_read", problem=said if said.isidentifier() else "no report")
+        log.warning("survey_not_read", problem=output if output.isidentifier() else "no report")
     return SurveyReport(survey=SurveyView.unread(code))
 
 
@@ -158,11 +158,11 @@ def read_isolated(about: dict[str, Any], file: BinaryIO) -> bytes:
     return received.getvalue()
 
 
-def copy_isolated(about: dict[str, Any], file: BinaryIO, out: IO[bytes], most: int) -> None:
+def copy_isolated(about: dict[str, Any], file: BinaryIO, out: IO[bytes], max_bytes: int) -> None:
     """Run a request in a sandboxed process and stream its reply to `out`."""
     server = _take_server()
     try:
-        server.answer(json.dumps(about).encode(), file, out, most)
+        server.answer(json.dumps(about).encode(), file, out, max_bytes)
     except BaseException:
         server.close()
         raise

@@ -21,17 +21,17 @@ from services.documents.inspection import heif
 
 LONGEST_SIDE = {"small": 192, "page": 1600, "large": 4800}
 """The longest side of each preview size in pixels. `large` shows an A1 drawing at 145 dpi."""
-MOST_BYTES = 3 * 1024 * 1024
-MOST_LETTERS = 100_000
+MAX_BYTES = 3 * 1024 * 1024
+MAX_CHARACTERS = 100_000
 QUALITY = 80
-LEAST_CONTRAST = 0.5
+MIN_CONTRAST = 0.5
 """Standard deviation of grey levels below which a page is blank; one short word gives more."""
 _WHITE_IS_ZERO = 0
 _OPENED = {"jpeg": "JPEG", "png": "PNG", "tiff": "TIFF"}
 
 
 @dataclass(frozen=True)
-class Painted:
+class RenderedPage:
     """A rendered page, with its original dimensions and the document's page count."""
 
     picture: Image.Image
@@ -53,12 +53,12 @@ def draw(file: BinaryIO, format: str, page: int, sizes: Sequence[str]) -> bytes:
     Raises IndexError if the page does not exist. Parser errors propagate.
     """
     if "text" in sizes:
-        return _read(file, format, page)
+        return _extract_text(file, format, page)
     longest = max(LONGEST_SIDE[size] for size in sizes)
-    painted = (_paint_pdf if format == "pdf" else _paint_image)(file, format, page, longest)
+    painted = (_render_pdf if format == "pdf" else _render_image)(file, format, page, longest)
     seen = _on_white(painted.picture)
-    pictures = [_packed(seen, LONGEST_SIDE[size]) for size in sizes]
-    is_blank = max(ImageStat.Stat(seen).stddev) < LEAST_CONTRAST
+    pictures = [_encode_webp(seen, LONGEST_SIDE[size]) for size in sizes]
+    is_blank = max(ImageStat.Stat(seen).stddev) < MIN_CONTRAST
     return _answer(painted.pages, painted.width, painted.height, pictures, is_blank=is_blank)
 
 
@@ -75,28 +75,28 @@ def _answer(
     return b"\n".join([json.dumps(about).encode(), b"".join(parts)])
 
 
-def _read(file: BinaryIO, format: str, number: int) -> bytes:
+def _extract_text(file: BinaryIO, format: str, number: int) -> bytes:
     """Extract a PDF page's text in content order. An image yields no text."""
     if format != "pdf":
         opened, pages = _open_image(file, format, number)
         return _answer(pages, opened.width, opened.height, [b"\n"])
     document = pypdfium2.PdfDocument(file)
     page = document[number - 1]
-    words = page.get_textpage().get_text_range()[:MOST_LETTERS].replace("\r\n", "\n")
+    words = page.get_textpage().get_text_range()[:MAX_CHARACTERS].replace("\r\n", "\n")
     width, height = page.get_size()
     return _answer(len(document), width, height, [f"{words}\n".encode("utf-8", "replace")])
 
 
-def _paint_pdf(file: BinaryIO, _format: str, number: int, longest: int) -> Painted:
+def _render_pdf(file: BinaryIO, _format: str, number: int, longest: int) -> RenderedPage:
     document = pypdfium2.PdfDocument(file)
     document.init_forms()
     page = document[number - 1]
     width, height = page.get_size()
     bitmap = page.render(scale=longest / max(width, height, 1), rev_byteorder=True)
-    return Painted(bitmap.to_pil(), len(document), width, height)
+    return RenderedPage(bitmap.to_pil(), len(document), width, height)
 
 
-def _paint_image(file: BinaryIO, format: str, number: int, longest: int) -> Painted:
+def _render_image(file: BinaryIO, format: str, number: int, longest: int) -> RenderedPage:
     """Render an image's page, scaled down and rotated according to its orientation metadata."""
     opened, pages = _open_image(file, format, number)
     width, height = opened.size
@@ -111,7 +111,7 @@ def _paint_image(file: BinaryIO, format: str, number: int, longest: int) -> Pain
     upright = ImageOps.exif_transpose(picture)
     if (upright.width > upright.height) != (width > height):
         width, height = height, width
-    return Painted(upright, pages, width, height)
+    return RenderedPage(upright, pages, width, height)
 
 
 def _with_8_bits(picture: Image.Image) -> Image.Image:
@@ -152,14 +152,14 @@ def _on_white(picture: Image.Image) -> Image.Image:
     return page
 
 
-def _packed(picture: Image.Image, longest: int) -> bytes:
+def _encode_webp(picture: Image.Image, longest: int) -> bytes:
     """Encode the image as WebP of at most `MAX_BYTES`, never enlarging it."""
     page = picture.copy()
     page.thumbnail((longest, longest))
     while True:
         out = io.BytesIO()
         page.save(out, "WEBP", quality=QUALITY, method=0)
-        if out.tell() <= MOST_BYTES:
+        if out.tell() <= MAX_BYTES:
             return out.getvalue()
-        side = round(max(page.size) * sqrt(MOST_BYTES / out.tell()) * 0.9)
+        side = round(max(page.size) * sqrt(MAX_BYTES / out.tell()) * 0.9)
         page.thumbnail((side, side))

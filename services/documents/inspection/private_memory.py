@@ -11,4 +11,4 @@ SET_DUMPABLE = 4
 def keep_memory_private() -> None:
     """Prevent every user but root from reading or changing this process's memory."""
     if ctypes.CDLL(None).prctl(SET_DUMPABLE, 0):
-        raise OSError("the memory cannot be kept private")
+        raise OSError("cannot make the process non-dumpable")

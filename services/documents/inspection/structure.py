@@ -32,7 +32,7 @@ class Structure:
         Untagged pages are tagged one by one.
         """
         tree = source.Root.get(Name.StructTreeRoot)
-        if tree is None or Name.ParentTree not in tree or self._calls_it_otherwise(tree):
+        if tree is None or Name.ParentTree not in tree or self._has_conflicting_roles(tree):
             for page in pages:
                 self.describe(page, title)
             return
@@ -76,7 +76,7 @@ class Structure:
         self._whole.Root.StructTreeRoot = self._root
         self._whole.Root.MarkInfo = Dictionary(Marked=True)
 
-    def _calls_it_otherwise(self, tree: Any) -> bool:
+    def _has_conflicting_roles(self, tree: Any) -> bool:
         """Return whether the tree's role map conflicts with that of an earlier document."""
         known, roles = self._root.RoleMap, tree.get(Name.RoleMap, Dictionary())
         return any(name in known and known[name] != role for name, role in roles.items())

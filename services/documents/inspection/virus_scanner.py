@@ -7,11 +7,11 @@ from collections.abc import Callable, Iterable, Iterator
 from contextlib import contextmanager, suppress
 
 from services.chassis import clock
-from services.documents.domain.virus_answers import Verdict, meaning, signatures_built
+from services.documents.domain.virus_answers import Verdict, parse_verdict, signatures_built
 from services.documents.settings import documents_settings
 
 CONNECT_SECONDS = 3.0
-LONGEST_SCAN_SECONDS = 420.0
+SCAN_TIMEOUT_SECONDS = 420.0
 """The scan timeout. It exceeds clamd's MaxScanTime plus the time to send a 2 GiB video."""
 STILL_WAITING_SECONDS = 20.0
 """The interval between `still_waiting` callbacks, and the timeout for sending one chunk."""
@@ -42,7 +42,7 @@ def scan(chunks: Iterable[bytes], still_waiting: Callable[[], None]) -> Verdict:
 
     `still_waiting` is called periodically while the scan runs.
     """
-    deadline = clock.monotonic() + LONGEST_SCAN_SECONDS
+    deadline = clock.monotonic() + SCAN_TIMEOUT_SECONDS
     with _connected() as connection:
         connection.settimeout(STILL_WAITING_SECONDS)
         with suppress(ConnectionError):  # clamd closes early on an oversized file but replies
@@ -52,7 +52,7 @@ def scan(chunks: Iterable[bytes], still_waiting: Callable[[], None]) -> Verdict:
                 _ensure_before(deadline)
             connection.sendall(bytes(4))
         answer = _read_answer(connection, deadline, still_waiting)
-    verdict = meaning(answer)
+    verdict = parse_verdict(answer)
     if verdict is None:
         raise NoAnswer(answer)
     return verdict

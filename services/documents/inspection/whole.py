@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import BinaryIO
 
-WHOLE = b"whole"
+END_MARKER = b"whole"
 
 
 def cut_to_content(file: BinaryIO) -> int:
@@ -12,9 +12,9 @@ def cut_to_content(file: BinaryIO) -> int:
 
     Return 0 if the marker is missing, which means that the output is incomplete.
     """
-    size = max(0, file.tell() - len(WHOLE))
+    size = max(0, file.tell() - len(END_MARKER))
     file.seek(size)
-    is_whole = file.read() == WHOLE
+    is_whole = file.read() == END_MARKER
     file.truncate(size)
     file.seek(0)
     return size if is_whole else 0

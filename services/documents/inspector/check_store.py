@@ -32,14 +32,14 @@ from services.documents.settings import documents_settings
 from services.documents.store.files import last_backup, lock_content, objects
 
 log = logger(__name__)
-AT_ONCE = 1000
+BATCH_SIZE = 1000
 LAST = "g"
 """A sentinel that sorts after every hexadecimal hash."""
 LEASE = timedelta(minutes=10)
 """The lease on one batch. A slower batch may be checked twice, which is harmless."""
-BEGINS_AT = 1
+START_HOUR = 1
 """The check's start hour in Oslo time, chosen to avoid daylight saving changes."""
-UNCLAIMED_KEPT = timedelta(days=30)
+UNCLAIMED_RETENTION = timedelta(days=30)
 """Retention of orphaned files, so that restoring an old database backup does not delete newer
 files.
 """
@@ -83,16 +83,16 @@ def check_next_files() -> int:
     Return 1 if a batch was checked.
     """
     with begin(inspector()) as work:
-        _tell_numbers(work)
+        _update_metrics(work)
         claimed = stored_files.claim_step(work.session, work.now, work.now + LEASE)
     if claimed is None:
         return 0
     step = _step(*claimed)
     for listed in step.unclaimed(work.now):
-        _look_at_unclaimed(listed)
+        _handle_unclaimed(listed)
     for sha256 in step.to_read(documents_settings().nights_to_read_all):
-        look_at(sha256)
-    _go_on(step)
+        verify_file(sha256)
+    _save_progress(step)
     return 1
 
 
@@ -102,12 +102,12 @@ def _step(round: int, after: str) -> Step:
     The store is listed before the database, so that a new file is not seen as orphaned.
     """
     walk = objects().walk(CONTENTS, content_key(after) if after else "")
-    listed = list(islice(walk, AT_ONCE))
+    listed = list(islice(walk, BATCH_SIZE))
     stored = {sha256: each for each in listed if (sha256 := hash_in(each.key))}
     with begin(inspector()) as work:
-        named = stored_files.named_after(work.session, after, AT_ONCE)
-        ends = [max(stored, default=LAST)] if len(listed) == AT_ONCE else []
-        ends += [max(named)] if len(named) == AT_ONCE else []
+        named = stored_files.referenced_hashes_after(work.session, after, BATCH_SIZE)
+        ends = [max(stored, default=LAST)] if len(listed) == BATCH_SIZE else []
+        ends += [max(named)] if len(named) == BATCH_SIZE else []
         end = min(ends, default=LAST)
         faults = stored_files.faults(work.session, after, end)
     return Step(
@@ -120,7 +120,7 @@ def _step(round: int, after: str) -> Step:
     )
 
 
-def look_at(sha256: str) -> None:
+def verify_file(sha256: str) -> None:
     """Re-hash a stored file and record or clear its fault."""
     found = _fault(sha256)
     with begin(inspector()) as work:
@@ -164,25 +164,25 @@ def _record(work: Work, document: Document, fault: FileFault | None) -> None:
     log.warning("stored_file", fault=fault or "none", **facts)
 
 
-def _look_at_unclaimed(listed: Listed) -> None:
+def _handle_unclaimed(listed: Listed) -> None:
     """Record an orphaned object when first found, and delete it after the retention period."""
     sha256 = hash_in(listed.key) or ""
     chain, facts = f"stored:{sha256}", {"sha256": sha256, "size": listed.size}
     with begin(inspector()) as work:
         lock_content(work.session, sha256)
-        if stored_files.is_named(work.session, sha256):
+        if stored_files.is_referenced(work.session, sha256):
             return
         known = work.session.get(StoreFault, sha256)
         if known is None or known.fault != "unclaimed":
             stored_files.replace_fault(work.session, sha256, "unclaimed", work.now)
             work.record("file_unclaimed", chain=chain, facts=facts)
-        elif max(known.found_at, listed.written_at) < work.now - UNCLAIMED_KEPT:
+        elif max(known.found_at, listed.written_at) < work.now - UNCLAIMED_RETENTION:
             objects().delete(listed.key)
             stored_files.replace_fault(work.session, sha256, None, work.now)
             work.record("file_erased", chain=chain, facts=facts)
 
 
-def _go_on(step: Step) -> None:
+def _save_progress(step: Step) -> None:
     """Save the check's progress, unless another inspector has already advanced it."""
     with begin(inspector()) as work:
         check = stored_files.lock_check(work.session)
@@ -197,11 +197,11 @@ def _go_on(step: Step) -> None:
 
 def next_night(now: datetime) -> datetime:
     """Return the start time of the next nightly check."""
-    tonight = now.astimezone(OSLO).replace(hour=BEGINS_AT, minute=0, second=0, microsecond=0)
+    tonight = now.astimezone(OSLO).replace(hour=START_HOUR, minute=0, second=0, microsecond=0)
     return tonight if tonight > now else tonight + timedelta(days=1)
 
 
-def _tell_numbers(work: Work) -> None:
+def _update_metrics(work: Work) -> None:
     counts = stored_files.count_faults(work.session)
     for kind in ("missing", "damaged", "unclaimed"):
         STORE_FAULTS.labels(kind).set(counts.get(kind, 0))

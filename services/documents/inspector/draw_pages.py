@@ -21,12 +21,12 @@ def draw_pages_when_idle() -> int:
 def draw_next_page() -> int:
     """Render the next file's first page. A file that hangs the renderer becomes download-only."""
     with begin(inspector()) as work:
-        unseen = [kinds.media_type(f) for f in kinds.converted() if not as_pdf.is_possible(f)]
+        unseen = [kinds.media_type(f) for f in kinds.converted() if not as_pdf.can_convert(f)]
         row = pages.find_next_to_draw(work.session, work.now, but=unseen)
         if row is None:
             return 0
         try:
             draw_page(work, row, 1, "small")
         except (InspectionFailed, NoSuchObject):
-            pages.count(work.session, row.sha256 or "", 0)
+            pages.set_page_count(work.session, row.sha256 or "", 0)
         return 1

@@ -18,7 +18,7 @@ from services.documents.inspector.virus_checks import check_content, current_sig
 from services.documents.store.files import objects
 
 log = logger(__name__)
-SAYS_WHY = (InspectionFailed, NoAnswer)
+ERRORS_WITH_SAFE_MESSAGE = (InspectionFailed, NoAnswer)
 
 
 def inspect_next_file() -> int:
@@ -39,13 +39,13 @@ def inspect_next_file() -> int:
         _inspect(claim, signatures)
     except NoAnswer as problem:
         _note_interruption(claim, problem)
-        quarantine.give_back(claim, counted=False, back_off=True)
+        quarantine.release(claim, counted=False, back_off=True)
     except (NoSuchObject, InspectionFailed) as problem:
         _note_interruption(claim, problem)
-        quarantine.give_back(claim, counted=True)
+        quarantine.release(claim, counted=True)
     except Exception as problem:
         _note_interruption(claim, problem)
-        quarantine.give_back(claim, counted=False)
+        quarantine.release(claim, counted=False)
     INSPECTION_SECONDS.observe(clock.monotonic() - started)
     return 1
 
@@ -64,25 +64,25 @@ def _inspect(claim: Claim, signatures: str) -> None:
         faults.point("inspection")
         try:
             report = inspect_isolated(subject)
-            _ensure_harmless(claim, subject, signatures)
-        except Rejected as no:
-            _log_verdict(claim, no.reason, quarantine.reject(claim, no.reason))
+            _ensure_no_virus(claim, subject, signatures)
+        except Rejected as rejection:
+            _log_verdict(claim, rejection.reason, quarantine.reject(claim, rejection.reason))
             return
         objects().put(content_key(subject.sha256), chunks_of(file), subject.size)
         faults.point("between-object-and-row")
         _log_verdict(claim, "accepted", quarantine.accept(claim, subject.sha256, report))
 
 
-def _ensure_harmless(claim: Claim, subject: Subject, signatures: str) -> None:
+def _ensure_no_virus(claim: Claim, subject: Subject, signatures: str) -> None:
     """Scan for viruses, last because it is the slowest step. Raises Rejected or NoAnswer."""
     verdict = check_content(
         subject.sha256,
         chunks_of(subject.file),
         signatures,
-        still_waiting=lambda: quarantine.keep_lease(claim),
+        still_waiting=lambda: quarantine.extend_lease(claim),
     )
     if verdict.reason:
-        log.info("not_harmless", document_id=claim.document_id, finding=verdict.finding)
+        log.info("virus_scan_rejected", document_id=claim.document_id, finding=verdict.finding)
         raise Rejected(verdict.reason)
 
 
@@ -98,5 +98,7 @@ def _note_interruption(claim: Claim, problem: Exception) -> None:
         "inspection_interrupted",
         document_id=claim.document_id,
         attempts=claim.attempts,
-        problem=str(problem) if isinstance(problem, SAYS_WHY) else type(problem).__name__,
+        problem=str(problem)
+        if isinstance(problem, ERRORS_WITH_SAFE_MESSAGE)
+        else type(problem).__name__,
     )

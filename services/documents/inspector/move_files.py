@@ -21,7 +21,7 @@ from services.documents.inspector.metrics import FILES_TO_MOVE
 from services.documents.inspector.quarantine import inspector
 
 log = logger(__name__)
-TELL_SECONDS = 1.0
+PROGRESS_SECONDS = 1.0
 """The interval between progress updates."""
 PARTS = "uploads/"
 """The key prefix of upload parts.
@@ -45,7 +45,7 @@ class Mover:
         self._store = store
         self._waiting: Iterator[Listed] | None = None
         self._files = self._bytes = 0
-        self._told_at = 0.0
+        self._reported_at = 0.0
 
     def move_next(self) -> int:
         """Migrate one file, or return 0 at the end of a pass. The next pass finds later arrivals.
@@ -53,22 +53,22 @@ class Mover:
         Raises SameStore.
         """
         if self._waiting is None:
-            self._ensure_apart()
+            self._ensure_distinct_stores()
             sizes = [listed.size for listed in _movable(self._store.former)]
             self._files, self._bytes = len(sizes), sum(sizes)
             self._waiting = _movable(self._store.former)
         listed = next(self._waiting, None)
         if listed is None:
             self._waiting = None
-            self._tell()
+            self._report_progress()
             return 0
         if move(self._store, listed.key):
             self._files, self._bytes = self._files - 1, self._bytes - listed.size
-        if clock.monotonic() >= self._told_at + TELL_SECONDS:
-            self._tell()
+        if clock.monotonic() >= self._reported_at + PROGRESS_SECONDS:
+            self._report_progress()
         return 1
 
-    def _ensure_apart(self) -> None:
+    def _ensure_distinct_stores(self) -> None:
         """Raise SameStore if a probe object written to the new store appears in the old one."""
         probe = f"moving/{new_id()}"
         self._store.present.put(probe, [])
@@ -77,8 +77,8 @@ class Mover:
         if found is not None:
             raise SameStore
 
-    def _tell(self) -> None:
-        self._told_at = clock.monotonic()
+    def _report_progress(self) -> None:
+        self._reported_at = clock.monotonic()
         FILES_TO_MOVE.set(self._files)
         with begin(inspector()) as work:
             stored_files.set_to_move(work.session, work.now, self._files, self._bytes)
@@ -98,7 +98,7 @@ def move(store: MovingStore, key: str) -> bool:
         return True
     if _hash(store.present, key) != wanted:
         store.present.delete(key)
-        raise OSError("not what was sent")
+        raise OSError("the copy's checksum differs from the source's")
     store.former.delete(key)
     return True
 

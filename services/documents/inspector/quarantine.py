@@ -19,11 +19,11 @@ from services.documents.store import documents, letters
 from services.documents.store.files import ensure_stored
 
 MAX_ATTEMPTS = 5
-SHORTEST_LEASE = timedelta(seconds=65)
+MIN_LEASE = timedelta(seconds=65)
 """The minimum lease on a file. Must exceed `isolation.DEADLINE_SECONDS`."""
-MIN_BYTES_A_SECOND = 4 * 1024 * 1024
+MIN_BYTES_PER_SECOND = 4 * 1024 * 1024
 RETRY_PAUSE = timedelta(seconds=5)
-LONGEST_PAUSE = timedelta(minutes=10)
+MAX_PAUSE = timedelta(minutes=10)
 _claim_lock = threading.Lock()
 
 
@@ -61,13 +61,13 @@ def claim_next() -> Claim | None:
     Claims are serialised so that each sees the others' leases when applying the per-sender limit.
     """
     with _claim_lock, begin(inspector()) as work:
-        most_of_one = documents_settings().inspectors - 1
-        document = documents.lock_next_to_inspect(work.session, work.now, most_of_one)
+        max_per_sender = documents_settings().inspectors - 1
+        document = documents.lock_next_to_inspect(work.session, work.now, max_per_sender)
         if document is None:
             return None
         document.attempts += 1
-        slow = timedelta(seconds=document.size / MIN_BYTES_A_SECOND)
-        document.leased_until = work.now + SHORTEST_LEASE + slow
+        slow = timedelta(seconds=document.size / MIN_BYTES_PER_SECOND)
+        document.leased_until = work.now + MIN_LEASE + slow
         upload = work.session.get_one(Upload, document.upload_id)
         return Claim(
             document_id=document.id,
@@ -108,15 +108,15 @@ def reject(claim: Claim, reason: RejectionReason) -> bool:
         return True
 
 
-def keep_lease(claim: Claim) -> None:
+def extend_lease(claim: Claim) -> None:
     """Extend the lease on a file under inspection, unless another inspector has taken it over."""
     with begin(inspector(claim.utility)) as work:
         row = documents.lock_quarantined(work.session, claim.document_id)
         if row is not None and row.attempts == claim.attempts:
-            row.leased_until = work.now + SHORTEST_LEASE
+            row.leased_until = work.now + MIN_LEASE
 
 
-def give_back(claim: Claim, *, counted: bool, back_off: bool = False) -> None:
+def release(claim: Claim, *, counted: bool, back_off: bool = False) -> None:
     """Release a file without a verdict. Pass `counted=False` if the file was not at fault.
 
     With `back_off` the retry delay equals the time already waited, so that a file that crashes the
@@ -126,5 +126,5 @@ def give_back(claim: Claim, *, counted: bool, back_off: bool = False) -> None:
         row = documents.lock_quarantined(work.session, claim.document_id)
         if row is not None and row.attempts == claim.attempts:
             row.attempts -= 0 if counted else 1
-            waited = min(work.now - row.created_at, LONGEST_PAUSE) if back_off else RETRY_PAUSE
+            waited = min(work.now - row.created_at, MAX_PAUSE) if back_off else RETRY_PAUSE
             row.leased_until = work.now + max(waited, RETRY_PAUSE)

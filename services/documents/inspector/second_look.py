@@ -6,7 +6,7 @@ from services.chassis.db.transaction import begin
 from services.chassis.logging import logger
 from services.chassis.objects import content_key
 from services.documents.files.store import virus_checks
-from services.documents.inspector.metrics import LOOKED_AT_AGAIN
+from services.documents.inspector.metrics import RESCANNED
 from services.documents.inspector.quarantine import inspector
 from services.documents.inspector.virus_checks import check_content, current_signatures
 from services.documents.inspector.waiting import count_waiting
@@ -17,7 +17,7 @@ from services.documents.store.files import objects
 log = logger(__name__)
 
 
-class SecondLook:
+class Rescanner:
     """Rescans stored content one hash at a time, starting over after the last.
 
     Content that cannot be scanned is skipped until the next pass. Quarantined files take priority.
@@ -42,15 +42,15 @@ class SecondLook:
         if sha256 is None:
             return 0
         try:
-            outcome = _look(sha256, signatures)
+            outcome = _rescan(sha256, signatures)
         except Exception as problem:
             outcome = "no_verdict"
-            log.warning("no_second_look", sha256=sha256, problem=type(problem).__name__)
-        LOOKED_AT_AGAIN.labels(outcome).inc()
+            log.warning("rescan_failed", sha256=sha256, problem=type(problem).__name__)
+        RESCANNED.labels(outcome).inc()
         return 1
 
 
-def _look(sha256: str, signatures: str) -> str:
+def _rescan(sha256: str, signatures: str) -> str:
     """Rescan content and return the outcome.
 
     Only a virus causes an accepted file to be withdrawn.
@@ -59,7 +59,7 @@ def _look(sha256: str, signatures: str) -> str:
     if verdict.reason == "infected":
         withdraw(sha256, verdict.finding)
     elif verdict.reason is None:
-        give_back(sha256)
+        restore(sha256)
     return verdict.reason or "clean"
 
 
@@ -72,10 +72,10 @@ def withdraw(sha256: str, finding: str) -> None:
             log.warning("document_withdrawn", document_id=row.id, finding=finding)
 
 
-def give_back(sha256: str) -> None:
+def restore(sha256: str) -> None:
     """Restore documents that were withdrawn because of a false positive."""
     with begin(inspector()) as work:
         for row in documents.lock_with_content(work.session, sha256, documents.is_withdrawn()):
             shielding = documents.find_shielding(work.session, row.id)
-            LockedDocument(work, row, shielding).give_back()
-            log.info("document_given_back", document_id=row.id)
+            LockedDocument(work, row, shielding).restore()
+            log.info("document_restored", document_id=row.id)

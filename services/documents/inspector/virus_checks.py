@@ -10,7 +10,7 @@ from services.documents.domain.virus_answers import Verdict, signatures_built
 from services.documents.files.store import virus_checks
 from services.documents.inspection import virus_scanner
 from services.documents.inspection.virus_scanner import NoAnswer
-from services.documents.inspector.metrics import SCANNER_ANSWERS, SIGNATURES_BUILT
+from services.documents.inspector.metrics import SCANNER_AVAILABLE, SIGNATURES_BUILT
 from services.documents.inspector.quarantine import inspector
 
 log = logger(__name__)
@@ -21,10 +21,10 @@ def current_signatures() -> str | None:
     try:
         signatures = virus_scanner.signatures()
     except NoAnswer as problem:
-        SCANNER_ANSWERS.set(0)
+        SCANNER_AVAILABLE.set(0)
         log.warning("virus_scanner_unavailable", problem=str(problem))
         return None
-    SCANNER_ANSWERS.set(1)
+    SCANNER_AVAILABLE.set(1)
     if built := signatures_built(signatures):
         SIGNATURES_BUILT.set(built.timestamp())
     return signatures
@@ -43,5 +43,5 @@ def check_content(
         return known
     verdict = virus_scanner.scan(chunks, still_waiting)
     with begin(inspector()) as work:
-        virus_checks.keep(work.session, sha256, signatures, verdict, work.now)
+        virus_checks.save(work.session, sha256, signatures, verdict, work.now)
     return verdict

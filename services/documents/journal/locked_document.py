@@ -114,7 +114,7 @@ class LockedDocument:
         self._open()
         self._publish(self.work.actor)
         if is_incident(row.case_id):
-            self._tell_duty_centre()
+            self._emit_photo_accepted()
 
     def reject(self, reason: RejectionReason) -> None:
         """Mark the document as rejected and publish the reason. The row is retained."""
@@ -132,7 +132,7 @@ class LockedDocument:
                 reference=row.case_id, document_id=row.id, by=row.uploader_name, reason=reason
             )
             self.work.emit(refused, utility=row.utility)
-        self._tell_publisher(reason)
+        self._emit_public_file_inspected(reason)
 
     def withdraw(self, finding: str) -> None:
         """Reject a previously accepted document in which a rescan found a virus."""
@@ -146,7 +146,7 @@ class LockedDocument:
         self.work.emit(withdrawn, utility=row.utility)
         self.reject("infected")
 
-    def give_back(self) -> None:
+    def restore(self) -> None:
         """Restore a document that was withdrawn because of a false virus alarm."""
         self.row.reason = None
         self._open()
@@ -159,7 +159,7 @@ class LockedDocument:
             **self._facts(), media_type=row.media_type or "", size=row.size, sha256=row.sha256 or ""
         )
         self._emit("accepted", accepted)
-        self._tell_publisher(None)
+        self._emit_public_file_inspected(None)
 
     def shield(self, shield: Shield, *, along: bool = False) -> None:
         """Hide the document from firms. `along` marks a letter hidden with a file that it mentions.
@@ -244,7 +244,7 @@ class LockedDocument:
         self.row.publication = "told"
         self.work.emit(DocumentPublished(**self._facts()), utility=self.row.utility, by=by)
 
-    def _tell_duty_centre(self) -> None:
+    def _emit_photo_accepted(self) -> None:
         """Publish `PhotoAccepted`, so that the photo is added to the incident's log."""
         row = self.row
         upload = self.work.session.get_one(Upload, row.upload_id)
@@ -256,7 +256,7 @@ class LockedDocument:
         )
         self.work.emit(photo, utility=row.utility)
 
-    def _tell_publisher(self, reason: RejectionReason | None) -> None:
+    def _emit_public_file_inspected(self, reason: RejectionReason | None) -> None:
         """Publish a public file's inspection result for the page that uses it."""
         row = self.row
         if is_public_folder(row.case_id):

@@ -16,7 +16,7 @@ from services.documents.model import Document
 from services.documents.store import cases, letters
 from services.documents.store.cases import LockedCase
 from services.documents.store.files import ensure_stored, store_content
-from services.documents.store.inspector_calls import call_inspector
+from services.documents.store.inspector_calls import wake_inspector
 
 
 def order(work: Work, case: LockedCase, content: LetterContent, revision: int) -> None:
@@ -33,7 +33,7 @@ def order(work: Work, case: LockedCase, content: LetterContent, revision: int) -
         at=work.now,
     )
     if is_new:
-        call_inspector(work.session)
+        wake_inspector(work.session)
 
 
 def issue_receipt(work: Work, case: LockedCase, content: ReceiptContent, revision: int) -> None:

@@ -23,9 +23,9 @@ from services.documents.store import documents, pages
 from services.documents.store.files import lock_content, objects, staging_file
 
 log = logger(__name__)
-LONGEST_PROBLEM = 40
+MAX_PROBLEM_LENGTH = 40
 CHUNK = 256 * 1024
-TOGETHER: dict[PageSize, tuple[PageSize, ...]] = {
+RENDERED_TOGETHER: dict[PageSize, tuple[PageSize, ...]] = {
     "small": ("small", "page"),
     "page": ("small", "page"),
     "large": ("large",),
@@ -45,7 +45,7 @@ class Source(NamedTuple):
     format: str
 
 
-class Drawn(Message):
+class RenderHeader(Message):
     """The header of the renderer's reply.
 
     Untrusted, as the file may have compromised the renderer.
@@ -63,7 +63,7 @@ def can_be_shown(row: Document) -> bool:
     """Return whether the document's format has pages and this machine can render them."""
     format = kinds.format_of(row.filename) or ""
     return kinds.has_pages(format) and (
-        not kinds.is_converted(format) or as_pdf.is_possible(format)
+        not kinds.is_converted(format) or as_pdf.can_convert(format)
     )
 
 
@@ -81,7 +81,7 @@ def source_of(work: Work, row: Document) -> Source:
 
 def _make_pdf(work: Work, sha256: str, format: str) -> str:
     with _copied(content_key(sha256)) as file, staging_file() as pdf:
-        copy_isolated({"pdf_of": format}, file, pdf, as_pdf.MOST_BYTES)
+        copy_isolated({"pdf_of": format}, file, pdf, as_pdf.MAX_BYTES)
         size = cut_to_content(pdf)
         lock_content(work.session, sha256)
         if not documents.is_content_used(work.session, sha256):
@@ -90,7 +90,7 @@ def _make_pdf(work: Work, sha256: str, format: str) -> str:
         if key:
             objects().put(key, iter(lambda: pdf.read(CHUNK), b""), size)
         page, whole = pages.PDF
-        pages.keep(work.session, sha256=sha256, page=page, size=whole, key=key, width=0, height=0)
+        pages.save(work.session, sha256=sha256, page=page, size=whole, key=key, width=0, height=0)
         return key
 
 
@@ -120,43 +120,45 @@ def draw_page(work: Work, row: Document, page: int, size: PageSize) -> None:
     if not documents.is_content_used(work.session, sha256):
         return  # the file and its previews were erased meanwhile
     if drawn is None:
-        _enter_failure(work, sha256, page, size)
+        _record_failure(work, sha256, page, size)
         return
-    for each, picture in zip(TOGETHER[size], pictures, strict=True):
+    for each, picture in zip(RENDERED_TOGETHER[size], pictures, strict=True):
         key = pages.page_key(sha256, page, each)
         objects().put(key, [picture], len(picture))
         facts = {"key": key, "width": drawn.width, "height": drawn.height}
-        pages.keep(
+        pages.save(
             work.session, sha256=sha256, page=page, size=each, is_blank=drawn.is_blank, **facts
         )
-    pages.count(work.session, sha256, min(drawn.pages, MOST_PAGES))
+    pages.set_page_count(work.session, sha256, min(drawn.pages, MOST_PAGES))
 
 
-def _draw(work: Work, row: Document, page: int, size: PageSize) -> tuple[Drawn | None, list[bytes]]:
+def _draw(
+    work: Work, row: Document, page: int, size: PageSize
+) -> tuple[RenderHeader | None, list[bytes]]:
     """Render a page in the sandbox. Return `(None, [])` on failure."""
     source = source_of(work, row)
     if not source.key:
         return None, []
-    about = {"format": source.format, "page": page, "sizes": TOGETHER[size]}
+    about = {"format": source.format, "page": page, "sizes": RENDERED_TOGETHER[size]}
     with _copied(source.key) as file:
         said, _, painted = read_isolated(about, file).partition(b"\n")
     try:
-        drawn = Drawn.model_validate_json(said)
+        drawn = RenderHeader.model_validate_json(said)
     except ValidationError:
-        problem = said.decode("ascii", "replace")[:LONGEST_PROBLEM]
+        problem = said.decode("ascii", "replace")[:MAX_PROBLEM_LENGTH]
         log.info("page_not_drawn", document_id=row.id, page=page, problem=problem)
         return None, []
     ends = list(accumulate(drawn.lengths, initial=0))
-    if (ends[-1], len(drawn.lengths)) != (len(painted), len(TOGETHER[size])):
+    if (ends[-1], len(drawn.lengths)) != (len(painted), len(RENDERED_TOGETHER[size])):
         return None, []  # the reply was truncated
     return drawn, [painted[start:end] for start, end in pairwise(ends)]
 
 
-def _enter_failure(work: Work, sha256: str, page: int, size: PageSize) -> None:
+def _record_failure(work: Work, sha256: str, page: int, size: PageSize) -> None:
     smaller = pages.find(work.session, sha256, page, "page") if size == "large" else None
     instead = smaller or PagePicture(key="", width=0, height=0)
     facts = {"key": instead.key, "width": instead.width, "height": instead.height}
-    for each in TOGETHER[size]:
-        pages.keep(work.session, sha256=sha256, page=page, size=each, is_blank=False, **facts)
+    for each in RENDERED_TOGETHER[size]:
+        pages.save(work.session, sha256=sha256, page=page, size=each, is_blank=False, **facts)
     if page == 1 and size in ("small", "page"):
-        pages.count(work.session, sha256, 0)
+        pages.set_page_count(work.session, sha256, 0)

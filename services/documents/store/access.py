@@ -114,14 +114,14 @@ def shown_to_firms() -> ColumnElement[bool]:
     """
     theirs = and_(Document.journal_type == "I", Document.firm_id.is_not(None))
     sent = and_(Document.journal_type.in_(("I", "U")), Document.state == "accepted")
-    return and_(or_(theirs, sent), ~_is_shielded(Document.id), _has_a_place())
+    return and_(or_(theirs, sent), ~_is_shielded(Document.id), _is_not_obsolete_redaction())
 
 
 def _is_shielded(document_id: InstrumentedAttribute[Any]) -> ColumnElement[bool]:
     return exists().where(Shielding.document_id == document_id, Shielding.lifted_at.is_(None))
 
 
-def _has_a_place() -> ColumnElement[bool]:
+def _is_not_obsolete_redaction() -> ColumnElement[bool]:
     """Filter out redacted copies that are superseded or whose original is no longer shielded."""
     newest = and_(Document.replaced_by.is_(None), _is_shielded(Document.redacts))
     return or_(Document.redacts.is_(None), newest)

@@ -51,7 +51,7 @@ _UPSERT = text(
         coalesce((SELECT language FROM firm WHERE firm.firm_id = known.firm_id), 'nb') AS language
     """
 ).execution_options(**PLANNED)
-_UPSERT_BROUGHT = text(
+_UPSERT_IMPORTED = text(
     """
     INSERT INTO case_access AS known (
         case_id, utility, firm_id, parties, formers, revision, number, status, ball,
@@ -153,10 +153,10 @@ def upsert_from_event(session: Session, event: CaseEvent, utility: str) -> Locke
     return case
 
 
-def upsert_brought(session: Session, utility: str, brought: Sequence[BroughtCase]) -> None:
+def upsert_imported(session: Session, utility: str, brought: Sequence[BroughtCase]) -> None:
     """Upsert a batch of imported legacy cases, skipping any with a newer stored revision."""
     given = {"utility": utility, "cases": json.dumps([each.model_dump() for each in brought])}
-    session.execute(_UPSERT_BROUGHT, given)
+    session.execute(_UPSERT_IMPORTED, given)
 
 
 def list_numbers(session: Session, utility: str) -> dict[str, str]:

@@ -12,11 +12,11 @@ from sqlalchemy.orm import Session
 from services.chassis.clock import OSLO
 from services.chassis.messages import Actor
 from services.documents.contract.errors import DocumentNotFound, NotShielded
-from services.documents.domain.strangers import SENDERS
+from services.documents.domain.strangers import ANONYMOUS_PREFIX
 from services.documents.model import CaseAccess, Document, Shielding
 from services.documents.store.access import is_public, readable_by
 
-SHIELDINGS_AT_ONCE = 50
+SHIELDING_BATCH_SIZE = 50
 
 
 def find(
@@ -104,7 +104,7 @@ def find_shielded(session: Session, actor: Actor, case_id: str, document_id: str
     return found
 
 
-def take_place(session: Session, edition: Document) -> None:
+def link_redacted_copy(session: Session, edition: Document) -> None:
     """Give a redacted copy its original's journal number, and supersede earlier copies."""
     original = session.get_one(Document, edition.redacts)
     edition.journal_number = original.journal_number
@@ -219,21 +219,21 @@ def lock_quarantined(session: Session, document_id: str) -> Document | None:
     ).one_or_none()
 
 
-def lock_next_to_inspect(session: Session, now: datetime, most_of_one: int) -> Document | None:
+def lock_next_to_inspect(session: Session, now: datetime, max_per_sender: int) -> Document | None:
     """Lock the longest-waiting quarantined document that is not leased.
 
     Senders that already have `max_per_sender` files under inspection are skipped, so that one
     sender's slow files cannot delay others. A utility's anonymous uploaders count as one sender,
     separate from its staff.
     """
-    is_stranger = Document.uploader_id.startswith(SENDERS)
-    sender = tuple_(Document.utility, func.coalesce(Document.firm_id, ""), is_stranger)
+    is_anonymous = Document.uploader_id.startswith(ANONYMOUS_PREFIX)
+    sender = tuple_(Document.utility, func.coalesce(Document.firm_id, ""), is_anonymous)
     quarantined = Document.state == "quarantined"
     busy = (
         select(*sender)
         .where(quarantined, Document.leased_until > now)
         .group_by(*sender)
-        .having(func.count() >= most_of_one)
+        .having(func.count() >= max_per_sender)
     )
     return session.scalars(
         select(Document)
@@ -266,7 +266,7 @@ def lock_ended_shieldings(session: Session, now: datetime) -> Sequence[tuple[Shi
             Document.state == "accepted",
         )
         .order_by(Shielding.ends_at)
-        .limit(SHIELDINGS_AT_ONCE)
+        .limit(SHIELDING_BATCH_SIZE)
         .with_for_update(skip_locked=True)
     )
     return [(shielding, document) for shielding, document in rows]

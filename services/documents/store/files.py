@@ -21,7 +21,7 @@ from services.chassis.objects import (
 )
 from services.documents.settings import documents_settings
 
-BOUND = "bound"
+MERGED_PDF_PREFIX = "bound"
 """The key prefix of merged case PDFs, which are stored until they have been served."""
 _LOCK = text("SELECT pg_advisory_xact_lock(hashtextextended('content:' || :sha256, 0))")
 

@@ -18,12 +18,12 @@ from services.chassis.db.transaction import engine
 PAUSE_SECONDS = 1.0
 
 
-def call_inspector(session: Session) -> None:
+def wake_inspector(session: Session) -> None:
     """Wake the inspector when the current transaction commits."""
     session.connection().exec_driver_sql("NOTIFY inspector")
 
 
-def hear_calls(on_call: Callable[[], None]) -> NoReturn:
+def listen_for_wakeups(on_call: Callable[[], None]) -> NoReturn:
     """Invoke `on_call` on connecting and on each notification, reconnecting after database
     errors.
     """

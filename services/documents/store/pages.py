@@ -14,25 +14,25 @@ from services.chassis.objects import content_key
 from services.documents.contract.pages import PageSize
 from services.documents.model import Document, PagePicture
 
-Kept = PageSize | Literal["pdf"]
-PDF: tuple[int, Kept] = (0, "pdf")
+CachedVariant = PageSize | Literal["pdf"]
+PDF: tuple[int, CachedVariant] = (0, "pdf")
 """The pseudo page number and size under which a file's converted PDF is cached."""
-NEW = timedelta(days=30)
+MAX_PRERENDER_AGE = timedelta(days=30)
 """The age beyond which files are rendered only on request, not in the background."""
 
 
-def page_key(sha256: str, page: int, size: Kept) -> str:
+def page_key(sha256: str, page: int, size: CachedVariant) -> str:
     """Return the object store key of a page preview."""
     return f"pages/{content_key(sha256)}/{page}-{size}"
 
 
-def find(session: Session, sha256: str, page: int, size: Kept) -> PagePicture | None:
+def find(session: Session, sha256: str, page: int, size: CachedVariant) -> PagePicture | None:
     """Return a cached page preview, or None if it is missing or must be re-rendered."""
     found = session.get(PagePicture, (sha256, page, size), populate_existing=True)
     return found if found and found.is_blank is not None else None
 
 
-def keep(session: Session, *, is_blank: bool = False, **values: Any) -> None:
+def save(session: Session, *, is_blank: bool = False, **values: Any) -> None:
     """Record a page preview. An existing row is replaced only if it was due to be re-rendered."""
     values["is_blank"] = is_blank
     session.execute(
@@ -46,7 +46,7 @@ def keep(session: Session, *, is_blank: bool = False, **values: Any) -> None:
     )
 
 
-def count(session: Session, sha256: str, pages: int) -> None:
+def set_page_count(session: Session, sha256: str, pages: int) -> None:
     """Set the number of previewable pages on every accepted document with this hash."""
     same = (Document.sha256 == sha256, Document.state == "accepted")
     session.execute(update(Document).where(*same).values(pages=pages))
@@ -68,7 +68,7 @@ def find_next_to_draw(
             Document.state == "accepted",
             Document.pages.is_(None),
             Document.upload_id.is_not(None),
-            Document.created_at > now - NEW,
+            Document.created_at > now - MAX_PRERENDER_AGE,
             Document.media_type.not_in(but),
         )
         .order_by(Document.created_at.desc())

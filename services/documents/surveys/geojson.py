@@ -15,7 +15,7 @@ from typing import Any, TypeGuard
 
 from services.documents.surveys.objects import code_among
 from services.documents.surveys.reading import Line, Point, Reading
-from services.documents.surveys.systems import WGS84, in_words
+from services.documents.surveys.systems import WGS84, from_free_text
 
 _DECODER = json.JSONDecoder(parse_int=float)
 """A decoder that reads integers as floats, since Python rejects integers with thousands of
@@ -197,4 +197,4 @@ def _take_system(members: dict[str, Any], line: int, reading: Reading) -> None:
         code = properties.get("code")
         named = f"EPSG:{code}".removesuffix(".0") if code else properties.get("name")
     if named and isinstance(named, str):
-        reading.name_system(named, in_words(named), line)
+        reading.name_system(named, from_free_text(named), line)

@@ -11,7 +11,7 @@ from dataclasses import dataclass, field
 
 from services.documents.surveys.objects import code_among
 from services.documents.surveys.reading import Form, Line, Point, Reading, number
-from services.documents.surveys.systems import in_words, of_epsg
+from services.documents.surveys.systems import from_free_text, of_epsg
 from services.documents.surveys.text import lines_of
 
 _START, _END = "[GMIFILE_ASCII]", "[END]"
@@ -111,4 +111,4 @@ def read(text: str, reading: Reading) -> None:
         reading.add_fault("cut_off", len(lines))
     code, words = file.header.get("COSYS_EPSG", "").lstrip("0"), file.header.get("COSYS", "")
     if code or words:
-        reading.name_system(code or words, of_epsg(code) if code else in_words(words), 1)
+        reading.name_system(code or words, of_epsg(code) if code else from_free_text(words), 1)

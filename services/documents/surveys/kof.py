@@ -10,7 +10,7 @@ import re
 from dataclasses import dataclass, field
 
 from services.documents.surveys.reading import Form, Line, Point, Reading, number
-from services.documents.surveys.systems import in_words, of_sosi
+from services.documents.surveys.systems import from_free_text, of_sosi
 from services.documents.surveys.text import lines_of
 
 _RECORD = re.compile(r" [0-9]{2}(?:[\s_]|$)")
@@ -182,7 +182,7 @@ def read(text: str, reading: Reading) -> None:
     for at, row in _rows(lines):
         kind = row[1:3]
         if kind == "00":
-            remarked = remarked or in_words(row)
+            remarked = remarked or from_free_text(row)
         elif kind == "01":
             file.take_header(at, row)
         elif kind == "05":

@@ -6,7 +6,7 @@ from collections import Counter
 from dataclasses import dataclass, field
 from typing import Any, Literal, NamedTuple
 
-MOST_OF_A_KIND = 10
+MAX_FAULTS_PER_CODE = 10
 """The number of faults listed per fault code. The last one carries the count of the rest."""
 LONGEST_NUMBER = 30
 LARGEST_NUMBER = 1e15
@@ -86,7 +86,7 @@ class Reading:
     def add_fault(self, code: str, line: int | None = None, **facts: Any) -> None:
         """List the fault, or only count it once enough lines with its code are listed."""
         self._counts[code] += 1
-        if self._counts[code] <= MOST_OF_A_KIND:
+        if self._counts[code] <= MAX_FAULTS_PER_CODE:
             self.faults.append(Fault(line, code, facts))
 
     def add_notice(self, code: str, **facts: Any) -> None:
@@ -97,7 +97,7 @@ class Reading:
         """Return the faults, with whole-file faults first and the rest by line number."""
         last = {fault.code: fault for fault in self.faults}
         for code, fault in last.items():
-            fault.more = max(0, self._counts[code] - MOST_OF_A_KIND)
+            fault.more = max(0, self._counts[code] - MAX_FAULTS_PER_CODE)
         return sorted(self.faults, key=lambda fault: fault.line or 0)
 
     def every_point(self) -> list[Point]:

@@ -11,7 +11,7 @@ from services.documents.surveys.objects import kind_of
 from services.documents.surveys.reading import Line, Reading
 from services.documents.surveys.systems import in_norway, is_geographic, transform
 
-MOST_ON_MAP = 5000
+MAX_MAP_VERTICES = 5000
 """The maximum number of vertices stored for the map."""
 LONGEST_CODE = 40
 
@@ -22,7 +22,7 @@ def shapes_of(reading: Reading, source: int, target: int) -> tuple[list[dict[str
     Objects outside Norway are left out; the checks report them.
     """
     shapes: list[dict[str, Any]] = []
-    room, decimals = MOST_ON_MAP, 8 if is_geographic(target) else 4
+    room, decimals = MAX_MAP_VERTICES, 8 if is_geographic(target) else 4
     for line, kind in _objects(reading):
         whole = path_of(line)
         path, room = whole[:room], room - len(whole)

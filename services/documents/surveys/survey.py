@@ -26,7 +26,7 @@ class Parser(Protocol):
 
 READERS: dict[str, Parser] = {"sosi": sosi, "kof": kof, "gmi": gmi, "geojson": geojson}
 """The survey parsers, keyed by format name in `kinds.yaml`."""
-MOST_BYTES = 32 * 1024 * 1024
+MAX_BYTES = 32 * 1024 * 1024
 """The size above which a survey is stored but not parsed. 50,000 objects take 10 to 25 MiB."""
 _BINARY = re.compile(r"[\x00-\x08\x0e-\x19\x1b-\x1d\x1f]")
 
@@ -50,8 +50,8 @@ def recognises(head: bytes, format: str) -> bool:
 def read_survey(content: bytes, format: str, expected: Expected) -> dict[str, Any]:
     """Parse and check the file; the result has the shape of `SurveyReport` in the contract."""
     reading, system = Reading(), None
-    if len(content) > MOST_BYTES:
-        reading.add_fault("too_large", most=MOST_BYTES)
+    if len(content) > MAX_BYTES:
+        reading.add_fault("too_large", most=MAX_BYTES)
     else:
         READERS[format].read(decode(content, reading), reading)
         system = check(reading, expected)

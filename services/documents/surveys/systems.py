@@ -96,7 +96,7 @@ def of_sosi(code: str) -> int | None:
     return _SOSI_CODES.get(int(code)) if code.isdecimal() and len(code) <= 3 else None
 
 
-def in_words(text: str) -> int | None:
+def from_free_text(text: str) -> int | None:
     """Return the EPSG code named in free text: `EUR89 32`, `ETRS_1989_NTM_Zone_10`,
     `urn:…:EPSG::5972`.
     """

@@ -33,5 +33,5 @@ def get_stored_files(request: GetStoredFiles, work: Work) -> StoredFiles:
         unclaimed=stored_files.count_faults(work.session).get("unclaimed", 0),
         to_move=moving.to_move if moving else None,
         to_move_bytes=moving.to_move_bytes or 0 if moving else 0,
-        shows_office=as_pdf.is_possible("docx"),
+        shows_office=as_pdf.can_convert("docx"),
     )

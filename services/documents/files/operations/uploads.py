@@ -47,7 +47,7 @@ def start_upload(request: StartUpload, work: Work) -> UploadView:
         work.actor, case.status, case.waiting_on, duties_open=case.duties_open
     )
     case_rules.ensure_may_contribute(work.actor, case.firm_id, case.parties)
-    entry = _checked(work, case.case_id, request.entry) if request.entry else None
+    entry = _validate_entry(work, case.case_id, request.entry) if request.entry else None
     return _start(
         work,
         case.case_id,
@@ -83,11 +83,11 @@ def start_photo(request: StartPhoto, work: Work) -> UploadView:
         raise FileTooLarge(limit=MOST_PHOTO_BYTES)
     report = cases.lock_report(work.session, request.reference, sender.utility)
     if sender.audience == "public":
-        since = work.now - strangers.LATELY
-        sent = uploads.count_strangers_photos(
+        since = work.now - strangers.QUOTA_WINDOW
+        sent = uploads.count_anonymous_photos(
             work.session, sender.utility, report.case_id, sender.user_id, since
         )
-        strangers.ensure_room(sent, request.size)
+        strangers.ensure_within_quota(sent, request.size)
     return _start(
         work,
         report.case_id,
@@ -138,7 +138,7 @@ def complete_upload(request: CompleteUpload, work: Work) -> DocumentView:
         return row.view(documents.find_shielding(work.session, row.id))
     _ensure_all_arrived(upload)
     entry = Entry.model_validate(upload.entry) if upload.entry else None
-    return quarantine(work, upload, entry, _promised(upload, request.sha256)).view()
+    return quarantine(work, upload, entry, _declared_sha256(upload, request.sha256)).view()
 
 
 def _start(
@@ -186,7 +186,7 @@ def _start(
     return upload.view(arrived=[])
 
 
-def _checked(work: Work, case_id: str, entry: Entry) -> Entry:
+def _validate_entry(work: Work, case_id: str, entry: Entry) -> Entry:
     """Validate a journal entry. A redacted copy takes its original's type and date.
 
     Raises RoleMissing for firms, and the errors of the shielding checks.
@@ -218,7 +218,7 @@ def _ensure_all_arrived(upload: Upload) -> None:
         raise PartsMissing(missing=missing)
 
 
-def _promised(upload: Upload, sha256: str | None) -> str | None:
+def _declared_sha256(upload: Upload, sha256: str | None) -> str | None:
     if upload.sha256 and sha256 and upload.sha256 != sha256:
         raise InvalidRequest(errors=[FieldError(field="sha256", code="differs_from_announced")])
     return sha256 or upload.sha256

@@ -14,8 +14,8 @@ from services.documents.contract.stored_files import FileFault, StoreFaultKind
 from services.documents.model import CaseAccess, Document, StoreCheck, StoreFault
 from services.documents.store.access import readable_by
 
-MOST_SHOWN = 100
-_GO_ON = text(
+MAX_LISTED = 100
+_CLAIM_STEP = text(
     """
     INSERT INTO store_check (id, round, position, due_at) VALUES (1, 0, '', :until)
     ON CONFLICT (id) DO UPDATE SET due_at = excluded.due_at WHERE store_check.due_at <= :now
@@ -30,7 +30,7 @@ _TO_MOVE = text(
     SET to_move = excluded.to_move, to_move_bytes = excluded.to_move_bytes
     """
 )
-_NAMED_AFTER = text(
+_REFERENCED_AFTER = text(
     """
     SELECT sha256, bool_or(state = 'accepted') FROM document WHERE sha256 ~>~ :after
     GROUP BY sha256 ORDER BY sha256 USING ~<~ LIMIT :limit
@@ -45,7 +45,7 @@ def claim_step(session: Session, now: datetime, until: datetime) -> tuple[int, s
     """Lease the integrity check's next step and return its round and position, or None if not
     due.
     """
-    found = session.execute(_GO_ON, {"now": now, "until": until}).one_or_none()
+    found = session.execute(_CLAIM_STEP, {"now": now, "until": until}).one_or_none()
     return (found.round, found.position) if found else None
 
 
@@ -59,14 +59,14 @@ def set_to_move(session: Session, now: datetime, files: int, size: int) -> None:
     session.execute(_TO_MOVE, {"now": now, "files": files, "bytes": size})
 
 
-def named_after(session: Session, after: str, limit: int) -> Mapping[str, bool]:
+def referenced_hashes_after(session: Session, after: str, limit: int) -> Mapping[str, bool]:
     """Return the next referenced hashes in order, each mapped to whether an accepted file has
     it.
     """
-    return dict(session.execute(_NAMED_AFTER, {"after": after, "limit": limit}).all())
+    return dict(session.execute(_REFERENCED_AFTER, {"after": after, "limit": limit}).all())
 
 
-def is_named(session: Session, sha256: str) -> bool:
+def is_referenced(session: Session, sha256: str) -> bool:
     """Return whether any document has this hash, including rejected and quarantined ones."""
     named = select(Document.id).where(Document.sha256 == sha256)
     return session.scalars(named.limit(1)).first() is not None
@@ -127,7 +127,7 @@ def faulty_documents(
         )
     )
     newest = StoreFault.found_at.desc(), Document.id
-    shown = theirs.where(readable).order_by(*newest).limit(MOST_SHOWN)
+    shown = theirs.where(readable).order_by(*newest).limit(MAX_LISTED)
     counts = theirs.with_only_columns(func.count(), func.count().filter(readable))
     all_of_them, may_read = session.execute(counts).one()
     rows = cast(list[tuple[Document, FileFault, datetime]], session.execute(shown).all())

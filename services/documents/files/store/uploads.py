@@ -11,7 +11,7 @@ from sqlalchemy.orm import Session
 from services.chassis.messages import Actor
 from services.documents.contract.errors import UploadNotFound
 from services.documents.contract.parts import part_count, part_key, size_of_part
-from services.documents.domain.strangers import SENDERS, Sent
+from services.documents.domain.strangers import ANONYMOUS_PREFIX, QuotaUsage
 from services.documents.model import CaseAccess, Document, Upload
 from services.documents.store.access import is_on_side_of, shown_to_firms, visible_to
 from services.documents.store.files import objects
@@ -37,7 +37,7 @@ def lock(session: Session, actor: Actor, upload_id: str, now: datetime) -> Uploa
             _is_seen_by(actor),
             or_(Upload.expires_at > now, Upload.document_id.is_not(None)),
             Document.removed_at.is_(None),
-            or_(visible_to(actor), _is_stranger_with_photo(actor)),
+            or_(visible_to(actor), _is_anonymous_photo(actor)),
         )
         .with_for_update(of=Upload)
     ).one_or_none()
@@ -54,13 +54,15 @@ def _is_seen_by(actor: Actor) -> ColumnElement[bool]:
     return and_(own, or_(Upload.document_id.is_(None), shown_to_firms()))
 
 
-def _is_stranger_with_photo(actor: Actor) -> ColumnElement[bool]:
-    return Upload.uploader_id.startswith(SENDERS) if actor.audience == "public" else false()
+def _is_anonymous_photo(actor: Actor) -> ColumnElement[bool]:
+    return (
+        Upload.uploader_id.startswith(ANONYMOUS_PREFIX) if actor.audience == "public" else false()
+    )
 
 
-def count_strangers_photos(
+def count_anonymous_photos(
     session: Session, utility: str, reference: str, sender: str, since: datetime
-) -> Sent:
+) -> QuotaUsage:
     """Count the anonymous photo uploads started at the utility after `since`."""
     counted = select(
         func.count().filter(Upload.case_id == reference),
@@ -70,9 +72,9 @@ def count_strangers_photos(
         Upload.utility == utility,
         Upload.taken.is_not(None),
         Upload.created_at > since,
-        Upload.uploader_id.startswith(SENDERS),
+        Upload.uploader_id.startswith(ANONYMOUS_PREFIX),
     )
-    return Sent(*session.execute(counted).one())
+    return QuotaUsage(*session.execute(counted).one())
 
 
 def arrived_parts(upload: Upload) -> list[int]:
@@ -111,7 +113,7 @@ def lock_to_clear(session: Session, now: datetime, limit: int) -> Sequence[Uploa
     ).all()
 
 
-def forget_uploader(session: Session, person_id: str) -> None:
+def erase_uploader_name(session: Session, person_id: str) -> None:
     """Erase the person's name from unfinished uploads. Documents retain it as archive records."""
     session.execute(
         update(Upload)

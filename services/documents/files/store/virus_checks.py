@@ -12,7 +12,7 @@ from services.documents.domain.virus_answers import Verdict
 from services.documents.model import Document, VirusCheck
 from services.documents.store.documents import is_accepted, is_withdrawn
 
-REMEMBERED = timedelta(days=1)
+UNUSED_RETENTION = timedelta(days=1)
 """Retention of scan results that no accepted document refers to.
 
 It covers files about to be accepted, and avoids rescanning a rejected file that is uploaded
@@ -28,7 +28,7 @@ def find(session: Session, sha256: str, signatures: str) -> Verdict | None:
     return Verdict(known.reason, known.finding)
 
 
-def keep(session: Session, sha256: str, signatures: str, verdict: Verdict, at: datetime) -> None:
+def save(session: Session, sha256: str, signatures: str, verdict: Verdict, at: datetime) -> None:
     """Store a scan verdict, replacing any earlier one for the hash."""
     said = {"signatures": signatures, "checked_at": at, **verdict._asdict()}
     row = insert(VirusCheck).values(sha256=sha256, **said)
@@ -53,9 +53,9 @@ def find_next(session: Session, signatures: str, after: str) -> str | None:
     ).one_or_none()
 
 
-def forget_unused(session: Session, now: datetime) -> int:
+def delete_unused(session: Session, now: datetime) -> int:
     """Delete old scan results that no document refers to, and return the count."""
-    old = VirusCheck.checked_at < now - REMEMBERED
+    old = VirusCheck.checked_at < now - UNUSED_RETENTION
     forgotten = delete(VirusCheck).where(old, ~_was_accepted()).returning(VirusCheck.sha256)
     return len(session.scalars(forgotten).all())
 

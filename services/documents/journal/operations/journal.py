@@ -27,7 +27,7 @@ from services.documents.contract.types import (
     OpenDocument,
 )
 from services.documents.domain.case_rules import STAFF_ROLES
-from services.documents.domain.shielding import SHIELDERS
+from services.documents.domain.shielding import SHIELDING_ROLES
 from services.documents.journal.locked_document import LockedDocument, record_read
 from services.documents.journal.store import journals, naming_letters
 from services.documents.letters.issuing import typeset_receipt
@@ -75,10 +75,10 @@ def get_document(request: GetDocument, work: Work) -> DocumentView:
     """
     row = documents.find(work.session, work.actor, request.document_id)
     view = row.view(documents.find_shielding(work.session, row.id))
-    if not work.actor.has(*SHIELDERS):
+    if not work.actor.has(*SHIELDING_ROLES):
         return view
-    telling = naming_letters.list_telling(work.session, row)
-    named_in = [NamingLetter(document_id=each.id, title=each.title) for each in telling]
+    mentioning = naming_letters.list_mentioning(work.session, row)
+    named_in = [NamingLetter(document_id=each.id, title=each.title) for each in mentioning]
     return view.model_copy(update={"named_in": named_in})
 
 

@@ -49,10 +49,10 @@ def shield_document(request: ShieldDocument, work: Work) -> DocumentView:
     if document.was_sent_to_firm and not request.sure and request.with_letters is None:
         raise InvalidRequest(errors=[FieldError(field="sure", code="sent_to_firm")])
     shield = Shield(**request.model_dump(include=set(Shield.model_fields)))
-    telling = naming_letters.list_telling(work.session, document.row)
+    mentioning = naming_letters.list_mentioning(work.session, document.row)
     document.shield(shield)
     chosen = [] if request.letters is None and request.with_letters is False else request.letters
-    for letter in telling:
+    for letter in mentioning:
         if chosen is None or letter.id in chosen:
             LockedDocument.load(work, letter.id).shield(shield, along=True)
     return document.view()
@@ -68,7 +68,7 @@ def lift_shielding(request: LiftShielding, work: Work) -> DocumentView:
     document.ensure_accepted()
     document.lift_shielding("lifted", by=work.actor, reason=request.reason)
     work.session.flush()
-    for letter in naming_letters.list_harmless(work.session, document.row.case_id):
+    for letter in naming_letters.list_safe_to_show(work.session, document.row.case_id):
         shown = LockedDocument.load(work, letter.id)
         shown.lift_shielding("lifted", by=work.actor, reason=request.reason)
     return document.view()

@@ -16,7 +16,7 @@ from services.documents.contract.operations import ListJournal
 from services.documents.model import CaseAccess, Document, Shielding
 from services.documents.store.access import visible_to
 
-SOON = timedelta(days=30)
+ENDING_WINDOW = timedelta(days=30)
 Entry = tuple[Document, Shielding | None, str | None]
 """A document with its active shielding and its case number."""
 
@@ -34,7 +34,7 @@ def page_entries(work: Work, wanted: ListJournal) -> tuple[Sequence[Entry], str 
             Document.journal_number.is_not(None),
             Document.redacts.is_(None),
             visible_to(work.actor),
-            *_asked(wanted, work.now),
+            *_view_filters(wanted, work.now),
         )
     )
     place, last_read = tuple_(at, Document.id), cursors.read_time(wanted.cursor)
@@ -52,7 +52,7 @@ def page_entries(work: Work, wanted: ListJournal) -> tuple[Sequence[Entry], str 
     return rows[: wanted.limit], cursors.write(ended or document.created_at, document.id)
 
 
-def _asked(wanted: ListJournal, now: datetime) -> Sequence[ColumnElement[bool]]:
+def _view_filters(wanted: ListJournal, now: datetime) -> Sequence[ColumnElement[bool]]:
     today = now.astimezone(OSLO).date()
     monday = today - timedelta(days=today.weekday())
     waits = Document.journal_type == "N", Document.followed_up_at.is_(None)
@@ -60,7 +60,7 @@ def _asked(wanted: ListJournal, now: datetime) -> Sequence[ColumnElement[bool]]:
         "today": [Document.sent_at >= start_of_day(today)],
         "week": [Document.sent_at >= start_of_day(monday)],
         "period": _within(wanted.since, wanted.until),
-        "ending": [Shielding.ends_at <= now + SOON],
+        "ending": [Shielding.ends_at <= now + ENDING_WINDOW],
         "follow_up": waits,
     }
     return asked[wanted.view]

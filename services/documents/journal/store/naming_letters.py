@@ -12,7 +12,7 @@ from services.documents.model import Document, LetterJob, Shielding
 from services.documents.store.access import shown_to_firms
 
 
-def list_telling(session: Session, document: Document) -> list[Document]:
+def list_mentioning(session: Session, document: Document) -> list[Document]:
     """List the letters visible to firms that mention the document's file name.
 
     The list is empty if firms can see another file with the same name.
@@ -27,7 +27,7 @@ def list_telling(session: Session, document: Document) -> list[Document]:
     ]
 
 
-def list_harmless(session: Session, case_id: str) -> list[Document]:
+def list_safe_to_show(session: Session, case_id: str) -> list[Document]:
     """List the letters hidden along with a document that no longer mention any hidden file."""
     kept = _names(session, case_id, Document.letter.is_(None), _shielded())
     secret = kept - _names(session, case_id, shown_to_firms())

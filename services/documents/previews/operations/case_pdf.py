@@ -18,7 +18,7 @@ from services.documents.contract.errors import TooMuchForOnePdf
 from services.documents.contract.operations import BindCaseFiles
 from services.documents.contract.types import BoundFiles, OmittedDocument
 from services.documents.inspection.binding import Part
-from services.documents.inspection.few_at_once import few_at_once
+from services.documents.inspection.few_at_once import parsing_slot
 from services.documents.inspection.isolation import InspectionFailed, copy_isolated, read_isolated
 from services.documents.inspection.whole import cut_to_content
 from services.documents.journal.locked_document import record_read
@@ -29,11 +29,11 @@ from services.documents.model import CaseAccess, Document
 from services.documents.previews.page_pictures import can_be_shown, draw_page, source_of
 from services.documents.store import cases, pages
 from services.documents.store.bundles import Bundle, select_bundle
-from services.documents.store.files import BOUND, objects, staging_file
+from services.documents.store.files import MERGED_PDF_PREFIX, objects, staging_file
 
-MOST_BYTES = 100 * 1024 * 1024
-MOST_PARTS = 300
-LONGEST_NAME = 100
+MAX_BYTES = 100 * 1024 * 1024
+MAX_PARTS = 300
+MAX_NAME_LENGTH = 100
 """The maximum length of a document name used as alternative text for screen readers."""
 CHUNK = 256 * 1024
 
@@ -59,7 +59,7 @@ def bind_case_files(request: BindCaseFiles, work: Work) -> BoundFiles:
     case = cases.find(work.session, work.actor, request.case_id, or_previous=True)
     bundle = select_bundle(work, request)
     try:
-        with few_at_once(), staging_file() as file, staging_file() as bound:
+        with parsing_slot(), staging_file() as file, staging_file() as bound:
             entries = list(_entries(work, bundle, file, request.names))
             counts = _count(file, [part for entry in entries for part in entry.parts])
             sheet = _contents(work, case, entries, counts, request.names)
@@ -67,7 +67,7 @@ def bind_case_files(request: BindCaseFiles, work: Work) -> BoundFiles:
             contents = outside(typeset, sheet)
             first = Part("pdf", file.seek(0, os.SEEK_END), file.write(contents))
             size = _bind(file, [first, *(part for part, count in counts.items() if count)], bound)
-            key = f"{BOUND}/{new_id()}"
+            key = f"{MERGED_PDF_PREFIX}/{new_id()}"
             objects().put(key, iter(lambda: bound.read(CHUNK), b""), size)
     except InspectionFailed:
         raise Busy(retry_after=3) from None
@@ -82,7 +82,7 @@ def _entries(
         mark = ""
         if shielding := bundle.shieldings.get(row.id):
             mark = texts("contents.shielded", basis=legal_bases.reference(shielding.basis))
-        parts = _gather(work, row, file, names.get(row.id, row.title)[:LONGEST_NAME])
+        parts = _gather(work, row, file, names.get(row.id, row.title)[:MAX_NAME_LENGTH])
         yield Entry(row, [replace(part, mark=mark) for part in parts], mark)
 
 
@@ -91,7 +91,7 @@ def _gather(work: Work, row: Document, file: BinaryIO, name: str) -> list[Part]:
     if row.sha256 is None:
         typeset_receipt(work, row)
     start = file.seek(0, os.SEEK_END)
-    if not can_be_shown(row) or start + row.size > MOST_BYTES:
+    if not can_be_shown(row) or start + row.size > MAX_BYTES:
         return []
     source = source_of(work, row)
     if not source.key:
@@ -119,7 +119,7 @@ def _pictures(work: Work, row: Document, file: BinaryIO, name: str) -> Iterator[
 
 def _count(file: BinaryIO, parts: list[Part]) -> Mapping[Part, int]:
     """Return each part's page count, 0 if unreadable. Raises TooMuchForOnePdf."""
-    if len(parts) > MOST_PARTS:
+    if len(parts) > MAX_PARTS:
         raise TooMuchForOnePdf
     file.flush()
     said = read_isolated({"parts": [asdict(part) for part in parts], "only_count": True}, file)
@@ -135,7 +135,7 @@ def _bind(file: BinaryIO, parts: list[Part], bound: BinaryIO) -> int:
     Raises TooMuchForOnePdf if the output is truncated.
     """
     file.flush()
-    copy_isolated({"parts": [asdict(part) for part in parts]}, file, bound, 2 * MOST_BYTES)
+    copy_isolated({"parts": [asdict(part) for part in parts]}, file, bound, 2 * MAX_BYTES)
     size = cut_to_content(bound)
     if not size:
         raise TooMuchForOnePdf

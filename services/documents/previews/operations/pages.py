@@ -7,7 +7,7 @@ from services.chassis.messages import Busy
 from services.documents.contract.errors import NotAccepted
 from services.documents.contract.operations import DrawPage, OpenPage
 from services.documents.contract.pages import OpenedPage
-from services.documents.inspection.few_at_once import few_at_once
+from services.documents.inspection.few_at_once import parsing_slot
 from services.documents.inspection.isolation import InspectionFailed
 from services.documents.journal.locked_document import record_read
 from services.documents.letters.issuing import typeset_receipt
@@ -34,7 +34,7 @@ def draw_page(request: DrawPage, work: Work) -> OpenedPage:
         typeset_receipt(work, row)
     if _look_up(request, work, row).is_new:
         try:
-            with few_at_once():
+            with parsing_slot():
                 draw(work, row, request.page, request.size)
         except InspectionFailed:
             raise Busy(retry_after=3) from None

@@ -24,7 +24,7 @@ from services.documents.contract.surveys import (
     is_survey,
 )
 from services.documents.inspection.expectations import expected_of
-from services.documents.inspection.few_at_once import few_at_once
+from services.documents.inspection.few_at_once import parsing_slot
 from services.documents.inspection.isolation import InspectionFailed, inspect_isolated
 from services.documents.inspection.subject import Rejected, Subject
 from services.documents.journal.locked_document import record_read
@@ -43,7 +43,7 @@ def check_survey(request: CheckSurvey, work: Work) -> SurveyView:
         raise FileTypeNotAllowed(allowed=sorted(ending[1:] for ending in SURVEY_ENDINGS))
     content = _decode(request.content)
     system = letters.coordinate_system_of(work.session, work.actor.utility)
-    with few_at_once(), staging_file() as file:
+    with parsing_slot(), staging_file() as file:
         file.write(content)
         file.flush()
         subject = Subject(
@@ -89,8 +89,10 @@ def _read(subject: Subject) -> SurveyView:
     """Parse a survey. Content that does not match the extension is reported as a fault."""
     try:
         report = inspect_isolated(subject)
-    except Rejected as no:
-        return SurveyView.unread("too_complex" if no.reason == "too_complex" else "wrong_format")
+    except Rejected as rejection:
+        return SurveyView.unread(
+            "too_complex" if rejection.reason == "too_complex" else "wrong_format"
+        )
     except InspectionFailed:
         raise Busy(retry_after=3) from None
     return report.survey if report else SurveyView.unread("not_read")

@@ -22,7 +22,7 @@ def on_legacy_cases_brought(event: LegacyCasesBrought, work: Work) -> None:
     """Create read models for imported legacy cases, so that their files can be imported and
     read.
     """
-    cases.upsert_brought(work.session, work.actor.utility, event.cases)
+    cases.upsert_imported(work.session, work.actor.utility, event.cases)
 
 
 def on_files_sent(event: SentWithFiles, work: Work) -> None:
@@ -54,6 +54,6 @@ def on_case_received(event: CaseReceived, work: Work) -> None:
 def order_letter(event: CaseEvent, work: Work) -> None:
     """Queue the letter that the case event triggers, in the firm's language."""
     case = cases.upsert_from_event(work.session, event, work.actor.utility)
-    told_at = work.cause.at if work.cause else work.now
+    published_at = work.cause.at if work.cause else work.now
     files = documents.list_numbers(work.session, event.case_id)
-    issuing.order(work, case, letter_of(event, told_at, case.contact, files), event.revision)
+    issuing.order(work, case, letter_of(event, published_at, case.contact, files), event.revision)

@@ -95,7 +95,7 @@ def on_person_erased(event: PersonErased, work: Work) -> None:
 
     Journal entries retain the name, as archiving rules require.
     """
-    uploads.forget_uploader(work.session, event.person_id)
+    uploads.erase_uploader_name(work.session, event.person_id)
     inbox.forget(work.session, event.person_id)
 
 

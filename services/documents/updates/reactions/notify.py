@@ -19,7 +19,7 @@ from services.notify.contract.events.issues import IssueForgotten
 from services.notify.contract.events.public_files import PublicFilesChanged
 
 
-class NotHeardOfYet(Exception):
+class CaseNotKnownYet(Exception):
     """The event's case is not in the read model yet, so the event will be retried."""
 
 
@@ -61,7 +61,7 @@ def on_file_mailed(event: FileMailed, work: Work) -> None:
 def _start_upload(work: Work, event: FileMailed, size: int) -> Upload:
     case = work.session.get(CaseAccess, event.case_id)
     if case is None or case.utility != work.actor.utility:
-        raise NotHeardOfYet
+        raise CaseNotKnownYet
     upload = Upload(
         id=event.document_id,
         utility=case.utility,

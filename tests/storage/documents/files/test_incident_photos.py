@@ -135,9 +135,9 @@ def test_nothing_but_pictures_of_some_size_comes_this_way_and_they_come_no_other
 @pytest.mark.parametrize(
     ("limit", "most", "next_one"),
     [
-        ("MOST_OF_INCIDENT", 2, {"source": "another"}),
-        ("MOST_OF_SOURCE", 2, {"reference": "A-222222"}),
-        ("MOST_BYTES", 2 * len(PHOTO), {"source": "another", "reference": "A-222222"}),
+        ("MAX_PER_INCIDENT", 2, {"source": "another"}),
+        ("MAX_PER_SOURCE", 2, {"reference": "A-222222"}),
+        ("MAX_BYTES", 2 * len(PHOTO), {"source": "another", "reference": "A-222222"}),
     ],
 )
 def test_strangers_fill_neither_an_incident_nor_the_store(

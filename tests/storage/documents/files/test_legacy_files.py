@@ -59,14 +59,14 @@ def test_each_file_comes_once_and_internal_ones_stay_internal(
     said = capsys.readouterr().out
     assert "1998-1: no such case" in said
     assert "program.exe: FileTypeNotAllowed" in said
-    assert "2 taken, 0 here before, 1 refused" in said
+    assert "2 imported, 0 already imported, 1 rejected" in said
     while inspect_next_file():
         pass
     assert titles(SIRI) == ["notat", "tegning"]
     assert titles(KARI) == ["tegning"]
 
     assert main([str(folder), "--utility", UTILITY]) == 0
-    assert "0 taken, 2 here before" in capsys.readouterr().out
+    assert "0 imported, 2 already imported" in capsys.readouterr().out
 
 
 def test_a_case_follows_its_newest_word(store: ObjectStore) -> None:

@@ -10,7 +10,7 @@ from services.chassis.objects import ObjectStore
 from services.documents.contract.operations import GetDocument
 from services.documents.contract.parts import PART_SIZE
 from services.documents.inspector.inspect_files import inspect_next_file
-from services.documents.updates.reactions.notify import NotHeardOfYet
+from services.documents.updates.reactions.notify import CaseNotKnownYet
 from services.notify.contract.events.answers import FileMailed
 from tests.storage.documents.stories import (
     CASE,
@@ -46,7 +46,7 @@ def test_it_goes_the_way_of_all_files(store: ObjectStore) -> None:
     assert ask(GetDocument(document_id="d1"), KARI).state == "accepted"
     assert [each["document_id"] for each in sent_events("document_rejected.v1")] == ["d2"]
     assert "d1" not in [each.document_id for each in journal(SIRI)]
-    with pytest.raises(NotHeardOfYet):
+    with pytest.raises(CaseNotKnownYet):
         hear(mailed("d3", "a.pdf", b"%PDF", case_id="unheard"))
 
 

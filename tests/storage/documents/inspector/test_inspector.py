@@ -22,7 +22,7 @@ from services.documents.inspector.waiting import count_waiting, ensure_database
 from services.documents.model import Document, Upload
 from services.documents.settings import documents_settings
 from services.documents.store import documents
-from services.documents.store.inspector_calls import hear_calls
+from services.documents.store.inspector_calls import listen_for_wakeups
 from tests.storage.documents.stories import (
     SIRI,
     SYSTEM,
@@ -257,7 +257,7 @@ def test_two_inspectors_of_one_file_give_one_verdict(store: ObjectStore) -> None
 
     assert quarantine.accept(slow, slow.sha256 or "", None) is False
     assert quarantine.reject(slow, "unreadable") is False
-    quarantine.give_back(slow, counted=False)
+    quarantine.release(slow, counted=False)
     assert journal()[0].state == "accepted"
     assert told() == ["document_uploaded.v1", "document_accepted.v1"]
     due_again()
@@ -297,7 +297,7 @@ def test_it_is_called_when_a_file_or_a_letter_waits(store: ObjectStore) -> None:
             raise Killed
 
     with ThreadPoolExecutor(1) as thread:
-        listening = thread.submit(hear_calls, heard)
+        listening = thread.submit(listen_for_wakeups, heard)
         calls.get(timeout=10)  # once it listens
         uploaded(store, SMALL)
         calls.get(timeout=10)
@@ -325,7 +325,7 @@ def test_an_inspector_that_was_taken_over_neither_holds_the_file_nor_gives_it_ba
     due_again()
     assert quarantine.claim_next() is not None
     due_again()
-    quarantine.keep_lease(slow)
-    quarantine.give_back(slow, counted=False)
+    quarantine.extend_lease(slow)
+    quarantine.release(slow, counted=False)
     assert quarantine.claim_next() is not None
     assert attempts() == 3

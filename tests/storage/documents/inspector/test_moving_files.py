@@ -160,7 +160,7 @@ def test_staff_read_how_far_it_is_and_a_damaged_file_stays(
     tmp_path: Path,
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
-    monkeypatch.setattr(move_files, "TELL_SECONDS", 0)
+    monkeypatch.setattr(move_files, "PROGRESS_SECONDS", 0)
     folder, bucket = addresses
     damaged, *others = keep(store, b"plan", b"snitt", b"notat")
     path_of(tmp_path / "objects", damaged).write_bytes(b"plam")

@@ -49,7 +49,7 @@ def folder(store: ObjectStore, tmp_path: Path) -> Path:
 def night(monkeypatch: pytest.MonkeyPatch) -> Night:
     """So many days from now everything that is due is looked at, a few files at a time."""
     began = clock.now()
-    monkeypatch.setattr(check_store, "AT_ONCE", 7)
+    monkeypatch.setattr(check_store, "BATCH_SIZE", 7)
 
     def pass_by(days: float) -> StoredFiles:
         monkeypatch.setattr("services.chassis.clock.now", lambda: began + timedelta(days=days))
@@ -158,7 +158,7 @@ def test_a_round_goes_on_where_a_killed_one_was(
     for sha256 in hashes:
         path_of(folder, sha256).unlink()
     looked_at: list[str] = []
-    look_at = check_store.look_at
+    look_at = check_store.verify_file
 
     def die_at_the_twentieth(sha256: str) -> None:
         looked_at.append(sha256)
@@ -166,13 +166,13 @@ def test_a_round_goes_on_where_a_killed_one_was(
             raise Killed
         look_at(sha256)
 
-    monkeypatch.setattr(check_store, "look_at", die_at_the_twentieth)
+    monkeypatch.setattr(check_store, "verify_file", die_at_the_twentieth)
     with pytest.raises(Killed):
         night(0)
     assert check_next_files() == 0, "the dead one's lease still runs"
 
     assert {each.document.sha256 for each in night(0.01).faulty} == {*hashes}
-    assert len(looked_at) < 30 + check_store.AT_ONCE + 1, "it did not begin anew"
+    assert len(looked_at) < 30 + check_store.BATCH_SIZE + 1, "it did not begin anew"
 
 
 def test_a_file_that_the_key_may_not_read_is_not_reported_as_damaged(
@@ -185,7 +185,7 @@ def test_a_file_that_the_key_may_not_read_is_not_reported_as_damaged(
     monkeypatch.setattr(type(store), "get", denied)
 
     with pytest.raises(StoreFailed):
-        check_store.look_at(sha256)
+        check_store.verify_file(sha256)
 
     assert trail("file_damaged") == []
 

@@ -17,7 +17,7 @@ from services.documents.files.sweeps import forget_virus_checks
 from services.documents.inspection import virus_scanner
 from services.documents.inspector import quarantine
 from services.documents.inspector.inspect_files import inspect_next_file
-from services.documents.inspector.second_look import SecondLook
+from services.documents.inspector.second_look import Rescanner
 from services.documents.inspector.write_letters import write_next_letter
 from services.documents.model import Document, VirusCheck
 from services.documents.settings import documents_settings
@@ -175,7 +175,7 @@ def test_a_scanner_that_does_not_say_clearly_that_it_is_clean_keeps_it_in_quaran
 ) -> None:
     document = uploaded(store, PAPER)
     send_in(document)
-    monkeypatch.setattr(virus_scanner, "LONGEST_SCAN_SECONDS", 0.4)
+    monkeypatch.setattr(virus_scanner, "SCAN_TIMEOUT_SECONDS", 0.4)
     monkeypatch.setattr(virus_scanner, "STILL_WAITING_SECONDS", 0.1)
     with liar(LIARS[lie]) as address:
         monkeypatch.setenv("VIRUS_SCANNER", address)
@@ -190,7 +190,7 @@ def test_a_scanner_that_does_not_say_clearly_that_it_is_clean_keeps_it_in_quaran
 
 
 def test_no_more_of_a_file_is_sent_when_the_time_is_up(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(virus_scanner, "LONGEST_SCAN_SECONDS", -1)
+    monkeypatch.setattr(virus_scanner, "SCAN_TIMEOUT_SECONDS", -1)
     pieces = iter([b"first", b"second"])
     with pytest.raises(virus_scanner.NoAnswer):
         virus_scanner.scan(pieces, lambda: None)
@@ -235,7 +235,7 @@ def test_a_file_that_ends_the_scanner_lets_it_work_longer_and_longer(
         due_again()
         claim = quarantine.claim_next()
         assert claim is not None
-        quarantine.give_back(claim, counted=False, back_off=True)
+        quarantine.release(claim, counted=False, back_off=True)
         with begin(SYSTEM) as work:
             row = work.session.scalars(select(Document)).one()
             pauses.append(round((row.leased_until - moment).total_seconds()))
@@ -266,7 +266,7 @@ def test_what_new_signatures_find_is_withdrawn_from_every_case(
     send_in(*sent)
     inspect_all()
     store.delete(content_key(sha256(lost)))
-    look = SecondLook()
+    look = Rescanner()
     assert look.take_next() == 0, "the scanner has learnt nothing since"
 
     own_scanner.learn({"Late.Finding": LATE})
@@ -291,7 +291,7 @@ def test_a_false_alarm_is_taken_back_by_better_signatures(
     sent = uploaded(store, pdf_with(LATE), "a.pdf")
     send_in(sent, uploaded(store, INFECTED["a ZIP"], "b.pdf"))
     inspect_all()
-    look = SecondLook()
+    look = Rescanner()
     for known, reason in (({"False.Alarm": LATE}, "infected"), ({}, None)):
         own_scanner.learn(known)
         assert [look.take_next(), look.take_next()] == [1, 0]
@@ -310,7 +310,7 @@ def test_a_finding_that_was_not_told_is_told_by_the_next_round(store: ObjectStor
     with begin(SYSTEM) as work:  # the inspector was killed after the verdict
         work.session.execute(update(VirusCheck).values(reason="infected", finding="Late"))
 
-    assert SecondLook().take_next() == 1
+    assert Rescanner().take_next() == 1
     assert journal()[0].reason == "infected"
 
 
@@ -322,9 +322,9 @@ def test_files_that_wait_for_their_first_look_go_before(
     own_scanner.learn({"Late.Finding": LATE})
     uploaded(store, oversized(4096), "b.pdf")
 
-    assert SecondLook().take_next() == 0
+    assert Rescanner().take_next() == 0
     inspect_all()
-    assert SecondLook().take_next() == 1
+    assert Rescanner().take_next() == 1
 
 
 def test_what_no_document_has_is_forgotten(

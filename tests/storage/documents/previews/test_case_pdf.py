@@ -18,7 +18,7 @@ from services.documents.contract.errors import CaseUnknown, TooMuchForOnePdf
 from services.documents.contract.operations import BindCaseFiles
 from services.documents.previews import sweeps as previews_sweeps
 from services.documents.previews.operations import case_pdf
-from services.documents.store.files import BOUND
+from services.documents.store.files import MERGED_PDF_PREFIX
 from tests.storage.documents.entries import sent, shield
 from tests.storage.documents.previews.test_pages import arrived
 from tests.storage.documents.stories import (
@@ -118,7 +118,7 @@ def test_what_does_not_fit_is_said_and_nothing_stays(
     store: ObjectStore, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     arrived(store, pdf_fdv_separator())
-    for limit, most in (("MOST_PARTS", 0), ("MOST_BYTES", 100)):
+    for limit, most in (("MAX_PARTS", 0), ("MAX_BYTES", 100)):
         with monkeypatch.context() as narrow:
             narrow.setattr(case_pdf, limit, most)
             with pytest.raises(TooMuchForOnePdf):
@@ -128,4 +128,4 @@ def test_what_does_not_fit_is_said_and_nothing_stays(
         monkeypatch.setattr("services.chassis.clock.now", lambda at=moment: at)
         with begin(SYSTEM) as work:
             assert previews_sweeps.clear_bound(work) == cleared
-    assert list(store.walk(BOUND)) == []
+    assert list(store.walk(MERGED_PDF_PREFIX)) == []

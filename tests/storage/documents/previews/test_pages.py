@@ -152,7 +152,7 @@ def test_a_page_is_read_as_text_by_who_may_see_it(store: ObjectStore) -> None:
     assert (b"".join(store.get(opened.key)).strip(), opened.pages) == (b"", 1)
 
 
-@pytest.mark.skipif(not as_pdf.is_possible("docx"), reason="LibreOffice is missing")
+@pytest.mark.skipif(not as_pdf.can_convert("docx"), reason="LibreOffice is missing")
 def test_an_office_file_is_seen_and_its_bytes_stay_as_they_came(store: ObjectStore) -> None:
     document_id = uploaded(store, docx_method(), "metode.docx").document_id
     inspect_next_file()
@@ -177,12 +177,12 @@ def test_an_office_file_is_seen_and_its_bytes_stay_as_they_came(store: ObjectSto
 def test_without_libreoffice_nothing_is_settled(
     store: ObjectStore, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr(as_pdf, "is_possible", lambda _: False)
+    monkeypatch.setattr(as_pdf, "can_convert", lambda _: False)
     document_id = arrived(store, docx_method(), "metode.docx")
     assert ask(DrawPage(document_id=document_id)) == OpenedPage(pages=None, is_new=True)
     assert draw_next_page() == 0, "nobody tries again and again"
     assert not ask(GetStoredFiles(), ADMINISTRATOR).shows_office
-    monkeypatch.setattr(as_pdf, "is_possible", lambda _: True)
+    monkeypatch.setattr(as_pdf, "can_convert", lambda _: True)
     assert ask(OpenPage(document_id=document_id)).is_new, "it is seen from now on"
 
 

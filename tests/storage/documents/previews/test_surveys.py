@@ -155,15 +155,15 @@ def test_what_is_no_survey_file_is_refused() -> None:
 
 
 def test_one_must_come_back_when_others_take_all_places(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(few_at_once, "LONGEST_WAIT_SECONDS", 0.05)
+    monkeypatch.setattr(few_at_once, "MAX_WAIT_SECONDS", 0.05)
     for _ in range(2):
-        few_at_once.AT_ONCE.acquire()
+        few_at_once.SLOTS.acquire()
     try:
         with pytest.raises(Busy):
             checked("innmåling.sos", GOOD["sosi"].encode())
     finally:
         for _ in range(2):
-            few_at_once.AT_ONCE.release()
+            few_at_once.SLOTS.release()
 
 
 def test_a_reader_that_gives_no_answer_refuses_nothing_for_good(

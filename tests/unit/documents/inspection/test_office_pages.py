@@ -28,7 +28,7 @@ from tests.support.hostile_files import HostileFiles
 from tests.support.inputs import docx_method, dxf_pipe, office, xlsx_pressure_loss
 from tests.unit.documents.isolated import end_servers, verdict
 
-pytestmark = pytest.mark.skipif(not as_pdf.is_possible("docx"), reason="LibreOffice is missing")
+pytestmark = pytest.mark.skipif(not as_pdf.can_convert("docx"), reason="LibreOffice is missing")
 FILES = int(os.environ.get("HOSTILE_OFFICE", "2"))
 
 
@@ -43,7 +43,7 @@ def pdf_of(content: bytes, format: str) -> bytes:
     with tempfile.TemporaryFile() as file, tempfile.TemporaryFile() as pdf:
         file.write(content)
         file.flush()
-        copy_isolated({"pdf_of": format}, file, pdf, as_pdf.MOST_BYTES)
+        copy_isolated({"pdf_of": format}, file, pdf, as_pdf.MAX_BYTES)
         cut_to_content(pdf)
         return pdf.read()
 

@@ -17,7 +17,7 @@ from pypdf import PdfWriter
 
 from services.documents.inspection import isolation, page_pictures
 from services.documents.inspection.isolation import read_isolated
-from services.documents.inspection.whole import WHOLE
+from services.documents.inspection.whole import END_MARKER
 from tests.support import inputs
 from tests.support.hostile_files import HostileFiles, progressive_jpeg
 from tests.support.inputs import (
@@ -91,7 +91,7 @@ def test_an_edit_locked_pdf_is_drawn_and_bound(revision: int) -> None:
         file.write(locked)
         file.flush()
         part = {"format": "pdf", "start": 0, "length": len(locked), "title": "Datablad"}
-        bound = read_isolated({"parts": [part]}, file).removesuffix(WHOLE)
+        bound = read_isolated({"parts": [part]}, file).removesuffix(END_MARKER)
     assert drawn(bound, "pdf")[1].tobytes() == drawn(locked, "pdf")[1].tobytes()
 
 
@@ -192,7 +192,7 @@ def test_a_photo_stands_as_it_was_taken_and_glass_is_white() -> None:
 
 
 def test_a_picture_keeps_within_its_bytes(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(page_pictures, "MOST_BYTES", 20_000)
+    monkeypatch.setattr(page_pictures, "MAX_BYTES", 20_000)
     out = io.BytesIO()
     Image.effect_noise((900, 900), 90).save(out, "PNG")
     said, _, picture = page_pictures.draw(io.BytesIO(out.getvalue()), "png", 1, ["page"]).partition(

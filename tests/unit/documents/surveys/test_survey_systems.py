@@ -51,7 +51,7 @@ def test_each_compound_code_has_that_horizontal_part(epsg: int, horizontal: int)
     ],
 )
 def test_systems_in_words(words: str, epsg: int | None) -> None:
-    assert systems.in_words(words) == epsg
+    assert systems.from_free_text(words) == epsg
 
 
 def test_systems_by_sosi_number() -> None:

@@ -19,8 +19,8 @@ from services.documents.contract.surveys import (
 from services.documents.previews.rules import survey_map
 from services.documents.surveys import objects
 from services.documents.surveys.checks import Expected
-from services.documents.surveys.reading import MOST_OF_A_KIND
-from services.documents.surveys.survey import MOST_BYTES, READERS, read_survey
+from services.documents.surveys.reading import MAX_FAULTS_PER_CODE
+from services.documents.surveys.survey import MAX_BYTES, READERS, read_survey
 from tests.architecture.test_hygiene import codes
 from tests.support.surveys import EAST, GOOD, NORTH, PIPE, PLACE, WRITERS, geojson, gmi, kof, sosi
 
@@ -227,12 +227,14 @@ def test_geojson_that_is_none_says_from_which_line() -> None:
 def test_of_many_lines_with_one_fault_some_are_named_and_the_rest_counted() -> None:
     many = kof([("KUM", EAST, NORTH, None)] * 25)
     told = report(many, "kof").survey.faults
-    assert [fault.code for fault in told] == ["height_missing"] * MOST_OF_A_KIND
-    assert [fault.more for fault in told] == [0] * (MOST_OF_A_KIND - 1) + [25 - MOST_OF_A_KIND]
+    assert [fault.code for fault in told] == ["height_missing"] * MAX_FAULTS_PER_CODE
+    assert [fault.more for fault in told] == [0] * (MAX_FAULTS_PER_CODE - 1) + [
+        25 - MAX_FAULTS_PER_CODE
+    ]
 
 
 def test_a_file_that_is_too_large_is_not_begun() -> None:
-    assert faults(b" " * (MOST_BYTES + 1), "kof") == [(None, "too_large")]
+    assert faults(b" " * (MAX_BYTES + 1), "kof") == [(None, "too_large")]
 
 
 @pytest.mark.parametrize(
@@ -287,7 +289,7 @@ def test_the_contract_and_the_reader_know_the_same_words() -> None:
     assert {ending[1:] for ending in SURVEY_ENDINGS} == {
         ending for format in READERS for ending in kinds.table().formats[format].extensions
     }
-    assert MOST_BYTES >= MOST_SURVEY_BYTES
+    assert MAX_BYTES >= MOST_SURVEY_BYTES
     assert len(get_args(SurveyFaultCode)) == len({*get_args(SurveyFaultCode)})
 
 

@@ -1,5 +1,5 @@
-// `npm run build`: one file for each script a page names, and for each library (decision 45).
-// What two scripts share becomes a file of its own, so that its state exists once.
+// `npm run build`: one bundle per entry script and per library (decision 45).
+// Modules shared by several scripts become separate chunks, so that their state exists only once.
 import { rmSync } from "node:fs";
 import { build } from "esbuild";
 

@@ -1,4 +1,4 @@
-// What the maps use of OpenLayers (BSD-2-Clause): `npm run build` makes one file of this and no more.
+// The parts of OpenLayers (BSD-2-Clause) that the maps use. `npm run build` bundles only these.
 export { default as Zoom } from "ol/control/Zoom.js";
 export { default as Feature } from "ol/Feature.js";
 export { default as GeoJSON } from "ol/format/GeoJSON.js";

@@ -1,4 +1,4 @@
-// What the editor uses of ProseMirror (MIT): `npm run build` makes one file of this and no more.
+// The parts of ProseMirror (MIT) that the editor uses. `npm run build` bundles only these.
 export { baseKeymap, setBlockType, toggleMark } from "prosemirror-commands";
 export { history, redo, undo } from "prosemirror-history";
 export { keymap } from "prosemirror-keymap";

@@ -1,8 +1,8 @@
-// A property looked up at Kartverket without leaving the page; the button does the same without scripts.
+// In-page property lookup at Kartverket. Without JavaScript, the same button submits the form instead.
 import "./place.js";
 
 const PARTS = ["kommunenr", "gnr", "bnr"];
-const NEAR = 300; // metres
+const NEAR = 300; // search radius in metres
 
 function inputOf(row, part) {
   return row.querySelector(`input[name$=".${part}"]`);
@@ -48,7 +48,7 @@ function fill(row, box, hit) {
   row.dispatchEvent(new Event("change", { bubbles: true }));
 }
 
-// A point is that of its numbers: other numbers written afterwards take it away.
+// Record which cadastral number the coordinates belong to, so that changing the number clears them.
 function markFound(row) {
   const position = inputOf(row, "position").value;
   const numbers = numbersOf(row);
@@ -59,7 +59,7 @@ function wordsOf(row, part) {
   return inputOf(row, part).value.toLowerCase().split(/\s+/).filter(Boolean).join(" ");
 }
 
-// Numbers and point are those of the address that was looked up: another address takes them away.
+// Clear the cadastral number and coordinates if the address no longer matches the one that was looked up.
 function emptyOther(row) {
   const [found, written] = [wordsOf(row, "found"), wordsOf(row, "address")];
   if (!found || !written || written === found) return;
@@ -70,7 +70,7 @@ function emptyOther(row) {
 
 function keepTogether(row, changed) {
   const found = inputOf(row, "point").value;
-  if (PARTS.some((part) => changed === inputOf(row, part))) inputOf(row, "found").value = ""; // written by hand
+  if (PARTS.some((part) => changed === inputOf(row, part))) inputOf(row, "found").value = ""; // edited manually
   if (changed === inputOf(row, "address")) emptyOther(row);
   else if (changed === inputOf(row, "position")) markFound(row);
   else if (found && !found.endsWith(`@${numbersOf(row)}`)) inputOf(row, "position").value = inputOf(row, "point").value = "";

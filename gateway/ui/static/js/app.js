@@ -1,4 +1,4 @@
-// The comfort a page has with scripts; without them every form still works.
+// The main script: progressive enhancements for all pages. Every form also works without JavaScript.
 import { openMenuWhenWide } from "./menu.js";
 import { countDown } from "./countdown.js";
 import { countCharacters, watchLimits } from "./counter.js";
@@ -31,7 +31,7 @@ function enliven(root) {
   watchForm(root);
   lookUpFirm(root);
   offerPasskeys(root);
-  sendUrgently(root); // before the others, which leave alone what it has taken
+  sendUrgently(root); // must come first: later submit handlers skip events that it has handled
   sendSafely(root);
   keepTyped(root);
   planWeek(root);

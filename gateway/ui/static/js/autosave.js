@@ -1,5 +1,5 @@
-// A draft is saved while one writes: shortly after the last change, and when one leaves.
-// The form is posted to its own address as a browser would, so there is one way to read it.
+// Autosave for drafts: shortly after the last change, and when the user leaves the page.
+// The form is posted to its normal URL, so the server needs only one parser.
 import { forget, keep, markSent } from "./typed.js";
 
 const PAUSE = 600;
@@ -42,7 +42,7 @@ class Saver {
       const result = await answer.json();
       if (result.version) this.form.elements.version.value = result.version;
       if (answer.ok && !this.timer) forget(this.form);
-      else keep(this.form); // with the version it now goes on from
+      else keep(this.form); // store the input with the new version number
       this.behind(Boolean(result.behind));
       this.tell(answer.ok ? "saved" : "failed", result.words ?? this.said.dataset.failed);
       if (answer.status >= 500) this.soon(AGAIN);

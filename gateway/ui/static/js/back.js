@@ -1,5 +1,4 @@
-// The way back from a case leads to the list as one left it, with its tab and its filters, and the way on to the case that
-// followed there.
+// Remembers the case list's tab, filters and order, for the "back" and "next case" links on a case page.
 const LIST = "list";
 const FOLLOWING = "following";
 
@@ -12,7 +11,7 @@ export function rememberList() {
     const next = document.querySelector("[data-next]");
     if (left && next) next.search = addressOfNext(new URLSearchParams(left.split("?")[1]), next);
     document.addEventListener("click", rememberFollowing);
-  } catch { /* storage may be forbidden: the links lead to the whole list */ }
+  } catch { /* storage may be blocked: the links then open the unfiltered list */ }
 }
 
 function rememberFollowing(event) {

@@ -1,5 +1,5 @@
-// The board on the wall: how long each has waited, a sound for a new critical one, and, when nothing behind it answers,
-// the last state it had and how old that is.
+// The duty centre's wall board: elapsed times, an alarm sound for new critical incidents, and a notice with the age of
+// the data when the server is unreachable.
 import { refresh } from "./refreshing.js";
 
 const LOOK = 15_000;
@@ -13,13 +13,13 @@ const button = document.getElementById("lyd");
 let sound = null;
 let shown = "";
 let fetchedAt = Date.now();
-let ahead = 0; // the server's clock before ours
+let ahead = 0; // milliseconds that the server's clock is ahead of the browser's
 let heard = new Set();
 let rangAt = 0;
 
 const clock = (at) => new Intl.DateTimeFormat("nb-NO", { hour: "2-digit", minute: "2-digit" }).format(at);
 
-// With its units: 06:27 would be read as a time of day.
+// Format the elapsed time with units, since 06:27 would be read as a time of day.
 function elapsed(since) {
   const seconds = Math.max(0, Math.floor((Date.now() + ahead - Date.parse(since)) / 1000));
   const [hour, minute, second] = [Math.floor(seconds / 3600), Math.floor(seconds / 60) % 60, seconds % 60];
@@ -38,7 +38,7 @@ function ring() {
   });
 }
 
-// A new one rings at once, and on until somebody has taken it.
+// Sound the alarm for a new critical incident, and repeat it until the incident is acknowledged.
 function listenForCritical(board) {
   const critical = [...board.querySelectorAll('[data-severity="1"][data-untaken]')].map((each) => each.dataset.untaken);
   const isNew = critical.some((reference) => !heard.has(reference));
@@ -72,7 +72,7 @@ function turnOn() {
   ring();
 }
 
-// After a reload most browsers let a page sound again once something on it has been pressed.
+// After a reload, most browsers allow audio only once the user has interacted with the page.
 function turnOnAgain() {
   for (const use of USE) document.removeEventListener(use, turnOnAgain);
   turnOn();

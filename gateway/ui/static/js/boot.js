@@ -1,4 +1,4 @@
-// Says that scripts run, before anything is drawn, and when the browser is too old. Old ones must understand it.
+// Runs before first paint: adds the `js` class and warns if the browser is too old. Must stay valid in old browsers.
 document.documentElement.classList.add("js");
 if (!(window.CSS && CSS.supports && CSS.supports("selector(:has(a))"))) {
   document.addEventListener("DOMContentLoaded", function () {

@@ -1,11 +1,11 @@
-// What is drawn of a case, once its map comes into view: GeoJSON from the addresses the map names.
+// The map of a case. Loads the GeoJSON URLs in `data-drawings` when the map scrolls into view.
 async function fetched(address) {
   const answer = await fetch(address, { headers: { Accept: "application/json" }, credentials: "same-origin" });
   if (!answer.ok) throw new Error(`${answer.status}`);
   return answer.json();
 }
 
-// The case under a press, as a link beside the map.
+// Show the clicked feature beside the map: its label, or a link if it is a nearby case.
 function tell(said, { kind, case_id: id, number, label, drawn, code }) {
   said.textContent = kind === "nearby" ? "" : drawn?.[document.documentElement.lang] ?? label ?? code;
   if (kind !== "nearby") return;

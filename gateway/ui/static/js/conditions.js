@@ -1,6 +1,6 @@
-// Fields that depend on other answers come and go as one answers; the server decides for good.
+// Shows and hides conditional fields as the answers change. The server makes the binding check.
 function answersOf(form) {
-  const answers = JSON.parse(form.dataset.known || "{}"); // what earlier steps said
+  const answers = JSON.parse(form.dataset.known || "{}"); // answers from earlier steps
   for (const [name, value] of new FormData(form)) {
     if (typeof value === "string" && value) (answers[name] ??= []).push(value);
   }

@@ -1,4 +1,4 @@
-// Time left until a freeze begins or ends; the words come from the page.
+// Countdown to the start or end of a freeze. The surrounding sentence comes from the page.
 const language = document.documentElement.lang;
 const locale = language === "en" ? "en-GB" : "nb-NO";
 const LABELS = {

@@ -24,7 +24,7 @@ function counterOf(field) {
   return counter;
 }
 
-// Returns the text to announce, which is empty while the limit is far away.
+// Update a field's counter. Returns the text for screen readers, which is empty until the limit is near.
 function update(field) {
   const count = left(field);
   const isUrgent = count < 0 || (count <= NEAR && Number(field.dataset.limit) >= SHORT_LIMIT);
@@ -44,8 +44,8 @@ function onInput({ target }) {
   timer = setTimeout(() => { labels.textContent = status; }, PAUSE_MS);
 }
 
-// A refusal by the server would drop the chosen files, and may come hours later on a phone without coverage.
-// A draft is sent anyway: it stores unfinished answers.
+// Block a submit with overlong text: a server rejection would drop the chosen files, and may come hours later if the
+// phone is offline. Drafts are exempt, since they may hold unfinished answers.
 function holdBackTooLong(event) {
   if (event.target.matches("[data-autosave]")) return;
   const field = [...event.target.querySelectorAll("[data-limit]")].find((each) => each.offsetParent && left(each) < 0);
@@ -63,6 +63,6 @@ export function countCharacters(root) {
 
 export function watchLimits() {
   document.addEventListener("input", onInput);
-  document.addEventListener("change", ({ target }) => countCharacters(target)); // a script has filled in a form
+  document.addEventListener("change", ({ target }) => countCharacters(target)); // a script filled in the form
   document.addEventListener("submit", holdBackTooLong, true);
 }

@@ -1,13 +1,13 @@
-// What somebody has typed is kept on this device until the server has taken it in: one entry for each
-// form and tab, as two tabs may hold different words. A signed-in person's entries outlive the tab.
-// A stranger's do not: the next one here is another.
+// Browser storage for form input until the server has accepted it. There is one entry per form and tab, since tabs may
+// hold different text. A signed-in user's entries go in localStorage. Anonymous ones go in sessionStorage, as the
+// device may be shared.
 const DAYS = 14;
 const DAY = 24 * 3600 * 1000;
 const PREFIX = "typed:";
-const TAKEN = "__Host-taken"; // the keys of the forms the server took in last
+const TAKEN = "__Host-taken"; // cookie with the keys of the forms that the server last accepted
 const person = document.body.dataset.signedIn ?? "";
 
-const stores = (() => { try { return [localStorage, sessionStorage]; } catch { return []; } })(); // may be forbidden
+const stores = (() => { try { return [localStorage, sessionStorage]; } catch { return []; } })(); // may be blocked
 const own = stores[person ? 0 : 1];
 const tab = (() => { try { return (sessionStorage.tab ??= crypto.randomUUID()); } catch { return ""; } })();
 
@@ -17,7 +17,7 @@ function parse(text) {
   try { return JSON.parse(text); } catch { return null; }
 }
 
-// A form without an address is sent to its page.
+// Return a form's storage key. A form without an `action` is identified by its page's path.
 export function nameOf(form) {
   return `${PREFIX}${person}:${form.getAttribute("action") ?? location.pathname}#${form.dataset.draft ?? ""}@${tab}`;
 }
@@ -27,7 +27,7 @@ export function read(name) {
 }
 
 export function write(name, entry) {
-  try { own?.setItem(name, JSON.stringify({ ...entry, at: Date.now() })); } catch { /* no room: the page still has it */ }
+  try { own?.setItem(name, JSON.stringify({ ...entry, at: Date.now() })); } catch { /* storage is full: the input stays in the page */ }
 }
 
 export function remove(name) {
@@ -40,12 +40,12 @@ function entries() {
 
 export const ownEntries = () => entries().filter(([name]) => name.endsWith(`@${tab}`));
 
-// While a page has the form open, its entry is that page's.
+// Lock an entry while its page is open, so that other tabs do not take it over.
 export function hold(name) {
   navigator.locks?.request(name, () => new Promise(() => {}));
 }
 
-// What another tab has left behind, newest first, comes to this one; gives the entries' names here.
+// Move unlocked entries of other tabs to this one, newest first. Returns their new storage keys.
 export async function takeOver(isWanted) {
   const taken = [];
   const others = entries().filter(([name]) => !name.endsWith(`@${tab}`)).sort(([, one], [, other]) => other.at - one.at);
@@ -62,8 +62,8 @@ export async function takeOver(isWanted) {
   return taken;
 }
 
-// Text typed after the press is not what was taken in, and stays. So does what was left with a page
-// that is opened again at once: it may have been made before the text arrived.
+// Delete entries that the server has accepted or that have expired. Text typed after the submit is retained, as is an
+// entry sent on leaving a page that is reopened at once: that page may have been rendered before the save arrived.
 export function forgetTaken() {
   const here = [...document.querySelectorAll("form[data-autosave]")].map(nameOf);
   const taken = document.cookie.match(/(?:^|; )__Host-taken=([^;]*)/)?.[1].split(".") ?? [];
@@ -77,7 +77,7 @@ export function forgetTaken() {
   if (taken.length) document.cookie = `${TAKEN}=; Max-Age=0; Path=/; Secure`;
 }
 
-// Whoever logs out leaves nothing behind, of whichever firm.
+// On logout, delete all of the user's entries, for every firm.
 export function forgetPerson() {
   if (own) names(own, PREFIX + person.split(".")[0]).forEach(remove);
 }

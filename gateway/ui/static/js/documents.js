@@ -1,8 +1,8 @@
-// A document that is no longer shown to whoever reads is taken out of the open page at once, also out
-// of parts that are left alone because somebody writes in them.
+// Removes documents that the user may no longer see from the open page, even inside parts whose refresh is suspended
+// while the user is typing.
 export function dropUnseen() {
   document.body.addEventListener("htmx:oobAfterSwap", ({ detail }) => {
-    // The list is swapped last. Until then it does not name the documents that have just arrived.
+    // The list of visible documents is swapped last; before that it lacks newly added ones.
     if (detail.target.id !== "synlige") return;
     const list = document.getElementById("synlige");
     const shown = new Set(list.dataset.shown.split(" "));

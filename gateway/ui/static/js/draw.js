@@ -1,12 +1,13 @@
-// Areas and lines drawn on a map. The field beside it is what is sent: a line for each corner, an empty one between two shapes.
+// Drawing of areas and lines on a map. The form submits the text field beside it: one line per vertex, and a blank line
+// between shapes.
 import {
   Draw, Feature, fromLonLat, LineString, Modify, Polygon, Snap, toLonLat, transform, VectorLayer, VectorSource,
 } from "./openlayers.js";
 import { colourOf, drawMap, fitTo, marked } from "./map.js";
 
-const REACH = 12; // pixels from a corner that still mean the corner
+const REACH = 12; // click tolerance around a vertex, in pixels
 const CORNER = /^(-?\d+(?:[.,]\d+)?)\s*(?:[;,]\s*|\s)(-?\d+(?:[.,]\d+)?)$/;
-const UTM = "EPSG:32632", MAP = "EPSG:3857"; // UTM 32 of WGS 84 and of EUREF89 are one to the centimetre
+const UTM = "EPSG:32632", MAP = "EPSG:3857"; // UTM 32 in WGS 84 and in EUREF89 agree to the centimetre
 const SYSTEMS = {
   utm: {
     read: (corner) => transform(corner, UTM, MAP),
@@ -31,7 +32,7 @@ function leastOf(kind) {
   return kind === "area" ? 3 : 2;
 }
 
-// What is written keeps its own words until somebody moves a corner of it.
+// Parse the field into map features. Each retains its original text until one of its vertices is moved.
 function shapesOf({ text, shape: kind, system }) {
   const written = text.split(/\n\s*\n/).map((part) => part.split("\n").map((line) => line.trim()).filter(Boolean));
   return written.flatMap((lines) => {
@@ -41,7 +42,7 @@ function shapesOf({ text, shape: kind, system }) {
   });
 }
 
-// `others` are fields of the same page, shown beside this one and snapped to.
+// Create the drawing map. `others` are the page's other drawn fields, which are shown and snapped to.
 export function drawingMap(box, field, settings, others, tools) {
   const { shape: kind, system } = settings;
   const shapes = new VectorSource({ features: shapesOf(settings) });

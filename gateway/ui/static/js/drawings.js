@@ -1,4 +1,4 @@
-// Fields whose value is drawn: each has a map below it, fetched when it comes into view.
+// Adds a drawing map below each line or area field. The map's code is loaded when it scrolls into view.
 function fieldOf(outline) {
   return document.getElementById(outline.dataset.outline);
 }

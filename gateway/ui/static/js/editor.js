@@ -1,5 +1,5 @@
-// A field of a form becomes a text written as it will look. The field keeps the text as Markdown and is
-// what is sent; without scripts it is written in as it is.
+// A rich text editor on top of a textarea. The textarea holds the Markdown that is submitted, and is edited directly
+// when JavaScript is off.
 import {
   baseKeymap, defaultMarkdownParser, defaultMarkdownSerializer, EditorState, EditorView, history, keymap, liftListItem, markdown,
   MarkdownIt, MarkdownParser, MarkdownSerializer, redo, Schema, setBlockType, splitListItem, toggleMark, undo, wrapInList,
@@ -8,11 +8,11 @@ import {
 const WORDS = document.querySelector("[data-editor]")?.dataset ?? {};
 const FREEZE = "{{freeze}}";
 const PICTURE = /^!\[([^\]]*)\]\(bilde:([\w-]+)\)$/;
-const BULLET = /^\s*[•·▪◦‣\uf0b7]\s*/gm; // as Word pastes the points of a list
-const LOWEST = 3; // the page's title is the only first heading
+const BULLET = /^\s*[•·▪◦‣\uf0b7]\s*/gm; // bullet characters in lists pasted from Word
+const LOWEST = 3; // pasted headings from this level down become subheadings
 const WHOLE = { contenteditable: "false" };
 
-// Pictures of the portal's screens come with the manual; all others are the page's own.
+// Return an image's URL. `skjerm-` screenshots are built into the manual; other images are uploaded files.
 const sourceOf = (id) => (id.startsWith("skjerm-") ? `/api/v1/manual-pictures/${id}` : `/api/v1/public-files/${id}/picture`);
 
 const heading = {
@@ -36,7 +36,7 @@ const schema = new Schema({
 });
 const { bullet_list: bullets, list_item: point, ordered_list: numbers, paragraph } = schema.nodes;
 
-// What the page puts in itself stands on a line of its own.
+// Markdown block rule for images and freeze placeholders, each of which must be on its own line.
 function apart(state, line, _last, silent) {
   const written = state.src.slice(state.bMarks[line] + state.tShift[line], state.eMarks[line]).trim();
   const [, alt, id] = written.match(PICTURE) ?? [];
@@ -48,7 +48,7 @@ function apart(state, line, _last, silent) {
   return true;
 }
 
-// A text with a table is left as it is: the editor knows none.
+// Tables are parsed only so that loading fails: the editor has no table support, and leaves such texts alone.
 const reader = new MarkdownIt("commonmark", { html: false }).enable("table");
 reader.block.ruler.before("paragraph", "apart", apart, { alt: ["paragraph"] });
 const { image: _image, ...tokens } = defaultMarkdownParser.tokens;
@@ -73,7 +73,7 @@ const marked = (state, mark) => {
   return empty ? Boolean(mark.isInSet(state.storedMarks ?? $from.marks())) : state.doc.rangeHasMark(from, to, mark);
 };
 const put = (node) => (state, dispatch) => { dispatch?.(state.tr.replaceSelectionWith(node).scrollIntoView()); return true; };
-// After the paragraph or the whole list one is in, never within; an empty paragraph gives way.
+// Insert a block after the current paragraph or list, never inside it. An empty paragraph is replaced.
 const putApart = (node) => (state, dispatch) => {
   const { $from, to } = state.selection;
   const end = $from.depth ? $from.after(1) : to;
@@ -103,7 +103,7 @@ function read(text) {
   return EditorState.create({ doc: parser.parse(text.replace(BULLET, "- ")), plugins: [history(), keymap(KEYS), keymap(baseKeymap)] });
 }
 
-// A table becomes a paragraph for each row: the editor knows none, and would run the cells together.
+// Convert pasted tables to one paragraph per row. The editor has no tables, and would run the cells together.
 function withoutTables(pasted) {
   const page = new DOMParser().parseFromString(pasted, "text/html");
   const tables = page.querySelectorAll("table");
@@ -116,7 +116,7 @@ function withoutTables(pasted) {
   return tables.length ? page.body.innerHTML : pasted;
 }
 
-// One stop for the Tab key; the arrows go from button to button (ARIA Authoring Practices, toolbar).
+// Make the toolbar one tab stop, with arrow keys between the buttons (ARIA Authoring Practices, toolbar).
 function moveAlong(bar) {
   const buttons = [...bar.querySelectorAll("button")];
   const choose = (chosen) => { for (const button of buttons) button.tabIndex = button === chosen ? 0 : -1; };
@@ -152,7 +152,7 @@ function addLinks(box, view) {
   address.addEventListener("keydown", (event) => {
     if (event.key === "Escape") close();
     if (event.key !== "Enter") return;
-    event.preventDefault(); // it would send the form
+    event.preventDefault(); // Enter would submit the form
     set();
   });
 }
@@ -173,7 +173,7 @@ function addPictures(box, view) {
 function edit(box) {
   const field = box.querySelector("textarea");
   let written = field.value, state;
-  try { state = read(written); } catch { return; } // it holds more than the editor knows
+  try { state = read(written); } catch { return; } // unsupported Markdown: leave the plain textarea
   const bar = box.querySelector("[role=toolbar]");
   const show = () => {
     for (const button of bar.querySelectorAll("[aria-pressed]")) button.setAttribute("aria-pressed", TOOLS[button.dataset.tool].is(view.state));
@@ -205,7 +205,7 @@ function edit(box) {
   moveAlong(bar);
   addLinks(box, view);
   addPictures(box, view);
-  // What was typed before a reload is put back into the field.
+  // Reload the editor when saved input is restored into the textarea.
   field.form.addEventListener("change", () => {
     if (field.value !== written) view.updateState(read(written = field.value));
   });

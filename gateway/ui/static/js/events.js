@@ -1,5 +1,5 @@
-// Live changes. The server pushes; this page asks for a part only when that part has changed.
-// One stream serves all tabs of the browser: one of them holds it and tells the others.
+// Live updates over server-sent events. A part of the page is refetched only when an event concerns it.
+// All tabs share one stream: the tab that holds the lock forwards events to the others.
 import { refresh, watchAnswers } from "./refreshing.js";
 
 const CHANNEL = "live";
@@ -24,7 +24,7 @@ function act(name, body) {
   }
 }
 
-// Who has logged out leaves no cases on the screen; a session that ran out takes no text away.
+// Show the signed-out notice. After a logout the content is hidden; after a timeout it stays, so no input is lost.
 function showSignedOut(left) {
   over = true;
   document.getElementById("signed-out").hidden = false;
@@ -36,7 +36,7 @@ export function tellLoggedOut() {
 }
 
 export function listen() {
-  watchAnswers(); // a screen on a wall has no session, and refreshes by the clock
+  watchAnswers(); // also without a session: the wall board refreshes on a timer
   if (!document.body.hasAttribute("data-signed-in") || !window.EventSource) return;
   const channel = new BroadcastChannel(CHANNEL);
   channel.onmessage = ({ data }) => act(data.name, data.body);
@@ -55,7 +55,7 @@ export function listen() {
   }).then(() => takeTurns(tell));
 }
 
-// A tab whose stream has ended lets go: another may be signed in anew.
+// Compete for the stream's lock. A tab releases it when its stream ends, as another tab may have a new session.
 async function takeTurns(tell) {
   while (!over) {
     await navigator.locks.request(CHANNEL, () => (over ? undefined : hold(tell)));
@@ -63,13 +63,13 @@ async function takeTurns(tell) {
   }
 }
 
-// The browser does not tell why a stream was refused.
+// Check the session, since EventSource does not expose why a connection was refused.
 async function isSignedOut() {
   const answer = await fetch("/api/v1/me", { cache: "no-store" }).catch(() => null);
   return answer?.status === 401;
 }
 
-// Lasts as long as the stream does, over all its reconnections.
+// Open the event stream. The promise resolves when the stream ends for good, not on reconnections.
 function hold(tell) {
   return new Promise((letGo) => {
     const source = new EventSource("/api/v1/events");
@@ -79,7 +79,7 @@ function hold(tell) {
       letGo();
     };
     source.addEventListener("open", () => {
-      // What changed while nobody told us, between the page and the stream too, is asked for once.
+      // Resync on every connect, to catch changes missed while disconnected or since the page was rendered.
       act("resync", {});
       document.documentElement.dataset.live = "on";
     });

@@ -1,5 +1,5 @@
-// A session nobody uses ends. Whoever works on a page without asking the server keeps it; whoever
-// has left is warned a minute ahead, and can go on in place. All tabs of the browser share it.
+// Idle timeout handling, shared by all tabs. Activity on the page extends the session. An idle user is warned a minute
+// before it ends, and can extend it without leaving the page.
 const WARNED = 60_000;
 const LOOK = 5_000;
 const USE = ["pointerdown", "keydown", "scroll"];
@@ -31,7 +31,7 @@ export function watchIdle() {
   bar.querySelector("button").addEventListener("click", goOn);
   setInterval(() => {
     const left = endsAt - Date.now();
-    if (left <= 0) bar.hidden = true; // what ended it says so
+    if (left <= 0) bar.hidden = true; // the signed-out notice takes over
     else if (inUse && left < limit / 2) goOn();
     else bar.hidden = left > WARNED;
   }, LOOK);

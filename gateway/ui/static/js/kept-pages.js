@@ -1,28 +1,27 @@
-// Pages that open without a line. Every device that was here has the form for emergencies and a page with the
-// number to ring, as a stranger sees them. For whoever is logged in alone, and until somebody else is here, lie
-// the form with their name and number, and the page they work on where there is no coverage.
+// Caches pages for offline use. Every device gets the anonymous emergency form and the page with the duty number. A
+// signed-in user also gets the prefilled emergency form and visited photo checklist pages, until the user changes.
 import { hasLine } from "./send.js";
 
 const person = document.body.dataset.signedIn ?? "";
-const practises = Boolean(document.querySelector("aside.practice")); // where no stranger has any page
+const practises = Boolean(document.querySelector("aside.practice")); // the training portal has no anonymous pages
 const EVERYBODYS = practises ? [] : document.body.matches(".contractor") ? ["/akutt", "/uten-nett"] : ["/uten-nett"];
 const DAY = 86_400_000;
 const LOOK = 5000;
 const storeOf = (whose) => `pages:${whose}`;
 
-// This page itself lay on the device, and does not know who is signed in.
+// Whether this page came from the offline cache, in which case it cannot know who is signed in.
 export const isFromDevice = document.body.hasAttribute("data-from-device");
 
 const whoseIs = (page) => page.match(/<body[^>]* data-signed-in="([^"]*)"/)?.[1] ?? "";
 
-// What this page was made of, and what the other one names.
+// Return the static files that the current page loaded, plus those referenced by the page being cached.
 function filesOf(page) {
   const loaded = performance.getEntriesByType("resource").map(({ name }) => new URL(name));
   const here = loaded.filter(({ origin, pathname }) => origin === location.origin && pathname.startsWith("/static/"));
   return [...new Set([...here.map(({ pathname }) => pathname), ...page.match(/\/static\/[\w.-]+/g)])];
 }
 
-// What the server makes for somebody else, who has logged in meanwhile, is not kept.
+// Cache a page and its assets, unless it was rendered for a different user who has logged in meanwhile.
 async function keep(path, whose) {
   const headers = { "Accept-Language": document.documentElement.lang };
   const answer = await fetch(path, { headers, credentials: whose ? "same-origin" : "omit", cache: "no-store" });
@@ -46,7 +45,7 @@ async function keepAll() {
   if (person && document.querySelector("[data-photos][data-item]")) await keep(location.pathname, person);
 }
 
-// The page that stands in the place of another makes room for it when the network answers.
+// Reload the offline placeholder page once the network is back.
 async function goOn() {
   if (await hasLine()) location.reload();
 }
@@ -56,5 +55,5 @@ export async function keepPages() {
   if (isFromDevice || !window.caches || !navigator.serviceWorker) return;
   const ours = [storeOf(""), storeOf(person)];
   for (const name of await caches.keys()) if (!ours.includes(name)) await caches.delete(name);
-  if (navigator.onLine) await keepAll().catch(() => {}); // a comfort; what is sent is kept without it
+  if (navigator.onLine) await keepAll().catch(() => {}); // best effort; sending does not depend on the cache
 }

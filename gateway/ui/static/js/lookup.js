@@ -1,4 +1,4 @@
-// Name and municipality from Enhetsregisteret when the organisation number is written.
+// Fills in a firm's name and municipality from Enhetsregisteret when an organisation number is entered.
 const LENGTH = 9;
 const PRIVATE = 11;
 
@@ -27,13 +27,13 @@ export function lookUpFirm(root) {
   if (!number || number.dataset.ready) return;
   number.dataset.ready = "1";
   const said = document.getElementById("oppslag");
-  // Letters and decisions carry the name: the register's own, unless somebody writes another after.
+  // Letters and decisions use this name, so the register's replaces what is there; the user can edit it afterwards.
   const fill = (id, value) => {
     const input = document.getElementById(id);
     if (!input || (!value && input.value !== input.dataset.found)) return;
     input.value = value;
     input.dataset.found = value;
-    input.dispatchEvent(new Event("input", { bubbles: true })); // and it is kept with the number
+    input.dispatchEvent(new Event("input", { bubbles: true })); // so that it is saved with the number
   };
   number.addEventListener("change", async () => {
     const digits = number.value.replace(/\D/g, "");

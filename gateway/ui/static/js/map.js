@@ -1,4 +1,4 @@
-// A map as every page has it: the utility's background, or a grid where there is none, and marks of the page's own.
+// The base map for all pages: the configured tiles, or a grid if there are none, plus the page's own features.
 import {
   Circle, Feature, Fill, fromLonLat, GeoJSON, Graticule, interactions, Map, Point, Stroke, Style,
   TileLayer, toLonLat, VectorLayer, VectorSource, View, XYZ, Zoom,
@@ -28,7 +28,7 @@ export function marked(colour, radius = 9) {
   });
 }
 
-// A page scrolls past a map until somebody has chosen the map.
+// Create a map. It takes scroll and drag input only when focused, so the page can be scrolled past it.
 export function drawMap(box, layers) {
   const begin = box.dataset.centre ? box.dataset.centre.split(",").map(Number).reverse() : null;
   return new Map({
@@ -44,12 +44,12 @@ export function fitTo(map, source) {
   map.getView().fit(source.getExtent(), { padding: [48, 48, 48, 48], maxZoom: HOUSE });
 }
 
-// One point that is set by a press, or by Enter in the middle of the map. Answers how to show it elsewhere.
+// A map for picking one point, by click or by Enter at the centre. Returns a function that moves the marker.
 export function pointMap(box, choose) {
   const marks = new VectorSource();
   const map = drawMap(box, [new VectorLayer({ source: marks, style: marked(colourOf(box, "danger-base-default")) })]);
   const view = map.getView();
-  let pressed = false; // then one is looking at the place already
+  let pressed = false; // the point is already in view, so do not recentre
   const chosen = (at) => {
     pressed = true;
     choose(...toLonLat(at).reverse());
@@ -72,7 +72,7 @@ export function pointMap(box, choose) {
   };
 }
 
-// Drawings of GeoJSON, with the view around all but what lies nearby. `choose` hears what was pressed.
+// A map of GeoJSON features, zoomed to all but the `nearby` ones. `choose` receives a clicked feature's properties.
 export function featureMap(box, drawings, choose) {
   const own = marked(colourOf(box, "danger-base-default"));
   const near = marked(colourOf(box, "accent-base-default"), 7);

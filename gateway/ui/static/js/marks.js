@@ -1,5 +1,5 @@
-// A deficiency is marked where it is on the drawing. The place stands in the letter's item that is written beside
-// it, as document, page and how far in it is from the left and from above; the firm sees it when it has the letter.
+// Marking of deficiencies on a drawing. A mark is stored in an item of the deficiency letter as document, page, and x
+// and y fractions from the top left. The firm sees it once the letter is sent.
 import { shape, sizeOf } from "./pointing.js";
 import { addRow } from "./repeat.js";
 
@@ -20,7 +20,7 @@ function mark(file, page, x, y) {
   const about = row.querySelector("[name$='.target']");
   if (!about.value && [...about.options].some((option) => option.value === file)) {
     about.value = file;
-    row.querySelector("[name$='.code']").value = "replace_document"; // it is there, and not as it should be
+    row.querySelector("[name$='.code']").value = "replace_document"; // the document exists but is inadequate
     row.querySelector("[name$='.reason']").value = "incomplete";
   }
   placeIn(row).value = [file, page, x.toFixed(4), y.toFixed(4)].join(" ");
@@ -52,7 +52,7 @@ export function markPlaces(box) {
   draw(sheet);
 }
 
-// What is marked follows what the letter says: a place is taken away with its item, or by itself.
+// Redraw the marks when the letter changes. A mark is removed with its item, or by its own button.
 export function followLetter(box) {
   const follow = () => {
     rows().forEach(showPlace);

@@ -1,4 +1,4 @@
-// Lengths on a plan, by one that is known. Two points make a line; the length of the first is typed in.
+// Measuring on a plan. Two points make a line, and the typed length of the first line sets the scale.
 import { pixel, shape } from "./pointing.js";
 
 let plan = {};

@@ -1,4 +1,4 @@
-// The menu is folded on phones and open where there is room.
+// The menu is collapsed on narrow screens and open on wide ones.
 export function openMenuWhenWide() {
   const menu = document.getElementById("meny");
   if (!menu) return;

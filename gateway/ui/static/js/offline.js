@@ -1,8 +1,8 @@
-// A service worker for the whole portal. By itself it keeps nothing: pages that lie on the device (kept-pages.js)
-// open when the network does not answer. In the place of others stands a page with the duty centre's number.
+// The portal's service worker. When the network fails, it serves the pages that kept-pages.js has cached, or else a
+// page with the duty centre's number. It caches nothing itself.
 const AWAY = "/uten-nett";
 
-// A person's own copy before everybody's: it knows who they are.
+// Find a cached response, preferring the user's own copy to the anonymous one.
 async function findKept(request) {
   for (const cacheName of (await caches.keys()).sort().reverse()) {
     const found = await caches.match(request, { cacheName, ignoreVary: true });

@@ -1,4 +1,4 @@
-// Passkeys: the browser asks the authenticator, and the form carries the answer like any code.
+// Passkeys (WebAuthn). The authenticator's response is submitted in the form's `code` field.
 import { call } from "./requests.js";
 
 const decode = (text) =>

@@ -1,5 +1,5 @@
-// Photos from the trench and of incidents. Each is kept on the phone when it is taken, and delivered by itself as
-// soon as there is a line. Every step has a key of its own: what was cut off is taken up again, and arrives once.
+// Photos of site work and of incidents. Each is stored on the device when taken, and uploaded automatically once
+// online. Every step has its own idempotency key, so an interrupted upload resumes without duplicates.
 import { call, isFinal, Refused } from "./requests.js";
 import { shelf } from "./shelf.js";
 import { sendFile } from "./upload.js";
@@ -12,19 +12,19 @@ const DAY = 86_400_000;
 const TO_LOCATE = { enableHighAccuracy: true, maximumAge: 60_000, timeout: 10_000 };
 const { put: putPhoto, get: getPhoto, change: changePhoto, remove: removePhoto, all: allPhotos } = shelf("photos");
 const person = document.body.dataset.signedIn ?? "";
-// The page for those without a line is kept for everybody, and does not know who reads it.
+// The cached offline page is shared by all users, so it cannot know whose photos are waiting.
 const mayBeAnybodys = !person && document.body.hasAttribute("data-from-device");
 const locating = new Set();
 const refused = new Set();
 let timer = 0;
 
-// A photo goes to a part of a case, or `to` an incident: to none yet while its report has not got through.
+// Find a photo's widgets: a case's checklist item, or an incident (`to`, which is empty until the report is sent).
 const boxesOf = ({ caseId, item, to }) => document.querySelectorAll(to === undefined
   ? `[data-photos][data-case-id="${CSS.escape(caseId)}"][data-item="${CSS.escape(item)}"]`
   : `[data-photos][data-to="${CSS.escape(to)}"]`);
 const hasReport = (photo) => photo.to !== "";
 
-// What belongs to nobody is delivered without a login.
+// Photos without an owner are uploaded without a login.
 const isOwn = (photo) => [person, ""].includes(photo.person);
 
 function showIn(box, photo, state, words) {
@@ -44,12 +44,12 @@ function showIn(box, photo, state, words) {
   row.dataset.state = state;
   row.querySelector("[data-said]").textContent = words ?? box.dataset[state];
   row.querySelector("[data-drop]").hidden = ["sending", "delivered"].includes(state);
-  if (state === "delivered" && photo.person) setTimeout(() => row.remove(), TO_READ); // a reporter sees it nowhere else
+  if (state === "delivered" && photo.person) setTimeout(() => row.remove(), TO_READ); // an anonymous reporter has no other list
 }
 
 const show = (photo, state, words) => boxesOf(photo).forEach((box) => showIn(box, photo, state, words));
 
-// The bar tells of photos one does not see; over the number to ring it would be in the way.
+// The status bar counts only photos not listed on this page, so that it does not cover the duty number.
 const isOutOfSight = (photo) => photo.person || !boxesOf(photo).length;
 
 async function showCount() {
@@ -83,7 +83,7 @@ async function deliverToCase(photo) {
   await call("POST", `/cases/${caseId}/checklist/${item}`, { document_ids: [documentId], taken }, `${key}-delivered`);
 }
 
-// An upload that did not arrive whole within a day is begun anew.
+// An upload expires if it is not completed within a day, and must then be restarted.
 const isOutdated = (problem) => problem instanceof Refused && problem.problem.code === "UploadNotFound";
 
 async function renew(photo) {
@@ -98,7 +98,7 @@ async function sendAll() {
   const waiting = (await allPhotos()).filter(isReady);
   for (const { key } of waiting) {
     const photo = await getPhoto(key);
-    if (!photo) continue; // deleted while others were sent
+    if (!photo) continue; // deleted during an earlier upload
     show(photo, "sending");
     try {
       await (photo.to === undefined ? deliverToCase(photo) : deliverToIncident(photo));
@@ -109,7 +109,7 @@ async function sendAll() {
         timer = setTimeout(sendPhotos, AGAIN);
         return;
       }
-      refused.add(photo.key); // tried again when the page is opened again
+      refused.add(photo.key); // retried on the next page load
       show(photo, "refused", [problem.problem.title, problem.problem.detail].filter(Boolean).join(" "));
       continue;
     }
@@ -120,13 +120,13 @@ async function sendAll() {
   }
 }
 
-// One tab at a time, though it would do no harm if two did.
+// Upload from one tab at a time, although concurrent uploads would be harmless.
 function sendPhotos() {
   clearTimeout(timer);
   navigator.locks.request("photos", sendAll);
 }
 
-// A report has got through, and has this receipt: what was taken for it follows.
+// Attach waiting photos to an emergency report that has just been sent, using its receipt URL.
 export async function sendWithReport(receipt) {
   const { pathname } = new URL(receipt);
   if (!pathname.startsWith("/akutt/")) return;
@@ -135,7 +135,7 @@ export async function sendWithReport(receipt) {
   sendPhotos();
 }
 
-// Whoever rang instead of sending the report is not reminded of its photos another day.
+// Delete photos whose report was not sent within a day, for example because the user phoned instead.
 async function forgetUnsent() {
   for (const photo of await allPhotos()) {
     if (!hasReport(photo) && Date.now() - photo.keptAt > DAY) await removePhoto(photo.key);
@@ -152,7 +152,7 @@ function locate() {
   });
 }
 
-// Not every browser keeps to what the button asks for, and some do not know the type of a phone's own photos.
+// Some browsers ignore the input's `accept`, and some report no type for the phone's own photos.
 const isPhoto = (file) => !file.type || file.type.startsWith("image/");
 
 async function take(box, files) {

@@ -1,7 +1,7 @@
-// A place as a point: where the device is, where one presses on a map, or as it is written in the field beside them.
-const DIGITS = 5; // a metre
+// A position input, set by geolocation, by clicking on a map, or by typing coordinates.
+const DIGITS = 5; // decimals, for about one metre's precision
 const DEGREES = "(-?\\d{1,3}(?:[.,]\\d+)?)°?(?:\\s?[NEØ])?";
-const POSITION = new RegExp(`^(?![^N]*[EØ].*N)${DEGREES}\\s*(?:[;,]\\s*|\\s)${DEGREES}$`); // latitude first; the server reads more forms
+const POSITION = new RegExp(`^(?![^N]*[EØ].*N)${DEGREES}\\s*(?:[;,]\\s*|\\s)${DEGREES}$`); // latitude first; the server accepts more formats
 const POSITION_OPTIONS = { enableHighAccuracy: true, timeout: 15000, maximumAge: 10000 };
 const drawn = new WeakMap();
 

@@ -1,5 +1,5 @@
-// A place on the page that is seen: pressed, or reached with the arrow keys and taken with Enter.
-// Whatever tool is open hears of it as `point`, in the page's own units: they stay when it is enlarged or turned.
+// Picking a point in the document viewer, by click or with the arrow keys and Enter.
+// The open tool receives a `point` event in page units, which do not depend on zoom or rotation.
 const NS = "http://www.w3.org/2000/svg";
 const ARROWS = { ArrowLeft: [-1, 0], ArrowRight: [1, 0], ArrowUp: [0, -1], ArrowDown: [0, 1] };
 let cross = {};
@@ -11,7 +11,7 @@ export function shape(name, attributes, words = "") {
   return made;
 }
 
-// A pixel of the screen in units of the page.
+// Return the size of one screen pixel in page units.
 export function pixel(layer) {
   const to = layer.getScreenCTM();
   return 1 / Math.hypot(to.a, to.b);

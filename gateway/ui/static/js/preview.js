@@ -1,4 +1,4 @@
-// A picture is seen where it was chosen, before it is sent.
+// Shows a preview of a chosen image before it is uploaded.
 export function showChosenPictures(root) {
   for (const input of root.querySelectorAll("input[data-preview]")) {
     const picture = new Image();
@@ -6,7 +6,7 @@ export function showChosenPictures(root) {
     picture.alt = "";
     picture.hidden = true;
     picture.addEventListener("load", () => { picture.hidden = false; });
-    picture.addEventListener("error", () => { picture.hidden = true; }); // not every browser shows HEIC
+    picture.addEventListener("error", () => { picture.hidden = true; }); // some browsers cannot display HEIC
     input.after(picture);
     const reader = new FileReader();
     reader.addEventListener("load", () => { picture.src = reader.result; });

@@ -1,5 +1,5 @@
-// What was typed stands in its form again after a reload, a crash, a login, or a refusal because
-// somebody else was first. What has no field any more is shown as text.
+// Restores saved form input after a reload, a crash, a login or an edit conflict. Input whose field no longer exists is
+// shown as text.
 import { hold, nameOf, ownEntries, read, remove, takeOver, write } from "./device.js";
 import { refresh } from "./refreshing.js";
 import { addRow } from "./repeat.js";
@@ -25,7 +25,7 @@ export function fill(form, name, values) {
   }
 }
 
-// The server says in what state each file is; one that is gone there is gone here.
+// Restore a form's uploaded files, then refresh their state from the server, which drops deleted ones.
 function putBackFiles(form, files) {
   const missing = files.filter((file) => !document.getElementById(`fil-${file.id}`));
   for (const file of missing) {
@@ -54,7 +54,7 @@ function putBack(form) {
   const name = nameOf(form);
   const entry = read(name);
   if (!entry) return;
-  const compared = "autosave" in form.dataset; // the server holds it against what others have saved
+  const compared = "autosave" in form.dataset; // the server merges autosaved forms with others' changes
   addMissingRows(form, Object.keys(entry.answers));
   const there = answersOf(form);
   let changed = putBackFiles(form, entry.files);
@@ -70,11 +70,11 @@ function putBack(form) {
     }
   }
   const refused = document.body.hasAttribute("data-refused");
-  if (!changed && !refused && !entry.left.length) { // the server has it all
+  if (!changed && !refused && !entry.left.length) { // the server already has all of the input
     remove(name);
     return;
   }
-  // With the same key, what did arrive is not taken in twice.
+  // Restore the original key or version, so that a submission that did arrive is not applied twice.
   const own = compared ? (changed ? ["version", "page"] : []) : ["key"];
   for (const each of own) if (entry[each] && form.elements[each]) form.elements[each].value = entry[each];
   if (refused) entry.sent = undefined;
@@ -99,7 +99,7 @@ export function keepTyped(root) {
 
 const formsHere = () => new Map([...document.querySelectorAll("form[data-typed]")].map((form) => [nameOf(form), form]));
 
-// A tab that was closed, or has gone on to another page, may have left words for a form of this one.
+// Restore input for this page's forms that was left by a tab that has closed or navigated away.
 export async function putBackFromOtherTabs() {
   const here = formsHere();
   const taken = await takeOver((name, entry) => here.has(name) || isFromHere(entry));
@@ -107,7 +107,7 @@ export async function putBackFromOtherTabs() {
   showWhatHasNoForm(taken);
 }
 
-// A colleague was first, and the page has no such form any more.
+// Show saved input as text when its form is gone, for example because a colleague acted first.
 export function showWhatHasNoForm(only) {
   const here = formsHere(), refused = document.body.hasAttribute("data-refused");
   const above = document.querySelector("[data-focus]") ?? document.querySelector("main .crumbs");
@@ -116,7 +116,7 @@ export function showWhatHasNoForm(only) {
     const written = Object.values(entry.answers).filter((answer) => answer.text).flatMap((answer) => answer.now);
     const texts = [...entry.left, ...written].filter(Boolean);
     if (!texts.length) continue;
-    // One that was pressed may have arrived, though nobody heard it; a refused one has not.
+    // A submitted form may have arrived even without a response; a rejected one certainly was not applied.
     if (refused) write(name, { ...entry, sent: undefined });
     const note = noteOf(entry.sent && !refused ? "typed-unsure" : "typed-left", name, texts);
     if (above) above.after(note);

@@ -1,8 +1,8 @@
-// Fetches a part of the page anew when told that it has changed. A change told while the part is
-// being fetched is not lost though the answer replaces the element, and a failed fetch is repeated.
+// Refetches live parts of the page when they change. A change announced during a fetch triggers another one, and a
+// failed fetch is retried.
 const LONGEST_PAUSE = 30_000;
 const HELD_PAUSE = 3000;
-// Nobody did this: it keeps no session alive.
+// Marks background requests, so that they do not extend the session.
 const headers = { "X-Unattended": "1" };
 const asking = new Set();
 const again = new Set();
@@ -19,7 +19,7 @@ function ask(part) {
     return;
   }
   asking.add(name);
-  // Not by its trigger: an element just put in place does not listen yet.
+  // Call htmx directly: an element that was just swapped in does not have its triggers attached yet.
   window.htmx?.ajax("GET", part.getAttribute("hx-get"), { source: part, headers }).catch(() => {});
 }
 
@@ -35,11 +35,11 @@ function askAgain(part, pause) {
 }
 
 function answered({ detail }) {
-  // The event comes from a parent when the answer has taken the part's place.
+  // Once the part has been replaced, the event is fired on a parent element.
   const part = detail.requestConfig?.elt ?? detail.elt;
   if (!isLive(part)) return;
   const name = nameOf(part);
-  // A list that changes all the time stands still for a moment, so that it can be used.
+  // Throttle frequently changing lists (`data-rest`, in milliseconds), so that they remain usable.
   const rest = Number(part.dataset.rest ?? 0);
   if (rest) {
     setTimeout(() => finished(part, name, detail), rest);
@@ -69,16 +69,16 @@ export function refresh(selector) {
   for (const part of document.querySelectorAll(selector)) if (isLive(part)) ask(part);
 }
 
-// What a refusal gave back is as good as typed, though the server wrote it into the page.
+// Whether the part holds input from a rejected form. It counts as unsaved, although the server rendered it.
 function wasGivenBack(part) {
   if (part.querySelector(".wrong, [aria-invalid='true'], :is([data-kept], [data-going]) .file")) return true;
   if (!document.querySelector("main [role='alert']")) return false;
   return [...part.querySelectorAll("textarea")].some((field) => field.value !== "");
 }
 
-// A part with something typed in it is left alone: nothing typed is ever lost.
+// Whether the part holds unsaved input, in which case it must not be replaced.
 function isBeingWritten(part) {
-  if (part.matches("[data-kept], [data-kept] .file")) return false; // of a file the server knows the state
+  if (part.matches("[data-kept], [data-kept] .file")) return false; // the server has the current state of files
   if (wasGivenBack(part)) return true;
   const hasForms = part.matches("#arbeid, #handlinger, #hendelsesliste, #hendelse-skjema");
   if (hasForms && part.querySelector("details[open]")) return true;
@@ -89,12 +89,12 @@ function isBeingWritten(part) {
 
 const isPlaying = (part) => [...part.querySelectorAll("audio")].some((sound) => !sound.paused);
 
-// The session has ended, and what came is the login: what was there last stays.
+// Whether the response was redirected, as to the login after the session ends. The old content then stays.
 function isAnotherPage({ xhr, pathInfo }) {
   return new URL(xhr.responseURL).pathname !== new URL(pathInfo.requestPath, location).pathname;
 }
 
-// What somebody has unfolded stays so, wherever it stands in the new part.
+// Reopen expanded `details` elements after a swap, matching them by title.
 function keepUnfolded(part) {
   const titleOf = (details) => details.querySelector("summary")?.textContent;
   const unfolded = [...part.querySelectorAll("details.more[open]")].map(titleOf);
@@ -105,7 +105,7 @@ function keepUnfolded(part) {
       if (found.length === 1) found[0].open = true;
     }
   };
-  if (unfolded.length) queueMicrotask(unfold); // htmx swaps before it returns
+  if (unfolded.length) queueMicrotask(unfold); // runs after htmx's synchronous swap
 }
 
 export function watchAnswers() {

@@ -1,10 +1,10 @@
-// After a refused form the problem is read first.
+// Move the focus to the error summary of a rejected form.
 export function focusProblem() {
   const problem = document.querySelector("[data-focus]");
   if (problem) problem.focus();
 }
 
-// The address is that of the form's page again: a reload, or a tab that is opened anew, shows the page.
+// After a rejected form, restore the URL of the form's page, so that a reload or a reopened tab shows that page.
 export function returnToPage() {
   if (!document.body.hasAttribute("data-refused") || !document.referrer) return;
   const page = new URL(document.referrer);

@@ -1,11 +1,11 @@
-// Groups that repeat (properties, missing items): add one and remove one without a round trip.
+// Repeating groups (properties, missing items): adds and removes rows without a round trip.
 function renumber(group) {
   const sets = [...group.querySelectorAll("[data-set]")];
   sets.forEach((set, at) => {
     for (const element of set.querySelectorAll("[name], [id], [for], [aria-describedby]")) {
       for (const attribute of ["name", "id", "for", "aria-describedby"]) {
         const value = element.getAttribute(attribute);
-        // Several ids may stand in one attribute; the first number of each is the row's.
+        // An attribute may hold several IDs; the first number in each is the row index.
         if (value) element.setAttribute(attribute, value.replace(/(\S*?[.-])(?:\d+|__)([.-]\S*)/g, `$1${at}$2`));
       }
     }
@@ -23,7 +23,7 @@ function renumber(group) {
 
 export function addRow(group) {
   const sets = group.querySelectorAll("[data-set]");
-  // Rows may hold templates of their own.
+  // `:scope >` is needed because rows may contain their own templates.
   sets[sets.length - 1].after(group.querySelector(":scope > template").content.cloneNode(true));
   renumber(group);
   return group.querySelectorAll("[data-set]")[sets.length];

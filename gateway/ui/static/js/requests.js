@@ -1,5 +1,5 @@
-// Calls to the JSON API of this host, as the person who is signed in.
-// The cookie is newer than the page when another tab has proven itself again.
+// The JSON API client, using the signed-in user's session.
+// The CSRF cookie takes precedence over the page's token, which is stale after a step-up in another tab.
 export const csrf = () =>
   document.cookie.match(/(?:^|; )__Host-csrf=([0-9a-f]+)/)?.[1] ?? document.querySelector('meta[name="csrf"]')?.content ?? "";
 const PREFIX = "/api/v1";
@@ -12,7 +12,7 @@ export class Refused extends Error {
   }
 }
 
-// Asked again, the answer would be the same.
+// Whether an HTTP status is a permanent failure, so that a retry is pointless.
 export const isFinal = (status) => status >= 400 && status < 500 && ![401, 408, 425, 429].includes(status);
 
 export function newKey() {

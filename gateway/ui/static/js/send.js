@@ -1,6 +1,6 @@
-// A press on send: once, and not into the void. Without a line the page stays as it is, and its form
-// goes when the line is back, unless somebody writes on in it. A later press replaces the one that waits,
-// except in forms with `data-queued`: each of their presses is a fact of its own, and all go in their order.
+// Form submission that prevents double submits and waits while offline. A waiting form is sent when the connection
+// returns, unless the user edits it first. A later submit replaces the waiting one, except in `data-queued` forms,
+// where every submit is sent, in order.
 import { forgetPerson } from "./device.js";
 import { tellLoggedOut } from "./events.js";
 import { focusProblem } from "./refused.js";
@@ -11,11 +11,11 @@ const TIMEOUT_MS = 4000;
 const AGAIN = 5000;
 const STUCK = 8000;
 const WRITTEN = "form[data-typed] :is(textarea, input:not([type=hidden]))";
-let waiting = []; // presses that have not gone yet, the oldest first
-let refusal = ""; // the page that answered a queued press which was refused
+let waiting = []; // pending submissions, oldest first
+let refusal = ""; // the HTML response to a queued submission that was rejected
 let isTrying = false;
 let timer = 0;
-let passing = false; // true while a form that has been checked is handed to the browser
+let passing = false; // true while a checked form is being submitted natively
 
 export async function hasLine() {
   const icon = document.querySelector("link[rel=icon]").href;
@@ -38,7 +38,7 @@ function showBar() {
   list.replaceChildren(...waiting.map(({ label }) => Object.assign(document.createElement("li"), { textContent: label })));
 }
 
-// The fields are read at once: a live part of the page may be replaced before the line is back.
+// Queue a submission. The fields are read now, as a live refresh may replace the form before it is sent.
 function enqueue(form, button) {
   const fields = new URLSearchParams(new FormData(form));
   if (button?.name) fields.append(button.name, button.value);
@@ -47,7 +47,7 @@ function enqueue(form, button) {
   waiting = [...earlier, { form, button, fields, label: button?.textContent.trim() ?? "" }];
 }
 
-// Throws when it is to be tried again.
+// Post a queued submission with fetch. Throws if it should be retried.
 async function postInBackground({ form, fields }) {
   fields.set("csrf", csrf());
   const answer = await fetch(form.getAttribute("action"), { method: "POST", body: fields, signal: AbortSignal.timeout(STUCK) });
@@ -61,7 +61,7 @@ async function postInBackground({ form, fields }) {
   }
 }
 
-// The last press goes as any form does, so that its answer is the next page; a refusal is shown instead.
+// Send the queue in order. The last form is submitted natively, to load the next page, unless one was rejected.
 async function sendInOrder() {
   const isForBackground = ({ form }) => isQueued(form) && (waiting.length > 1 || refusal || !form.isConnected);
   let hasPosted = false;
@@ -117,7 +117,7 @@ function leave(form) {
 function send(event) {
   const { target: form, submitter: button } = event;
   if (event.defaultPrevented) return;
-  if (button?.formTarget) { renewProof(form); return; } // the answer goes to another window, and the form stays
+  if (button?.formTarget) { renewProof(form); return; } // opens in another window; this form stays
   const atOnce = navigator.onLine && !isKept(form) && !isQueued(form) && !waiting.length;
   if (passing || (atOnce && !form.dataset.sending)) { leave(form); return; }
   event.preventDefault();

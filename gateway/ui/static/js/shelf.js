@@ -1,5 +1,5 @@
-// What must not get lost on its way lies here, on the phone, until it is delivered: photos, emergencies.
-// It outlives the browser.
+// A small IndexedDB store that holds photos and emergency reports on the device until they are delivered.
+// It survives browser restarts.
 function settled(request) {
   return new Promise((done, failed) => {
     request.onsuccess = () => done(request.result);
@@ -28,12 +28,12 @@ async function run(name, mode, act) {
 export const shelf = (name) => ({
   put: (thing) => run(name, "readwrite", (store) => store.put(thing)),
   get: (key) => run(name, "readonly", (store) => store.get(key)),
-  // Nothing becomes of one that was deleted meanwhile.
+  // Update a record; do nothing if it has been deleted.
   change: (key, changes) => run(name, "readwrite", (store) => {
     const asked = store.get(key);
     asked.addEventListener("success", () => { if (asked.result) store.put({ ...asked.result, ...changes }); });
     return asked;
   }),
   remove: (key) => run(name, "readwrite", (store) => store.delete(key)),
-  all: () => run(name, "readonly", (store) => store.getAll()).catch(() => []), // storage may be forbidden
+  all: () => run(name, "readonly", (store) => store.getAll()).catch(() => []), // storage may be blocked
 });

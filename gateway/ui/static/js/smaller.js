@@ -1,7 +1,7 @@
-// A photo of an emergency goes out on any line, and is looked at on a phone: this is large enough to see a valve.
+// Downscales emergency photos for poor connections. 2000 px is enough to see a valve on a phone.
 const LONGER_SIDE = 2000;
 
-// What the browser cannot read goes as it is.
+// Return a downscaled JPEG, or the original file if the browser cannot decode it.
 export async function smaller(file) {
   try {
     const picture = await createImageBitmap(file);

@@ -1,4 +1,4 @@
-// Reads what somebody has typed in a form, and keeps it on the device with every change.
+// Reads a form's input and saves it in browser storage on every change.
 import { nameOf, read, remove, write } from "./device.js";
 
 export const SKIPPED = "button, fieldset, object, output, [type=submit], [type=hidden], [type=file], [type=password], [autocomplete=one-time-code]";
@@ -6,7 +6,7 @@ export const TICKED = "[type=checkbox], [type=radio]";
 export const same = (one, other) => JSON.stringify(one) === JSON.stringify(other);
 const clean = (text) => text.trim().replaceAll("\r\n", "\n");
 
-// What a field says now, and what it said when the page came.
+// Return a field's current and initial values.
 function valuesOf(field) {
   if (field.matches(TICKED)) return [field.checked, field.defaultChecked].map((ticked) => (ticked ? [field.value] : []));
   if (!field.options) return [[clean(field.value)], [clean(field.defaultValue)]];
@@ -31,8 +31,8 @@ function filesOf(form) {
     { field: input.name, id: input.value, name: input.closest("li").querySelector(".name").textContent.trim() }));
 }
 
-// One that is sent to its own page belongs to that page as it was asked for: the order form of another
-// kind of work has the same path.
+// Return the URL of the page that a form belongs to. A form that posts to its own page includes the query, since order
+// forms for different kinds of work share a path.
 function homeOf(form) {
   const { pathname, search } = new URL(form.getAttribute("action") ?? location.pathname, location);
   return form.dataset.home ?? location.pathname + (pathname === location.pathname ? search : "");
@@ -40,13 +40,13 @@ function homeOf(form) {
 
 export const isFromHere = ({ from }) => [location.pathname, location.pathname + location.search].includes(from);
 
-// A choice alone is soon made again; text and files are kept, and the choices with them.
+// Save a form's input if it has text or files. Choices alone are quick to redo, and are not saved.
 export function keep(form) {
   const name = nameOf(form);
   const entry = read(name) ?? {};
   const answers = {};
   for (const [field, answer] of Object.entries(answersOf(form))) {
-    const known = entry.answers?.[field]; // a refused page brings it as if it had always stood there
+    const known = entry.answers?.[field]; // a rejected form renders the input as its initial values
     if (known || !same(answer.now, answer.before)) answers[field] = { ...answer, before: known?.before ?? answer.before };
   }
   const files = filesOf(form);
@@ -60,8 +60,8 @@ export function keep(form) {
   });
 }
 
-// Tells the server which fields one has left alone: should a colleague have been first, the form comes
-// again with what they saved in those. A refused page brings the names it was told.
+// List the unchanged fields in `untouched`, so that after an edit conflict the server fills them with the other user's
+// values. A redisplayed form carries the earlier list, which can only shrink.
 export function nameUntouched(form) {
   if (!form.elements.seen) return;
   const known = form.elements.untouched ?? Object.assign(document.createElement("input"), { type: "hidden", name: "untouched" });
@@ -74,7 +74,7 @@ export function nameUntouched(form) {
 export const isKept = (form) => read(nameOf(form)) !== null;
 export const forget = (form) => remove(nameOf(form));
 
-// The next page hears from the server whether it was taken in: `pressed`, or `left` with the page.
+// Mark saved input as sent (`pressed`, or `left` on leaving the page). The next page checks if it was accepted.
 export function markSent(form, sent = "pressed") {
   const entry = read(nameOf(form));
   if (entry) write(nameOf(form), { ...entry, key: form.elements.key?.value, sent });

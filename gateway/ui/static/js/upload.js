@@ -1,10 +1,10 @@
-// Files go up in parts as soon as they are chosen, with a bar; what has arrived stays if the line breaks.
+// Resumable uploads: files are sent in parts as soon as they are chosen, with a progress bar.
 import { call, newKey, Refused } from "./requests.js";
 
 const TRIES = 8;
 const pause = (milliseconds) => new Promise((done) => setTimeout(done, milliseconds));
 
-// Tries again until it works; while the device has no line at all, it waits for one.
+// Retry a step with backoff, up to TRIES times. While the device is offline, wait for a connection.
 async function persist(step) {
   for (let attempt = 1; ; attempt += 1) {
     try {
@@ -32,8 +32,8 @@ function put(part, blob, onSent) {
   });
 }
 
-// Whoever comes back with the same key goes on where the line broke, also after a day; without a
-// line that fails at once, as the file is kept elsewhere.
+// Upload a file. A call with the same `key` resumes the upload, even a day later. With a `key`, the first request is
+// not retried, since the caller stores the file and retries later.
 export async function sendFile(file, { caseId, kind, answers }, onSent, key) {
   const wanted = { filename: file.name, size: file.size, kind };
   if (answers) wanted.answers = answers;
@@ -65,7 +65,7 @@ function refuse(made, words) {
   made.querySelector("[data-said]").textContent = words;
 }
 
-// What there is no room for is refused before anything is sent, so that nobody waits for it in vain.
+// Add a row for each file, and reject files beyond the field's limit before any upload starts.
 function line(box, files) {
   return files.map((file) => {
     const taken = box.querySelectorAll(`[data-kept] .file, ${GOING}`).length;
@@ -75,7 +75,7 @@ function line(box, files) {
   }).filter(({ made }) => made.dataset.state !== "rejected");
 }
 
-// Whoever presses on while files go up is sent on when they are there, or shown the one that was refused.
+// A submit during uploads is held until they finish. If a file was rejected, it is shown instead.
 const GOING = "[data-going] .file:not([data-state=rejected])";
 const pressed = new Map();
 
@@ -126,7 +126,7 @@ async function take(box, { file, made }) {
   }
 }
 
-// A draft's form is saved without the file, which erases it; in other forms it is erased by name.
+// Remove a file. In a draft, saving the form without it deletes it; other forms delete it through the API.
 async function remove(box, made) {
   const id = made.querySelector("input[type=hidden]")?.value;
   if (id && box.dataset.answers) {
@@ -161,7 +161,7 @@ export function takeFiles(root) {
       takeAll(chosen);
     };
     input.addEventListener("change", takeChosen);
-    if (input.files.length) takeChosen(); // somebody was faster than this script
+    if (input.files.length) takeChosen(); // files were chosen before this script loaded
     drop.addEventListener("dragover", (event) => { event.preventDefault(); drop.classList.add("over"); });
     drop.addEventListener("dragleave", () => drop.classList.remove("over"));
     drop.addEventListener("drop", (event) => {

@@ -1,6 +1,5 @@
-// An emergency lies on the device from the press on Send until the portal has it. Whichever page is open sends it
-// as soon as there is a line, and says until then, on top, that it was not sent and whom to ring.
-// With one key, all tries are one report.
+// Emergency reports are stored on the device from submit until the server accepts them. Any open page retries the
+// sending, and meanwhile shows a banner with the duty number. All attempts share one idempotency key.
 import { isFromDevice } from "./kept-pages.js";
 import { sendWithReport } from "./photos.js";
 import { fill } from "./putback.js";
@@ -14,16 +13,17 @@ const AGAIN = 5000;
 const HOUR = 3_600_000;
 const person = document.body.dataset.signedIn ?? "";
 const kept = shelf("reports");
-const unkept = new Map(); // the device keeps nothing, or has no room: this page still has it
+const unkept = new Map(); // in-memory fallback if storage is blocked or full
 const sending = new Set();
 let timer = 0;
 
-// A form is urgent, or becomes so by the box that `data-urgent` names; then it is sent by its person alone.
+// A form is always urgent, or only if the checkbox named by `data-urgent` is ticked. In the latter case, only the same
+// user may send it later.
 const isUrgent = (form) => !form.dataset.urgent || form.elements[form.dataset.urgent].checked;
 
 function reportOf(form) {
   const fields = [...new FormData(form)].filter(([, value]) => typeof value === "string");
-  if (isFromDevice) fields.push(["from_device", "yes"]); // who is signed in, the server adds
+  if (isFromDevice) fields.push(["from_device", "yes"]); // the server adds the signed-in user's details
   return {
     key: form.elements.key.value,
     to: form.getAttribute("action"),
@@ -50,7 +50,7 @@ async function drop({ key }) {
   await kept.remove(key).catch(() => {});
 }
 
-// How long it has lain here is told, and not the time: the clock of a phone may be wrong.
+// Post a report. It carries the seconds waited instead of a timestamp, as the phone's clock may be wrong.
 async function post({ to, fields, pressedAt }) {
   const waited = Math.round((Date.now() - pressedAt) / 1000);
   const said = [...fields.map(([name, value]) => [name, name === "csrf" ? csrf() : value]), ["waited", waited]];
@@ -60,7 +60,7 @@ async function post({ to, fields, pressedAt }) {
   return { page: await answer.text(), receipt: answer.redirected ? answer.url : "" };
 }
 
-// The answer takes the place of the form; the text of a refused one is kept on.
+// Replace the form with the response. The saved input is deleted only if the report was accepted.
 function showAnswer(form, { page, receipt }) {
   document.body.toggleAttribute("data-refused", !receipt);
   if (receipt) {
@@ -73,7 +73,7 @@ function showAnswer(form, { page, receipt }) {
   focusProblem();
 }
 
-// On a slow line it takes a while; once it has failed, the page says all the time that it tries again.
+// Show a "sending" note, unless an earlier attempt has failed and the retry banner is already shown.
 function showSending(form, isSending) {
   const note = form?.querySelector("[data-under-way]");
   if (note) note.textContent = isSending && document.getElementById("unsent").hidden ? note.dataset.underWay : "";
@@ -127,7 +127,7 @@ async function press(form) {
   await sendAll();
 }
 
-// What was refused while another page was open stands in its form again.
+// Restore into its form a report that was rejected while another page was open.
 async function putBackRefused(form) {
   const refused = (await waiting()).find(({ to, refused: isRefused }) => isRefused && to === form.getAttribute("action"));
   if (!refused) return;
@@ -137,7 +137,7 @@ async function putBackRefused(form) {
 
 export function sendUrgently(root) {
   for (const form of root.querySelectorAll("form[data-urgent]")) {
-    if (isFromDevice) form.elements.key.value = newKey(); // the page is opened more than once
+    if (isFromDevice) form.elements.key.value = newKey(); // a cached page is reused, so it needs a new key
     form.addEventListener("submit", (event) => {
       if (!isUrgent(form)) return;
       event.preventDefault();
@@ -147,12 +147,12 @@ export function sendUrgently(root) {
     form.addEventListener("input", () => {
       if (!form.dataset.pressed) return;
       clearTimeout(timer);
-      timer = setTimeout(press, AGAIN, form); // not in the middle of a word
+      timer = setTimeout(press, AGAIN, form); // wait for a pause in typing
     });
   }
 }
 
-// That it was sent from another page is said for an hour, or until its receipt has been read.
+// Delete reports sent from another page once their receipt has been opened, or after an hour.
 async function forgetRead() {
   for (const report of await waiting()) {
     const isRead = report.receipt && new URL(report.receipt).pathname === location.pathname;

@@ -1,5 +1,5 @@
-// A document is seen beside the page of its case without leaving it: what is typed there stays.
-// Every control is a link, so its address says all there is to know.
+// The document viewer, loaded beside the case page without navigation, so that typed input is preserved.
+// Every control is a link whose URL holds the viewer's full state.
 import { followLetter, markPlaces } from "./marks.js";
 import { measure } from "./measure.js";
 import { pointAt } from "./pointing.js";
@@ -8,7 +8,7 @@ let opener = null;
 
 const KEYS = { "+": "plus", "-": "-", r: "R", R: "R", PageUp: "PageUp", PageDown: "PageDown", Escape: "Escape" };
 
-// The same place stays in the middle when one looks closer.
+// Return the centre of the visible area as fractions, so that it can be preserved when zooming.
 function middleOf(sheet) {
   return sheet ? [(sheet.scrollLeft + sheet.clientWidth / 2) / sheet.scrollWidth, (sheet.scrollTop + sheet.clientHeight / 2) / sheet.scrollHeight] : null;
 }
@@ -25,7 +25,7 @@ function giveTools(box) {
 
 const pictureIn = (box) => box?.querySelector("image")?.getAttribute("href").split("&")[0];
 
-// Beside the page it is seen at once, and the page stays where one was reading; above it, one is taken there.
+// If the viewer opens beside the page, preserve the scroll position; if above it, scroll to the viewer.
 function goTo(box, link, wasAt) {
   if (getComputedStyle(box.querySelector(".viewer")).position !== "sticky") return box.scrollIntoView({ block: "start" });
   scrollBy({ top: link.getBoundingClientRect().top - wasAt, behavior: "instant" });

@@ -1,4 +1,4 @@
-// An order is dragged to another day or crew of the week; its own page does the same by keyboard.
+// Drag and drop of orders to another day or crew in the week plan. The order's page is the keyboard alternative.
 import { call, Refused } from "./requests.js";
 
 let dragged = null;

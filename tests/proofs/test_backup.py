@@ -120,15 +120,15 @@ def database(system: Description, name: str, statement: str) -> list[tuple[Any, 
 
 def nobody_tells_while_looked_at(system: Description, monkeypatch: pytest.MonkeyPatch) -> None:
     """No service can commit an event from the first database's moment to the last one's."""
-    verify_file = moment.verify_file
+    look_at = moment.look_at
 
     def tried(server: Server, readers: ExitStack, name: str) -> Connection:
         for other in DATABASES:
             with pytest.raises(LockNotAvailable):
                 database(system, other, PAST_THE_HOLD)
-        return verify_file(server, readers, name)
+        return look_at(server, readers, name)
 
-    monkeypatch.setattr(moment, "verify_file", tried)
+    monkeypatch.setattr(moment, "look_at", tried)
     with moment.one_moment(Server.at(system.superuser_url)) as seen:
         assert set(seen) == set(DATABASES)
         database(system, "cases", PAST_THE_HOLD)

@@ -84,7 +84,7 @@ def test_it_has_no_settings(monkeypatch: pytest.MonkeyPatch) -> None:
 
 def test_machines_without_the_readers_say_so_at_once(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(isolation, "SERVER", (sys.executable, "-c", "raise SystemExit"))
-    with pytest.raises(RuntimeError, match="do not load"):
+    with pytest.raises(RuntimeError, match="failed to start"):
         isolation.start_idle_server()
 
 

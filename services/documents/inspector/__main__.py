@@ -15,7 +15,7 @@ from services.documents.inspector.draw_pages import draw_pages_when_idle
 from services.documents.inspector.inspect_files import inspect_next_file
 from services.documents.inspector.loop import Loop, wake_up
 from services.documents.inspector.move_files import Mover
-from services.documents.inspector.second_look import Rescanner
+from services.documents.inspector.rescan import Rescanner
 from services.documents.inspector.waiting import count_waiting, ensure_database
 from services.documents.inspector.write_letters import (
     typeset_receipts_when_idle,

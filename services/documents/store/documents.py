@@ -12,7 +12,7 @@ from sqlalchemy.orm import Session
 from services.chassis.clock import OSLO
 from services.chassis.messages import Actor
 from services.documents.contract.errors import DocumentNotFound, NotShielded
-from services.documents.domain.strangers import ANONYMOUS_PREFIX
+from services.documents.domain.anonymous_quota import ANONYMOUS_PREFIX
 from services.documents.model import CaseAccess, Document, Shielding
 from services.documents.store.access import is_public, readable_by
 

@@ -25,7 +25,7 @@ from services.documents.contract.operations import (
 from services.documents.contract.parts import MOST_PHOTO_BYTES, PART_SIZE, part_count
 from services.documents.contract.surveys import SurveyCase
 from services.documents.contract.types import DocumentView, Entry, JournalType, UploadView
-from services.documents.domain import case_rules, filenames, strangers
+from services.documents.domain import anonymous_quota, case_rules, filenames
 from services.documents.domain.shielding import ensure_may_shield, ensure_not_past
 from services.documents.files.intake import ensure_allowed, quarantine
 from services.documents.files.store import uploads
@@ -76,18 +76,18 @@ def start_photo(request: StartPhoto, work: Work) -> UploadView:
     """
     sender = work.actor
     if sender.audience == "public":
-        sender = Actor(user_id=strangers.sender_id(request.source), utility=request.utility)
+        sender = Actor(user_id=anonymous_quota.sender_id(request.source), utility=request.utility)
     elif not sender.has("duty_officer"):
         raise RoleMissing
     if request.size > MOST_PHOTO_BYTES:
         raise FileTooLarge(limit=MOST_PHOTO_BYTES)
     report = cases.lock_report(work.session, request.reference, sender.utility)
     if sender.audience == "public":
-        since = work.now - strangers.QUOTA_WINDOW
+        since = work.now - anonymous_quota.QUOTA_WINDOW
         sent = uploads.count_anonymous_photos(
             work.session, sender.utility, report.case_id, sender.user_id, since
         )
-        strangers.ensure_within_quota(sent, request.size)
+        anonymous_quota.ensure_within_quota(sent, request.size)
     return _start(
         work,
         report.case_id,

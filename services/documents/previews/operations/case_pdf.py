@@ -18,7 +18,7 @@ from services.documents.contract.errors import TooMuchForOnePdf
 from services.documents.contract.operations import BindCaseFiles
 from services.documents.contract.types import BoundFiles, OmittedDocument
 from services.documents.inspection.binding import Part
-from services.documents.inspection.few_at_once import parsing_slot
+from services.documents.inspection.concurrency import parsing_slot
 from services.documents.inspection.isolation import InspectionFailed, copy_isolated, read_isolated
 from services.documents.inspection.whole import cut_to_content
 from services.documents.journal.locked_document import record_read

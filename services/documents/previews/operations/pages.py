@@ -7,7 +7,7 @@ from services.chassis.messages import Busy
 from services.documents.contract.errors import NotAccepted
 from services.documents.contract.operations import DrawPage, OpenPage
 from services.documents.contract.pages import OpenedPage
-from services.documents.inspection.few_at_once import parsing_slot
+from services.documents.inspection.concurrency import parsing_slot
 from services.documents.inspection.isolation import InspectionFailed
 from services.documents.journal.locked_document import record_read
 from services.documents.letters.issuing import typeset_receipt

@@ -23,8 +23,8 @@ from services.documents.contract.surveys import (
     SurveyView,
     is_survey,
 )
+from services.documents.inspection.concurrency import parsing_slot
 from services.documents.inspection.expectations import expected_of
-from services.documents.inspection.few_at_once import parsing_slot
 from services.documents.inspection.isolation import InspectionFailed, inspect_isolated
 from services.documents.inspection.subject import Rejected, Subject
 from services.documents.journal.locked_document import record_read

@@ -26,7 +26,7 @@ from services.documents.contract.operations import (
 )
 from services.documents.contract.parts import MOST_PHOTO_BYTES
 from services.documents.contract.types import DocumentView
-from services.documents.domain import strangers
+from services.documents.domain import anonymous_quota
 from services.documents.inspector.inspect_files import inspect_next_file
 from services.documents.store import documents
 from services.notify.contract.events.incidents import IncidentPhotoRemoved
@@ -148,7 +148,7 @@ def test_strangers_fill_neither_an_incident_nor_the_store(
     next_one: dict[str, str],
 ) -> None:
     del store
-    monkeypatch.setattr(strangers, limit, most)
+    monkeypatch.setattr(anonymous_quota, limit, most)
     ask(photo(), VERA)  # the duty centre's own do not count
     for _ in range(2):
         ask(photo(), NOBODY)

@@ -17,7 +17,7 @@ from services.documents.files.sweeps import forget_virus_checks
 from services.documents.inspection import virus_scanner
 from services.documents.inspector import quarantine
 from services.documents.inspector.inspect_files import inspect_next_file
-from services.documents.inspector.second_look import Rescanner
+from services.documents.inspector.rescan import Rescanner
 from services.documents.inspector.write_letters import write_next_letter
 from services.documents.model import Document, VirusCheck
 from services.documents.settings import documents_settings

@@ -23,7 +23,7 @@ from services.documents.contract.surveys import (
     SurveyPlace,
     SurveyView,
 )
-from services.documents.inspection import few_at_once
+from services.documents.inspection import concurrency
 from services.documents.inspection.isolation import InspectionFailed
 from services.documents.inspector.inspect_files import inspect_next_file
 from services.documents.previews.operations import surveys as operation
@@ -155,15 +155,15 @@ def test_what_is_no_survey_file_is_refused() -> None:
 
 
 def test_one_must_come_back_when_others_take_all_places(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(few_at_once, "MAX_WAIT_SECONDS", 0.05)
+    monkeypatch.setattr(concurrency, "MAX_WAIT_SECONDS", 0.05)
     for _ in range(2):
-        few_at_once.SLOTS.acquire()
+        concurrency.SLOTS.acquire()
     try:
         with pytest.raises(Busy):
             checked("innmåling.sos", GOOD["sosi"].encode())
     finally:
         for _ in range(2):
-            few_at_once.SLOTS.release()
+            concurrency.SLOTS.release()
 
 
 def test_a_reader_that_gives_no_answer_refuses_nothing_for_good(

@@ -8,7 +8,7 @@ from gateway.features.accounts.api import invitations, me, users
 from gateway.features.accounts.staff_api import audit_log, inactivity, staff
 from gateway.features.accounts.staff_api import users as staff_users
 from gateway.features.addresses import api as addresses_api
-from gateway.features.administration.staff_api import contacts, running, utility
+from gateway.features.administration.staff_api import contacts, monitoring, utility
 from gateway.features.api_keys import api as api_keys_api
 from gateway.features.calendar import api as calendar_api
 from gateway.features.case_types import api as case_types_api
@@ -116,7 +116,7 @@ ROUTERS: tuple[APIRouter, ...] = (
     on_call_staff_api.router,
     documents_staff_api.router,
     letters.router,
-    running.router,
+    monitoring.router,
     problem_reports_staff_api.router,
     audit_log.router,
 )

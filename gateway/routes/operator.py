@@ -5,7 +5,7 @@ from __future__ import annotations
 from fastapi import APIRouter
 
 from gateway.features.accounts.operator import audit_log, people
-from gateway.features.administration.operator import contacts, readiness, running, setup
+from gateway.features.administration.operator import contacts, monitoring, readiness, setup
 from gateway.features.case_types import operator as case_types_operator
 from gateway.features.cases.operator import (
     absences,
@@ -31,7 +31,7 @@ from gateway.features.practice import operator as practice_operator
 from gateway.features.problem_reports import operator as problem_reports_operator
 from gateway.features.public_files import operator as public_files_operator
 from gateway.features.public_notices import operator as public_notices_operator
-from gateway.features.seminars.operator import seminar_afterwards, seminar_day, seminars
+from gateway.features.seminars.operator import follow_up, seminar_day, seminars
 from gateway.features.zones import operator as zones_operator
 
 ROUTERS: tuple[APIRouter, ...] = (
@@ -66,7 +66,7 @@ ROUTERS: tuple[APIRouter, ...] = (
     case_types_operator.router,
     zones_operator.router,
     contacts.router,
-    running.router,
+    monitoring.router,
     problem_reports_operator.router,
     notifications_operator.router,
     people.router,
@@ -76,5 +76,5 @@ ROUTERS: tuple[APIRouter, ...] = (
     public_notices_operator.router,
     seminars.router,
     seminar_day.router,
-    seminar_afterwards.router,
+    follow_up.router,
 )

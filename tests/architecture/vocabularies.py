@@ -11,8 +11,8 @@ from pydantic import BaseModel
 from gateway.emergency.receipt import ReceiptState
 from gateway.features.accounts.own_data import PARTS
 from gateway.features.administration.readiness import POINTS, State
-from gateway.features.cases.case_way import STEPS
 from gateway.features.cases.operator.case import FIRST_MOVES
+from gateway.features.cases.progress import STEPS
 from gateway.features.practice.tasks import TaskName
 from gateway.features.problem_reports.portal_status import TASKS
 from gateway.hooks.incoming import SEVERITY

@@ -10,8 +10,8 @@ from typing import Any
 from fastapi import Response
 from starlette.background import BackgroundTask
 
-from gateway.features.cases.case_way import is_closed_unapproved, progress_steps
 from gateway.features.cases.dialogue import recent_messages
+from gateway.features.cases.progress import is_closed_unapproved, progress_steps
 from gateway.platform.rpc import or_none
 from gateway.platform.session import Caller
 from gateway.ui.case_type import fields_of, type_of

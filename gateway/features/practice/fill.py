@@ -49,7 +49,7 @@ class _FictionalUser:
     services: Services
     token: str
 
-    async def does(self, request: Request[Reply]) -> Reply:
+    async def call(self, request: Request[Reply]) -> Reply:
         """Call a service, retrying while it lags behind events. Raises CallFailed."""
         key = new_id()
         for _ in range(TRIES):
@@ -100,33 +100,33 @@ class PracticeFilling:
     async def _make_case(self, planned: PlannedCase, people: dict[str, _FictionalUser]) -> None:
         firm = people["neighbour" if planned.neighbour else "firm"]
         form = plan().forms[planned.form]
-        case = await firm.does(CreateCase(type=form.type, title=planned.title))
+        case = await firm.call(CreateCase(type=form.type, title=planned.title))
         files = {
             field: [await self._upload(firm, case.case_id, kind)]
             for field, kind in form.files.items()
         }
         values = {**plan().values_of(planned), **files}
-        await firm.does(SaveForm(case_id=case.case_id, version=case.version, values=values))
+        await firm.call(SaveForm(case_id=case.case_id, version=case.version, values=values))
         for name in planned.moves:
             move = MOVES[name]
             user = firm if move.by == "firm" else people[move.by]
-            case = await firm.does(GetCase(case_id=case.case_id))
-            await user.does(move.request(case))
+            case = await firm.call(GetCase(case_id=case.case_id))
+            await user.call(move.request(case))
 
     async def _upload(self, firm: _FictionalUser, case_id: str, kind: str) -> str:
         content = PLAN_OF_PIPES.read_bytes()
         announced = StartUpload(
             case_id=case_id, filename=PLAN_OF_PIPES.name, size=len(content), kind=kind
         )
-        upload = await firm.does(announced)
+        upload = await firm.call(announced)
         key = part_key(upload.upload_id, 1)
         await to_thread.run_sync(self._objects.put, key, [content], len(content))
-        return (await firm.does(CompleteUpload(upload_id=upload.upload_id))).document_id
+        return (await firm.call(CompleteUpload(upload_id=upload.upload_id))).document_id
 
 
 async def _set_up_zone(colleague: _FictionalUser) -> None:
     everywhere = ZoneRange(kommunenr=KOMMUNENR, gnr_from=1, gnr_to=99_999)
-    await colleague.does(SetZone(code=ZONE, name="Øvingssonen", ranges=[everywhere]))
+    await colleague.call(SetZone(code=ZONE, name="Øvingssonen", ranges=[everywhere]))
 
 
 async def _set_up_duty(player: _FictionalUser, cast: PracticeCast) -> None:
@@ -135,7 +135,7 @@ async def _set_up_duty(player: _FictionalUser, cast: PracticeCast) -> None:
     turns = SetRotation(
         line="first", begins_on=since, hand_over=HAND_OVER, days=7, people=[cast.player_id]
     )
-    await player.does(turns)
+    await player.call(turns)
     metadata = {"reference": new_reference(), "utility": cast.utility, "reported_at": clock.now()}
     report = EmergencyReport.model_validate({**metadata, **plan().emergency})
-    await _FictionalUser(player.services, "").does(ReportEmergency(report=report))
+    await _FictionalUser(player.services, "").call(ReportEmergency(report=report))

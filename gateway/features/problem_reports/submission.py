@@ -30,7 +30,7 @@ async def follow_own(caller: Caller, reference: str, secret: str) -> IssueProgre
 
 
 async def add_picture(request: Request, caller: Caller, issue: IssueProgress) -> None:
-    """Upload the form's `photo` to a problem report. Raises the errors of `take_photo`.
+    """Upload the form's `photo` to a problem report. Raises the errors of `upload_photo`.
 
     The upload is always anonymous, because the picture belongs to no firm.
     """

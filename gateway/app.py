@@ -16,7 +16,7 @@ from gateway.edge.body_limit import BodyLimit
 from gateway.edge.head import HeadOfGet
 from gateway.edge.headers import SecurityHeaders
 from gateway.edge.hosts import Hosts
-from gateway.edge.late_refusals import LateRefusals
+from gateway.edge.late_refusals import DelayRefusals
 from gateway.edge.observe import Observe
 from gateway.emergency.heartbeat import Heartbeat
 from gateway.emergency.lane import EmergencyLane
@@ -33,7 +33,7 @@ from gateway.platform.live.streams import Streams
 from gateway.platform.portal_addresses import PortalAddresses
 from gateway.platform.rpc import CallFailed, Services
 from gateway.platform.session.check import SessionCheck
-from gateway.platform.session.taken_forms import TakenForms
+from gateway.platform.session.taken_forms import AcceptedForms
 from gateway.platform.state import Gateway
 from gateway.routes import add_routes
 from gateway.routes.dispatch import SegmentDispatcher
@@ -66,7 +66,7 @@ def build_gateway(settings: GatewaySettings, services: Services) -> Gateway:
     )
     gateway.register(
         SessionCheck(services),
-        TakenForms(),
+        AcceptedForms(),
         EmergencyLane(Spool(Path(settings.spool_dir)), services, rates.late, addresses),
         Streams(),
         SiteContextCache(services, portals, settings.duty_phone_shown),
@@ -99,12 +99,12 @@ def build_app(settings: GatewaySettings, make: Callable[[], Gateway]) -> FastAPI
         gateway = app.state.gateway = make()
         await gateway.services.start()
         await gateway.part(EmergencyLane).start()
-        aside = [
+        background_tasks = [
             asyncio.create_task(SharedRates(gateway.rates, gateway.services).run()),
             asyncio.create_task(heartbeat_of(gateway).run()),
         ]
         yield
-        for task in aside:
+        for task in background_tasks:
             task.cancel()
         await gateway.part(EmergencyLane).stop()
         await gateway.services.stop()
@@ -126,7 +126,7 @@ def build_app(settings: GatewaySettings, make: Callable[[], Gateway]) -> FastAPI
     app.add_middleware(HeadOfGet)  # the middleware added last is the outermost
     app.add_middleware(BodyLimit)
     app.add_middleware(Hosts, settings=settings)
-    app.add_middleware(LateRefusals)
+    app.add_middleware(DelayRefusals)
     app.add_middleware(
         SecurityHeaders,
         production=settings.environment == "production",

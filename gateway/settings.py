@@ -35,7 +35,7 @@ class TileService(BaseModel, frozen=True, extra="forbid"):
     """Attribution shown below the map."""
 
     @model_validator(mode="after")
-    def names_a_tile(self) -> Self:
+    def require_tile_placeholders(self) -> Self:
         """Reject a tile URL that lacks `{z}`, `{x}` or `{y}`."""
         if self.url and not all(part in self.url for part in ("{z}", "{x}", "{y}")):
             raise ValueError("The url of MAP_TILES must have {z}, {x} and {y} in it")
@@ -47,7 +47,7 @@ class TileService(BaseModel, frozen=True, extra="forbid"):
         return "/".join(self.url.split("/")[:3])
 
 
-class Watcher(BaseModel, frozen=True, extra="forbid"):
+class HeartbeatMonitor(BaseModel, frozen=True, extra="forbid"):
     """An external monitor that raises an alarm when its URL is no longer requested."""
 
     url: str = Field(default="", pattern=r"^(https?://\S+)?$")
@@ -97,7 +97,7 @@ class GatewaySettings(ProcessSettings):
     lifeline_phones: str = ""
     duty_phone_shown: str = ""
     """Duty centre number shown on pages when the utility's own number is not available."""
-    heartbeat: Watcher = Watcher()
+    heartbeat: HeartbeatMonitor = Watcher()
     """External dead man's switch, requested every 30 s while no emergency report is a minute late.
     """
     twilio_account_sid: str = ""
@@ -141,7 +141,7 @@ class GatewaySettings(ProcessSettings):
     """Seconds that running requests get to finish after SIGTERM."""
 
     @model_validator(mode="after")
-    def knows_its_proxy(self) -> Self:
+    def require_trusted_proxies(self) -> Self:
         """Require `trusted_proxies` in production."""
         if self.environment == "production" and not self.trusted_proxies:
             raise ValueError("TRUSTED_PROXIES must name the TLS proxy in production")

@@ -8,7 +8,12 @@ from contextlib import suppress
 from starlette.types import ASGIApp, Message, Receive, Scope, Send
 
 from gateway.edge.answers import refuse
-from gateway.platform.limits.body_allowance import ALLOWED, Allowed, ensure_stated, limit_of
+from gateway.platform.limits.body_allowance import (
+    ALLOWED,
+    BodyAllowance,
+    check_content_length,
+    limit_of,
+)
 from gateway.platform.refusals import BodyTooSlow, MalformedRequest
 from services.chassis.messages import Refusal
 
@@ -28,17 +33,17 @@ class BodyLimit:
         if scope["type"] != "http":
             await self._app(scope, receive, send)
             return
-        allowed = scope[ALLOWED] = Allowed(limit_of(scope))
+        allowed = scope[ALLOWED] = BodyAllowance(limit_of(scope))
         try:
             _ensure_readable(scope)
-            ensure_stated(scope, allowed.most_bytes)
+            check_content_length(scope, allowed.most_bytes)
         except Refusal as refusal:
             await refuse(refusal, scope, receive, send)
             return
         await self._run_counting(allowed, scope, receive, send)
 
     async def _run_counting(
-        self, allowed: Allowed, scope: Scope, receive: Receive, send: Send
+        self, allowed: BodyAllowance, scope: Scope, receive: Receive, send: Send
     ) -> None:
         refusal: Refusal | None = None
         started = False
@@ -46,7 +51,7 @@ class BodyLimit:
         async def counting() -> Message:
             nonlocal refusal
             try:
-                return await _next_piece(receive, allowed)
+                return await _next_chunk(receive, allowed)
             except Refusal as obstacle:
                 refusal = obstacle
                 raise _Interrupted from None
@@ -63,7 +68,7 @@ class BodyLimit:
             await refuse(refusal, scope, receive, send)
 
 
-async def _next_piece(receive: Receive, allowed: Allowed) -> Message:
+async def _next_chunk(receive: Receive, allowed: BodyAllowance) -> Message:
     """Receive and count the next body chunk. Raises BodyTooLarge, BodyTooSlow."""
     try:
         async with asyncio.timeout(allowed.seconds):

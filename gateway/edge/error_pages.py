@@ -25,7 +25,7 @@ from gateway.settings import Portal
 from gateway.ui.page import SEE_OTHER, page, redirect
 from gateway.ui.rendering import render
 from gateway.ui.site_context import SiteContextCache
-from gateway.ui.step_up import Afterwards, form_page, step_up_path
+from gateway.ui.step_up import PendingForm, form_page, step_up_path
 from services.chassis.i18n import Language
 from services.chassis.messages import Refusal
 
@@ -40,12 +40,12 @@ async def render_error(request: Request, problem: Problem) -> Response:
     if problem.code == "StepUpNeeded":
         return await _ask_to_step_up(request, problem)
     if problem.code == MethodNotAllowed.__name__ and request.method in SAFE_METHODS:
-        return redirect(_page_above(request))
+        return redirect(_parent_page(request))
     if problem.code == TooManyRequests.__name__:
         return _wait_page(request, problem)
     return await page(
         request,
-        await _reader(request, problem),
+        await _error_page_caller(request, problem),
         "shared/error.html",
         status=problem.status,
         problem=problem,
@@ -66,7 +66,7 @@ def _from_training(request: Request) -> Response:
 
 async def _ask_to_step_up(request: Request, problem: Problem) -> Response:
     """Ask for step-up authentication, then resubmit the form or return to the page."""
-    afterwards = None if request.method in SAFE_METHODS else await Afterwards.of(request)
+    afterwards = None if request.method in SAFE_METHODS else await PendingForm.of(request)
     if afterwards is None:
         return redirect(step_up_path(request))
     til = form_page(request)
@@ -94,12 +94,12 @@ def _login_path(request: Request) -> str:
     if path.startswith("/logg-inn/"):
         return f"/logg-inn?utlogget={LATE}"
     query = f"?{request.url.query}" if request.url.query else ""
-    back = path + query if request.method in SAFE_METHODS else _page_before(request)
+    back = path + query if request.method in SAFE_METHODS else _referring_page(request)
     was_in = "&utlogget=1" if cookies.SESSION in request.cookies else ""
     return f"/logg-inn?til={quote(back)}{was_in}"
 
 
-def _page_before(request: Request) -> str:
+def _referring_page(request: Request) -> str:
     """Return the path of the submitted form's page (`Referer`), or `/` if it is not on this
     host.
     """
@@ -109,7 +109,7 @@ def _page_before(request: Request) -> str:
     return came_from.path + (f"?{came_from.query}" if came_from.query else "")
 
 
-def _page_above(request: Request) -> str:
+def _parent_page(request: Request) -> str:
     """Return the nearest parent page of a POST-only path, for a GET from a reopened browser tab."""
     path = request.url.path
     while path != "/":
@@ -120,7 +120,7 @@ def _page_above(request: Request) -> str:
     return path
 
 
-async def _reader(request: Request, problem: Problem) -> Caller:
+async def _error_page_caller(request: Request, problem: Problem) -> Caller:
     """Return the caller for an error page's menu, authenticating if a 404 or 403 preempted that."""
     if problem.code in ("PageNotFound", "RoleMissing") and "caller" not in request.scope:
         with suppress(Refusal, CallFailed):

@@ -39,7 +39,7 @@ class Hosts:
         gateway = gateway_of(Request(scope))
         place = gateway.portals.place_of(host)
         if place is None and not path.startswith(ANY_HOST):
-            place = await gateway.part(SiteContextCache).find_place(host)
+            place = await gateway.part(SiteContextCache).resolve_host(host)
         scope["portal"], scope["utility"] = place or ("contractor", self._settings.utility)
         if place is not None or path.startswith(ANY_HOST):
             await self._app(scope, receive, send)

@@ -13,7 +13,7 @@ from gateway.platform.state import gateway_of
 _REFUSED = range(HTTPStatus.BAD_REQUEST, HTTPStatus.INTERNAL_SERVER_ERROR)
 
 
-class LateRefusals:
+class DelayRefusals:
     """Middleware that delays repeated 4xx responses to anonymous clients.
 
     Signed-in users are not delayed, since their own rate limit applies.
@@ -30,7 +30,7 @@ class LateRefusals:
 
         async def send_late(message: Message) -> None:
             refused = message["type"] == "http.response.start" and message["status"] in _REFUSED
-            if refused and _is_stranger(scope):
+            if refused and _is_anonymous(scope):
                 request = Request(scope)
                 scope["untimed"] = True
                 await gateway_of(request).rates.late.delay(client_network(request))
@@ -39,6 +39,6 @@ class LateRefusals:
         await self._app(scope, receive, send_late)
 
 
-def _is_stranger(scope: Scope) -> bool:
+def _is_anonymous(scope: Scope) -> bool:
     known = scope.get("caller")
     return known is None or known[1].session is None

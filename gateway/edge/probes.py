@@ -19,7 +19,7 @@ async def alive(request: Request, domain: str = "") -> JSONResponse:
     With `domain`, return 404 unless a portal is served there. A TLS proxy checks this before it
     requests a certificate.
     """
-    if domain and await gateway_of(request).part(SiteContextCache).find_place(domain) is None:
+    if domain and await gateway_of(request).part(SiteContextCache).resolve_host(domain) is None:
         return JSONResponse({"status": "no portal"}, 404)
     return JSONResponse({"status": "alive"})
 

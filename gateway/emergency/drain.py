@@ -7,9 +7,9 @@ import contextlib
 import hashlib
 from datetime import UTC, datetime, timedelta
 
-from gateway.emergency.sources import MOST_COUNTED
-from gateway.emergency.spool import KEPT, Spool, instant_of
-from gateway.emergency.waiting import Waiting
+from gateway.emergency.sources import MAX_COUNT
+from gateway.emergency.spool import RETENTION, Spool, instant_of
+from gateway.emergency.waiting import ForwardingQueue
 from gateway.platform.metrics import SPOOL_OLDEST_SECONDS, SPOOL_WAITING
 from gateway.platform.rpc import CallFailed, Services
 from services.chassis import clock
@@ -21,12 +21,12 @@ from services.notify.contract.types.emergencies import EmergencyReport
 log = logger(__name__)
 EVERY_SECONDS = 1.0
 _LONG_AGO = datetime(1970, 1, 1, tzinfo=UTC)
-AT_ONCE = 8
+MAX_CONCURRENT = 8
 """Maximum reports forwarded to notify concurrently."""
-MOST_IN_A_ROUND = 400
-LOOK_EVERY = timedelta(seconds=10)
+MAX_PER_ROUND = 400
+SCAN_INTERVAL = timedelta(seconds=10)
 """Interval between scans of the spool folder for reports left by another process."""
-TIDY_EVERY = timedelta(hours=1)
+PURGE_INTERVAL = timedelta(hours=1)
 
 
 class Drain:
@@ -37,9 +37,9 @@ class Drain:
     def __init__(self, spool: Spool, services: Services) -> None:
         self._spool = spool
         self._services = services
-        self._waiting = Waiting()
+        self._waiting = ForwardingQueue()
         self._wake = asyncio.Event()
-        self._looked_at = self._tidied_at = _LONG_AGO
+        self._scanned_at = self._purged_at = _LONG_AGO
         self._late: set[str] = set()
         """References of reports whose first forwarding failure has been logged."""
 
@@ -48,9 +48,9 @@ class Drain:
         self._waiting.add(report.reference, report.source_count, report.reported_at)
         self._wake.set()
 
-    def look_soon(self) -> None:
+    def scan_soon(self) -> None:
         """Rescan the spool folder in the next round, after several reports have changed."""
-        self._looked_at = _LONG_AGO
+        self._scanned_at = _LONG_AGO
         self._wake.set()
 
     @property
@@ -75,9 +75,9 @@ class Drain:
 
         Stop early if notify is down; they retain their order.
         """
-        await self._look()
+        await self._scan()
         failed: list[str] = []
-        await asyncio.gather(*(self._hand_on_some(failed) for _ in range(AT_ONCE)))
+        await asyncio.gather(*(self._forward_batch(failed) for _ in range(MAX_CONCURRENT)))
         for reference in failed:
             self._waiting.failed(reference)
         if not failed and self._waiting.has_next:
@@ -86,32 +86,32 @@ class Drain:
         oldest = self.oldest
         SPOOL_OLDEST_SECONDS.set((clock.now() - oldest).total_seconds() if oldest else 0)
 
-    async def _look(self) -> None:
+    async def _scan(self) -> None:
         """Periodically queue unknown reports from the spool folder and purge old settled ones."""
         now = clock.now()
-        if abs(now - self._looked_at) >= LOOK_EVERY:
-            self._looked_at = now
-            self._waiting.retry_resting()
+        if abs(now - self._scanned_at) >= SCAN_INTERVAL:
+            self._scanned_at = now
+            self._waiting.retry_deferred()
             for reference, report in await asyncio.to_thread(self._unknown):
                 if report is None:  # unreadable: queue it last
-                    self._waiting.add(reference, MOST_COUNTED, now)
+                    self._waiting.add(reference, MAX_COUNT, now)
                 else:
                     self.add(report)
-        if abs(now - self._tidied_at) >= TIDY_EVERY:
-            self._tidied_at = now
-            await asyncio.to_thread(self._spool.forget_settled, now - KEPT)
+        if abs(now - self._purged_at) >= PURGE_INTERVAL:
+            self._purged_at = now
+            await asyncio.to_thread(self._spool.purge_settled, now - RETENTION)
 
     def _unknown(self) -> list[tuple[str, EmergencyReport | None]]:
         found = [each for each in self._spool.unsettled() if each not in self._waiting]
         return [(reference, self._spool.report(reference)) for reference in found]
 
-    async def _hand_on_some(self, failed: list[str]) -> None:
-        for _ in range(MOST_IN_A_ROUND // AT_ONCE):
-            reference = self._waiting.next() if len(failed) < AT_ONCE else None
+    async def _forward_batch(self, failed: list[str]) -> None:
+        for _ in range(MAX_PER_ROUND // MAX_CONCURRENT):
+            reference = self._waiting.next() if len(failed) < MAX_CONCURRENT else None
             if reference is None:
                 return
             try:
-                is_done = await self._hand_on(reference)
+                is_done = await self._forward(reference)
             except Exception:
                 log.exception("report_forwarding_failed", reference=reference)
                 is_done = False
@@ -120,7 +120,7 @@ class Drain:
             else:
                 failed.append(reference)
 
-    async def _hand_on(self, reference: str) -> bool:
+    async def _forward(self, reference: str) -> bool:
         """Forward a report with its acknowledgement and recordings. Return True on success."""
         report = self._spool.report(reference)
         if report is None:
@@ -132,7 +132,7 @@ class Drain:
             if self._spool.marked(reference, "handed") is None:
                 await self._report(report)
             while not self._spool.is_settled(reference):
-                await self._tell_acknowledgement(reference)
+                await self._forward_acknowledgement(reference)
             if report.unwritten:  # only calls have recordings, and listing the folder is slow
                 await self._forward_recordings(reference)
         except CallFailed as problem:
@@ -163,7 +163,7 @@ class Drain:
             await self._services.call(request, key=key, trace=reference)
             await asyncio.to_thread(self._spool.remove_recording, name)
 
-    async def _tell_acknowledgement(self, reference: str) -> None:
+    async def _forward_acknowledgement(self, reference: str) -> None:
         acked = self._spool.marked(reference, "acked") or {}
         await self._services.call(
             AcknowledgeIncident(

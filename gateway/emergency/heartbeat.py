@@ -52,9 +52,9 @@ class Heartbeat:
             HEARTBEATS.labels("held_back").inc()
             log.error("emergencies_late", parts=late)
             return
-        tell = partial(requests.get, self._url, timeout=TIMEOUT_SECONDS, allow_redirects=False)
+        ping = partial(requests.get, self._url, timeout=TIMEOUT_SECONDS, allow_redirects=False)
         try:
-            answer = await to_thread.run_sync(tell, abandon_on_cancel=True)
+            answer = await to_thread.run_sync(ping, abandon_on_cancel=True)
             outcome = "heard" if answer.ok else "not_heard"
         except requests.RequestException:
             outcome = "not_heard"

@@ -8,7 +8,7 @@ import hmac
 from services.chassis.settings import settings
 
 
-def keyed(purpose: str, value: str, digits: int) -> str:
+def keyed_hash(purpose: str, value: str, digits: int) -> str:
     """Return the first `digits` hex digits of the HMAC of a purpose and a value."""
-    told = f"{purpose}\0{value}".encode()
-    return hmac.new(settings().hash_key.encode(), told, hashlib.sha256).hexdigest()[:digits]
+    message = f"{purpose}\0{value}".encode()
+    return hmac.new(settings().hash_key.encode(), message, hashlib.sha256).hexdigest()[:digits]

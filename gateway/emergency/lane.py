@@ -10,10 +10,10 @@ from typing import Any
 from gateway.emergency.drain import Drain
 from gateway.emergency.nearest import with_nearest_address
 from gateway.emergency.receipt import LONGEST_WAIT, Receipt, read_receipt
-from gateway.emergency.sources import MOST_COUNTED, Sources, source_of
+from gateway.emergency.sources import MAX_COUNT, Sources, source_of
 from gateway.emergency.spool import Spool
 from gateway.platform.addresses.kartverket import Kartverket
-from gateway.platform.limits.late_answers import LateAnswers
+from gateway.platform.limits.late_answers import Tarpit
 from gateway.platform.metrics import EMERGENCIES
 from gateway.platform.refusals import ReportNotKept
 from gateway.platform.rpc import CallFailed, Services
@@ -27,14 +27,14 @@ from services.notify.contract.types.emergencies import EmergencyReport
 from services.notify.contract.types.incidents import IncidentRow
 
 log = logger(__name__)
-TRIES_FOR_A_NAME = 20
+MAX_REFERENCE_ATTEMPTS = 20
 
 
 class EmergencyLane:
     """The entry point for emergency reports. It owns the spool and the forwarding task."""
 
     def __init__(
-        self, spool: Spool, services: Services, late: LateAnswers, addresses: Kartverket
+        self, spool: Spool, services: Services, late: Tarpit, addresses: Kartverket
     ) -> None:
         self.spool = spool
         self.drain = Drain(spool, services)
@@ -71,16 +71,16 @@ class EmergencyLane:
         source = source_of(network)
         count = self._sources.count(source)
         sent = {"source": source, "source_count": count}
-        if count < MOST_COUNTED:  # do not pass a flood on to the address register
+        if count < MAX_COUNT:  # do not pass a flood on to the address register
             facts = await with_nearest_address(self._addresses, facts)
         try:
-            report = await asyncio.to_thread(self._keep, {**facts, **sent}, key)
+            report = await asyncio.to_thread(self._store, {**facts, **sent}, key)
         except OSError:
             log.exception("report_not_kept")
             raise ReportNotKept from None
         EMERGENCIES.inc()
         self.drain.add(report)
-        if report.source_count >= MOST_COUNTED:
+        if report.source_count >= MAX_COUNT:
             await self._late.delay(network)
         return report
 
@@ -107,7 +107,7 @@ class EmergencyLane:
             return kept
         source = source_of(caller)
         sent = {"source": source, "source_count": self._sources.count(source)}
-        report = await asyncio.to_thread(self._keep, {**facts, **sent}, call_id)
+        report = await asyncio.to_thread(self._store, {**facts, **sent}, call_id)
         EMERGENCIES.inc()
         if answered_by:
             taken = {"at": clock.now().isoformat(), "phone": answered_by}
@@ -115,7 +115,7 @@ class EmergencyLane:
         self.drain.add(report)
         return report
 
-    async def keep_recording(self, reference: str, recording: str) -> None:
+    async def spool_recording(self, reference: str, recording: str) -> None:
         """Spool the URL of a caller's recording for notify. Raises OSError."""
         report = await asyncio.to_thread(self.spool.report, reference)
         if report is None:
@@ -136,32 +136,32 @@ class EmergencyLane:
         recorded.
         """
         if self.spool.report(reference) is None or self.spool.marked(reference, "told") is not None:
-            return await self._tell_taken(reference, phone, at)
-        told = await asyncio.to_thread(self.spool.reports_of_same_call, reference)
+            return await self._send_acknowledgement(reference, phone, at)
+        references = await asyncio.to_thread(self.spool.reports_of_same_call, reference)
         facts = {"at": at.isoformat(), "phone": phone}
-        await asyncio.to_thread(self.spool.mark_all, told, "acked", **facts)
-        self.drain.look_soon()
+        await asyncio.to_thread(self.spool.mark_all, references, "acked", **facts)
+        self.drain.scan_soon()
         if self.spool.marked(reference, "handed") is None:
             return None
         with contextlib.suppress(CallFailed, TimeoutError):
             async with asyncio.timeout(LONGEST_WAIT):
-                return await self._tell_taken(reference, phone, at)
+                return await self._send_acknowledgement(reference, phone, at)
         return None
 
-    async def _tell_taken(self, reference: str, phone: str, at: datetime) -> IncidentRow:
+    async def _send_acknowledgement(self, reference: str, phone: str, at: datetime) -> IncidentRow:
         taken = AcknowledgeIncident(reference=reference, phone=phone, at=at)
         key = f"{reference}.{phone}.{at.timestamp()}"
         return await self._services.call(taken, key=key, trace=reference)
 
-    def _keep(self, facts: dict[str, Any], key: str) -> EmergencyReport:
+    def _store(self, facts: dict[str, Any], key: str) -> EmergencyReport:
         reference = reference_for(key)
-        for _ in range(TRIES_FOR_A_NAME):
+        for _ in range(MAX_REFERENCE_ATTEMPTS):
             report = EmergencyReport(reference=reference, reported_at=clock.now(), **facts)
             try:
                 self.spool.keep(report)
             except FileExistsError:
                 kept = self.spool.report(reference)
-                if kept and _says_the_same(kept, report):
+                if kept and _has_same_content(kept, report):
                     return kept
                 reference = new_reference()
             else:
@@ -169,7 +169,7 @@ class EmergencyLane:
         raise OSError("no free reference")
 
 
-def _says_the_same(one: EmergencyReport, other: EmergencyReport) -> bool:
+def _has_same_content(one: EmergencyReport, other: EmergencyReport) -> bool:
     """Compare two reports, ignoring timestamps, source, language and the looked-up address."""
     sending = ("reported_at", "written_at", "source", "source_count", "language")
     ignored: dict[str, Any] = {**dict.fromkeys(sending, True), "place": {"near"}}

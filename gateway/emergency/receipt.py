@@ -7,7 +7,7 @@ import hmac
 from datetime import datetime
 from typing import Literal
 
-from gateway.emergency.keyed import keyed
+from gateway.emergency.keyed import keyed_hash
 from gateway.emergency.spool import Spool, instant_of
 from gateway.platform.refusals import PageNotFound
 from gateway.platform.rpc import CallFailed, RemoteRefusal, Services
@@ -52,7 +52,7 @@ class Receipt(Message):
 
 def secret_of(reference: str) -> str:
     """Return the secret in a receipt's URL. It cannot be derived without the gateway's key."""
-    return keyed("emergency-receipt", reference, SECRET_DIGITS)
+    return keyed_hash("emergency-receipt", reference, SECRET_DIGITS)
 
 
 def ensure_own(reference: str, secret: str) -> None:
@@ -74,16 +74,16 @@ async def read_receipt(spool: Spool, services: Services, reference: str, secret:
     )
     try:
         async with asyncio.timeout(LONGEST_WAIT):
-            told = await services.call(FollowReport(reference=reference), trace=reference)
+            progress = await services.call(FollowReport(reference=reference), trace=reference)
     except RemoteRefusal:  # notify has not received the report yet
         return here.model_copy(update={"up_to_date": True})
     except (CallFailed, TimeoutError):
         return here
     return Receipt(
         reference=reference,
-        reported_at=told.reported_at,
-        acknowledged_at=told.acknowledged_at or here.acknowledged_at,
-        resolved_at=told.resolved_at,
+        reported_at=progress.reported_at,
+        acknowledged_at=progress.acknowledged_at or here.acknowledged_at,
+        resolved_at=progress.resolved_at,
         up_to_date=True,
-        photos_refused=told.photos_refused,
+        photos_refused=progress.photos_refused,
     )

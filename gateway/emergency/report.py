@@ -11,11 +11,11 @@ from services.chassis import clock
 from services.chassis.messages import Lines, Message
 from services.notify.contract.types.emergencies import FoundPlace, Hazard, Reporter, WaterState
 
-SOME_TIME = timedelta(minutes=2)
+NOTABLE_DELAY = timedelta(minutes=2)
 LONGEST_SECONDS = 30 * 86400
 
 
-def _within_reason(seconds: int) -> int:
+def _clamp_wait(seconds: int) -> int:
     """Clamp the waiting time to between 0 and 30 days, rather than reject an emergency over it."""
     return min(max(seconds, 0), LONGEST_SECONDS)
 
@@ -30,7 +30,7 @@ class EmergencyBody(Message):
     hazards: Annotated[list[Hazard], Field(max_length=6)] = []
     reporter: Reporter = Reporter()
     utility: Annotated[str | None, Field(pattern="^[a-z0-9-]{1,40}$")] = None
-    waited: Annotated[int, AfterValidator(_within_reason)] = 0
+    waited: Annotated[int, AfterValidator(_clamp_wait)] = 0
     """Seconds that the report waited on the device for a connection."""
 
     def facts(self) -> dict[str, Any]:
@@ -38,5 +38,5 @@ class EmergencyBody(Message):
         more.
         """
         waited = timedelta(seconds=self.waited)
-        written_at = clock.now() - waited if waited >= SOME_TIME else None
+        written_at = clock.now() - waited if waited >= NOTABLE_DELAY else None
         return {**self.model_dump(exclude={"utility", "waited"}), "written_at": written_at}

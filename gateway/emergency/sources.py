@@ -4,12 +4,12 @@ from __future__ import annotations
 
 from collections import OrderedDict, deque
 
-from gateway.emergency.keyed import keyed
+from gateway.emergency.keyed import keyed_hash
 from services.chassis import clock
 
 WITHIN_SECONDS = 600.0
-MOST_COUNTED = 10
-MOST_REMEMBERED = 20_000
+MAX_COUNT = 10
+MAX_SOURCES = 20_000
 
 
 class Sources:
@@ -23,12 +23,12 @@ class Sources:
 
     def count(self, source: str) -> int:
         """Count a report; return the source's total for the last ten minutes, up to
-        `MOST_COUNTED`.
+        `MAX_COUNT`.
         """
         now = clock.monotonic()
-        sent = self._sent.setdefault(source, deque(maxlen=MOST_COUNTED))
+        sent = self._sent.setdefault(source, deque(maxlen=MAX_COUNT))
         self._sent.move_to_end(source)
-        if len(self._sent) > MOST_REMEMBERED:
+        if len(self._sent) > MAX_SOURCES:
             self._sent.popitem(last=False)
         sent.append(now)
         return sum(now - at < WITHIN_SECONDS for at in sent)
@@ -36,4 +36,4 @@ class Sources:
 
 def source_of(network: str) -> str:
     """Return a pseudonymous identifier for a client's network or phone number."""
-    return keyed("emergency-source", network, 16)
+    return keyed_hash("emergency-source", network, 16)

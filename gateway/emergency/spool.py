@@ -26,7 +26,7 @@ from services.notify.contract.types.emergencies import EmergencyReport
 
 Mark = Literal["rung", "handed", "acked", "told"]
 _DECISIVE: tuple[Mark, ...] = ("handed", "acked", "told")
-KEPT = timedelta(days=7)
+RETENTION = timedelta(days=7)
 """Retention of spooled reports that have been fully forwarded to notify."""
 
 
@@ -132,7 +132,7 @@ class Spool:
         same = (each for each in others if self.marked(each, "rung") == rung)
         return [reference, *(each for each in same if each != reference)]
 
-    def forget_settled(self, before: datetime) -> None:
+    def purge_settled(self, before: datetime) -> None:
         """Delete fully forwarded reports older than `before`, with their markers.
 
         They contain personal data, and notify retains its own copy.

@@ -9,7 +9,7 @@ from datetime import datetime
 TRIES_IN_A_ROW = 3
 
 
-class Waiting:
+class ForwardingQueue:
     """A queue in which sources with the fewest reports go first, so that a flood delays no
     others.
     """
@@ -60,7 +60,7 @@ class Waiting:
         if self._failures[reference] % TRIES_IN_A_ROW:
             heapq.heappush(self._order, self._known[reference])
 
-    def retry_resting(self) -> None:
+    def retry_deferred(self) -> None:
         """Requeue the reports that were deferred after repeated failures."""
         for reference, failures in self._failures.items():
             if failures and not failures % TRIES_IN_A_ROW:

@@ -13,11 +13,11 @@ async def record(
 ) -> None:
     """Store the status in notify. Raises CallFailed, which the provider receives as a 5xx."""
     if provider_id and status:
-        told = RecordDeliveryStatus(
+        request = RecordDeliveryStatus(
             provider_id=provider_id[:64],
             delivery_id=delivery_id,
             status=status[:32],
             error=error[:16],
         )
         key = f"{provider_id}.{status}.{error}"[:100]
-        await gateway_of(http).services.call(told, key=key, trace=http.scope["trace"])
+        await gateway_of(http).services.call(request, key=key, trace=http.scope["trace"])

@@ -41,13 +41,13 @@ SEVERITY = {"answered": 3, "given_up": 2, "unanswered": 1}
 
 @router.post("")
 async def put_through(
-    http: Request, told: Signed, utility: Utility, step: Annotated[int, Query(ge=0, le=9)] = 0
+    http: Request, params: Signed, utility: Utility, step: Annotated[int, Query(ge=0, le=9)] = 0
 ) -> Response:
     """Call the on-call phones of one escalation step. After the last step, record a message.
 
     Twilio requests this URL again, with the next `step`, when a step times out.
     """
-    if told.get("DialBridged") == "true":
+    if params.get("DialBridged") == "true":
         return _twiml(answering.hang_up())
     gateway = gateway_of(http)
     steps = _steps(phones_on_call(gateway.settings, utility, clock.now()))
@@ -56,63 +56,63 @@ async def put_through(
         document = answering.dial(
             steps[step],
             home,
-            caller_id=gateway.settings.twilio_from or told.get("To", ""),
+            caller_id=gateway.settings.twilio_from or params.get("To", ""),
             step=step,
             utility=utility,
-            call=told.get("CallSid", ""),
-            caller=told.get("From", ""),
+            call=params.get("CallSid", ""),
+            caller=params.get("From", ""),
         )
         return _twiml(document)
-    reference = await _keep(http, told, utility, told.get("CallSid", ""), "unanswered")
+    reference = await _spool_call(http, params, utility, params.get("CallSid", ""), "unanswered")
     return _twiml(answering.record(home, reference))
 
 
 @router.post("/screen")
 async def screen(
-    http: Request, told: Signed, utility: Utility, call: CallId, caller: Caller = ""
+    http: Request, params: Signed, utility: Utility, call: CallId, caller: Caller = ""
 ) -> Response:
     """Play the whisper prompt, which asks for a key press to rule out voicemail."""
-    del told
+    del params
     home = gateway_of(http).settings.public_url.rstrip("/")
     return _twiml(answering.ask_to_answer(home, utility=utility, call=call, caller=caller))
 
 
 @router.post("/answered")
 async def answered(
-    http: Request, told: Signed, utility: Utility, call: CallId, caller: Caller = ""
+    http: Request, params: Signed, utility: Utility, call: CallId, caller: Caller = ""
 ) -> Response:
     """If the duty officer pressed 1, connect the caller and assign the incident to the officer."""
-    if told.get("Digits") != answering.ANSWER:
+    if params.get("Digits") != answering.ANSWER:
         return _twiml(answering.hang_up())
-    leg = {**told, "From": caller} if caller else told
-    await _keep(http, leg, utility, call, "answered", answered_by=told.get("To", ""))
+    leg = {**params, "From": caller} if caller else params
+    await _spool_call(http, leg, utility, call, "answered", answered_by=params.get("To", ""))
     return _twiml(answering.EMPTY)
 
 
 @router.post("/ended")
-async def ended(http: Request, told: Signed, utility: Utility) -> Response:
+async def ended(http: Request, params: Signed, utility: Utility) -> Response:
     """Handle the end of a call.
 
     If it was never answered, create a report so that staff call back.
     """
-    await _keep(http, told, utility, told.get("CallSid", ""), "given_up")
+    await _spool_call(http, params, utility, params.get("CallSid", ""), "given_up")
     return Response(status_code=204)
 
 
 @router.post("/recorded")
 async def recorded(
-    http: Request, told: Signed, ref: Annotated[str, Query(max_length=20)]
+    http: Request, params: Signed, ref: Annotated[str, Query(max_length=20)]
 ) -> Response:
     """Spool the URL of a finished recording."""
-    if is_reference(ref) and (recording := told.get("RecordingUrl")):
-        await gateway_of(http).part(EmergencyLane).keep_recording(ref, recording)
+    if is_reference(ref) and (recording := params.get("RecordingUrl")):
+        await gateway_of(http).part(EmergencyLane).spool_recording(ref, recording)
     return Response(status_code=204)
 
 
 @router.post("/thanks")
-async def thanks(told: Signed) -> Response:
+async def thanks(params: Signed) -> Response:
     """End the call after the recording."""
-    del told
+    del params
     return _twiml(answering.thank())
 
 
@@ -126,9 +126,9 @@ def _steps(phones: Sequence[str]) -> list[Sequence[str]]:
     return [step for step in steps if step]
 
 
-async def _keep(
+async def _spool_call(
     http: Request,
-    told: Parameters,
+    params: Parameters,
     utility: str,
     call: str,
     outcome: str,
@@ -139,10 +139,10 @@ async def _keep(
 
     Returns an empty string if the disk write fails, so that the call is still connected.
     """
-    gateway, caller = gateway_of(http), told.get("From", "")
+    gateway, caller = gateway_of(http), params.get("From", "")
     known = answering.is_number(caller)
     on_call = phones_on_call(gateway.settings, utility, clock.now())
-    ours = (gateway.settings.duty_phone_shown, told.get("To", ""), *on_call)
+    ours = (gateway.settings.duty_phone_shown, params.get("To", ""), *on_call)
     facts: dict[str, Any] = {
         "utility": utility,
         "place": {"text": texts().text("incoming.place", "nb")},

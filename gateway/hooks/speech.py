@@ -23,15 +23,15 @@ from services.notify.contract.types.emergencies import EmergencyReport, Place
 from services.notify.contract.types.incidents import Alarm, IncidentRow
 
 LONGEST_DESCRIPTION = 400
-TAKE, HEAR_MORE, PASS_ON = "1", "2", "3"
+TAKE, DETAILS, PASS_ON = "1", "2", "3"
 SECONDS_TO_ANSWER = 10
-TIMES = 3
+REPEATS = 3
 LARGEST_SPOKEN = 12
 """Largest count of further reports that is read out; above it, the call says "many"."""
 
 
 @dataclass(frozen=True)
-class Said:
+class Prompt:
     """The next prompt in a call, and whether to wait for a key press after it."""
 
     words: str
@@ -46,61 +46,63 @@ class AlarmCall:
     reference: str
     more: int = 0
 
-    async def announcement(self, phone: str) -> Said:
+    async def announcement(self, phone: str) -> Prompt:
         """Return the opening prompt: summary and key menu, or who has already taken the
         incident.
         """
         if is_test(self.reference):
-            return Said(_say("voice.test"), listens=True)
+            return Prompt(_say("voice.test"), listens=True)
         if self.reference == NOTICE:
-            return Said(_say("voice.notice"))
-        told = await self._alarm(phone)
-        if told and told.taken_by:
-            return Said(_say("voice.taken_by", name=told.taken_by))
-        asked = _say("voice.asked_by", name=told.asked_by) if told and told.asked_by else ""
-        said = alarm(told.report if told else None, self.more)
-        return Said(f"{asked} {said}".strip(), listens=True)
+            return Prompt(_say("voice.notice"))
+        incident = await self._alarm(phone)
+        if incident and incident.taken_by:
+            return Prompt(_say("voice.taken_by", name=incident.taken_by))
+        asked = (
+            _say("voice.asked_by", name=incident.asked_by) if incident and incident.asked_by else ""
+        )
+        said = alarm(incident.report if incident else None, self.more)
+        return Prompt(f"{asked} {said}".strip(), listens=True)
 
-    async def answer(self, key: str, phone: str) -> Said:
+    async def answer(self, key: str, phone: str) -> Prompt:
         """Perform the action for a key press and return the next prompt.
 
         The result is stored first.
         """
         if key == TAKE and self.reference == TEST:
-            return Said(_say("voice.test_heard"))
+            return Prompt(_say("voice.test_heard"))
         if key == TAKE and is_reference(self.reference):
             return await self._take(phone)
         if key == PASS_ON and is_reference(self.reference) and not is_test(self.reference):
             return await self._pass_on(phone)
-        if key == HEAR_MORE and (told := await self._alarm(phone)):
-            return Said(f"{_details(told.report)} {_keys(self.more)}", listens=True)
+        if key == DETAILS and (incident := await self._alarm(phone)):
+            return Prompt(f"{_details(incident.report)} {_keys(self.more)}", listens=True)
         return await self._again("voice.another_key", phone)
 
-    async def _take(self, phone: str) -> Said:
+    async def _take(self, phone: str) -> Prompt:
         try:
-            told = await self.gateway.part(EmergencyLane).acknowledge(
+            incident = await self.gateway.part(EmergencyLane).acknowledge(
                 self.reference, phone, clock.now()
             )
         except (CallFailed, OSError):
             return await self._again("voice.not_recorded", phone)
         if is_test(self.reference):
-            return Said(_say("voice.test_heard"))
+            return Prompt(_say("voice.test_heard"))
         spool = self.gateway.part(EmergencyLane).spool
         first = (spool.marked(self.reference, "acked") or {}).get("phone", phone)
-        if told is None and first != phone:  # the name is unknown while notify is down
-            return Said(_say("voice.taken_by", name=_say("voice.colleague")))
-        return Said(_had_by_another(told, phone) or _say("voice.acknowledged"))
+        if incident is None and first != phone:  # the name is unknown while notify is down
+            return Prompt(_say("voice.taken_by", name=_say("voice.colleague")))
+        return Prompt(_taken_by_another(incident, phone) or _say("voice.acknowledged"))
 
-    async def _pass_on(self, phone: str) -> Said:
+    async def _pass_on(self, phone: str) -> Prompt:
         request = PassOnIncident(reference=self.reference, phone=phone)
         key = f"{self.reference}.{phone}.{clock.now().timestamp()}.on"
         try:
-            told = await self.gateway.services.call(request, key=key, trace=self.reference)
+            incident = await self.gateway.services.call(request, key=key, trace=self.reference)
         except CallFailed:
             return await self._again("voice.not_recorded", phone)
-        return Said(_had_by_another(told, phone) or _say("voice.passed_on"))
+        return Prompt(_taken_by_another(incident, phone) or _say("voice.passed_on"))
 
-    async def _again(self, problem: str, phone: str) -> Said:
+    async def _again(self, problem: str, phone: str) -> Prompt:
         """Return a prompt that explains why the key press failed, then repeats the announcement."""
         said = await self.announcement(phone)
         return replace(said, words=f"{_say(problem)} {said.words}")
@@ -128,13 +130,13 @@ def _say(text: str, **facts: object) -> str:
     return texts().text(text, "nb", **facts)
 
 
-def _had_by_another(told: IncidentRow | None, phone: str) -> str:
+def _taken_by_another(incident: IncidentRow | None, phone: str) -> str:
     """Return a sentence if another person took the incident or it is closed; otherwise empty."""
-    if told is None or told.acknowledged_by is None or told.acknowledged_phone == phone:
+    if incident is None or incident.acknowledged_by is None or incident.acknowledged_phone == phone:
         return ""
-    if told.state == "resolved":
+    if incident.state == "resolved":
         return _say("voice.closed")
-    return _say("voice.taken_by", name=told.acknowledged_by)
+    return _say("voice.taken_by", name=incident.acknowledged_by)
 
 
 def _summary(report: EmergencyReport | None) -> str:
@@ -145,7 +147,7 @@ def _summary(report: EmergencyReport | None) -> str:
         _say(f"voice.severity.{report.severity}"),
         _dangers(report),
         _water(report),
-        where(report.place),
+        spoken_location(report.place),
         _role(report),
         report.description[:LONGEST_DESCRIPTION],
     ]
@@ -157,7 +159,7 @@ def _details(report: EmergencyReport) -> str:
     name = report.reporter.name or texts().text("incoming.caller", "nb")
     phone = national_phone(report.reporter.phone)
     ring = _say("voice.reporter", name=name, phone=phone) if phone else name
-    return _sentences([where(report.place), report.description, ring])
+    return _sentences([spoken_location(report.place), report.description, ring])
 
 
 def _sentences(parts: Iterable[str]) -> str:
@@ -196,7 +198,7 @@ def _keys(more: int) -> str:
     return _say("voice.press_for_all", count=more, number=_say(spoken))
 
 
-def where(place: Place) -> str:
+def spoken_location(place: Place) -> str:
     """Describe a location for speech: address, nearby address, cadastral number or coordinates."""
     if place.address or place.text:
         return " ".join(part.strip(". ") for part in (place.address, place.text) if part)
@@ -207,6 +209,6 @@ def where(place: Place) -> str:
     return _say("voice.point", lat=place.lat, lon=place.lon)
 
 
-def is_a_one(text: str) -> bool:
+def is_acknowledgement(text: str) -> bool:
     """Return whether an SMS is the reply `1`, which acknowledges the sender's alarm."""
     return text.strip(" .!\r\n\t") == TAKE

@@ -12,11 +12,11 @@ from twilio.twiml.voice_response import Gather, VoiceResponse
 from gateway.hooks import delivery_status
 from gateway.hooks.signature import Parameters, Signed
 from gateway.hooks.speech import (
+    REPEATS,
     SECONDS_TO_ANSWER,
-    TIMES,
     AlarmCall,
-    Said,
-    is_a_one,
+    Prompt,
+    is_acknowledgement,
 )
 from gateway.platform.rpc import CallFailed
 from gateway.platform.state import gateway_of
@@ -32,27 +32,27 @@ More = Annotated[int, Query(ge=0)]
 
 @router.post("/status")
 async def status(
-    http: Request, told: Signed, delivery: Annotated[str, Query(max_length=64)] = ""
+    http: Request, params: Signed, delivery: Annotated[str, Query(max_length=64)] = ""
 ) -> Response:
     """Record the status of an SMS or a call. Twilio retries a 5xx as `TWILIO_RETRIES` asks."""
     await delivery_status.record(
         http,
-        provider_id=told.get("MessageSid") or told.get("CallSid") or "",
+        provider_id=params.get("MessageSid") or params.get("CallSid") or "",
         delivery_id=delivery,
-        status=told.get("MessageStatus") or told.get("CallStatus") or "",
-        error=told.get("ErrorCode", ""),
+        status=params.get("MessageStatus") or params.get("CallStatus") or "",
+        error=params.get("ErrorCode", ""),
     )
     return Response(status_code=204)
 
 
 @router.post("/sms")
-async def incoming_sms(http: Request, told: Signed) -> Response:
+async def incoming_sms(http: Request, params: Signed) -> Response:
     """Acknowledge an alarm when on-call staff reply `1` by SMS. Unknown senders get no reply."""
-    is_one = is_a_one(told.get("Body", ""))
-    request = AcknowledgeByText(phone=told.get("From", ""), at=clock.now(), is_one=is_one)
+    is_one = is_acknowledgement(params.get("Body", ""))
+    request = AcknowledgeByText(phone=params.get("From", ""), at=clock.now(), is_one=is_one)
     try:
         answer = await gateway_of(http).services.call(
-            request, key=told.get("MessageSid", ""), trace=http.scope["trace"]
+            request, key=params.get("MessageSid", ""), trace=http.scope["trace"]
         )
         said = answer.said
     except CallFailed:
@@ -64,24 +64,26 @@ async def incoming_sms(http: Request, told: Signed) -> Response:
 
 
 @router.post("/voice/announce")
-async def announce(http: Request, told: Signed, ref: Reference = "", more: More = 0) -> Response:
+async def announce(http: Request, params: Signed, ref: Reference = "", more: More = 0) -> Response:
     """Return the alarm call's opening TwiML. `more` is the number of further reports it covers."""
     call = AlarmCall(gateway_of(http), ref, more)
-    return _speaking(call, await call.announcement(_called(told)))
+    return _speaking(call, await call.announcement(_called(params)))
 
 
 @router.post("/voice/ack")
-async def acknowledge(http: Request, told: Signed, ref: Reference = "", more: More = 0) -> Response:
+async def acknowledge(
+    http: Request, params: Signed, ref: Reference = "", more: More = 0
+) -> Response:
     """Handle a key press during an alarm call."""
     call = AlarmCall(gateway_of(http), ref, more)
-    return _speaking(call, await call.answer(told.get("Digits", ""), _called(told)))
+    return _speaking(call, await call.answer(params.get("Digits", ""), _called(params)))
 
 
-def _called(told: Parameters) -> str:
-    return told.get("To") or told.get("Called") or ""
+def _called(params: Parameters) -> str:
+    return params.get("To") or params.get("Called") or ""
 
 
-def _speaking(call: AlarmCall, said: Said) -> Response:
+def _speaking(call: AlarmCall, said: Prompt) -> Response:
     """Return TwiML that speaks a prompt, repeating it if a key press is expected."""
     response = VoiceResponse()
     if not said.listens:
@@ -89,7 +91,7 @@ def _speaking(call: AlarmCall, said: Said) -> Response:
         return _twiml(str(response))
     home = call.gateway.settings.public_url.rstrip("/")
     about = urlencode({"ref": call.reference, "more": call.more})
-    for _ in range(TIMES):
+    for _ in range(REPEATS):
         gather = Gather(
             num_digits=1,
             action=f"{home}/hooks/twilio/voice/ack?{about}",

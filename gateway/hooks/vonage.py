@@ -14,11 +14,11 @@ from fastapi.responses import JSONResponse
 
 from gateway.hooks import delivery_status
 from gateway.hooks.speech import (
+    REPEATS,
     SECONDS_TO_ANSWER,
-    TIMES,
     AlarmCall,
-    Said,
-    is_a_one,
+    Prompt,
+    is_acknowledgement,
 )
 from gateway.hooks.vonage_signature import Signed
 from gateway.platform.state import gateway_of
@@ -38,74 +38,78 @@ Vonage retries for a day; a late `1` could take the wrong incident.
 
 
 @router.post("/status")
-async def status(http: Request, told: Signed) -> Response:
+async def status(http: Request, payload: Signed) -> Response:
     """Record the status of an SMS. Vonage retries until the response is 200."""
-    error = told.get("error") or {}
+    error = payload.get("error") or {}
     await delivery_status.record(
         http,
-        provider_id=str(told.get("message_uuid", "")),
-        delivery_id=str(told.get("client_ref") or "")[:64],
-        status=str(told.get("status", "")),
+        provider_id=str(payload.get("message_uuid", "")),
+        delivery_id=str(payload.get("client_ref") or "")[:64],
+        status=str(payload.get("status", "")),
         error=str(error.get("title", "")),
     )
     return Response(status_code=200)
 
 
 @router.post("/sms")
-async def incoming_sms(http: Request, told: Signed) -> Response:
+async def incoming_sms(http: Request, payload: Signed) -> Response:
     """Acknowledge an alarm when on-call staff reply `1` by SMS.
 
     Notify sends the confirmation, since a Vonage webhook cannot return one. If notify is down,
     Vonage retries.
     """
-    if _age(told) > STALE_REPLY:
+    if _age(payload) > STALE_REPLY:
         return Response(status_code=200)
-    phone, is_one = _e164(told.get("from")), is_a_one(str(told.get("text", "")))
+    phone, is_one = _e164(payload.get("from")), is_acknowledgement(str(payload.get("text", "")))
     request = AcknowledgeByText(phone=phone, at=clock.now(), is_one=is_one, answer=True)
-    key = str(told.get("message_uuid", ""))
+    key = str(payload.get("message_uuid", ""))
     await gateway_of(http).services.call(request, key=key, trace=http.scope["trace"])
     return Response(status_code=200)
 
 
 @router.post("/voice/event")
 async def call_event(
-    http: Request, told: Signed, delivery: Annotated[str, Query(max_length=64)] = ""
+    http: Request, payload: Signed, delivery: Annotated[str, Query(max_length=64)] = ""
 ) -> Response:
     """Record the status of a call.
 
     `completed` may follow `busy` or `timeout`, so it counts only for a call that has a duration.
     """
-    if told.get("status") == "completed" and str(told.get("duration") or 0) == "0":
+    if payload.get("status") == "completed" and str(payload.get("duration") or 0) == "0":
         return Response(status_code=200)
     await delivery_status.record(
         http,
-        provider_id=str(told.get("uuid", "")),
+        provider_id=str(payload.get("uuid", "")),
         delivery_id=delivery,
-        status=str(told.get("status", "")),
-        error=str(told.get("detail") or ""),
+        status=str(payload.get("status", "")),
+        error=str(payload.get("detail") or ""),
     )
     return Response(status_code=200)
 
 
 @router.post("/voice/announce")
-async def announce(http: Request, told: Signed, ref: Reference = "", more: More = 0) -> Response:
+async def announce(http: Request, payload: Signed, ref: Reference = "", more: More = 0) -> Response:
     """Return the alarm call's opening NCCO. `more` is the number of further reports it covers."""
-    called = (told.get("payload") or told).get("to")  # the call echoes the number in `payload`
+    called = (payload.get("payload") or payload).get(
+        "to"
+    )  # the call echoes the number in `payload`
     call = AlarmCall(gateway_of(http), ref, more)
     return _speaking(call, await call.announcement(_e164(called)))
 
 
 @router.post("/voice/ack")
-async def acknowledge(http: Request, told: Signed, ref: Reference = "", more: More = 0) -> Response:
+async def acknowledge(
+    http: Request, payload: Signed, ref: Reference = "", more: More = 0
+) -> Response:
     """Handle a key press during an alarm call. If no key was pressed, let the call end."""
-    key = str((told.get("dtmf") or {}).get("digits") or "")
+    key = str((payload.get("dtmf") or {}).get("digits") or "")
     if not key:
         return Response(status_code=204)
     call = AlarmCall(gateway_of(http), ref, more)
-    return _speaking(call, await call.answer(key, _e164(told.get("to"))))
+    return _speaking(call, await call.answer(key, _e164(payload.get("to"))))
 
 
-def _speaking(call: AlarmCall, said: Said) -> Response:
+def _speaking(call: AlarmCall, said: Prompt) -> Response:
     """Return an NCCO that speaks a prompt, repeating it if a key press is expected.
 
     https://developer.vonage.com/en/voice/voice-api/ncco-reference
@@ -113,7 +117,7 @@ def _speaking(call: AlarmCall, said: Said) -> Response:
     talk = talk_actions(said.words)
     if not said.listens:
         return JSONResponse(talk)
-    repeated = [{**talk[0], "loop": TIMES}] if len(talk) == 1 else talk * TIMES
+    repeated = [{**talk[0], "loop": REPEATS}] if len(talk) == 1 else talk * REPEATS
     settings = call.gateway.settings
     secret, home = settings.vonage.signature_secret, settings.public_url.rstrip("/")
     answer_to = call_address(home, "ack", secret, ref=call.reference, more=call.more)

@@ -45,8 +45,8 @@ async def signed(request: Request) -> dict[str, Any]:
     ):
         WEBHOOKS_REFUSED.inc()
         raise SignatureInvalid
-    told: dict[str, Any] = json.loads(body)
-    return told
+    payload: dict[str, Any] = json.loads(body)
+    return payload
 
 
 def _covers(token: str, secret: str, body: bytes, max_age: int) -> bool:

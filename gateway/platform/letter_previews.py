@@ -55,9 +55,9 @@ async def preview_letter(caller: Caller, move: Move) -> Response:
 
     Fails as the action would.
     """
-    told: Event = await caller.call(PREVIEWS[type(move)].model_validate({"move": move}))
-    facts = told.model_dump(mode="json")
-    asked = PreviewLetter(case_id=move.case_id, event=told.type_name(), facts=facts)
+    event: Event = await caller.call(PREVIEWS[type(move)].model_validate({"move": move}))
+    facts = event.model_dump(mode="json")
+    asked = PreviewLetter(case_id=move.case_id, event=event.type_name(), facts=facts)
     return _shown(await caller.call(asked))
 
 

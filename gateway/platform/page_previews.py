@@ -20,7 +20,7 @@ async def open_page(caller: Caller, document_id: str, page: int, size: PageSize)
     return await caller.call(DrawPage(document_id=document_id, page=page, size=size))
 
 
-async def read_words(request: Request, opened: OpenedPage) -> str:
+async def read_page_text(request: Request, opened: OpenedPage) -> str:
     """Return the extracted text of a page opened as text; empty if it has none."""
     if not opened.key:
         return ""

@@ -35,11 +35,11 @@ class PortalAddresses:
     def __init__(self, settings: GatewaySettings) -> None:
         self._settings = settings
         self._file = Path(settings.lifeline_dir) / "portals.json"
-        self._told = self._read()
+        self._urls = self._read()
 
     def learn(self, utilities: Utilities) -> None:
         """Store the utilities' current URLs, so that a new utility is served without a restart."""
-        told: Addresses = {
+        urls: Addresses = {
             view.utility: {
                 "contractor": view.contractor_url,
                 "operator": view.operator_url,
@@ -47,8 +47,8 @@ class PortalAddresses:
             }
             for view in utilities.items
         }
-        if told != self._told:
-            self._told = told
+        if urls != self._urls:
+            self._urls = urls
             self._write()
 
     def url_of(self, portal: Portal, utility: str = "") -> str:
@@ -60,11 +60,11 @@ class PortalAddresses:
         settings, utility = self._settings, utility_shown(utility)
         ours = settings.public_url if portal == "contractor" else settings.operator_url
         configured = settings.utility_hosts.get(utility, {}).get(portal)
-        return (self._told.get(utility, {}).get(portal) or configured or ours).rstrip("/")
+        return (self._urls.get(utility, {}).get(portal) or configured or ours).rstrip("/")
 
     def is_for_training(self, utility: str) -> bool:
         """Return whether this is the training utility. Works while identity is down."""
-        return "training" in self._told.get(utility, {})
+        return "training" in self._urls.get(utility, {})
 
     def login_url(self, firm_id: str, utility: str) -> str:
         """Return the login URL for a firm's users at a utility, with the firm preselected."""
@@ -74,7 +74,7 @@ class PortalAddresses:
     def place_of(self, host: str) -> tuple[Portal, str] | None:
         """Return the portal and utility for a `Host` header; None if the host is unknown."""
         own = self._settings.utility
-        for utility in ("", *self._told, *self._settings.utility_hosts):
+        for utility in ("", *self._urls, *self._settings.utility_hosts):
             for portal in _PORTALS:
                 if host.lower() == urlsplit(self.url_of(portal, utility)).netloc.lower():
                     return portal, utility or own
@@ -92,7 +92,7 @@ class PortalAddresses:
     def _write(self) -> None:
         draft = self._file.with_suffix(".new")
         try:
-            draft.write_bytes(_FILE.dump_json(self._told))
+            draft.write_bytes(_FILE.dump_json(self._urls))
             draft.replace(self._file)
         except OSError as problem:
             log.warning("portal_addresses_not_kept", problem=type(problem).__name__)

@@ -34,7 +34,7 @@ STATUS_OF_KIND = {
 DEFAULT_RETRY_AFTER = {429: 30, 503: 2}
 MEDIA_TYPE = "application/problem+json"
 _TYPE = "/api/v1/problems/"
-MOST_ERRORS_TOLD = 50
+MAX_FIELD_ERRORS = 50
 """Maximum field errors per response; each costs a translation lookup."""
 
 
@@ -170,15 +170,15 @@ def _invalid(failure: RequestValidationError) -> Refusal:
                 facts={
                     name: value
                     for name, value in (error.get("ctx") or {}).items()
-                    if name in _TELLABLE and isinstance(value, int | float | str)
+                    if name in _SAFE_CONTEXT_KEYS and isinstance(value, int | float | str)
                 },
             )
-            for error in errors[:MOST_ERRORS_TOLD]
+            for error in errors[:MAX_FIELD_ERRORS]
         ]
     )
 
 
-_TELLABLE = frozenset({"min_length", "max_length", "ge", "gt", "le", "lt", "expected"})
+_SAFE_CONTEXT_KEYS = frozenset({"min_length", "max_length", "ge", "gt", "le", "lt", "expected"})
 """Validator context keys that are safe to return; the rejected value is not among them."""
 
 
@@ -205,8 +205,8 @@ def _field(error: FieldError, language: Language) -> FieldProblem:
     if error.code == "document_rejected" and "reason" in facts:
         facts = {**facts, "why": why_rejected(facts["filename"], facts["reason"], language)}
     message = (
-        _words_of_case_type(error, language)
-        or _words_for_the_field(error, language)
+        _case_type_message(error, language)
+        or _field_specific_message(error, language)
         or _text_or_empty(f"field_detail.{error.code}", language, facts)
         or _text_or_empty(f"field.{error.code}", language, error.facts)
         or texts().text("field.other", language)
@@ -220,7 +220,7 @@ def why_rejected(filename: str, reason: str | None, language: Language) -> str:
     return texts().text(f"file.reason.{reason or 'other'}", language, ending=ending)
 
 
-def _words_for_the_field(error: FieldError, language: Language) -> str:
+def _field_specific_message(error: FieldError, language: Language) -> str:
     """Return the message written for this specific field and error code, or an empty string."""
     names = [part for part in error.field.split(".") if not part.isdigit()]
     paths = (".".join(names[at:]) for at in range(len(names)))
@@ -228,7 +228,7 @@ def _words_for_the_field(error: FieldError, language: Language) -> str:
     return next(filter(None, found), "")
 
 
-def _words_of_case_type(error: FieldError, language: Language) -> str:
+def _case_type_message(error: FieldError, language: Language) -> str:
     """Return the case type's own message for a violated rule, or an empty string."""
     says = error.facts.get("says")
     return str(says.get(language) or says.get("nb", "")) if isinstance(says, dict) else ""

@@ -18,7 +18,7 @@ from services.documents.contract.types import DocumentView, UploadView
 _CHUNK = 256 * 1024
 
 
-async def send_whole(
+async def store_posted_file(
     request: Request, caller: Caller, file: UploadFile, upload: UploadView
 ) -> DocumentView:
     """Store a posted file as the parts of a started upload, and complete the upload."""

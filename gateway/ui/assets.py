@@ -14,7 +14,7 @@ from fastapi import APIRouter, Request, Response
 from gateway.ui.bundle import Sources, sources
 
 PREFIX = "/static/"
-KEPT = "public, max-age=31536000, immutable"
+CACHE_FOREVER = "public, max-age=31536000, immutable"
 _HASH_DIGITS = 10
 _REFERENCE = re.compile(rb"asset:([a-z0-9-]+\.[a-z0-9]+)|(?<=[\"'])\./([\w-]+\.js)(?=[\"'])")
 _COMPRESSED = ("text/", "application/javascript", "image/svg")
@@ -95,7 +95,7 @@ async def static_file(name: str, request: Request) -> Response:
     asset = assets().find(name)
     if asset is None:
         return Response(status_code=404)
-    headers = {"Cache-Control": KEPT, "Vary": "Accept-Encoding"}
+    headers = {"Cache-Control": CACHE_FOREVER, "Vary": "Accept-Encoding"}
     if name.startswith("offline."):
         headers["Service-Worker-Allowed"] = "/"
     body = asset.body

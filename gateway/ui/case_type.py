@@ -9,21 +9,21 @@ from services.cases.contract.operations.catalogue import GetCaseType
 from services.cases.contract.types.case import CaseView
 from services.cases.contract.types.catalogue import CaseTypeView, FieldView
 
-_MOST_KEPT = 200
-_kept: OrderedDict[tuple[str, str, int], CaseTypeView] = OrderedDict()
+_MAX_CACHED = 200
+_cache: OrderedDict[tuple[str, str, int], CaseTypeView] = OrderedDict()
 
 
 async def type_of(caller: Caller, case: CaseView) -> CaseTypeView:
     """Return the case's type, in the version that the case was created with."""
     name = (case.utility, case.type, case.type_version)
-    known = _kept.get(name)
+    known = _cache.get(name)
     if known is None:
         known = await caller.call(
             GetCaseType(utility=case.utility, code=case.type, version=case.type_version)
         )
-        _kept[name] = known
-        if len(_kept) > _MOST_KEPT:
-            _kept.popitem(last=False)
+        _cache[name] = known
+        if len(_cache) > _MAX_CACHED:
+            _cache.popitem(last=False)
     return known
 
 

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from gateway.platform.texts import texts
-from gateway.ui.trail_labels import did
+from gateway.ui.trail_labels import tag_label
 from services.chassis.i18n import Language
 
 WITH_CODE = ("smtp", "oauth", "twilio", "vonage", "provider")
@@ -12,7 +12,7 @@ WITH_CODE = ("smtp", "oauth", "twilio", "vonage", "provider")
 
 def sent_message(key: str, language: Language) -> str:
     """Return a message type's label, falling back to the audit log's label for its event."""
-    return _or_itself(f"sent_message.{key}", did(key, language), language)
+    return _or_itself(f"sent_message.{key}", tag_label(key, language), language)
 
 
 def problem(said: str, language: Language) -> str:

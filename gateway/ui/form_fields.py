@@ -14,9 +14,9 @@ from services.cases.contract.types.enums import FieldType
 from services.documents.contract.types import DocumentView
 
 PROPERTY_PARTS = (*NUMBERS, "fnr", "snr", "address", POINT, POSITION, FOUND)
-SAID = tuple(part for part in PROPERTY_PARTS if part not in (POINT, FOUND))
+VISIBLE_PARTS = tuple(part for part in PROPERTY_PARTS if part not in (POINT, FOUND))
 """The parts of a property row that the user can see and edit."""
-MOST_ROWS = 20
+MAX_ROWS = 20
 Values = dict[str, Any]
 
 
@@ -66,13 +66,13 @@ def filled_rows(rows: list[dict[str, str]]) -> list[dict[str, str]]:
     return [
         {part: value for part, value in with_point(row).items() if value}
         for row in rows
-        if any(row.get(part) for part in SAID)
+        if any(row.get(part) for part in VISIBLE_PARTS)
     ]
 
 
 def property_rows(form: PostedForm, name: str) -> list[dict[str, str]]:
     """Return all posted property rows, including empty ones."""
-    return _typed(form, name, PROPERTY_PARTS, MOST_ROWS)
+    return _typed(form, name, PROPERTY_PARTS, MAX_ROWS)
 
 
 def group_rows(form: PostedForm, view: FieldView) -> list[dict[str, str]]:
@@ -80,7 +80,7 @@ def group_rows(form: PostedForm, view: FieldView) -> list[dict[str, str]]:
     if view.type == "properties":
         return property_rows(form, view.name)
     parts = tuple(column.name for column in view.columns)
-    return _typed(form, view.name, parts, view.most or MOST_ROWS)
+    return _typed(form, view.name, parts, view.most or MAX_ROWS)
 
 
 def _typed(form: PostedForm, name: str, parts: tuple[str, ...], most: int) -> list[dict[str, str]]:
@@ -115,8 +115,9 @@ def show_field(
     return ShownField(
         view=view,
         value=_shown(view, values.get(view.name)),
-        shown=holds(view.shown_when, values),
-        needed=view.required or (bool(view.required_when) and holds(view.required_when, values)),
+        shown=condition_holds(view.shown_when, values),
+        needed=view.required
+        or (bool(view.required_when) and condition_holds(view.required_when, values)),
         error=_error(problem, view.name),
         row_errors=_row_errors(problem, view.name),
         files=[documents.get(name, name) for name in values.get(view.name) or []]
@@ -125,7 +126,7 @@ def show_field(
     )
 
 
-def holds(condition: dict[str, list[str]], values: Values) -> bool:
+def condition_holds(condition: dict[str, list[str]], values: Values) -> bool:
     """Return whether every field in the condition has one of its listed values.
 
     This affects display only; the cases service makes the binding check.
@@ -135,7 +136,7 @@ def holds(condition: dict[str, list[str]], values: Values) -> bool:
     )
 
 
-def known_elsewhere(step: StepView, values: Values) -> dict[str, list[str]]:
+def answers_from_other_steps(step: StepView, values: Values) -> dict[str, list[str]]:
     """Return the answers from other steps that this step's conditions need in the browser."""
     conditions = [each for view in step.fields for each in (view.shown_when, view.required_when)]
     asked = {name for condition in conditions for name in condition}

@@ -13,12 +13,12 @@ from gateway.platform.session import Caller
 from gateway.platform.state import gateway_of
 from gateway.settings import Portal
 from gateway.ui.forms import refused_form
-from gateway.ui.manual.shipped import place_of
+from gateway.ui.manual.shipped import section_for_route
 from gateway.ui.on_call import on_call_now
 from gateway.ui.releases import unread_releases
 from gateway.ui.rendering import render
 from gateway.ui.site_context import SiteContextCache
-from gateway.ui.summaries import with_names
+from gateway.ui.summaries import with_field_labels
 from services.chassis import clock
 from services.chassis.ids import new_id
 
@@ -30,7 +30,7 @@ FIRST_PAGES: dict[Portal, tuple[str, ...]] = {
 """The landing pages after login, on which new users are offered the introduction."""
 WORK_FIRST = ("/hendelser",)
 """Pages that show the introduction at the bottom, so that urgent items stay on top."""
-OPENS = ("secret", "token", "registration_id")
+SECRET_PARAMETERS = ("secret", "token", "registration_id")
 """Names of path parameters that grant access, and so must be masked in problem reports."""
 LONGEST_ADDRESS = 200
 
@@ -88,8 +88,10 @@ def _common_values(request: Request, caller: Caller) -> dict[str, Any]:
         "posted": request.method == "POST",
         "path": here,
         "here": f"{here}?{request.url.query}" if request.url.query else here,
-        "help_at": place_of(caller.portal, getattr(request.scope.get("route"), "path", "")),
-        "told_address": _without_keys(request),
+        "help_at": section_for_route(
+            caller.portal, getattr(request.scope.get("route"), "path", "")
+        ),
+        "told_address": _masked_path(request),
         "unread_releases": unread_releases(request),
         "build": gateway.settings.build_id,
         "map_tiles": gateway.settings.map_tiles,
@@ -100,10 +102,10 @@ def _common_values(request: Request, caller: Caller) -> dict[str, Any]:
     }
 
 
-def _without_keys(request: Request) -> str:
+def _masked_path(request: Request) -> str:
     """Return the request path with secrets masked, for use in problem reports."""
     path = local_path(request.url.path)
-    for name in OPENS:
+    for name in SECRET_PARAMETERS:
         if key := request.path_params.get(name):
             path = path.replace(key, "…")
     return path[:LONGEST_ADDRESS]
@@ -118,4 +120,4 @@ def _idle_seconds(caller: Caller) -> int:
 
 def _html(body: str, caller: Caller, status: int) -> HTMLResponse:
     headers = {"Content-Language": caller.language, "Vary": "Cookie, Accept-Language"}
-    return HTMLResponse(with_names(body), status, headers)
+    return HTMLResponse(with_field_labels(body), status, headers)

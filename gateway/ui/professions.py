@@ -16,7 +16,7 @@ async def professions(caller: Caller) -> list[ListedProfession]:
     return trades.professions if trades else []
 
 
-def to_choose(
+def profession_options(
     professions: Iterable[ListedProfession], chosen: Collection[str] = ()
 ) -> list[ListedProfession]:
     """Return a form's profession options: those the utility offers, plus any already selected."""

@@ -58,7 +58,7 @@ def with_point(row: Mapping[str, str]) -> Row:
         return rest
     lat, lon = point or (typed, typed)
     whole = {**rest, "lat": lat, "lon": lon}
-    return whole if POSITION in row or _lies_in_norway(lat, lon) else rest
+    return whole if POSITION in row or _is_in_norway(lat, lon) else rest
 
 
 def _of_its_address(row: Mapping[str, str]) -> Row:
@@ -82,7 +82,7 @@ def _numbers(row: Mapping[str, Any]) -> str:
     return "/".join(str(row.get(part) or "").strip() for part in NUMBERS)
 
 
-def _lies_in_norway(lat: str, lon: str) -> bool:
+def _is_in_norway(lat: str, lon: str) -> bool:
     """Return whether the coordinates are valid for a property in Norway.
 
     Invalid coordinates in a hidden field are dropped silently, as the user cannot correct them.

@@ -10,12 +10,12 @@ from starlette.routing import Match
 from starlette.types import Scope
 
 from gateway.platform.session import AccessRoute, cookies
-from gateway.platform.session.taken_forms import TakenForms
+from gateway.platform.session.taken_forms import AcceptedForms
 from gateway.platform.state import gateway_of
 from gateway.settings import Portal
 from gateway.ui.forms import KEY, is_carried_out, read_form, refused_form
 
-TAKEN_IN = (201, 303)
+ACCEPTED_STATUSES = (201, 303)
 """HTTP statuses that mean a form was accepted."""
 
 
@@ -38,24 +38,24 @@ class PageRoute(AccessRoute):
 
         async def answer_open(request: Request) -> Response:
             response = await handle(request)
-            taken_in = response.status_code in TAKEN_IN or is_carried_out(request)
+            taken_in = response.status_code in ACCEPTED_STATUSES or is_carried_out(request)
             if request.method == "POST" and taken_in and refused_form(request) is None:
-                _tell_taken(request, response, (await read_form(request)).text(KEY))
+                _report_accepted(request, response, (await read_form(request)).text(KEY))
             elif request.method == "GET" and "hx-request" not in request.headers:
-                _tell_taken(request, response)  # not on fragments, which may be aborted
+                _report_accepted(request, response)  # not on fragments, which may be aborted
             return response
 
         return answer
 
 
-def _tell_taken(request: Request, response: Response, key: str = "") -> None:
+def _report_accepted(request: Request, response: Response, key: str = "") -> None:
     """Set the accepted-forms cookie for this form and earlier ones whose response may be lost."""
     session = request.scope["caller"][1].session
-    taken = gateway_of(request).part(TakenForms)
+    taken = gateway_of(request).part(AcceptedForms)
     keys = taken.take(session.session_id) if session else []
     if session and key:
         taken.remember(session.session_id, key)
-    cookies.tell_taken(request, response, [*keys, key])
+    cookies.set_accepted_forms(request, response, [*keys, key])
 
 
 class _PortalRoute(PageRoute):

@@ -95,7 +95,7 @@ class SiteContextCache:
             duty_phone=self._duty_phone,
         )
 
-    async def find_place(self, host: str) -> tuple[Portal, str] | None:
+    async def resolve_host(self, host: str) -> tuple[Portal, str] | None:
         """Return the portal and utility for a host name; None if it is unknown.
 
         An unknown host may belong to a new utility, so a stale list is refreshed (1 s at most).

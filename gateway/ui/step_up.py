@@ -23,14 +23,14 @@ SECURITY = "/min-side/sikkerhet"
 
 
 @dataclass(frozen=True)
-class Afterwards:
+class PendingForm:
     """A form that required step-up authentication, to be resubmitted once that succeeds."""
 
     path: str
     fields: tuple[tuple[str, str], ...]
 
     @classmethod
-    async def of(cls, request: Request) -> Afterwards | None:
+    async def of(cls, request: Request) -> PendingForm | None:
         """Capture the request's form; None if it contains a file or a password.
 
         Those cannot be written into a page, so the user must submit the form again.
@@ -43,7 +43,7 @@ class Afterwards:
         return cls(path, tuple((name, str(value)) for name, value in items)) if path else None
 
     @classmethod
-    def carried(cls, form: PostedForm) -> Afterwards | None:
+    def carried(cls, form: PostedForm) -> PendingForm | None:
         """Read the pending form from a step-up form's hidden fields; None if there is none."""
         path = local_path(form.text("then"), "")
         fields = tuple(

@@ -20,7 +20,7 @@ _OPTIONAL = re.compile(r'<span class="optional">.*?</span>', re.DOTALL)
 _MARKUP = re.compile(r"<[^>]*>")
 
 
-def with_names(page: str) -> str:
+def with_field_labels(page: str) -> str:
     """Prefix each link in the error summary with the label of the field that it points to."""
     if " data-nameless>" not in page:
         return page

@@ -24,7 +24,7 @@ from services.documents.contract.types import DocumentView
 _FAMILIES = {"utm": 25800, "wgs84_utm": 32600, "ed50_utm": 23000, "ntm": 5100, "ngo": 27390}
 """Families of coordinate systems; the EPSG code is this base plus the zone or axis."""
 _DEGREES = (4326, 4258)
-_MOST_PLACES = 20
+_MAX_PLACES = 20
 
 
 @dataclass
@@ -54,7 +54,7 @@ async def survey_case(caller: Caller, case_id: str) -> SurveyCase:
     """
     case = await caller.call(GetCase(case_id=case_id))
     places = [SurveyPlace(lat=p.lat, lon=p.lon) for p in case.properties if p.lat and p.lon]
-    return SurveyCase(type=case.type, places=places[:_MOST_PLACES])
+    return SurveyCase(type=case.type, places=places[:_MAX_PLACES])
 
 
 async def with_survey_case(caller: Caller, upload: StartUpload) -> StartUpload:

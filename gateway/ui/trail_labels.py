@@ -18,7 +18,7 @@ def key_of(tag: str) -> str:
     return name if not rest or (rest.startswith("v") and rest[1:].isdecimal()) else f"{name}_{rest}"
 
 
-def did(tag: str, language: Language) -> str:
+def tag_label(tag: str, language: Language) -> str:
     """Return an audit tag's label, or the tag itself if this release has no translation for it."""
     key = f"{_KEY}{key_of(tag)}"
     return texts().text(key, language) if texts().has(key, language) else tag

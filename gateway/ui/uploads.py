@@ -11,7 +11,7 @@ from starlette.datastructures import UploadFile
 
 from gateway.platform.rpc import RemoteRefusal, or_none
 from gateway.platform.session import Caller
-from gateway.platform.whole_files import send_whole
+from gateway.platform.whole_files import store_posted_file
 from gateway.ui.forms import read_form, with_idempotency_key
 from gateway.ui.surveys import with_survey_case
 from services.cases.contract.operations.files import RemoveFile
@@ -48,7 +48,7 @@ async def upload_file(
     )
     announcement = await with_survey_case(caller, announcement)
     upload = await caller.call_with_retry(announcement, "CaseUnknown")
-    return await send_whole(request, caller, file, upload)
+    return await store_posted_file(request, caller, file, upload)
 
 
 async def upload_files(
@@ -94,4 +94,4 @@ async def remove_unsent(
 async def upload_firm_file(request: Request, caller: Caller, file: UploadFile) -> DocumentView:
     """Upload a posted file to the firm's own folder for inspection."""
     announcement = StartFirmUpload(filename=(file.filename or "fil")[-200:], size=file.size or 0)
-    return await send_whole(request, caller, file, await caller.call(announcement))
+    return await store_posted_file(request, caller, file, await caller.call(announcement))

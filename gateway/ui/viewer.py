@@ -9,7 +9,7 @@ from urllib.parse import urlencode, urlsplit
 from starlette.datastructures import QueryParams
 from starlette.requests import Request
 
-from gateway.platform.page_previews import open_page, read_words
+from gateway.platform.page_previews import open_page, read_page_text
 from gateway.platform.refusals import PageNotFound
 from gateway.platform.session import Caller
 from services.cases.contract.types.deficiencies import DeficiencyView, ItemView
@@ -26,7 +26,7 @@ PAPERS = "/papirer"
 
 
 @dataclass(frozen=True)
-class Look:
+class ViewerState:
     """The viewer's state. It converts to and from a URL, so the viewer works without JavaScript."""
 
     place: str
@@ -40,7 +40,7 @@ class Look:
     """Whether to show the page's text instead of its image, for screen readers."""
 
     @classmethod
-    def of(cls, place: str, query: QueryParams) -> Look | None:
+    def of(cls, place: str, query: QueryParams) -> ViewerState | None:
         """Parse the viewer state from a query; None if no document is open.
 
         Bad values get defaults.
@@ -72,22 +72,22 @@ class Look:
         query = urlencode({"dokument": self.document_id, **changed})
         return f"{self.place}?{query}#vist"
 
-    def at(self, page: int) -> Look:
+    def at(self, page: int) -> ViewerState:
         """Return the state for another page, with the same zoom and rotation."""
         return replace(self, page=page)
 
-    def zoomed(self, steps: int) -> Look | None:
+    def zoomed(self, steps: int) -> ViewerState | None:
         """Return the state zoomed in or out by `steps` levels; None beyond the last level."""
         at = ZOOMS.index(self.zoom) + steps
         return replace(self, zoom=ZOOMS[at]) if 0 <= at < len(ZOOMS) else None
 
     @property
-    def further_turned(self) -> Look:
+    def further_turned(self) -> ViewerState:
         """The state rotated a further 90 degrees."""
         return replace(self, turned=(self.turned + TURN) % 360)
 
     @property
-    def other_way(self) -> Look:
+    def other_way(self) -> ViewerState:
         """The state toggled between image and text."""
         return replace(self, as_text=not self.as_text)
 
@@ -98,10 +98,10 @@ class Look:
 
 
 @dataclass(frozen=True)
-class Seen:
+class ViewedDocument:
     """A document open in the viewer, with its current page."""
 
-    look: Look
+    look: ViewerState
     document: DocumentView
     opened: OpenedPage
     words: str = ""
@@ -146,43 +146,47 @@ class Seen:
         return f"/api/v1/documents/{self.document.document_id}/page?{query}"
 
 
-async def seen_document(request: Request, caller: Caller, case_id: str) -> Seen | None:
+async def viewed_document(request: Request, caller: Caller, case_id: str) -> ViewedDocument | None:
     """Return the document open on a case's page, if any. Fails as `GetDocument` does.
 
     After a rejected form the state is read from `Referer`, so that the document stays open.
     """
     came_from = urlsplit(request.headers.get("referer", "")).query
     posted = request.method == "POST"
-    look = Look.of(f"/saker/{case_id}", QueryParams(came_from) if posted else request.query_params)
+    look = ViewerState.of(
+        f"/saker/{case_id}", QueryParams(came_from) if posted else request.query_params
+    )
     if look is None:
         return None
     document = await caller.call(GetDocument(document_id=look.document_id))
     if document.case_id != case_id:
         raise PageNotFound
-    return await _see(request, caller, look, document)
+    return await _open(request, caller, look, document)
 
 
-async def seen_paper(request: Request, caller: Caller) -> Seen:
+async def viewed_firm_document(request: Request, caller: Caller) -> ViewedDocument:
     """Return the firm's own document that is open.
 
     Raises PageNotFound, or fails as `GetDocument`.
     """
-    look = Look.of(PAPERS, request.query_params)
+    look = ViewerState.of(PAPERS, request.query_params)
     if look is None:
         raise PageNotFound
     document = await caller.call(GetDocument(document_id=look.document_id))
     if not is_firm_folder(document.case_id):
         raise PageNotFound
-    return await _see(request, caller, look, document)
+    return await _open(request, caller, look, document)
 
 
-async def _see(request: Request, caller: Caller, look: Look, document: DocumentView) -> Seen:
+async def _open(
+    request: Request, caller: Caller, look: ViewerState, document: DocumentView
+) -> ViewedDocument:
     if document.state != "accepted" or document.pages == 0:
-        return Seen(look, document, OpenedPage(pages=0))
+        return ViewedDocument(look, document, OpenedPage(pages=0))
     size: PageSize = "text" if look.as_text else "small"
     opened = await open_page(caller, look.document_id, look.page, size)
-    words = await read_words(request, opened) if look.as_text else ""
-    return Seen(look, document, opened, words)
+    words = await read_page_text(request, opened) if look.as_text else ""
+    return ViewedDocument(look, document, opened, words)
 
 
 def _number(written: str | None) -> int:

@@ -137,7 +137,7 @@ async def _is_encrypted(gateway: Gateway, utility: str) -> bool:
 
 
 async def _is_clock_right(gateway: Gateway) -> bool | None:
-    off = await gateway.addresses.seconds_off()
+    off = await gateway.addresses.clock_skew()
     return None if off is None else off < MAX_CLOCK_DRIFT_SECONDS
 
 

@@ -15,7 +15,7 @@ from gateway.platform.session import SignedIn
 from gateway.ui.forms import read_form, submit
 from gateway.ui.page import fragment, local_path, page, redirect
 from gateway.ui.routes import shared_pages
-from gateway.ui.viewer import seen_document
+from gateway.ui.viewer import viewed_document
 from services.cases.contract.operations.dialogue import ListMessages
 from services.cases.contract.operations.maps import GetCaseMap
 from services.cases.contract.operations.overview import DropView, SaveView
@@ -44,7 +44,7 @@ async def show_messages(
 async def show_document(request: Request, caller: SignedIn, case_id: str) -> Response:
     """Render the document viewer as a fragment, so that the case page retains typed input."""
     case, seen = await asyncio.gather(
-        caller.call(GetCase(case_id=case_id)), seen_document(request, caller, case_id)
+        caller.call(GetCase(case_id=case_id)), viewed_document(request, caller, case_id)
     )
     return fragment(request, caller, "shared/parts/viewer.html", seen=seen, case=case)
 

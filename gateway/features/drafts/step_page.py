@@ -15,7 +15,7 @@ from gateway.platform.problem import Problem
 from gateway.platform.rpc import or_none
 from gateway.platform.session import Caller
 from gateway.ui.case_type import fields_of
-from gateway.ui.form_fields import known_elsewhere, shown_fields
+from gateway.ui.form_fields import answers_from_other_steps, shown_fields
 from gateway.ui.page import page
 from services.cases.contract.operations.drafts import CheckCase
 from services.cases.contract.types.case import CaseView
@@ -80,7 +80,7 @@ async def step_page(
         step=here.step,
         at=at,
         fields=shown_fields(here.step, values, documents, problem),
-        known=known_elsewhere(here.step, values),
+        known=answers_from_other_steps(here.step, values),
         complete=check.steps_complete if check else [],
         before=here.type.steps[at - 1] if at else None,
         after=here.next,

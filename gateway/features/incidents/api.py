@@ -16,7 +16,7 @@ from gateway.emergency.receipt import Receipt, secret_of
 from gateway.emergency.report import EmergencyBody
 from gateway.features.incidents.photos import own_report, upload_photo
 from gateway.platform.api.bodies import PathId
-from gateway.platform.api.json_types import TYPES_OF_JSON
+from gateway.platform.api.json_types import STRICT_JSON
 from gateway.platform.api.photo_form import PHOTO_FORM
 from gateway.platform.api.router import resource
 from gateway.platform.session import AnyOrigin
@@ -41,7 +41,7 @@ class Taken(Message):
 
 @router.post("/emergencies", status_code=201, summary="Report an emergency")
 async def report_emergency(
-    http: Request, caller: AnyOrigin, body: Annotated[EmergencyBody, TYPES_OF_JSON]
+    http: Request, caller: AnyOrigin, body: Annotated[EmergencyBody, STRICT_JSON]
 ) -> Taken:
     gateway = gateway_of(http)
     facts = body.facts()

@@ -13,7 +13,7 @@ from gateway.platform.refusals import OutOfService
 from gateway.platform.rpc import RemoteRefusal
 from gateway.platform.session import Caller
 from gateway.platform.state import gateway_of
-from gateway.platform.whole_files import send_whole
+from gateway.platform.whole_files import store_posted_file
 from services.chassis.messages import FieldError, InvalidRequest
 from services.chassis.messages.photos import Taken
 from services.documents.contract.operations import StartPhoto
@@ -38,7 +38,7 @@ async def own_report(request: Request, caller: Caller, reference: str, secret: s
 
     Raises PageNotFound, TooManyRequests, or OutOfService until the duty centre has the report.
     """
-    gateway_of(request).rates.count_stranger(caller.address, writes=True)
+    gateway_of(request).rates.count_anonymous(caller.address, writes=True)
     ensure_own(reference, secret)
     try:
         report = await caller.call(FollowReport(reference=reference))
@@ -69,7 +69,7 @@ async def upload_photo(request: Request, caller: Caller, incident: PhotoTarget) 
             utility=incident.utility,
             source=incident.source,
         )
-        await send_whole(request, caller, file, await caller.call(announced))
+        await store_posted_file(request, caller, file, await caller.call(announced))
 
 
 def _taken(form: FormData) -> Taken:

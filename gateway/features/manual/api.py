@@ -10,13 +10,13 @@ from fastapi import Query, Request, Response
 from gateway.features.manual.library import Library
 from gateway.features.manual.printing import Printer
 from gateway.platform.api.bodies import PathId
-from gateway.platform.api.downloads import KEPT_SECONDS, SANDBOX, disposition
+from gateway.platform.api.downloads import SANDBOX, THUMBNAIL_CACHE_SECONDS, disposition
 from gateway.platform.api.router import resource
 from gateway.platform.refusals import PageNotFound
 from gateway.platform.session import Public
 from gateway.platform.state import gateway_of
 from gateway.platform.texts import texts
-from gateway.ui.manual.chapter import Chapter, Place
+from gateway.ui.manual.chapter import Chapter, Section
 from gateway.ui.manual.shipped import shipped_picture
 from gateway.ui.site_context import SiteContextCache
 from services.chassis.messages import Message
@@ -99,7 +99,7 @@ async def read_manual_picture(caller: Public, name: PathId) -> Response:
     file = shipped_picture(name)
     if file is None:
         raise PageNotFound
-    headers = {"Cache-Control": f"public, max-age={KEPT_SECONDS}"}
+    headers = {"Cache-Control": f"public, max-age={THUMBNAIL_CACHE_SECONDS}"}
     return Response(file.read_bytes(), media_type="image/webp", headers=headers)
 
 
@@ -117,7 +117,7 @@ async def get_manual_chapter(http: Request, caller: Public, slug: PathId) -> Man
     )
 
 
-def _row(chapter: Chapter, place: Place | None = None) -> ManualRow:
+def _row(chapter: Chapter, place: Section | None = None) -> ManualRow:
     anchor = place.anchor if place else ""
     return ManualRow(
         slug=chapter.slug,

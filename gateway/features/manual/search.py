@@ -14,7 +14,7 @@ from pathlib import Path
 
 import yaml
 
-from gateway.ui.manual.chapter import Chapter, Place
+from gateway.ui.manual.chapter import Chapter, Section
 from services.chassis.norway import plain_words
 
 _WORDS: Mapping[str, str] = yaml.safe_load(
@@ -44,7 +44,7 @@ class Hit:
     """A search result: a section of a manual chapter."""
 
     chapter: Chapter
-    place: Place
+    place: Section
 
 
 class Index:

@@ -12,7 +12,7 @@ from gateway.platform.session import Caller, operator
 from gateway.platform.state import gateway_of
 from gateway.ui.forms import LANGUAGES, PostedForm, on_refusal, read_form, submit
 from gateway.ui.page import page, redirect
-from gateway.ui.professions import professions, to_choose
+from gateway.ui.professions import profession_options, professions
 from gateway.ui.prose import pieces_of
 from gateway.ui.rendering import render
 from gateway.ui.routes import operator_pages
@@ -119,7 +119,7 @@ async def show_publishing(request: Request, caller: Editor, slug: str) -> Respon
         "operator/desk_publish.html",
         post=post,
         readers=readers,
-        professions=[each for each in to_choose(known, chosen) if each.code not in has_it],
+        professions=[each for each in profession_options(known, chosen) if each.code not in has_it],
         typed=form.typed() or None,
     )
 

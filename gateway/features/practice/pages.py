@@ -63,7 +63,7 @@ async def enter_practice(
     except RemoteRefusal:  # used ticket: the user is logged in or must start again
         return response
     cookies.open_session(response, opened.secret, csrf_token(opened.secret))
-    cookies.know_device(response, opened.known_as)
+    cookies.set_device(response, opened.known_as)
     return response
 
 

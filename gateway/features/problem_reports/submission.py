@@ -6,7 +6,7 @@ import hmac
 
 from fastapi import Request
 
-from gateway.emergency.keyed import keyed
+from gateway.emergency.keyed import keyed_hash
 from gateway.emergency.sources import source_of
 from gateway.features.incidents.photos import PhotoTarget, upload_photo
 from gateway.platform.refusals import PageNotFound
@@ -19,7 +19,7 @@ SECRET_DIGITS = 32
 
 def secret_of(reference: str) -> str:
     """Return the secret of a report's URL. It cannot be derived without the gateway's key."""
-    return keyed("issue", reference, SECRET_DIGITS)
+    return keyed_hash("issue", reference, SECRET_DIGITS)
 
 
 async def follow_own(caller: Caller, reference: str, secret: str) -> IssueProgress:

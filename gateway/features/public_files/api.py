@@ -5,7 +5,7 @@ from __future__ import annotations
 from fastapi import Request, Response
 
 from gateway.platform.api.bodies import PathId
-from gateway.platform.api.downloads import download, seen_page
+from gateway.platform.api.downloads import download, page_preview_response
 from gateway.platform.api.router import resource
 from gateway.platform.page_previews import open_page
 from gateway.platform.session import Public
@@ -45,4 +45,4 @@ async def read_public_picture(
 ) -> Response:
     """Return the picture re-encoded, without the camera's metadata."""
     opened = await open_page(caller, document_id, 1, size)
-    return await seen_page(gateway_of(http).objects, opened.key, size, is_kept=True)
+    return await page_preview_response(gateway_of(http).objects, opened.key, size, is_kept=True)

@@ -8,7 +8,7 @@ from fastapi import Request, Response
 
 from gateway.platform.refusals import PageNotFound
 from gateway.platform.session import Caller, operator
-from gateway.platform.whole_files import send_whole
+from gateway.platform.whole_files import store_posted_file
 from gateway.ui.forms import (
     PostedForm,
     on_refusal,
@@ -117,7 +117,7 @@ async def _add(request: Request, caller: Caller, kind: PublicFileKind, shown_on:
         announced = StartPublicFile(
             kind=kind, filename=(chosen[0].filename or "")[-200:], size=chosen[0].size or 0
         )
-        document = await send_whole(request, sender, chosen[0], await sender.call(announced))
+        document = await store_posted_file(request, sender, chosen[0], await sender.call(announced))
         return await _put(request, caller, kind, shown_on, document.document_id)
 
 

@@ -63,7 +63,7 @@ async def list_public_notices(
     "/public-notices.rss",
     response_class=Response,
     summary="Get public notices as an RSS 2.0 feed, one entry per correction or follow-up",
-    responses=feed.ANSWERS,
+    responses=feed.RESPONSES,
 )
 async def public_notice_feed(
     http: Request, caller: Public, utility: UtilityQuery = None

@@ -26,7 +26,7 @@ class AddressQuery(Message):
     """Search radius around the point, in metres."""
 
     @model_validator(mode="after")
-    def whole(self) -> Self:
+    def require_complete(self) -> Self:
         """Require search text, a complete cadastral number or both coordinates."""
         numbers = (self.kommunenr, self.gnr, self.bnr)
         if self.q.strip(" *,") or None not in numbers or None not in (self.lat, self.lon):

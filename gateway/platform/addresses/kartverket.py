@@ -23,12 +23,19 @@ from services.chassis.norway import Property
 from services.chassis.retry_after import pause_after
 
 log = logger(__name__)
-AT_ONCE = 8
+MAX_CONCURRENT = 8
 PAUSE_SECONDS = 10.0
-SHOWN = 10
-EVERY_SEARCH = {"treffPerSide": SHOWN, "utkoordsys": 4258}
+MAX_HITS = 10
+COMMON_PARAMETERS = {"treffPerSide": MAX_HITS, "utkoordsys": 4258}
 """EPSG 4258 is the system in which the portal stores points."""
-_BROKEN = (requests.RequestException, TimeoutError, ValueError, KeyError, TypeError, AttributeError)
+_FAILURES = (
+    requests.RequestException,
+    TimeoutError,
+    ValueError,
+    KeyError,
+    TypeError,
+    AttributeError,
+)
 _OPERATORS = re.compile(r'[\\:!(){}\[\]^?+"~*&|]')
 """Characters that the API strips or reads as query syntax; it returns 400 if nothing is left."""
 
@@ -39,7 +46,7 @@ class Kartverket:
     def __init__(self, url: str, seconds: float) -> None:
         self._url = url.rstrip("/")
         self._seconds = seconds
-        self._seats: CapacityLimiter | None = None
+        self._limiter: CapacityLimiter | None = None
         self._paused_until = float("-inf")
 
     async def find(self, query: AddressQuery) -> AddressAnswer:
@@ -52,20 +59,20 @@ class Kartverket:
         try:
             async with asyncio.timeout(self._seconds):
                 return _answer(await self._get(*search))
-        except _BROKEN as problem:
+        except _FAILURES as problem:
             if not _is_bad_request(problem):
                 self._paused_until = clock.monotonic() + pause_after(problem, PAUSE_SECONDS)
             log.warning("addresses_unavailable", problem=type(problem).__name__)
             return UNAVAILABLE
 
-    async def seconds_off(self) -> float | None:
+    async def clock_skew(self) -> float | None:
         """Return this machine's clock skew against Kartverket in seconds; None if it is
         unreachable.
         """
         try:
             async with asyncio.timeout(self._seconds):
                 return await to_thread.run_sync(self._compare_clocks, abandon_on_cancel=True)
-        except _BROKEN:
+        except _FAILURES:
             return None
 
     def _compare_clocks(self) -> float:
@@ -73,12 +80,12 @@ class Kartverket:
         return abs((parsedate_to_datetime(answer.headers["Date"]) - clock.now()).total_seconds())
 
     async def _get(self, path: str, parameters: dict[str, Any]) -> dict[str, Any]:
-        self._seats = self._seats or CapacityLimiter(AT_ONCE)
+        self._limiter = self._limiter or CapacityLimiter(MAX_CONCURRENT)
 
         def get() -> dict[str, Any]:
             answer = requests.get(
                 f"{self._url}/{path}",
-                params=parameters | EVERY_SEARCH,
+                params=parameters | COMMON_PARAMETERS,
                 headers={"Accept": "application/json"},
                 timeout=(self._seconds / 3, self._seconds * 2 / 3),
                 allow_redirects=False,
@@ -87,7 +94,7 @@ class Kartverket:
             found: dict[str, Any] = answer.json()
             return found
 
-        return await to_thread.run_sync(get, abandon_on_cancel=True, limiter=self._seats)
+        return await to_thread.run_sync(get, abandon_on_cancel=True, limiter=self._limiter)
 
 
 def _is_bad_request(problem: Exception) -> bool:

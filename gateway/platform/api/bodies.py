@@ -15,7 +15,7 @@ from fastapi import Body, Depends, Path, Request
 from fastapi.exceptions import RequestValidationError
 from pydantic import BaseModel, ValidationError, create_model
 
-from gateway.platform.api.json_types import TYPES_OF_JSON
+from gateway.platform.api.json_types import STRICT_JSON
 from gateway.platform.session import Caller
 from services.chassis.messages import Message
 
@@ -24,13 +24,13 @@ Filled = Mapping[str, Callable[[Caller], Any]]
 PathId = Annotated[str, Path(max_length=100)]
 
 
-def _validate(asked: type[BaseModel], values: Mapping[str, Any]) -> BaseModel:
+def _validate(request_type: type[BaseModel], values: Mapping[str, Any]) -> BaseModel:
     """Validate the complete request, including path parameters, against the contract model.
 
     Raises RequestValidationError, as FastAPI does for an invalid body.
     """
     try:
-        return asked.model_validate(values)
+        return request_type.model_validate(values)
     except ValidationError as problem:
         raise RequestValidationError(
             [
@@ -41,36 +41,38 @@ def _validate(asked: type[BaseModel], values: Mapping[str, Any]) -> BaseModel:
 
 
 @cache
-def body_model(asked: type[BaseModel], without: frozenset[str]) -> type[BaseModel]:
+def body_model(request_type: type[BaseModel], without: frozenset[str]) -> type[BaseModel]:
     """Derive the model of an HTTP body from a contract request, omitting the `without` fields."""
     fields: dict[str, Any] = {
         name: (field.annotation, field)
-        for name, field in asked.model_fields.items()
+        for name, field in request_type.model_fields.items()
         if name not in without
     }
-    return create_model(_name_of(asked, without), __base__=Message, __doc__=asked.__doc__, **fields)
+    return create_model(
+        _name_of(request_type, without), __base__=Message, __doc__=request_type.__doc__, **fields
+    )
 
 
-_TAKEN: dict[str, frozenset[str]] = {}
+_SCHEMA_NAMES: dict[str, frozenset[str]] = {}
 
 
-def _name_of(asked: type[BaseModel], without: frozenset[str]) -> str:
+def _name_of(request_type: type[BaseModel], without: frozenset[str]) -> str:
     """Return a unique schema name, since one contract request can yield several body models."""
-    name = f"{asked.__name__}Body"
-    if _TAKEN.setdefault(name, without) == without:
+    name = f"{request_type.__name__}Body"
+    if _SCHEMA_NAMES.setdefault(name, without) == without:
         return name
     left_out = "".join(field.title().replace("_", "") for field in sorted(without))
     return f"{name}Without{left_out}" if left_out else f"Whole{name}"
 
 
-def from_body(asked: type[BaseModel], *path: str, fill: Filled | None = None) -> Any:
+def from_body(request_type: type[BaseModel], *path: str, fill: Filled | None = None) -> Any:
     """Return a FastAPI dependency that builds a contract request from the HTTP request.
 
     `path` names the fields taken from the URL path, and `fill` maps fields to functions of the
     caller. The body is optional if it has no required field.
     """
     filled = dict(fill or {})
-    model = body_model(asked, frozenset((*path, *filled)))
+    model = body_model(request_type, frozenset((*path, *filled)))
     optional = not any(field.is_required() for field in model.model_fields.values())
 
     async def build(http: Request, **given: Any) -> BaseModel:  # async, to avoid a worker thread
@@ -78,7 +80,7 @@ def from_body(asked: type[BaseModel], *path: str, fill: Filled | None = None) ->
         values = body.model_dump(exclude_unset=True) if body is not None else {}
         caller: Caller = http.scope["caller"][1]
         values |= given | {name: value(caller) for name, value in filled.items()}
-        return _validate(asked, values)
+        return _validate(request_type, values)
 
     keyword = inspect.Parameter.KEYWORD_ONLY
     parameters = [
@@ -90,7 +92,7 @@ def from_body(asked: type[BaseModel], *path: str, fill: Filled | None = None) ->
             inspect.Parameter(
                 "body",
                 keyword,
-                annotation=Annotated[model | None if optional else model, TYPES_OF_JSON, Body()],
+                annotation=Annotated[model | None if optional else model, STRICT_JSON, Body()],
                 default=None if optional else inspect.Parameter.empty,
             )
         )

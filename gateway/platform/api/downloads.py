@@ -22,18 +22,18 @@ from services.documents.contract.types import OpenDocument
 _RANGE = re.compile(r"bytes=(\d{0,18})-(\d{0,18})")
 _SAFE_NAME = re.compile(r"[^A-Za-z0-9._ -]")
 SANDBOX = "sandbox; default-src 'none'"
-KEPT_SECONDS = 3600
+THUMBNAIL_CACHE_SECONDS = 3600
 
 
 @dataclass(frozen=True)
-class Span:
+class ByteRange:
     """A byte range: start offset and length."""
 
     start: int
     length: int
 
 
-def span_of(wanted: str | None, size: int) -> Span | None:
+def parse_range(wanted: str | None, size: int) -> ByteRange | None:
     """Parse a single-range `Range` header. Return None (whole file) if it is absent or malformed.
 
     Raises RangeNotSatisfiable for a range outside the file.
@@ -52,7 +52,7 @@ def span_of(wanted: str | None, size: int) -> Span | None:
             return None
     if start >= size or length <= 0:
         raise RangeNotSatisfiable(size=size)
-    return Span(start, length)
+    return ByteRange(start, length)
 
 
 def disposition(filename: str) -> str:
@@ -72,7 +72,7 @@ async def download(
     etag = f'"{opened.sha256}"'
     if unchanged_since is not None and unchanged_since != etag:
         wanted = None
-    span = span_of(wanted, opened.size)
+    span = parse_range(wanted, opened.size)
     start, length = (span.start, span.length) if span else (0, opened.size)
     try:
         chunks: Iterator[bytes] = await to_thread.run_sync(objects.get, opened.key, start, length)
@@ -93,17 +93,19 @@ async def download(
     )
 
 
-def playable(sound: bytes, wanted: str | None) -> Response:
+def audio_response(sound: bytes, wanted: str | None) -> Response:
     """Return a WAV response with range support, which Safari requires to play audio."""
     headers = {"Accept-Ranges": "bytes", "Cache-Control": "private, no-store"}
-    if span := span_of(wanted, len(sound)):
+    if span := parse_range(wanted, len(sound)):
         end = span.start + span.length
         headers["Content-Range"] = f"bytes {span.start}-{end - 1}/{len(sound)}"
         sound = sound[span.start : end]
     return Response(sound, 206 if span else 200, headers=headers, media_type="audio/wav")
 
 
-async def seen_page(objects: ObjectStore, key: str, size: PageSize, *, is_kept: bool) -> Response:
+async def page_preview_response(
+    objects: ObjectStore, key: str, size: PageSize, *, is_kept: bool
+) -> Response:
     """Return a document page as an image or as text. Raises PageNotFound if it is not stored.
 
     Browser caching is meant only for list thumbnails, which are too small to read.
@@ -115,7 +117,9 @@ async def seen_page(objects: ObjectStore, key: str, size: PageSize, *, is_kept: 
     except NoSuchObject:
         raise PageNotFound from None
     headers = {
-        "Cache-Control": f"private, max-age={KEPT_SECONDS}" if is_kept else "private, no-store",
+        "Cache-Control": f"private, max-age={THUMBNAIL_CACHE_SECONDS}"
+        if is_kept
+        else "private, no-store",
         "Content-Security-Policy": SANDBOX,
     }
     media_type = "text/plain" if size == "text" else "image/webp"

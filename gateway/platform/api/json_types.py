@@ -12,7 +12,7 @@ from pydantic_core import CoreSchema, core_schema
 
 
 @dataclass(frozen=True)
-class TypesOfJson:
+class StrictJson:
     """An annotation that makes pydantic validate a request body in strict JSON mode.
 
     FastAPI passes values that are already parsed, and plain strict mode would then reject date
@@ -24,11 +24,11 @@ class TypesOfJson:
     ) -> CoreSchema:
         """Wrap the model's schema in the strict JSON validator."""
         return core_schema.no_info_before_validator_function(
-            _Strictly(source).read, handler(source)
+            _StrictValidator(source).read, handler(source)
         )
 
 
-class _Strictly:
+class _StrictValidator:
     def __init__(self, asked: Any) -> None:
         self._asked = asked
 
@@ -47,4 +47,4 @@ class _Strictly:
         return self._adapter.validate_json(json.dumps(value), strict=True)
 
 
-TYPES_OF_JSON = TypesOfJson()
+STRICT_JSON = StrictJson()

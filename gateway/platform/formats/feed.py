@@ -15,7 +15,7 @@ from fastapi import Response
 from services.chassis.text import clean_text
 
 MEDIA_TYPE = "application/rss+xml"
-ANSWERS: dict[int | str, dict[str, Any]] = {200: {"content": {MEDIA_TYPE: {}}}}
+RESPONSES: dict[int | str, dict[str, Any]] = {200: {"content": {MEDIA_TYPE: {}}}}
 """The OpenAPI `responses` entry of a feed route."""
 
 

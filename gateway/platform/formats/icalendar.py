@@ -14,7 +14,7 @@ from urllib.parse import urlsplit
 
 from services.chassis.text import clean_text
 
-OCTETS = 75
+MAX_LINE_OCTETS = 75
 """Maximum length of an iCalendar line, in bytes."""
 OSLO = """\
 BEGIN:VTIMEZONE
@@ -116,7 +116,7 @@ def _folded(line: str) -> bytes:
     pieces, piece = [], b""
     for letter in line:
         octets = letter.encode()
-        if len(piece) + len(octets) > OCTETS:
+        if len(piece) + len(octets) > MAX_LINE_OCTETS:
             pieces.append(piece)
             piece = b" "
         piece += octets

@@ -11,15 +11,15 @@ from services.chassis.clock import OSLO
 
 MEDIA_TYPE = "text/csv"
 BOM = "\ufeff"
-_RUN = ("=", "+", "-", "@", "\t", "\r", "\n", "＝", "＋", "－", "＠")
+_FORMULA_PREFIXES = ("=", "+", "-", "@", "\t", "\r", "\n", "＝", "＋", "－", "＠")
 """Prefixes that spreadsheets treat as a formula, including full-width forms (OWASP CSV
 injection).
 """
 
 
-def harmless(text: str) -> str:
+def escape_formula(text: str) -> str:
     """Prevent CSV injection by prefixing an apostrophe to a cell that looks like a formula."""
-    return f"'{text}" if text.lstrip(" ").startswith(_RUN) else text
+    return f"'{text}" if text.lstrip(" ").startswith(_FORMULA_PREFIXES) else text
 
 
 def local(instant: datetime | None) -> str:
@@ -31,5 +31,5 @@ def lines(rows: Iterable[list[str]]) -> str:
     """Render rows as CSV text, with formulas escaped."""
     content = io.StringIO()
     writer = csv.writer(content, delimiter=";", lineterminator="\r\n")
-    writer.writerows([harmless(cell) for cell in row] for row in rows)
+    writer.writerows([escape_formula(cell) for cell in row] for row in rows)
     return content.getvalue()

@@ -13,15 +13,15 @@ from services.documents.contract.parts import MOST_PHOTO_BYTES
 
 KIBIBYTE = 1024
 MEBIBYTE = 1024 * KIBIBYTE
-STRANGERS_LIMIT = 64 * KIBIBYTE
+ANONYMOUS_LIMIT = 64 * KIBIBYTE
 """Body size limit for anonymous requests: login, registration and emergency reports."""
 JSON_LIMIT = 1 * MEBIBYTE
 PART_LIMIT = 8 * MEBIBYTE
 FORM_LIMIT = 64 * MEBIBYTE
 """Body size limit for a page's multipart form, including uploads without JavaScript."""
-PIECE_SECONDS = 30.0
+CHUNK_SECONDS = 30.0
 """Longest pause between body chunks, in seconds; allows for brief loss of mobile coverage."""
-STRANGERS_SECONDS = 60.0
+ANONYMOUS_SECONDS = 60.0
 """Seconds within which an anonymous request's whole body must arrive."""
 ALLOWED = "body_allowed"
 _FILES = {
@@ -34,7 +34,7 @@ PHOTO_LIMIT = MOST_PHOTO_BYTES + 4 * KIBIBYTE
 
 
 @dataclass
-class Allowed:
+class BodyAllowance:
     """The size limit and deadline of one request's body, and the bytes received so far."""
 
     most_bytes: int
@@ -48,7 +48,7 @@ class Allowed:
         """Timeout for the next chunk; None once the body is complete and only a disconnect
         remains.
         """
-        return None if self.complete else min(PIECE_SECONDS, self.until - clock.monotonic())
+        return None if self.complete else min(CHUNK_SECONDS, self.until - clock.monotonic())
 
     def ensure_room(self) -> None:
         """Raise BodyTooLarge if the bytes received exceed the limit."""
@@ -64,7 +64,7 @@ def limit_of(scope: Scope) -> int:
     if path.startswith("/api/"):
         return PART_LIMIT if _is_part(scope) else _FILES.get(path, JSON_LIMIT)
     if path.startswith("/hooks/"):
-        return STRANGERS_LIMIT
+        return ANONYMOUS_LIMIT
     return FORM_LIMIT if _is_multipart(scope) else JSON_LIMIT
 
 
@@ -83,19 +83,19 @@ def _is_multipart(scope: Scope) -> bool:
     return content_type.startswith(b"multipart/form-data")
 
 
-def limit_stranger(scope: Scope) -> None:
+def limit_anonymous(scope: Scope) -> None:
     """Apply the anonymous size and time limits. Raises BodyTooLarge if `Content-Length` is over.
 
     File parts and incident photos retain their own limits, since neither needs a session.
     """
-    allowed: Allowed | None = scope.get(ALLOWED)
+    allowed: BodyAllowance | None = scope.get(ALLOWED)
     if allowed is not None and not (_is_part(scope) or _is_photo(scope)):
-        allowed.most_bytes = min(allowed.most_bytes, STRANGERS_LIMIT)
-        allowed.until = clock.monotonic() + STRANGERS_SECONDS
-        ensure_stated(scope, allowed.most_bytes)
+        allowed.most_bytes = min(allowed.most_bytes, ANONYMOUS_LIMIT)
+        allowed.until = clock.monotonic() + ANONYMOUS_SECONDS
+        check_content_length(scope, allowed.most_bytes)
 
 
-def ensure_stated(scope: Scope, limit: int) -> None:
+def check_content_length(scope: Scope, limit: int) -> None:
     """Raise BodyTooLarge if `Content-Length` exceeds the limit."""
     for name, value in scope["headers"]:
         if name == b"content-length" and value.isdigit() and int(value) > limit:

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from gateway.platform.limits.late_answers import LateAnswers
+from gateway.platform.limits.late_answers import Tarpit
 from gateway.platform.limits.rates import Rate
 from gateway.settings import GatewaySettings
 from services.chassis.messages import Actor
@@ -33,10 +33,10 @@ class CallerRates:
         self._refusals = Rate(
             at_once=settings.refusals_at_once, a_minute=settings.refusals_a_minute
         )
-        self.late = LateAnswers(self._refusals)
+        self.late = Tarpit(self._refusals)
         """Response delay for addresses with many refused requests or over ten emergency reports."""
 
-    def count_stranger(self, address: str, *, writes: bool) -> None:
+    def count_anonymous(self, address: str, *, writes: bool) -> None:
         """Count an anonymous request. Raises TooManyRequests."""
         (self._writes if writes else self._reads).count(address)
 

@@ -8,12 +8,12 @@ from collections import Counter
 from gateway.platform.limits.rates import Rate
 from gateway.platform.refusals import TooManyRequests
 
-LATE_SECONDS = 4.0
-MOST_WAITING = 20
+DELAY_SECONDS = 4.0
+MAX_WAITING = 20
 """Maximum delayed responses per address. Each holds a connection, so further ones are immediate."""
 
 
-class LateAnswers:
+class Tarpit:
     """A tarpit for refused requests. Successful requests from the same address are not delayed."""
 
     def __init__(self, rate: Rate) -> None:
@@ -27,13 +27,13 @@ class LateAnswers:
         try:
             self._rate.count(address)
         except TooManyRequests:
-            if self._waiting[address] < MOST_WAITING:
+            if self._waiting[address] < MAX_WAITING:
                 await self._wait(address)
 
     async def _wait(self, address: str) -> None:
         self._waiting[address] += 1
         try:
-            await asyncio.sleep(LATE_SECONDS)
+            await asyncio.sleep(DELAY_SECONDS)
         finally:
             self._waiting[address] -= 1
             if not self._waiting[address]:

@@ -13,9 +13,9 @@ from dataclasses import dataclass
 from gateway.platform.refusals import TooManyRequests
 from services.chassis import clock
 
-MOST_REMEMBERED = 20_000
-_EVERYBODY_ELSE = ""
-_SHARE_TOLD = 20
+MAX_BUCKETS = 20_000
+_OVERFLOW_BUCKET = ""
+_SHARING_DIVISOR = 20
 """A caller's count is shared with other gateways once it reaches 1/20 of the burst size."""
 
 
@@ -23,50 +23,50 @@ _SHARE_TOLD = 20
 class _Bucket:
     spent: float
     at: float
-    untold: int = 0
+    unshared: int = 0
 
 
 class Rate:
     """A rate limit: a burst of `at_once` requests, then `a_minute` requests per minute."""
 
-    def __init__(self, *, at_once: int, a_minute: float, most: int = MOST_REMEMBERED) -> None:
+    def __init__(self, *, at_once: int, a_minute: float, most: int = MAX_BUCKETS) -> None:
         self._at_once = at_once
         self._refill_seconds = 60.0 / a_minute
         self._most = most
         self._buckets: OrderedDict[str, _Bucket] = OrderedDict()
-        self._to_tell: set[str] = set()
+        self._to_share: set[str] = set()
 
     def count(self, who: str) -> None:
         """Count one request. Over the limit, raise TooManyRequests (with a retry time) instead."""
         name, bucket = self._refilled_bucket(who)
         self._ensure_room(bucket)
         bucket.spent += 1
-        bucket.untold += 1
-        if bucket.untold * _SHARE_TOLD >= self._at_once:
-            self._to_tell.add(name)
-        self._keep(name, bucket)
+        bucket.unshared += 1
+        if bucket.unshared * _SHARING_DIVISOR >= self._at_once:
+            self._to_share.add(name)
+        self._store(name, bucket)
 
     def ensure_room(self, who: str) -> None:
         """Raise TooManyRequests if one more request would exceed the limit, without counting it."""
         self._ensure_room(self._refilled_bucket(who)[1])
 
-    def take_untold(self) -> dict[str, int]:
+    def take_unshared(self) -> dict[str, int]:
         """Return and reset the counts not yet shared with other gateways, for heavy callers
         only.
         """
-        untold = {}
-        for name in self._to_tell:
+        unshared = {}
+        for name in self._to_share:
             if bucket := self._buckets.get(name):
-                untold[name], bucket.untold = bucket.untold, 0
-        self._to_tell.clear()
-        return untold
+                unshared[name], bucket.unshared = bucket.unshared, 0
+        self._to_share.clear()
+        return unshared
 
     def add(self, spent: Mapping[str, int]) -> None:
         """Add counts reported by another gateway, capped at the burst size."""
         for who, times in spent.items():
             name, bucket = self._refilled_bucket(who)
             bucket.spent = min(bucket.spent + times, self._at_once)
-            self._keep(name, bucket)
+            self._store(name, bucket)
 
     def _ensure_room(self, bucket: _Bucket) -> None:
         over = bucket.spent + 1 - self._at_once
@@ -82,7 +82,7 @@ class Rate:
             oldest, longest_silent = next(iter(self._buckets.items()))
             self._refill(longest_silent, now)
             if longest_silent.spent:
-                who = _EVERYBODY_ELSE
+                who = _OVERFLOW_BUCKET
             else:
                 del self._buckets[oldest]
         bucket = self._buckets.get(who) or _Bucket(0.0, now)
@@ -93,6 +93,6 @@ class Rate:
         bucket.spent = max(0.0, bucket.spent - (now - bucket.at) / self._refill_seconds)
         bucket.at = now
 
-    def _keep(self, name: str, bucket: _Bucket) -> None:
+    def _store(self, name: str, bucket: _Bucket) -> None:
         self._buckets[name] = bucket
         self._buckets.move_to_end(name)

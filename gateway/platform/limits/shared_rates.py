@@ -21,10 +21,10 @@ _SPENT = TypeAdapter(Spent)
 class Peers(Protocol):
     """A broadcast channel to the installation's other gateways."""
 
-    def tell_peers(self, body: bytes) -> None:
+    def publish_to_peers(self, body: bytes) -> None:
         """Send a message to the running gateways. It is dropped if the broker is down."""
 
-    def peers(self, on_told: Callable[[bytes], None]) -> None:
+    def peers(self, callback: Callable[[bytes], None]) -> None:
         """Register a callback for messages from other gateways."""
 
 
@@ -34,21 +34,21 @@ class SharedRates:
     def __init__(self, rates: CallerRates, peers: Peers) -> None:
         self._rates = rates.by_name
         self._peers = peers
-        peers.peers(self.on_told)
+        peers.peers(self.on_peer_message)
 
     async def run(self) -> None:
         """Broadcast the counts every half second until cancelled."""
         while True:
             await asyncio.sleep(EVERY_SECONDS)
-            self.tell()
+            self.broadcast()
 
-    def tell(self) -> None:
+    def broadcast(self) -> None:
         """Send the unshared counts to the other gateways, if there are any."""
-        spent = {name: rate.take_untold() for name, rate in self._rates.items()}
+        spent = {name: rate.take_unshared() for name, rate in self._rates.items()}
         if any(spent.values()):
-            self._peers.tell_peers(_SPENT.dump_json(spent))
+            self._peers.publish_to_peers(_SPENT.dump_json(spent))
 
-    def on_told(self, body: bytes) -> None:
+    def on_peer_message(self, body: bytes) -> None:
         """Add another gateway's counts, ignoring limits that this release does not have."""
         try:
             spent = _SPENT.validate_json(body)

@@ -8,7 +8,7 @@ from dataclasses import replace
 
 from gateway.platform.live.stream import Stream
 from gateway.platform.live.streams import Streams
-from gateway.platform.live.topics import Concern, Note, case_note
+from gateway.platform.live.topics import CaseAudience, Note, case_note
 from gateway.platform.rpc import CallFailed, RemoteRefusal
 from gateway.platform.session.check import SessionCheck
 from gateway.platform.state import Gateway
@@ -89,6 +89,6 @@ async def _resolve(gateway: Gateway, stream: Stream) -> None:
             continue  # a former firm's view omits the current owner
         active = {party.firm.firm_id for party in case.parties if party.state == "active"}
         draft = case.status == "draft"
-        concern = Concern(case.firm.firm_id, case.utility, draft, frozenset(active))
+        concern = CaseAudience(case.firm.firm_id, case.utility, draft, frozenset(active))
         gateway.part(Streams).learn(case_id, concern)
         stream.push(case_note(case_id, sequence))

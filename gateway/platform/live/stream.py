@@ -9,7 +9,7 @@ from dataclasses import dataclass, field
 from gateway.platform.live.topics import Note
 from gateway.platform.session.caller import Caller
 
-MOST_WAITING = 500
+MAX_PENDING = 500
 
 
 @dataclass(eq=False)
@@ -30,7 +30,7 @@ class Stream:
         """Queue a note for the browser."""
         self._waiting[note.key] = note
         self._waiting.move_to_end(note.key)
-        if len(self._waiting) > MOST_WAITING:
+        if len(self._waiting) > MAX_PENDING:
             self._waiting.clear()
             self._waiting["resync"] = Note("resync", {}, "resync")
         self._woken.set()
@@ -38,7 +38,7 @@ class Stream:
     def resolve_later(self, case_id: str, sequence: int) -> None:
         """Defer a document event until the owner of its case has been looked up."""
         self.unresolved[case_id] = sequence
-        if len(self.unresolved) > MOST_WAITING:
+        if len(self.unresolved) > MAX_PENDING:
             self.unresolved.popitem(last=False)
         self._woken.set()
 

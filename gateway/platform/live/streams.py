@@ -5,14 +5,20 @@ from __future__ import annotations
 from collections import OrderedDict
 
 from gateway.platform.live.stream import Stream
-from gateway.platform.live.topics import DOCUMENT_TYPES, Concern, case_note, concern_of, topic_note
+from gateway.platform.live.topics import (
+    DOCUMENT_TYPES,
+    CaseAudience,
+    case_audience_of,
+    case_note,
+    topic_note,
+)
 from gateway.platform.metrics import EVENT_STREAMS
 from gateway.platform.session.caller import Caller
 from services.cases.contract.events.firms_on_case import FirmChangedOnCase, PartyEnded
 from services.chassis.messages import Envelope
 from services.identity.contract.events.sessions import SessionEnded
 
-MOST_CASES = 50_000
+MAX_CACHED_CASES = 50_000
 ENDINGS = frozenset({FirmChangedOnCase.type_name(), PartyEnded.type_name()})
 """Events that remove a firm from a case. That firm gets a last note, so its open pages refresh."""
 
@@ -22,7 +28,7 @@ class Streams:
 
     def __init__(self) -> None:
         self._open: dict[str, Stream] = {}
-        self._concerns: OrderedDict[str, Concern] = OrderedDict()
+        self._concerns: OrderedDict[str, CaseAudience] = OrderedDict()
 
     def open(self, caller: Caller) -> Stream:
         """Open a stream for a signed-in caller."""
@@ -48,11 +54,11 @@ class Streams:
         for stream in list(self._open.values()):
             stream.end(why)
 
-    def learn(self, case_id: str, concern: Concern) -> None:
+    def learn(self, case_id: str, concern: CaseAudience) -> None:
         """Cache who may see a case, evicting the oldest entry if the cache is full."""
         self._concerns[case_id] = concern
         self._concerns.move_to_end(case_id)
-        if len(self._concerns) > MOST_CASES:
+        if len(self._concerns) > MAX_CACHED_CASES:
             self._concerns.popitem(last=False)
 
     def on_event(self, envelope: Envelope) -> None:
@@ -63,19 +69,19 @@ class Streams:
                 ended.end("signed_out")
             return
         before = self._concerns.get(envelope.aggregate)
-        concern = concern_of(envelope)
+        concern = case_audience_of(envelope)
         if concern is not None:
             self.learn(envelope.aggregate, concern)
         about_case = concern is not None or envelope.type in DOCUMENT_TYPES
         for stream in self._open.values():
             if about_case:
-                self._tell(stream, envelope)
+                self._push_case_note(stream, envelope)
                 if envelope.type in ENDINGS and before and before.is_of(stream.caller.actor):
                     stream.push(case_note(envelope.aggregate, envelope.sequence))
             elif note := topic_note(envelope, stream.caller.actor):
                 stream.push(note)
 
-    def _tell(self, stream: Stream, envelope: Envelope) -> None:
+    def _push_case_note(self, stream: Stream, envelope: Envelope) -> None:
         actor = stream.caller.actor
         concern = self._concerns.get(envelope.aggregate)
         if concern is None:

@@ -80,7 +80,7 @@ _TOPICS: dict[str, tuple[str, Audience, str]] = {
 
 
 @dataclass(frozen=True)
-class Concern:
+class CaseAudience:
     """The firms and utility that may see a case. A draft is visible only to its firms."""
 
     firm_id: str
@@ -132,12 +132,12 @@ def topic_note(envelope: Envelope, actor: Actor) -> Note | None:
     return Note(name, {field: subject}, f"{name}:{subject}")
 
 
-def concern_of(envelope: Envelope) -> Concern | None:
+def case_audience_of(envelope: Envelope) -> CaseAudience | None:
     """Return who may see the case in an event from the cases service; None for other events."""
     firm = envelope.data.get("firm")
     if envelope.source != "cases" or not isinstance(firm, dict):
         return None
-    return Concern(
+    return CaseAudience(
         firm_id=str(firm.get("firm_id", "")),
         utility=envelope.utility,
         draft=envelope.data.get("status") == "draft",

@@ -12,11 +12,11 @@ from contextlib import asynccontextmanager
 
 from gateway.platform.rpc.failures import ServiceUnavailable
 
-AT_ONCE = 4
+MAX_CONCURRENT = 4
 """Concurrent expensive calls per service: enough to occupy both of its password hashing slots."""
-MOST_WAITING = 50
+MAX_WAITING = 50
 LONGEST_WAIT_SECONDS = 4.0
-COME_BACK_SECONDS = 3
+RETRY_AFTER_SECONDS = 3
 
 
 class ConcurrencyLimiter:
@@ -24,20 +24,20 @@ class ConcurrencyLimiter:
 
     def __init__(self, service: str) -> None:
         self._service = service
-        self._slots = asyncio.Semaphore(AT_ONCE)
+        self._slots = asyncio.Semaphore(MAX_CONCURRENT)
         self._waiting = 0
 
     @asynccontextmanager
     async def slot(self) -> AsyncIterator[None]:
         """Hold a slot for one call. Raises ServiceUnavailable if the queue is full or too slow."""
-        if self._slots.locked() and self._waiting >= MOST_WAITING:
-            raise ServiceUnavailable(self._service, COME_BACK_SECONDS)
+        if self._slots.locked() and self._waiting >= MAX_WAITING:
+            raise ServiceUnavailable(self._service, RETRY_AFTER_SECONDS)
         self._waiting += 1
         try:
             async with asyncio.timeout(LONGEST_WAIT_SECONDS):
                 await self._slots.acquire()
         except TimeoutError:
-            raise ServiceUnavailable(self._service, COME_BACK_SECONDS) from None
+            raise ServiceUnavailable(self._service, RETRY_AFTER_SECONDS) from None
         finally:
             self._waiting -= 1
         try:

@@ -32,7 +32,7 @@ from services.chassis.messages import Envelope, FieldError, Request
 log = logger(__name__)
 Reply = TypeVar("Reply", bound=BaseModel)
 EXCHANGE = "nameko-rpc"
-MOST_WAITING = 2000
+MAX_PENDING_CALLS = 2000
 
 
 class Answer(BaseModel, Generic[Reply]):
@@ -93,14 +93,14 @@ class Services:
         """
         self._subscription.on_event.append(on_event)
 
-    def peers(self, on_told: Callable[[bytes], None]) -> None:
+    def peers(self, callback: Callable[[bytes], None]) -> None:
         """Register a callback for messages from other gateways."""
-        self._subscription.on_peer.append(on_told)
+        self._subscription.on_peer.append(callback)
 
-    def tell_peers(self, body: bytes) -> None:
+    def publish_to_peers(self, body: bytes) -> None:
         """Send a message to all other gateways. It is dropped if the broker is down."""
         if self._calls is not None and self._calls.is_open:
-            self._subscription.tell_peers(self._calls, body)
+            self._subscription.publish_to_peers(self._calls, body)
 
     @property
     def connected(self) -> bool:
@@ -137,7 +137,7 @@ class Services:
         self, service: str, operation: str, body: str, headers: dict[str, str], seconds: float
     ) -> bytes:
         channel = self._calls
-        if channel is None or not channel.is_open or len(self._waiting) >= MOST_WAITING:
+        if channel is None or not channel.is_open or len(self._waiting) >= MAX_PENDING_CALLS:
             raise ServiceUnavailable(service)
         correlation_id = uuid4().hex
         future: asyncio.Future[bytes] = asyncio.get_running_loop().create_future()

@@ -18,7 +18,7 @@ from services.chassis.metrics import EVENTS_REJECTED
 log = logger(__name__)
 SERVICES = ("identity", "cases", "documents", "notify")
 PEERS_EXCHANGE = "gateway.peers"
-MOST_HELD = 10_000
+MAX_QUEUE_LENGTH = 10_000
 
 
 class Subscription:
@@ -35,7 +35,7 @@ class Subscription:
         """Declare the queue and consume it on a new channel. Raises AMQPError, TimeoutError."""
         channel = await open_channel(connection)
         self._name = f"gateway.events.{uuid4().hex}"
-        limit = {"x-max-length": MOST_HELD}
+        limit = {"x-max-length": MAX_QUEUE_LENGTH}
         await channel.call(
             "queue_declare", self._name, exclusive=True, auto_delete=True, arguments=limit
         )
@@ -45,7 +45,7 @@ class Subscription:
         await channel.call("basic_consume", self._name, self.on_message, auto_ack=True)
         return channel
 
-    def tell_peers(self, channel: AsyncChannel, body: bytes) -> None:
+    def publish_to_peers(self, channel: AsyncChannel, body: bytes) -> None:
         """Publish a message to all other gateways."""
         channel.raw.basic_publish(PEERS_EXCHANGE, self._name, body)
 
@@ -65,9 +65,9 @@ class Subscription:
             return
         self._pass_on(self.on_event, envelope)
 
-    def _pass_on(self, listeners: list[Callable[[Any], None]], told: Any) -> None:
+    def _pass_on(self, listeners: list[Callable[[Any], None]], message: Any) -> None:
         for listener in listeners:
             try:
-                listener(told)
+                listener(message)
             except Exception:
                 log.exception("listener_failed")

@@ -16,7 +16,7 @@ from fastapi import Depends, Request, Response
 from fastapi.dependencies.models import Dependant
 from fastapi.routing import APIRoute
 
-from gateway.platform.limits.body_allowance import limit_stranger
+from gateway.platform.limits.body_allowance import limit_anonymous
 from gateway.platform.refusals import BodyNotJson, PageNotFound, TooManyFields
 from gateway.platform.session.caller import Caller
 from gateway.platform.session.csrf import SAFE_METHODS
@@ -26,16 +26,16 @@ from gateway.platform.state import gateway_of
 from gateway.settings import Portal
 from services.chassis.messages import RoleMissing
 
-_FREE = ("/static/",)
+_UNLIMITED_PATHS = ("/static/",)
 """Path prefixes exempt from rate limits: static files, of which every page loads several."""
 _ESCAPED_NUL = re.compile(r"(?<!\\)(?:\\\\)*\\u0000")
 _FIELD = re.compile(r'"\s*:')
-MOST_FIELDS = 5000
+MAX_FIELDS = 5000
 """Maximum fields in a JSON body; enough for a form of 300 rows.
 
 Each unknown field costs an error.
 """
-STRANGERS_FIELDS = 200
+MAX_ANONYMOUS_FIELDS = 200
 Audience = Literal["public", "signed_in", "contractor", "operator"]
 
 
@@ -79,10 +79,10 @@ class Access:
             any_origin=self.any_origin,
         )
         if caller.session is None:
-            limit_stranger(request.scope)
-            if self.look and not request.url.path.startswith(_FREE):
+            limit_anonymous(request.scope)
+            if self.look and not request.url.path.startswith(_UNLIMITED_PATHS):
                 writes = request.method not in SAFE_METHODS
-                rates.count_stranger(caller.address, writes=writes)
+                rates.count_anonymous(caller.address, writes=writes)
         elif caller.session.scopes is None:
             rates.count_person(caller.actor)
         else:
@@ -131,7 +131,7 @@ async def ensure_plain_json(request: Request, most_fields: int) -> None:
     The database cannot store NUL. The check also rejects UTF-16, which the JSON parser would decode
     differently from the text checked here.
     """
-    if not _says_json(request.headers.get("content-type", "")):
+    if not _is_json_type(request.headers.get("content-type", "")):
         return
     try:
         text = (await request.body()).decode()
@@ -143,7 +143,7 @@ async def ensure_plain_json(request: Request, most_fields: int) -> None:
         raise TooManyFields(most=most_fields)
 
 
-def _says_json(content_type: str) -> bool:
+def _is_json_type(content_type: str) -> bool:
     """Return whether FastAPI parses this content type as JSON (any case, `+json` included)."""
     kind, _, subtype = content_type.partition(";")[0].strip().lower().partition("/")
     return kind == "application" and (subtype == "json" or subtype.endswith("+json"))
@@ -159,7 +159,7 @@ class AccessRoute(APIRoute):
         async def checked(request: Request) -> Response:
             callers = [await access(request) for access in demanded]
             known = any(caller.session for caller in callers)
-            await ensure_plain_json(request, MOST_FIELDS if known else STRANGERS_FIELDS)
+            await ensure_plain_json(request, MAX_FIELDS if known else MAX_ANONYMOUS_FIELDS)
             return await handle(request)
 
         return checked

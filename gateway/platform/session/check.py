@@ -21,12 +21,12 @@ from services.identity.contract.types.api_keys import API_KEY_BEGINS
 from services.identity.contract.types.login import CheckedSession
 
 FRESH_SECONDS = 3.0
-MOST_REMEMBERED = 20_000
-Question = CheckSession | CheckApiKey
+MAX_CACHED = 20_000
+CheckRequest = CheckSession | CheckApiKey
 
 
 @dataclass(frozen=True)
-class _Known:
+class _CacheEntry:
     checked: CheckedSession
     at: float
     used: bool
@@ -38,7 +38,7 @@ class SessionCheck:
 
     def __init__(self, services: Services) -> None:
         self._services = services
-        self._known: OrderedDict[str, _Known] = OrderedDict()
+        self._known: OrderedDict[str, _CacheEntry] = OrderedDict()
         self._asking: dict[str, asyncio.Task[CheckedSession]] = {}
 
     async def check(
@@ -56,11 +56,11 @@ class SessionCheck:
         session. An API key acts as a permanent contractor session. Raises RemoteRefusal
         (SessionEnded) if the session has ended, or another CallFailed.
         """
-        name = _name(secret, portal)
+        name = _cache_key(secret, portal)
         known = self._known.get(name)
         if known and clock.monotonic() - known.at <= FRESH_SECONDS and (passive or known.used):
             return known.checked
-        request: Question
+        request: CheckRequest
         if secret.startswith(API_KEY_BEGINS):
             used_from = "" if passive else address
             request = CheckApiKey(secret=secret, caller=Origin(address=used_from))
@@ -76,11 +76,11 @@ class SessionCheck:
 
     def knows(self, secret: str, portal: Portal) -> bool:
         """Return whether the secret was valid at its last check; it may have expired since."""
-        return _name(secret, portal) in self._known
+        return _cache_key(secret, portal) in self._known
 
     def forget(self, secret: str, portal: Portal) -> None:
         """Remove a session from the cache after it has changed or ended."""
-        self._known.pop(_name(secret, portal), None)
+        self._known.pop(_cache_key(secret, portal), None)
 
     def on_event(self, envelope: Envelope) -> None:
         """Evict a session that has ended, and all sessions of a firm that was merged into
@@ -95,20 +95,22 @@ class SessionCheck:
         for name in [name for name, known in self._known.items() if is_outdated(known.checked)]:
             del self._known[name]
 
-    async def _ask(self, name: str, request: Question, trace: str, *, used: bool) -> CheckedSession:
+    async def _ask(
+        self, name: str, request: CheckRequest, trace: str, *, used: bool
+    ) -> CheckedSession:
         asked_at = clock.monotonic()
         try:
             checked = await self._services.call(request, trace=trace)
         except BaseException:
             self._known.pop(name, None)
             raise
-        self._known[name] = _Known(checked, asked_at, used=used)
+        self._known[name] = _CacheEntry(checked, asked_at, used=used)
         self._known.move_to_end(name)
-        if len(self._known) > MOST_REMEMBERED:
+        if len(self._known) > MAX_CACHED:
             self._known.popitem(last=False)
         return checked
 
 
-def _name(secret: str, portal: Portal) -> str:
+def _cache_key(secret: str, portal: Portal) -> str:
     """Return the cache key of a secret: a hash, so that the secret does not outlive the request."""
     return hashlib.sha256(f"{portal}\0{secret}".encode()).hexdigest()

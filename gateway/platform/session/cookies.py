@@ -17,9 +17,9 @@ LANGUAGE = "language"
 DEVICE = "__Host-device"
 TAKEN = "__Host-taken"
 RELEASE = "release"
-_TAKEN_SECONDS = 14 * 24 * 3600
+_ACCEPTED_FORMS_SECONDS = 14 * 24 * 3600
 """Lifetime of the submitted-forms cookie; matches how long browsers store unsent input."""
-_MOST_TAKEN = 5
+_MAX_ACCEPTED_FORMS = 5
 _FORM_KEY = re.compile(r"[0-9A-Za-z-]{1,40}")
 _DEVICE_SECONDS = 400 * 24 * 3600
 """The longest cookie lifetime that browsers allow."""
@@ -33,7 +33,7 @@ def open_session(response: Response, secret: str, csrf: str) -> None:
     _remove(response, ATTEMPT)
 
 
-def know_device(response: Response, known_as: str) -> None:
+def set_device(response: Response, known_as: str) -> None:
     """Set the device cookie, which is used to detect logins from new browsers and grants no
     access.
     """
@@ -70,7 +70,7 @@ def login_attempt(request: Request) -> str:
     return attempt
 
 
-def tell_taken(request: Request, response: Response, keys: Iterable[str]) -> None:
+def set_accepted_forms(request: Request, response: Response, keys: Iterable[str]) -> None:
     """Record submitted forms' keys in a cookie, so that the page script deletes their saved input.
 
     A cookie is used because any page may be the next one loaded.
@@ -82,8 +82,8 @@ def tell_taken(request: Request, response: Response, keys: Iterable[str]) -> Non
     earlier = [each for each in known if _FORM_KEY.fullmatch(each)]
     response.set_cookie(
         TAKEN,
-        ".".join([*earlier, *new][-_MOST_TAKEN:]),
-        max_age=_TAKEN_SECONDS,
+        ".".join([*earlier, *new][-_MAX_ACCEPTED_FORMS:]),
+        max_age=_ACCEPTED_FORMS_SECONDS,
         secure=True,
         httponly=False,
         samesite="lax",
@@ -91,7 +91,7 @@ def tell_taken(request: Request, response: Response, keys: Iterable[str]) -> Non
     )
 
 
-def know_release(response: Response, version: str) -> None:
+def set_read_release(response: Response, version: str) -> None:
     """Record in a cookie the latest release whose notes were read in this browser."""
     response.set_cookie(
         RELEASE, version, max_age=_DEVICE_SECONDS, httponly=True, samesite="lax", path="/"

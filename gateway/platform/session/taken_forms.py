@@ -4,10 +4,10 @@ from __future__ import annotations
 
 from collections import OrderedDict
 
-MOST_SESSIONS = 10_000
+MAX_SESSIONS = 10_000
 
 
-class TakenForms:
+class AcceptedForms:
     """Keys of accepted forms, by session, to be reported again on the session's next request.
 
     They are held in memory only. After a restart the browser restores the typed input, and
@@ -15,15 +15,15 @@ class TakenForms:
     """
 
     def __init__(self) -> None:
-        self._untold: OrderedDict[str, list[str]] = OrderedDict()
+        self._unreported: OrderedDict[str, list[str]] = OrderedDict()
 
     def remember(self, session_id: str, key: str) -> None:
         """Record an accepted form's key, in case the response does not reach the browser."""
-        self._untold.setdefault(session_id, []).append(key)
-        self._untold.move_to_end(session_id)
-        if len(self._untold) > MOST_SESSIONS:
-            self._untold.popitem(last=False)
+        self._unreported.setdefault(session_id, []).append(key)
+        self._unreported.move_to_end(session_id)
+        if len(self._unreported) > MAX_SESSIONS:
+            self._unreported.popitem(last=False)
 
     def take(self, session_id: str) -> list[str]:
         """Remove and return the session's recorded form keys."""
-        return self._untold.pop(session_id, [])
+        return self._unreported.pop(session_id, [])

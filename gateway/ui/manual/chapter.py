@@ -17,7 +17,7 @@ _COMMENT, _END = "[//]: # (", ")"
 
 
 @dataclass(frozen=True)
-class Place:
+class Section:
     """A section of a chapter: a heading and its text. The first one has the chapter's title."""
 
     anchor: str
@@ -37,7 +37,7 @@ class Chapter:
     title: str
     text: str
     """The chapter's Markdown, in which `#` is the heading level below the title."""
-    places: tuple[Place, ...]
+    places: tuple[Section, ...]
     written_at: datetime | None = None
     """When the utility's editor wrote the chapter; None for a built-in chapter."""
     files: tuple[PublicFile, ...] = ()
@@ -72,7 +72,7 @@ def chapter_of(
             texts[-1] += f"{line}\n"
     own = ["-".join(plain_words(each)) for each in titles[1:]]
     ends = ["", *(anchors if len(anchors) == len(own) else own)]
-    places = map(Place, ends, titles, map(str.strip, texts), map(str.strip, words))
+    places = map(Section, ends, titles, map(str.strip, texts), map(str.strip, words))
     shown = [line for line in text.splitlines() if not line.startswith(_COMMENT)]
     return Chapter(slug, title, "\n".join(shown).strip(), tuple(places))
 

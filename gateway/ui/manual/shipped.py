@@ -80,7 +80,7 @@ def _pictures() -> Mapping[str, Path]:
     return {file.stem: file for file in (FOLDER / "pictures").glob("*.webp")}
 
 
-def place_of(portal: Portal, route: str) -> str:
+def section_for_route(portal: Portal, route: str) -> str:
     """Return the manual section for a route, as `chapter#heading`; empty if there is none.
 
     A route without an entry, such as a form's action, uses its nearest parent's.

@@ -48,10 +48,10 @@ class Bus:
     def events(self, on_event: Callable[[Envelope], None]) -> None:
         self._listeners.append(on_event)
 
-    def peers(self, on_told: Callable[[bytes], None]) -> None:
+    def peers(self, callback: Callable[[bytes], None]) -> None:
         """There are no other gateways."""
 
-    def tell_peers(self, body: bytes) -> None:
+    def publish_to_peers(self, body: bytes) -> None:
         """As above."""
 
     def answer(self, request: type, answer: Any) -> None:

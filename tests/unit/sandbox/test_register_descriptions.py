@@ -46,7 +46,7 @@ def without_nulls(value: Any) -> Any:
 def test_an_address_search_and_its_response(sandbox: Sandbox, query: AddressQuery) -> None:
     spec = description("kartverket-adresser.json")
     path, parameters = kartverket._search(query)
-    parameters |= kartverket.EVERY_SEARCH
+    parameters |= kartverket.COMMON_PARAMETERS
     operation = spec["paths"][f"/{path}"]["get"]
     declared = operation["parameters"]
     allowed = {

@@ -6,7 +6,7 @@ from typing import Annotated
 
 from fastapi import Body, Path, Response
 
-from gateway.platform.api.json_types import TYPES_OF_JSON
+from gateway.platform.api.json_types import STRICT_JSON
 from gateway.platform.api.router import WRITES, resource
 from gateway.platform.session import Caller, Public
 from services.chassis.messages import FieldError, InvalidRequest, Message
@@ -46,7 +46,7 @@ async def open_invitation(caller: Public, token: Token) -> OpenInvitation:
 
 @router.post("/invitations/{token}", summary="Accept an invitation")
 async def answer_invitation(
-    caller: Public, token: Token, answer: Annotated[InvitationAnswer | None, TYPES_OF_JSON] = None
+    caller: Public, token: Token, answer: Annotated[InvitationAnswer | None, STRICT_JSON] = None
 ) -> Joined | JoiningStep:
     given = answer or InvitationAnswer()
     if given.code is not None:

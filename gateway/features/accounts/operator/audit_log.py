@@ -16,7 +16,7 @@ from gateway.platform.session import Caller, operator
 from gateway.ui.forms import FAILURES, problem_for, validate
 from gateway.ui.page import page
 from gateway.ui.routes import operator_pages
-from gateway.ui.trail_labels import choices, did
+from gateway.ui.trail_labels import choices, tag_label
 from services.cases.contract.case_numbers import full_number
 from services.cases.contract.operations.reading import ListCases
 from services.chassis.messages import FieldError, InvalidRequest
@@ -75,7 +75,7 @@ async def show_audit_log(
         found=found,
         meant=meant,
         chains={(chain.service, chain.chain): chain for chain in found.chains},
-        did=did,
+        did=tag_label,
         choices=choices(caller.language),
         chosen=_name_of(typed.person, found) if _ID.fullmatch(typed.person) else "",
         query=urlencode(active),

@@ -15,7 +15,7 @@ from gateway.platform.state import gateway_of
 from gateway.ui.forms import on_refusal, read_form, submit
 from gateway.ui.page import local_path, page, redirect
 from gateway.ui.routes import shared_pages
-from gateway.ui.trail_labels import did
+from gateway.ui.trail_labels import tag_label
 from services.chassis.i18n import as_language
 from services.identity.contract.operations.people import GetMe, UpdateMe
 from services.identity.contract.operations.privacy import EraseMe
@@ -68,7 +68,9 @@ async def show_activity(
     """List the user's actions on cases, documents and messages, newest first."""
     found = await own_activity(caller, cursor)
     chains = {(chain.service, chain.chain): chain for chain in found.chains}
-    return await page(request, caller, "shared/activity.html", found=found, chains=chains, did=did)
+    return await page(
+        request, caller, "shared/activity.html", found=found, chains=chains, did=tag_label
+    )
 
 
 @router.get("/min-side/personvern")

@@ -15,7 +15,7 @@ from gateway.ui import delivery_words
 from gateway.ui.forms import on_refusal, submit
 from gateway.ui.page import page, redirect
 from gateway.ui.routes import operator_pages
-from gateway.ui.trail_labels import did
+from gateway.ui.trail_labels import tag_label
 from services.chassis.messages.housekeeping import ParkedEvent
 from services.documents.contract.folders import is_case
 from services.documents.contract.operations import GetStoredFiles
@@ -61,7 +61,7 @@ async def show_running(
         files=files,
         is_case=is_case,
         words=delivery_words,
-        did=did,
+        did=tag_label,
     )
 
 

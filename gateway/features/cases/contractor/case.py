@@ -16,7 +16,7 @@ from gateway.platform.rpc import or_none
 from gateway.platform.session import Caller, Contractor
 from gateway.ui.page import fragment, page, redirect
 from gateway.ui.routes import contractor_pages
-from gateway.ui.viewer import seen_document
+from gateway.ui.viewer import viewed_document
 from services.cases.contract.operations.drafts import CheckCase
 from services.cases.contract.types.case import CaseView
 
@@ -60,7 +60,7 @@ async def case_page(request: Request, caller: Caller, case_id: str, **more: Any)
 async def _page(request: Request, caller: Caller, data: CasePageData, **more: Any) -> Response:
     case_id = data.case.case_id
     seen, _ = await asyncio.gather(
-        seen_document(request, caller, case_id),
+        viewed_document(request, caller, case_id),
         mark_messages_read(caller, case_id, data.dialogue),
     )
     values = {**_values(caller, data), "with_items": True, "seen": seen, **more}

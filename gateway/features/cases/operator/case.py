@@ -17,11 +17,11 @@ from gateway.features.cases.versions import versions_page
 from gateway.platform.rpc import or_none
 from gateway.platform.session import Caller, operator
 from gateway.ui import delivery_words
-from gateway.ui.form_fields import holds
+from gateway.ui.form_fields import condition_holds
 from gateway.ui.forms import FAILURES, problem_for, read_form, refused_form, submit
 from gateway.ui.page import fragment, page, redirect
 from gateway.ui.routes import operator_pages
-from gateway.ui.viewer import seen_document
+from gateway.ui.viewer import viewed_document
 from services.cases.contract.operations.zones import ListCaseworkers, ListZones
 from services.cases.contract.types.case import CaseView
 from services.cases.contract.types.catalogue import CaseTypeView
@@ -78,7 +78,7 @@ async def case_page(request: Request, caller: Caller, case_id: str, **more: Any)
     """Render the case page, preserving the deficiency letter rows of a rejected form."""
     data, seen, zones, people = await asyncio.gather(
         case_page_data(caller, case_id),
-        seen_document(request, caller, case_id),
+        viewed_document(request, caller, case_id),
         or_none(caller.call(ListZones())),
         or_none(caller.call(ListCaseworkers())),
     )
@@ -188,7 +188,7 @@ def targets_of(
             [
                 (field.name, field.label)
                 for field in step.fields
-                if holds(field.shown_when, case.values) or field.name in prepared
+                if condition_holds(field.shown_when, case.values) or field.name in prepared
             ],
         )
         for step in case_type.steps

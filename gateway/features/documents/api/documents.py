@@ -12,7 +12,7 @@ from starlette.responses import StreamingResponse
 
 from gateway.features.documents.case_archive import archive
 from gateway.platform.api.bodies import PathId
-from gateway.platform.api.downloads import SANDBOX, disposition, download, seen_page
+from gateway.platform.api.downloads import SANDBOX, disposition, download, page_preview_response
 from gateway.platform.api.router import SESSION, resource
 from gateway.platform.page_previews import open_page
 from gateway.platform.session import SignedIn
@@ -169,4 +169,6 @@ async def read_page(
     size: PageSize = "page",
 ) -> Response:
     opened = await open_page(caller, document_id, page, size)
-    return await seen_page(gateway_of(http).objects, opened.key, size, is_kept=size == "small")
+    return await page_preview_response(
+        gateway_of(http).objects, opened.key, size, is_kept=size == "small"
+    )

@@ -19,7 +19,7 @@ from gateway.ui.forms import (
     with_idempotency_key,
 )
 from gateway.ui.page import page, redirect
-from gateway.ui.professions import to_choose
+from gateway.ui.professions import profession_options
 from gateway.ui.routes import contractor_pages
 from gateway.ui.uploads import upload_firm_file
 from services.documents.contract.operations import ListFirmLetters
@@ -52,7 +52,7 @@ async def show_firm(request: Request, caller: Contractor) -> Response:
         caller,
         "contractor/firm.html",
         firm=firm,
-        professions=to_choose(trades.professions, held),
+        professions=profession_options(trades.professions, held),
         under_way={change.purpose: change for change in firm.under_way},
         saved="lagret" in request.query_params,
         letters=await or_none(caller.call(ListFirmLetters())),

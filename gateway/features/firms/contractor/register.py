@@ -23,7 +23,7 @@ from gateway.ui.forms import (
     validate,
 )
 from gateway.ui.page import page, redirect
-from gateway.ui.professions import to_choose
+from gateway.ui.professions import profession_options
 from gateway.ui.routes import contractor_pages
 from services.identity.contract.operations.firms import LookUpFirm
 from services.identity.contract.operations.registration import (
@@ -171,7 +171,7 @@ async def _form_page(
         caller,
         "contractor/register.html",
         typed=typed | {"orgnr": ""} if private else typed,
-        professions=to_choose(trades.professions),
+        professions=profession_options(trades.professions),
         private=private,
         **{"registry": None, **values},
     )

@@ -17,5 +17,5 @@ async def show_releases(request: Request, caller: Public) -> Response:
     """List the release notes, newest first, and mark them as read in a cookie."""
     every = releases()
     response = await page(request, caller, "shared/releases.html", releases=every)
-    cookies.know_release(response, every[0].version)
+    cookies.set_read_release(response, every[0].version)
     return response

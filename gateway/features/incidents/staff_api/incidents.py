@@ -11,7 +11,7 @@ from gateway.features.incidents.logbook import incident_log_csv, stream_logbook_
 from gateway.features.incidents.photos import incident_on_duty, upload_photo
 from gateway.features.incidents.recordings import fetch_recording
 from gateway.platform.api.bodies import PathId, from_body
-from gateway.platform.api.downloads import playable
+from gateway.platform.api.downloads import audio_response
 from gateway.platform.api.photo_form import PHOTO_FORM
 from gateway.platform.api.router import WRITES, resource
 from gateway.platform.formats.spreadsheet import MEDIA_TYPE
@@ -129,7 +129,7 @@ async def get_recording(
 ) -> Response:
     found = await caller.call(GetIncident(reference=reference))
     sound = await fetch_recording(gateway_of(http).settings, found, recording)
-    return playable(sound, http.headers.get("range"))
+    return audio_response(sound, http.headers.get("range"))
 
 
 @router.get(

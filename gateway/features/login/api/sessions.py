@@ -8,7 +8,7 @@ from typing import Annotated, Literal
 from fastapi import Request, Response
 
 from gateway.platform.api.bodies import PathId, from_body
-from gateway.platform.api.json_types import TYPES_OF_JSON
+from gateway.platform.api.json_types import STRICT_JSON
 from gateway.platform.api.router import WRITES, resource
 from gateway.platform.session import Public, SignedIn, cookies
 from gateway.platform.session.check import SessionCheck
@@ -97,7 +97,7 @@ async def begin_login(
     summary="Complete a login with a second factor",
 )
 async def complete_factor(
-    http: Request, response: Response, caller: Public, factor: Annotated[Factor, TYPES_OF_JSON]
+    http: Request, response: Response, caller: Public, factor: Annotated[Factor, STRICT_JSON]
 ) -> SignedInPerson:
     opened = await caller.call(
         CompleteFactor(
@@ -150,7 +150,7 @@ async def confirm_mobile_enrolment(
     http: Request,
     response: Response,
     caller: Public,
-    confirmation: Annotated[MobileConfirmation, TYPES_OF_JSON],
+    confirmation: Annotated[MobileConfirmation, STRICT_JSON],
 ) -> SignedInPerson:
     opened = await caller.call(
         ConfirmMobileEnrolment(
@@ -193,7 +193,7 @@ def signed_in_person(response: Response, opened: OpenedSession, *, token: bool) 
     """Return the signed-in user, delivering the session as cookies or as a token, never both."""
     if not token:
         cookies.open_session(response, opened.secret, csrf_token(opened.secret))
-        cookies.know_device(response, opened.known_as)
+        cookies.set_device(response, opened.known_as)
     return SignedInPerson(
         **dict(opened.person),
         session_id=opened.session_id,

@@ -7,7 +7,7 @@ from typing import Annotated
 from fastapi import Request, Response
 
 from gateway.features.login.api.sessions import SignedInPerson, signed_in_person
-from gateway.platform.api.json_types import TYPES_OF_JSON
+from gateway.platform.api.json_types import STRICT_JSON
 from gateway.platform.api.router import WRITES, resource
 from gateway.platform.session import SignedIn
 from gateway.platform.session.check import SessionCheck
@@ -46,7 +46,7 @@ async def ask_step_up_passkey(caller: SignedIn) -> PasskeyOptions:
     summary="Re-authenticate with a second factor and rotate the session secret",
 )
 async def step_up(
-    http: Request, response: Response, caller: SignedIn, proof: Annotated[Proof, TYPES_OF_JSON]
+    http: Request, response: Response, caller: SignedIn, proof: Annotated[Proof, STRICT_JSON]
 ) -> SignedInPerson:
     opened = await caller.call(StepUp(method=proof.method, code=proof.code))
     gateway_of(http).part(SessionCheck).forget(caller.secret, caller.portal)

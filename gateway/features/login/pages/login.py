@@ -198,7 +198,7 @@ def open_portal(opened: OpenedSession, caller: Caller, login: dict[str, str]) ->
     wanted = local_path(login["til"])
     response = redirect(HOME_PAGES[caller.portal] if wanted == "/" else wanted)
     cookies.open_session(response, opened.secret, csrf_token(opened.secret))
-    cookies.know_device(response, opened.known_as)
+    cookies.set_device(response, opened.known_as)
     response.set_cookie(
         cookies.LANGUAGE, opened.person.language, max_age=31536000, httponly=True, samesite="lax"
     )

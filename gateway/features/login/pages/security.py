@@ -16,7 +16,7 @@ from gateway.platform.state import gateway_of
 from gateway.ui.forms import FAILURES, problem_for, read_form, submit
 from gateway.ui.page import local_path, page, redirect
 from gateway.ui.routes import shared_pages
-from gateway.ui.step_up import PATH, SECURITY, Afterwards
+from gateway.ui.step_up import PATH, SECURITY, PendingForm
 from services.identity.contract.operations.factors import GetFactors
 from services.identity.contract.operations.sessions import (
     EndEverySession,
@@ -94,7 +94,7 @@ async def step_up(request: Request, caller: SignedIn) -> Response:
     On success, the form that required the step-up is resubmitted.
     """
     form = await read_form(request)
-    til, afterwards = local_path(form.text("til"), SECURITY), Afterwards.carried(form)
+    til, afterwards = local_path(form.text("til"), SECURITY), PendingForm.carried(form)
     try:
         if form.text("go") == "send":
             await submit(request, caller, SendStepUpCode, caller=caller.origin)
@@ -127,7 +127,7 @@ async def step_up_page(
     *,
     sent: bool = False,
     problem: Problem | None = None,
-    afterwards: Afterwards | None = None,
+    afterwards: PendingForm | None = None,
 ) -> Response:
     """Render the step-up form, carrying the interrupted form in hidden fields."""
     return await page(

@@ -35,7 +35,7 @@ async def list_news(
     "/news.rss",
     response_class=Response,
     summary="Get published news articles as an RSS 2.0 feed",
-    responses=feed.ANSWERS,
+    responses=feed.RESPONSES,
 )
 async def news_feed(http: Request, caller: Public, utility: UtilityQuery = None) -> Response:
     """Return articles in the caller's language, falling back to bokmål."""

@@ -12,7 +12,7 @@ from gateway.platform.session import Caller, operator
 from gateway.ui.forms import LANGUAGES, on_refusal, read_form, submit
 from gateway.ui.page import page, redirect
 from gateway.ui.positions import write_position
-from gateway.ui.professions import professions, to_choose
+from gateway.ui.professions import profession_options, professions
 from gateway.ui.routes import operator_pages
 from services.notify.contract.operations.seminar_invitations import InviteToSeminar
 from services.notify.contract.operations.seminars import (
@@ -119,7 +119,7 @@ async def _show_form(request: Request, caller: Caller, known: SeminarView | None
         known=known,
         slots=[*slots, *[None] * min(max(1, 2 - len(slots)), MAX_SLOTS - len(slots))],
         position=write_position(venue.lat, venue.lon) if venue and venue.lat else "",
-        professions=to_choose(await professions(caller), chosen),
+        professions=profession_options(await professions(caller), chosen),
         programme_of=write_programme,
         languages=LANGUAGES,
     )

@@ -14,7 +14,7 @@ from httpx import AsyncClient
 from gateway.emergency.lane import EmergencyLane
 from gateway.emergency.spool import Spool
 from gateway.platform.addresses.kartverket import Kartverket
-from gateway.platform.limits.late_answers import LateAnswers
+from gateway.platform.limits.late_answers import Tarpit
 from gateway.platform.limits.rates import Rate
 from gateway.platform.rpc import CallTimedOut, ServiceUnavailable
 from gateway.settings import GatewaySettings
@@ -72,7 +72,7 @@ def kept(settings: GatewaySettings) -> EmergencyReport:
 
 def lane_for(spool: Spool, bus: Bus) -> EmergencyLane:
     """One that answers everybody at once."""
-    late = LateAnswers(Rate(at_once=1000, a_minute=1000))
+    late = Tarpit(Rate(at_once=1000, a_minute=1000))
     return EmergencyLane(spool, bus, late, Kartverket(NOBODY_THERE, 1))  # type: ignore[arg-type]  # a bus in memory
 
 

@@ -10,7 +10,7 @@ from httpx import AsyncClient
 
 from gateway.emergency import drain
 from gateway.emergency.lane import EmergencyLane
-from gateway.emergency.sources import MOST_COUNTED, Sources
+from gateway.emergency.sources import MAX_COUNT, Sources
 from gateway.emergency.spool import Spool
 from gateway.hooks.speech import alarm
 from gateway.platform.rpc import ServiceUnavailable
@@ -54,7 +54,7 @@ async def test_a_report_names_its_source_without_the_address(lane: EmergencyLane
 def test_what_was_sent_long_ago_does_not_count(monkeypatch: pytest.MonkeyPatch) -> None:
     sources = Sources()
     monkeypatch.setattr(clock, "monotonic", lambda: 1000.0)
-    assert [sources.count("a") for _ in range(12)] == [*range(1, 11), MOST_COUNTED, MOST_COUNTED]
+    assert [sources.count("a") for _ in range(12)] == [*range(1, 11), MAX_COUNT, MAX_COUNT]
     monkeypatch.setattr(clock, "monotonic", lambda: 1601.0)
     assert sources.count("a") == 1
 
@@ -84,10 +84,10 @@ async def test_with_notify_away_a_few_are_tried_and_none_is_lost(
     for _ in range(5):
         before = len(bus.of(ReportEmergency))
         await lane.drain.round()
-        assert len(bus.of(ReportEmergency)) - before < 2 * drain.AT_ONCE
+        assert len(bus.of(ReportEmergency)) - before < 2 * drain.MAX_CONCURRENT
     bus.answer(ReportEmergency, lambda request: incident(request.report.reference))
     now = clock.now()
-    monkeypatch.setattr(clock, "now", lambda: now + 2 * drain.LOOK_EVERY)
+    monkeypatch.setattr(clock, "now", lambda: now + 2 * drain.SCAN_INTERVAL)
     await lane.drain.round()
     assert lane.spool.unsettled() == []
 

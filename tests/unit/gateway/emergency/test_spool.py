@@ -18,8 +18,8 @@ def test_what_is_new_or_not_told_yet_is_kept(tmp_path: Path) -> None:
         spool.keep(EmergencyReport(reference=reference, reported_at=now, **FACTS))
     spool.mark_all([handed, taken], "handed")
     spool.mark(taken, "acked", phone="+4799900001")
-    spool.forget_settled(now - timedelta(days=1))
+    spool.purge_settled(now - timedelta(days=1))
     assert sorted(spool.references()) == [handed, taken, waiting]
-    spool.forget_settled(now + timedelta(days=1))
+    spool.purge_settled(now + timedelta(days=1))
     assert sorted(spool.references()) == [taken, waiting]
     assert spool.marked(handed, "handed") is None

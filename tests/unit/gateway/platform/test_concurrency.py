@@ -8,9 +8,9 @@ import pytest
 
 from gateway.platform.rpc import ServiceUnavailable
 from gateway.platform.rpc.concurrency import (
-    AT_ONCE,
-    COME_BACK_SECONDS,
-    MOST_WAITING,
+    MAX_CONCURRENT,
+    MAX_WAITING,
+    RETRY_AFTER_SECONDS,
     ConcurrencyLimiter,
 )
 
@@ -48,11 +48,13 @@ async def test_two_hundred_at_once_are_let_in_or_sent_away_and_none_is_lost() ->
     people = [asyncio.create_task(crowd.one()) for _ in range(200)]
     await settled()
     sent_away = [person.result() for person in people if person.done()]
-    assert sent_away == [f"come back in {COME_BACK_SECONDS}"] * (200 - AT_ONCE - MOST_WAITING)
+    assert sent_away == [f"come back in {RETRY_AFTER_SECONDS}"] * (
+        200 - MAX_CONCURRENT - MAX_WAITING
+    )
     crowd.go.set()
     answers = await asyncio.gather(*people)
-    assert answers.count("in") == AT_ONCE + MOST_WAITING
-    assert crowd.most_inside == AT_ONCE
+    assert answers.count("in") == MAX_CONCURRENT + MAX_WAITING
+    assert crowd.most_inside == MAX_CONCURRENT
     assert await crowd.one() == "in"
 
 
@@ -61,18 +63,18 @@ async def test_one_who_waits_too_long_is_sent_away_and_the_next_finds_room(
 ) -> None:
     monkeypatch.setattr("gateway.platform.rpc.concurrency.LONGEST_WAIT_SECONDS", 0.01)
     crowd = Crowd()
-    inside = [asyncio.create_task(crowd.one()) for _ in range(AT_ONCE)]
+    inside = [asyncio.create_task(crowd.one()) for _ in range(MAX_CONCURRENT)]
     await settled()
-    assert await crowd.one() == f"come back in {COME_BACK_SECONDS}"
+    assert await crowd.one() == f"come back in {RETRY_AFTER_SECONDS}"
     crowd.go.set()
-    assert await asyncio.gather(*inside) == ["in"] * AT_ONCE
+    assert await asyncio.gather(*inside) == ["in"] * MAX_CONCURRENT
     assert await crowd.one() == "in"
 
 
 async def test_one_who_leaves_the_queue_takes_no_place_along() -> None:
     crowd = Crowd()
-    inside = [asyncio.create_task(crowd.one()) for _ in range(AT_ONCE)]
-    waiting = [asyncio.create_task(crowd.one()) for _ in range(MOST_WAITING)]
+    inside = [asyncio.create_task(crowd.one()) for _ in range(MAX_CONCURRENT)]
+    waiting = [asyncio.create_task(crowd.one()) for _ in range(MAX_WAITING)]
     await settled()
     for task in waiting:
         task.cancel()

@@ -12,7 +12,7 @@ from fastapi.dependencies.models import Dependant
 from httpx import AsyncClient
 
 from gateway.platform.api.description import ADDRESS, openapi
-from gateway.platform.api.json_types import TYPES_OF_JSON
+from gateway.platform.api.json_types import STRICT_JSON
 from services.cases.contract.operations.catalogue import ListCaseTypes
 from services.cases.contract.types.catalogue import Catalogue
 from tests.support.described import Described
@@ -97,7 +97,7 @@ async def test_every_body_is_read_with_the_types_of_json(app: FastAPI) -> None:
         f"{name} {field.name}"
         for name, route in api_routes(app)
         for field in bodies(route.dependant)
-        if TYPES_OF_JSON not in field.field_info.metadata
+        if STRICT_JSON not in field.field_info.metadata
     ]
     assert lax == []
 

@@ -8,10 +8,10 @@ import pytest
 from httpx import AsyncClient
 
 from gateway.platform.limits.body_allowance import (
+    ANONYMOUS_LIMIT,
     FORM_LIMIT,
     JSON_LIMIT,
     PART_LIMIT,
-    STRANGERS_LIMIT,
     limit_of,
 )
 from tests.unit.gateway.bus import Bus
@@ -71,7 +71,7 @@ async def test_a_nul_in_the_address(client: AsyncClient, address: str) -> None:
         ("POST", "/api/v1/survey-checks", b"multipart/form-data", PART_LIMIT + 4096),
         ("POST", "/saker/1", b"multipart/form-data; boundary=x", FORM_LIMIT),
         ("POST", "/saker/1", b"application/x-www-form-urlencoded", JSON_LIMIT),
-        ("POST", "/hooks/twilio/status", b"multipart/form-data; boundary=x", STRANGERS_LIMIT),
+        ("POST", "/hooks/twilio/status", b"multipart/form-data; boundary=x", ANONYMOUS_LIMIT),
     ],
 )
 def test_each_address_has_its_limit(
@@ -97,10 +97,10 @@ async def test_a_nul_in_json_by_any_name(
 
 
 async def test_a_stranger_s_body_is_small(client: AsyncClient, bus: Bus) -> None:
-    body = b'{"email": "' + b"a" * STRANGERS_LIMIT + b'"}'
+    body = b'{"email": "' + b"a" * ANONYMOUS_LIMIT + b'"}'
     headers = {"Content-Type": "application/json"}
     answer = await client.post("/api/v1/sessions", content=body, headers=headers)
-    assert (answer.status_code, answer.json()["facts"]) == (413, {"limit": STRANGERS_LIMIT})
+    assert (answer.status_code, answer.json()["facts"]) == (413, {"limit": ANONYMOUS_LIMIT})
     assert answer.json()["detail"].endswith("64 kB.")
     unread, stated = Endless(), {"Content-Length": str(len(body))}
     answer = await client.post("/api/v1/sessions", content=unread, headers=headers | stated)
@@ -108,7 +108,7 @@ async def test_a_stranger_s_body_is_small(client: AsyncClient, bus: Bus) -> None
     endless = Endless()
     answer = await client.post("/api/v1/emergencies", content=endless, headers=headers)
     assert answer.status_code == 413
-    assert endless.read <= STRANGERS_LIMIT + 2 * len(PIECE)
+    assert endless.read <= ANONYMOUS_LIMIT + 2 * len(PIECE)
     bus.open_session("kari", KARI)
     answer = await client.post("/api/v1/cases", content=body, headers=headers | by_token("kari"))
     assert answer.status_code == 422

@@ -11,7 +11,7 @@ from httpx import AsyncClient
 
 from gateway.platform.limits import late_answers
 from gateway.platform.limits.caller_rates import CallerRates
-from gateway.platform.limits.late_answers import LateAnswers
+from gateway.platform.limits.late_answers import Tarpit
 from gateway.platform.limits.rates import Rate
 from gateway.platform.refusals import TooManyRequests
 from gateway.settings import GatewaySettings
@@ -127,15 +127,15 @@ def test_what_is_spent_elsewhere_counts_here_and_little_is_not_told(
         here.count("seldom")
     for _ in range(59):
         here.count("often")
-    assert here.take_untold() == {"often": 59}
-    assert here.take_untold() == {}
+    assert here.take_unshared() == {"often": 59}
+    assert here.take_unshared() == {}
     there.add({"often": 59})
     there.count("often")
     assert refused(there, "often") == 2
     there.add({"often": 1000})
     assert refused(there, "often") == 2
     here.count("seldom")
-    assert here.take_untold() == {"seldom": 3}
+    assert here.take_unshared() == {"seldom": 3}
 
 
 async def test_only_refusals_come_late_to_an_address_that_gets_many(
@@ -147,22 +147,22 @@ async def test_only_refusals_come_late_to_an_address_that_gets_many(
         waited.append(seconds)
 
     monkeypatch.setattr(late_answers.asyncio, "sleep", note)
-    app.state.gateway.rates.late = LateAnswers(Rate(at_once=3, a_minute=1))
+    app.state.gateway.rates.late = Tarpit(Rate(at_once=3, a_minute=1))
     bus.open_session("kari", KARI)
     for _ in range(5):
         assert (await client.post("/api/v1/sessions", json={})).status_code == 422
-    assert waited == [late_answers.LATE_SECONDS] * 2
+    assert waited == [late_answers.DELAY_SECONDS] * 2
     assert (await client.get("/api/v1/problems/CaseNotFound")).status_code == 200
     refused = await client.get("/api/v1/problems/None", headers=by_token("kari"))
     assert refused.status_code == 404
-    assert waited == [late_answers.LATE_SECONDS] * 2
+    assert waited == [late_answers.DELAY_SECONDS] * 2
 
 
 async def test_an_address_holds_few_connections_with_answers_that_are_late(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
-    monkeypatch.setattr(late_answers, "MOST_WAITING", 2)
-    late = LateAnswers(Rate(at_once=1, a_minute=1))
+    monkeypatch.setattr(late_answers, "MAX_WAITING", 2)
+    late = Tarpit(Rate(at_once=1, a_minute=1))
     await late.delay("a")
     waiting = [asyncio.create_task(late.delay("a")) for _ in range(2)]
     await asyncio.sleep(0)

@@ -8,9 +8,9 @@ import pytest
 from fastapi import FastAPI
 
 from gateway.platform.live.feed import feed
-from gateway.platform.live.stream import MOST_WAITING, Stream
+from gateway.platform.live.stream import MAX_PENDING, Stream
 from gateway.platform.live.streams import Streams
-from gateway.platform.live.topics import Concern, case_note
+from gateway.platform.live.topics import CaseAudience, case_note
 from gateway.platform.rpc import RemoteRefusal, ServiceUnavailable
 from gateway.platform.session import Caller
 from gateway.platform.session.check import SessionCheck
@@ -115,7 +115,7 @@ async def test_a_burst_about_one_case_is_one_note(gateway: Gateway, bus: Bus) ->
 
 async def test_a_reader_too_slow_is_told_to_fetch_anew(gateway: Gateway, bus: Bus) -> None:
     stream = await stream_of(gateway, bus, KARI)
-    for number in range(MOST_WAITING + 1):
+    for number in range(MAX_PENDING + 1):
         stream.push(case_note(f"case-{number}", 1))
     assert [note.name for note in stream.taken()] == ["resync"]
 
@@ -142,7 +142,7 @@ async def test_a_files_case_is_looked_up_once_as_the_subscriber(gateway: Gateway
     assert list(ola.unresolved) == ["case-1"]
     texts = feed(gateway, ola)
     await opening(texts)
-    gateway.part(Streams).learn("case-2", Concern("firm-2", "fjordby", draft=True))
+    gateway.part(Streams).learn("case-2", CaseAudience("firm-2", "fjordby", draft=True))
     ola.push(case_note("case-2", 1))
     assert b"case-2" in await anext(texts)
     assert [asked.token for asked in bus.of(GetCase)] == ["token of Kari Rør"]

@@ -7,7 +7,7 @@ import re
 import pytest
 from httpx import AsyncClient
 
-from gateway.ui.summaries import with_names
+from gateway.ui.summaries import with_field_labels
 from services.identity.contract.operations.trades import ListTrades
 from services.identity.contract.types.trades import Trades
 from tests.unit.gateway.bus import Bus
@@ -38,6 +38,6 @@ def test_what_is_optional_and_marked_up_is_left_out() -> None:
         '<a href="#f-a" data-nameless>Feil.</a><a href="#f-b" data-nameless>Feil.</a>'
         '<label for="f-a"><b>Navn &amp; sted</b> <span class="optional">(valgfritt)</span></label>'
     )
-    assert with_names(page).startswith(
+    assert with_field_labels(page).startswith(
         '<a href="#f-a">Navn &amp; sted: Feil.</a><a href="#f-b">Feil.</a>'
     )

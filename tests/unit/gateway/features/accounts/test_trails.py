@@ -8,7 +8,7 @@ import pytest
 from httpx import AsyncClient
 
 from gateway.features.accounts.audit_logs import merge
-from gateway.ui.trail_labels import choices, did, key_of
+from gateway.ui.trail_labels import choices, key_of, tag_label
 from services.chassis.i18n import LANGUAGES
 from services.chassis.messages.trail import Chain, TrailEntry, TrailPage
 from services.identity.contract.operations.trail import ListTrail
@@ -74,10 +74,10 @@ def test_who_is_away_is_named_and_hides_nobody_else() -> None:
 
 
 def test_a_tag_is_said_in_words_and_an_unknown_one_as_it_is() -> None:
-    assert did("session_opened.v1", "nb") == "Logget inn"
-    assert did("session_opened.v2", "nn") == "Logga inn"
-    assert did("login_refused.unknown", "en") == "Login refused, unknown address"
-    assert did("written_by_a_newer_service.v1", "nb") == "written_by_a_newer_service.v1"
+    assert tag_label("session_opened.v1", "nb") == "Logget inn"
+    assert tag_label("session_opened.v2", "nn") == "Logga inn"
+    assert tag_label("login_refused.unknown", "en") == "Login refused, unknown address"
+    assert tag_label("written_by_a_newer_service.v1", "nb") == "written_by_a_newer_service.v1"
     assert key_of("document_read") == "document_read"
 
 

@@ -11,7 +11,7 @@ import pytest
 from httpx import AsyncClient
 
 from gateway.features.cases.case_export import COLUMNS, stream_cases_csv
-from gateway.platform.formats.spreadsheet import BOM, harmless
+from gateway.platform.formats.spreadsheet import BOM, escape_formula
 from gateway.platform.rpc import RemoteRefusal, ServiceUnavailable
 from gateway.platform.session import Caller
 from services.cases.contract.operations.overview import ExportCases
@@ -136,5 +136,5 @@ async def test_a_refusal_is_an_answer(client: AsyncClient, bus: Bus) -> None:
 
 @pytest.mark.parametrize("start", ["=", "+", "-", "@", "\t", "\r", "＝", "  ="])
 def test_nothing_runs(start: str) -> None:
-    assert harmless(f"{start}1+1") == f"'{start}1+1"
-    assert harmless("Storgata 1") == "Storgata 1"
+    assert escape_formula(f"{start}1+1") == f"'{start}1+1"
+    assert escape_formula("Storgata 1") == "Storgata 1"

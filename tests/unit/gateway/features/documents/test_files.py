@@ -10,8 +10,8 @@ from fastapi import FastAPI
 from httpx import AsyncClient
 
 from gateway.features.documents.upload_parts import PartTicket
-from gateway.platform.api.downloads import Span, disposition, span_of
-from gateway.platform.limits.body_allowance import PART_LIMIT, STRANGERS_LIMIT
+from gateway.platform.api.downloads import ByteRange, disposition, parse_range
+from gateway.platform.limits.body_allowance import ANONYMOUS_LIMIT, PART_LIMIT
 from gateway.platform.refusals import RangeNotSatisfiable
 from gateway.platform.rpc import RemoteRefusal
 from services.chassis import clock
@@ -90,7 +90,7 @@ async def test_a_part_may_be_larger_than_what_strangers_send(
     client: AsyncClient, objects: ObjectStore
 ) -> None:
     """Its signed address is the permission, so no session is looked up."""
-    content = bytes(STRANGERS_LIMIT + 1)
+    content = bytes(ANONYMOUS_LIMIT + 1)
     answer = await client.put(ticket(len(content)).path("upload-key"), content=content)
     assert answer.status_code == 204
     assert b"".join(objects.get(part_key("upload-1", 1))) == content
@@ -178,25 +178,25 @@ async def test_a_range_and_its_condition(client: AsyncClient) -> None:
     [
         (None, None),
         ("", None),
-        ("bytes=0-0", Span(0, 1)),
-        ("bytes=10-", Span(10, 90)),
-        ("bytes=-5", Span(95, 5)),
-        ("bytes=-500", Span(0, 100)),
-        ("bytes=90-500", Span(90, 10)),
+        ("bytes=0-0", ByteRange(0, 1)),
+        ("bytes=10-", ByteRange(10, 90)),
+        ("bytes=-5", ByteRange(95, 5)),
+        ("bytes=-500", ByteRange(0, 100)),
+        ("bytes=90-500", ByteRange(90, 10)),
         ("bytes=5-4", None),
         ("bytes=-", None),
         ("bytes=0-1,5-6", None),
         ("lines=1-2", None),
     ],
 )
-def test_ranges_as_rfc_9110_has_them(wanted: str | None, span: Span | None) -> None:
-    assert span_of(wanted, 100) == span
+def test_ranges_as_rfc_9110_has_them(wanted: str | None, span: ByteRange | None) -> None:
+    assert parse_range(wanted, 100) == span
 
 
 @pytest.mark.parametrize("wanted", ["bytes=100-", "bytes=100-200", "bytes=-0"])
 def test_ranges_outside_the_file(wanted: str) -> None:
     with pytest.raises(RangeNotSatisfiable):
-        span_of(wanted, 100)
+        parse_range(wanted, 100)
 
 
 def test_a_name_cannot_break_out_of_its_header() -> None:

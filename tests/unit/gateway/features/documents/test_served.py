@@ -96,7 +96,7 @@ async def test_a_connection_that_does_not_say_what_it_wants_is_closed(
 async def test_a_body_that_does_not_come_is_given_up_and_the_connection_with_it(
     settings: GatewaySettings, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr(body_allowance, "PIECE_SECONDS", 0.05)
+    monkeypatch.setattr(body_allowance, "CHUNK_SECONDS", 0.05)
     async with served(settings) as port:
         reader, writer = await asyncio.open_connection("127.0.0.1", port)
         writer.write(

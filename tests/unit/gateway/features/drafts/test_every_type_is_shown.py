@@ -6,7 +6,7 @@ import pytest
 
 from gateway.platform.texts import texts
 from gateway.settings import TileService
-from gateway.ui.form_fields import known_elsewhere, shown_fields
+from gateway.ui.form_fields import answers_from_other_steps, shown_fields
 from gateway.ui.rendering import environment
 from services.cases.catalogue.case_type import CaseType
 from services.cases.catalogue.files import read_types
@@ -68,7 +68,7 @@ def test_a_step_gives_its_script_enough_to_agree_with_the_server(
     values = complete(kind, choose, more=lambda _: True)
     for step in kind.view(clock.now()).steps:
         own = {field.name: values[field.name] for field in step.fields if field.name in values}
-        in_the_page = {**known_elsewhere(step, values), **own}
+        in_the_page = {**answers_from_other_steps(step, values), **own}
         for field in step.fields:
             for condition in (field.shown_when, field.required_when):
                 assert holds(condition, in_the_page) == holds(condition, values), field.name
@@ -78,4 +78,4 @@ def test_the_kind_of_work_decides_what_is_asked_of_the_parties() -> None:
     rorm = next(kind for kind in TYPES if kind.definition.code == "RORM")
     parties = next(step for step in rorm.view(clock.now()).steps if step.key == "parties")
     said = {"work_kind": "repair", "closes_public_line": False, "owner_kind": "person"}
-    assert known_elsewhere(parties, said) == {"work_kind": ["repair"]}
+    assert answers_from_other_steps(parties, said) == {"work_kind": ["repair"]}

@@ -6,7 +6,7 @@ import pytest
 from httpx import AsyncClient
 
 from gateway.platform.rpc import RemoteRefusal, ServiceUnavailable
-from gateway.ui.professions import to_choose
+from gateway.ui.professions import profession_options
 from services.cases.contract.operations.reading import ListCases
 from services.cases.contract.types.case import CasePage
 from services.chassis.messages import Nothing
@@ -87,7 +87,7 @@ async def test_one_chooses_among_professions_the_utility_works_with(
     page = (await client.get("/registrer")).text
     assert 'value="rorlegger"' in page
     assert 'value="tomming"' not in page
-    assert to_choose(known, ["tomming"]) == known, "a form must not drop what a firm has"
+    assert profession_options(known, ["tomming"]) == known, "a form must not drop what a firm has"
 
 
 async def test_a_firm_that_is_stopped_is_not_told_to_wait_until_it_is_approved(

@@ -9,7 +9,7 @@ import pytest
 from fastapi import FastAPI
 from httpx import AsyncClient
 
-from gateway.platform.limits.body_allowance import PHOTO_LIMIT, STRANGERS_LIMIT
+from gateway.platform.limits.body_allowance import ANONYMOUS_LIMIT, PHOTO_LIMIT
 from gateway.platform.rpc import RemoteRefusal
 from services.chassis import clock
 from services.documents.contract.operations import CompleteUpload, StartPhoto
@@ -26,7 +26,7 @@ from tests.unit.gateway.platform.test_limits import Endless
 
 __all__ = ["own_page"]
 pytestmark = pytest.mark.anyio
-PICTURE = bytes(STRANGERS_LIMIT + 1)
+PICTURE = bytes(ANONYMOUS_LIMIT + 1)
 FILES = {"photo": ("foto.jpg", PICTURE, "image/jpeg")}
 
 

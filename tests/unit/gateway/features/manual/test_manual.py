@@ -12,7 +12,7 @@ from gateway.features.manual.manual import shipped_manual
 from gateway.features.manual.search import Hit
 from gateway.settings import Portal
 from gateway.ui.manual.chapter import Chapter
-from gateway.ui.manual.shipped import FOLDER, place_of, shipped_chapter
+from gateway.ui.manual.shipped import FOLDER, section_for_route, shipped_chapter
 from services.chassis.i18n import LANGUAGES, Language
 from tests.browser.walk import NOT_PAGES
 from tests.support.pages import served
@@ -124,14 +124,18 @@ def test_every_screen_leads_to_its_own_place(portal: Portal) -> None:
     known = places(portal)
     screens = served(portal) - NOT_PAGES.keys() - EXPLAIN_THEMSELVES
     assert len(screens) > 50
-    lost = {route: place_of(portal, route) for route in sorted(screens)}
+    lost = {route: section_for_route(portal, route) for route in sorted(screens)}
     assert {route: place for route, place in lost.items() if place not in known} == {}
 
 
 def test_a_form_is_explained_where_its_page_is() -> None:
-    assert place_of("contractor", "/saker/{case_id}/bestill") == "bestille#slik-bestiller-du"
-    assert place_of("contractor", "/bestillinger/{order_id}/{move}").startswith("bestille#")
-    assert place_of("contractor", "") == ""
+    assert (
+        section_for_route("contractor", "/saker/{case_id}/bestill") == "bestille#slik-bestiller-du"
+    )
+    assert section_for_route("contractor", "/bestillinger/{order_id}/{move}").startswith(
+        "bestille#"
+    )
+    assert section_for_route("contractor", "") == ""
 
 
 @pytest.mark.parametrize("portal", PORTALS)

@@ -1,4 +1,6 @@
-"""Cases' table of contents: every entrypoint, one line each."""
+"""Entrypoints of the cases service: request handlers, event handlers and periodic tasks, one per
+line.
+"""
 
 from __future__ import annotations
 
@@ -40,7 +42,9 @@ from services.chassis.transport.unit_of_work import UnitOfWork
 
 
 class CasesService:
-    """Catalogue, cases, their dialogue, zones and freeze windows."""
+    """The nameko service for case types, cases, case messages, work orders, zones and freeze
+    windows.
+    """
 
     name = "cases"
     unit_of_work = UnitOfWork()

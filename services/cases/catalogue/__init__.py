@@ -1,1 +1,5 @@
-"""Case types as data: read, checked, and turned into forms, validation and JSON Schema."""
+"""Case type definitions: loads and validates the YAML, and builds forms, validation and JSON Schema
+from it.
+
+Shared by all features of the service. May import only `domain` and `contract`.
+"""

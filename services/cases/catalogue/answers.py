@@ -1,4 +1,4 @@
-"""The pydantic model of a form, built from its fields: one type of value per type of field."""
+"""Builds the pydantic model that validates a form's answers, with one value type per field type."""
 
 from __future__ import annotations
 
@@ -34,16 +34,22 @@ from services.chassis.norway import (
 from services.chassis.text import clean_line
 
 MOST = 20
-"""Properties or rows in one field, when the field does not say."""
+"""Default maximum number of properties or rows in one field."""
 CONFIGURATION = ConfigDict(extra="forbid", hide_input_in_errors=True, str_strip_whitespace=True)
 CASE_NUMBER = "^[A-Z]{2,10}-[0-9]{4}-[0-9]{6}$"
-"""The portal's own numbers, `VA-2026-000123`; whether there is such a case is asked elsewhere."""
+"""Format of portal case numbers, such as `VA-2026-000123`.
+
+That the case exists is checked elsewhere.
+"""
 RAISED = str.maketrans("²³", "23")
 YES_NO = {"yes": True, "true": True, "no": False, "false": False}
 
 
 def form_model(definition: CaseTypeDefinition) -> type[BaseModel]:
-    """All fields optional, unknown ones refused; requiredness depends on the other answers."""
+    """Build a form's model, which rejects unknown fields.
+
+    All fields are optional, because whether one is required depends on the other answers.
+    """
     fields: dict[str, Any] = {
         field.name: (_value_type(field) | None, None) for field in definition.fields()
     }
@@ -51,13 +57,13 @@ def form_model(definition: CaseTypeDefinition) -> type[BaseModel]:
 
 
 def _without_unit(written: str, unit: str) -> str:
-    """«4,5 m» in a field that counts metres; people write m2 for m²."""
+    """Strip the field's unit from input such as «4,5 m», accepting m2 for m²."""
     said, own = (text.strip().rstrip(".").lower().translate(RAISED) for text in (written, unit))
     return said.removesuffix(own)
 
 
 def _number(value: Any, unit: str) -> Any:
-    """A number, or a text with one, with a decimal comma or point and perhaps its own unit."""
+    """Parse a number typed with a decimal comma or point and, optionally, the field's unit."""
     if isinstance(value, bool):
         raise PydanticCustomError("number_invalid", "Not a number")
     if isinstance(value, str):
@@ -88,7 +94,7 @@ def _yes_no(value: Any) -> Any:
 
 
 def _day(value: Any) -> Any:
-    """A day as `2026-03-31`; anything with a time in it is something else."""
+    """Parse an ISO date such as `2026-03-31`, rejecting values that include a time."""
     try:
         return date.fromisoformat(value) if isinstance(value, str) else value
     except ValueError:
@@ -125,7 +131,7 @@ def _list_of(part: Any, most: int) -> Any:
 
 
 def _rows(field: FieldView) -> Any:
-    """Rows of answers; a row in which nothing was answered is none."""
+    """Return the value type of a repeating group, which drops rows with no answers."""
     columns: dict[str, Any] = {
         column.name: (_value_type(column) | None, None) for column in field.columns
     }

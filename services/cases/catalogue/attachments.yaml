@@ -1,5 +1,5 @@
-# What may be attached: code, name, and the media types it may have. Codes follow the common core
-# block of every case type; the archive maps them to its own list of document types. What must be signed is paper.
+# Attachment types: code, name and accepted media types. The codes follow the common core block of all case types; the
+# archive maps them to its own document types. Signed documents use the `paper` media group.
 media:
   paper: [application/pdf]
   document:

@@ -1,4 +1,4 @@
-"""A published case type: its definition and everything made from it."""
+"""A compiled case type: its definition, with form validation and derived views."""
 
 from __future__ import annotations
 
@@ -34,12 +34,13 @@ _FREE_TEXT: frozenset[FieldType] = frozenset({"text", "long_text", "email", "mob
 
 
 class CaseType:
-    """One version of a type. Compiled once and shared: nothing in it changes."""
+    """One version of a case type. Immutable, so it is compiled once and shared."""
 
     def __init__(self, source: dict[str, Any], *, published: bool = False) -> None:
-        """Raises CatalogueInvalid when the source makes no sense.
+        """Compile a case type, raising CatalogueInvalid if `source` is invalid.
 
-        One that was published satisfied the checks of its time; those of today are not asked.
+        A `published` version skips the semantic checks: it passed those in force when it was
+        published.
         """
         name = str(source.get("code"))
         try:
@@ -49,7 +50,7 @@ class CaseType:
         wrong = [] if published else checks.faults(self.definition, source)
         if wrong:
             raise CatalogueInvalid(name, wrong)
-        # Without defaults, so that a word added to the format changes no published fingerprint.
+        # Exclude defaults, so that a new key in the format does not change published fingerprints.
         self.source: dict[str, Any] = self.definition.model_dump(
             mode="json", by_alias=True, exclude_defaults=True
         )
@@ -57,7 +58,7 @@ class CaseType:
 
     @cached_property
     def fingerprint(self) -> str:
-        """SHA-256 of the content: a version is published once."""
+        """SHA-256 of the definition, used to detect changes to a published version."""
         written = json.dumps(self.source, sort_keys=True, ensure_ascii=False)
         return hashlib.sha256(written.encode()).hexdigest()
 
@@ -67,12 +68,12 @@ class CaseType:
 
     @cached_property
     def property_field(self) -> str:
-        """The field that holds the case's properties; empty for a type that asks for none."""
+        """Name of the field that holds the case's properties; empty if the type has none."""
         return self._first_of("properties")
 
     @cached_property
     def case_field(self) -> str:
-        """The field that names the case this one follows; empty for a type that follows none."""
+        """Name of the field that refers to another case; empty if the type has none."""
         return self._first_of("case")
 
     @cached_property
@@ -84,7 +85,10 @@ class CaseType:
         return next((name for name, field in self.fields.items() if field.type == kind), "")
 
     def normalise(self, values: Values) -> Values:
-        """The values as they are stored; None removes one. Raises InvalidForm naming the fields."""
+        """Validate values and return them in stored form, with None for an empty answer.
+
+        Raises InvalidForm, which lists the invalid fields.
+        """
         try:
             form = self._form.model_validate(values)
         except ValidationError as problem:
@@ -94,9 +98,9 @@ class CaseType:
         return {name: None if value in EMPTY else value for name, value in answered.items()}
 
     def read_draft(self, values: Values) -> tuple[Values, Values]:
-        """The answers as they are stored, and as it was typed what is none yet.
+        """Split draft input into valid answers (normalised) and unfinished input (as typed).
 
-        Raises InvalidForm for what nobody can have typed.
+        Raises InvalidForm for values that the form could not have produced.
         """
         try:
             return self.normalise(values), {}
@@ -122,18 +126,18 @@ class CaseType:
         return stored
 
     def _answered(self, name: str, value: Any) -> Any:
-        """The value, without what was not answered in the rows of a repeating group."""
+        """Remove unanswered cells from a repeating group's rows; return other values unchanged."""
         if self.fields[name].type != "rows" or not value:
             return value
         return [{key: part for key, part in row.items() if part not in EMPTY} for row in value]
 
     def visible(self, values: Values) -> Values:
-        """The values without those of hidden fields."""
+        """Return the values of the fields that are currently shown."""
         return visible(self.fields.values(), values)
 
     def find_problems(self, values: Values, unfinished: Values | None = None) -> list[FieldProblem]:
-        """What the form lacks, where its answers do not fit each other, and why what was typed in a
-        field is no answer.
+        """Return a form's problems: missing answers, failed cross-field rules and invalid
+        unfinished input.
         """
         shown, typed = self.visible(values), unfinished or {}
         missing = find_problems(self.definition, shown)
@@ -156,11 +160,11 @@ class CaseType:
                 yield FieldProblem(field=error.field, code=error.code, step=step, facts=error.facts)
 
     def is_urgent(self, values: Values) -> bool:
-        """Every case of the type is, or the answers say so (`blocks/urgency.yaml`)."""
+        """Return whether the type is always urgent, or the form says so (`blocks/urgency.yaml`)."""
         return self.definition.urgent or self.visible(values).get("is_urgent") is True
 
     def attachments(self, values: Values) -> dict[str, FieldView]:
-        """Document id -> the field it is attached to."""
+        """Map the id of each attached document to its form field."""
         return {
             document_id: field
             for field in self.fields.values()
@@ -169,18 +173,18 @@ class CaseType:
         }
 
     def properties(self, values: Values) -> list[Property]:
-        """The properties answered so far."""
+        """Return the properties entered in the form."""
         return [Property.model_validate(place) for place in values.get(self.property_field) or []]
 
     def drawings(self, values: Values) -> Iterator[tuple[FieldView, list[Corner]]]:
-        """Each line and area drawn in the form, with the field it is in."""
+        """Yield each line and polygon drawn in the form, with its field."""
         for name, value in self.visible(values).items():
             if self.fields[name].type in {"line", "area"}:
                 for shape in value:
                     yield self.fields[name], [Corner.model_validate(corner) for corner in shape]
 
     def free_text(self, values: Values) -> str:
-        """What somebody wrote in their own words, also in rows: for search."""
+        """Return all free-text answers, including those in rows, for the search index."""
         written: list[str] = []
         for name, value in values.items():
             kind = self.fields[name].type if name in self.fields else ""
@@ -192,9 +196,10 @@ class CaseType:
         return " ".join(written)
 
     def client(self, values: Values) -> ClientView | None:
-        """Whom the case is for; None for a type that asks for nobody, and before there is a name.
+        """Return the client named in the form; None if the type has no client fields or the name is
+        missing.
 
-        It follows from the answers alone, so that an answer to a deficiency letter corrects it too.
+        The client is derived from the answers, so an answer to a deficiency letter can correct it.
         """
         source = next((each for each in _clients() if each["name"] in self.fields), None)
         if source is None:
@@ -203,21 +208,24 @@ class CaseType:
         answers = {part: shown.get(field) for part, field in source.items() if part != "kind"}
         given = {part: value for part, value in answers.items() if value}
         kind = source["kind"]
-        if kind not in {"business", "person"}:  # it is an answer as well
+        if kind not in {"business", "person"}:  # `kind` names the form field that holds the kind
             kind = shown.get(kind, "person")
         return ClientView.model_validate({"kind": kind, **given}) if "name" in given else None
 
     def step_of(self, target: str, values: Values) -> str:
-        """The form step of a field, or of the field a document is attached to; empty for others."""
+        """Return the form step of a field name or attached document id; empty if it is neither."""
         field = self.attachments(values).get(target)
         return self.definition.step_of(field.name if field else target)
 
     def summary(self, at: datetime, utility_opens_at: datetime | None = None) -> CaseTypeSummary:
-        """For the catalogue, open or not at the instant; nothing opens before its utility."""
+        """Return the catalogue entry as of `at`.
+
+        A type is never open before the utility's go-live.
+        """
         return CaseTypeSummary(**self._summary(at, utility_opens_at))
 
     def view(self, at: datetime, utility_opens_at: datetime | None = None) -> CaseTypeView:
-        """With its form."""
+        """Return the catalogue entry together with the form and its JSON Schema."""
         own = set(CaseTypeView.model_fields) - set(CaseTypeSummary.model_fields) - {"json_schema"}
         return CaseTypeView(
             **self._summary(at, utility_opens_at),
@@ -237,13 +245,13 @@ class CaseType:
 
 
 def _later(one: datetime | None, other: datetime | None) -> datetime | None:
-    """The later instant; None says nothing."""
+    """Return the later of two times, ignoring None."""
     return max((each for each in (one, other) if each is not None), default=None)
 
 
 @cache
 def _clients() -> list[dict[str, str]]:
-    """Which fields say whom a case is for: clients.yaml."""
+    """Load clients.yaml, which lists the form fields that identify a case's client."""
     file = Path(__file__).with_name("clients.yaml")
     read: list[dict[str, str]] = yaml.safe_load(file.read_text(encoding="utf-8"))
     return read

@@ -1,4 +1,4 @@
-"""What a case type must satisfy beyond its shape: no form that cannot be filled in or read."""
+"""Semantic checks of a case type, which ensure that its form can be read and filled in."""
 
 from __future__ import annotations
 
@@ -22,11 +22,11 @@ NUMBERED = {
     "past": {"date"},
     "sum": {"number"},
 }
-"""What kinds of fields a rule can compare; the others compare all."""
+"""Field types that each rule kind can compare; unlisted rule kinds accept any type."""
 
 
 def faults(definition: CaseTypeDefinition, source: Any) -> list[Fault]:
-    """Everything that is wrong, each with its place; empty when the type may be published."""
+    """Return all errors in a case type, with their paths; empty if it can be published."""
     return [
         *_twice(source, ("steps",), [step.key for step in definition.steps]),
         *_twice(source, ("steps",), [field.name for field in definition.fields()]),
@@ -47,7 +47,9 @@ def _twice(source: Any, path: Path, names: list[str]) -> Iterator[Fault]:
 
 
 def _untranslated(node: Any, source: Any, path: Path) -> Iterator[Fault]:
-    """Texts are the mappings that hold a language; each must hold all three, none empty."""
+    """Yield an error for each translated text (a mapping with language keys) that lacks nb, nn or
+    en.
+    """
     if isinstance(node, list):
         for position, part in enumerate(node):
             yield from _untranslated(part, source, (*path, position))
@@ -71,7 +73,9 @@ def _fields(definition: CaseTypeDefinition, source: Any) -> Iterator[Fault]:
 
 
 def _property_field(definition: CaseTypeDefinition, source: Any) -> Iterator[Fault]:
-    """Zones and search need one property field, always shown; or a case to follow to its zone."""
+    """Require one mandatory, always visible property or case field, which routing and search
+    need.
+    """
     places = [field for field in definition.fields() if field.type == "properties"]
     cases = [field for field in definition.fields() if field.type == "case"]
     wanted = places or cases
@@ -98,7 +102,9 @@ def _rules(definition: CaseTypeDefinition, source: Any) -> Iterator[Fault]:
 
 
 def _work(definition: CaseTypeDefinition, source: Any) -> Iterator[Fault]:
-    """No part or duty stands twice, and each depends on answers the form can have."""
+    """Check that documentation items and obligations are unique and depend only on possible
+    answers.
+    """
     if definition.work is None:
         return
     fields = {field.name: field for field in definition.fields()}
@@ -127,7 +133,9 @@ def _work(definition: CaseTypeDefinition, source: Any) -> Iterator[Fault]:
 
 
 def _whole(rule: FormRule) -> bool:
-    """`days` belongs to within and `total` to sum, and these need them."""
+    """Return whether a rule has enough fields, with `days` exactly for `within` and `total` exactly
+    for `sum`.
+    """
     enough = len(rule.fields) >= (1 if rule.kind in {"past", "sum"} else 2)
     two = rule.kind != "within" or len(rule.fields) == 2
     days = (rule.kind == "within") == (rule.days is not None)
@@ -135,7 +143,7 @@ def _whole(rule: FormRule) -> bool:
 
 
 def _at(known: dict[str, FieldView], name: str) -> FieldView | None:
-    """The field, or the column of a repeating group: `pipes.length`."""
+    """Look up a field, or a column of a repeating group such as `pipes.length`."""
     field_name, _, column = name.partition(".")
     field = known.get(field_name)
     if field is None or not column:
@@ -152,6 +160,6 @@ def _interval(definition: CaseTypeDefinition, source: Any) -> Iterator[Fault]:
 
 
 def _appeal(definition: CaseTypeDefinition, source: Any) -> Iterator[Fault]:
-    """A type that can be appealed names the body and the time; a statement cannot be appealed."""
+    """Check that `appeal_weeks` and `appeal_body` are either both set or both absent."""
     if (definition.appeal_weeks is None) != (definition.appeal_body is None):
         yield fault("appeal_halfway", source, ("appeal_weeks",))

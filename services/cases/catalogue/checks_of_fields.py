@@ -1,4 +1,4 @@
-"""What each field of a case type must satisfy."""
+"""Semantic checks of the individual fields of a case type."""
 
 from __future__ import annotations
 
@@ -12,15 +12,17 @@ from services.cases.contract.types.catalogue import FieldView
 from services.cases.contract.types.publishing import Fault
 
 DECIDING = frozenset({"choice", "choices", "yes_no"})
-"""Fields that others may depend on."""
+"""Field types that conditions (`shown_when`, `required_when`) may refer to."""
 IN_ROWS = frozenset({"text", "number", "date", "yes_no", "choice", "orgnr", "email", "mobile"})
-"""What a column of a repeating group may be."""
+"""Field types allowed as columns of a repeating group."""
 
 
 def faults_of_field(
     field: FieldView, before: dict[str, FieldView], source: Any, path: Path
 ) -> Iterator[Fault]:
-    """Everything wrong with it; `before` are the fields it may depend on."""
+    """Yield all errors in a field definition; `before` holds the earlier fields that it may depend
+    on.
+    """
     yield from faults_of_condition(field.shown_when, before, source, (*path, "shown_when"))
     yield from faults_of_condition(field.required_when, before, source, (*path, "required_when"))
     yield from _belonging(field, source, path)
@@ -35,7 +37,9 @@ def faults_of_field(
 def faults_of_condition(
     condition: dict[str, list[str]], before: dict[str, FieldView], source: Any, path: Path
 ) -> Iterator[Fault]:
-    """A condition names an earlier field and values it can have; so no two wait for each other."""
+    """Check that a condition names earlier fields, which prevents cycles, and only their possible
+    values.
+    """
     for other, values in condition.items():
         decider = before.get(other)
         if decider is None:
@@ -52,7 +56,9 @@ def faults_of_condition(
 
 
 def _belonging(field: FieldView, source: Any, path: Path) -> Iterator[Fault]:
-    """What belongs to one type of field stands there and nowhere else."""
+    """Check that `choices`, `kind` and `refers_to` are set on exactly the field types that use
+    them.
+    """
     if (field.type in {"choice", "choices"}) != bool(field.choices):
         yield fault("choices_misplaced", source, path)
     for value, count in Counter(choice.value for choice in field.choices).items():

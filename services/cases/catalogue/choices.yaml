@@ -1,4 +1,4 @@
-# Lists of choices more than one field uses.
+# Lists of choices shared by several form fields.
 pipe_service:
   - {value: water, label: {nb: Vann, nn: Vatn, en: Water}}
   - {value: foul, label: {nb: Spillvann, nn: Spillvatn, en: Foul water}}
@@ -26,7 +26,7 @@ stormwater:
   - {value: delayed, label: {nb: Fordrøyning og påslipp, nn: Fordrøying og påslepp, en: Retention and discharge}}
   - {value: direct, label: {nb: Direkte påslipp, nn: Direkte påslepp, en: Direct discharge}}
 backflow_category:
-  # Fluid categories of NS-EN 1717: what could flow back into the water supply.
+  # Fluid categories of NS-EN 1717, which classify fluids that could flow back into the water supply.
   - {value: category_3, label: {nb: Kategori 3 (husholdning), nn: Kategori 3 (hushald), en: Category 3 (household)}}
   - {value: category_4, label: {nb: "Kategori 4 (rigg, teknisk vann)", nn: "Kategori 4 (rigg, teknisk vatn)", en: "Category 4 (site huts, technical water)"}}
   - {value: category_5, label: {nb: Kategori 5 (boring), nn: Kategori 5 (boring), en: Category 5 (drilling)}}
@@ -43,12 +43,13 @@ firm_role:
   - {value: utf, label: {nb: Utførende (UTF), nn: Utførande (UTF), en: Contractor (UTF)}}
   - {value: kon, label: {nb: Kontrollerende (KON), nn: Kontrollerande (KON), en: Inspector (KON)}}
 work_class:
-  # Tiltaksklasse of the building regulations (byggesaksforskriften chapter 9).
+  # Project classes (tiltaksklasse) of the building regulations (byggesaksforskriften chapter 9).
   - {value: tk1, label: {nb: Tiltaksklasse 1, nn: Tiltaksklasse 1, en: Class 1}}
   - {value: tk2, label: {nb: Tiltaksklasse 2, nn: Tiltaksklasse 2, en: Class 2}}
   - {value: tk3, label: {nb: Tiltaksklasse 3, nn: Tiltaksklasse 3, en: Class 3}}
 trench_qualifications:
-  # Outdoor work: one of these, as a municipality near Oslo asks for; others accept less or more.
+  # Qualifications for outdoor work, of which one is required. Based on a municipality near Oslo; requirements vary
+  # elsewhere.
   - {value: adk_plumber, label: {nb: ADK1 og svennebrev som rørlegger, nn: ADK1 og sveinebrev som røyrleggjar, en: ADK1 and journeyman's certificate as a plumber}}
   - {value: adk_machine, label: {nb: ADK1 og fagbrev som anleggsmaskinfører, nn: ADK1 og fagbrev som anleggsmaskinførar, en: ADK1 and trade certificate as a machine operator}}
   - {value: adk_roads, label: {nb: ADK1 og fagbrev i vei og anlegg, nn: ADK1 og fagbrev i veg og anlegg, en: ADK1 and trade certificate in road and construction work}}
@@ -62,8 +63,8 @@ manhole_kind:
   - {value: sampling, label: {nb: Prøvetakingskum, nn: Prøvetakingskum, en: Sampling}}
   - {value: other, label: {nb: Annen kum, nn: Annan kum, en: Other}}
 appeal_body:
-  # Who decides an appeal: the municipality's own board in most cases under its regulations, the
-  # county governor where the pollution regulations are applied.
+  # Appeal bodies: the municipality's appeals board for most cases under municipal regulations, and the county governor
+  # for cases under the pollution regulations.
   - {value: municipal, label: {nb: Kommunens klagenemnd, nn: Klagenemnda i kommunen, en: The municipality's appeals board}}
   - {value: county_governor, label: {nb: Statsforvalteren, nn: Statsforvaltaren, en: The county governor}}
 meter_place:

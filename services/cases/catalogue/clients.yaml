@@ -1,7 +1,7 @@
-# Whom a case is for: the business or owner the professional firm applies for. Which fields of a form
-# say so, by field name; a form has one of the two. Not part of a type's version.
+# The form fields that identify a case's client: the business or owner for whom the firm applies. A form uses one of the
+# two field sets. This file is not part of a case type's version.
 
-# A business that gets the permit itself.
+# A business that will hold the permit itself.
 - kind: business
   name: business_name
   orgnr: business_orgnr

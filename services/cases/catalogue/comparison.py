@@ -1,4 +1,4 @@
-"""How two versions of a case type differ, in the words their forms use."""
+"""Comparison of two versions of a case type, reported with their form labels."""
 
 from __future__ import annotations
 
@@ -21,7 +21,7 @@ PARTS: Mapping[ChangeKind, tuple[str, ...]] = {
     "limits_changed": ("minimum", "maximum", "max_length", "unit", "fewest", "most"),
     "words_changed": ("label", "help"),
 }
-"""What of a field each kind of change looks at; whether it is required has kinds of its own."""
+"""Field attributes compared for each kind of change; `required` has its own kinds of change."""
 NOT_TERMS = frozenset({"code", "version", "steps", "rules"})
 BINDS_NO_DRAFT = frozenset(
     {
@@ -38,18 +38,22 @@ BINDS_NO_DRAFT = frozenset(
         "work",
     }
 )
-"""Terms that explain the type, or hold after the answer."""
+"""Case type keys whose change does not force drafts to upgrade: descriptions, and terms that apply
+after the decision.
+"""
 LONGEST = 300
-"""Characters of a side by side; longer ones are cut."""
+"""Maximum characters in a change's `before` or `after` text; longer text is truncated."""
 
 
 def changes(old: CaseType, new: CaseType) -> list[TypeChange]:
-    """Every difference, fields first, in the order of the new form."""
+    """Return all differences between two versions, fields first, in the order of the new form."""
     return [*_fields(old, new), *_rules(old, new), *_terms(old, new)]
 
 
 def requires_renewal(old: CaseType, new: CaseType) -> bool:
-    """True when more than words differ: what is asked, of whom, or what holds for the answer."""
+    """Return whether drafts must upgrade because fields, eligibility or terms changed, not just
+    wording.
+    """
     return any(
         change.field not in BINDS_NO_DRAFT if change.kind == "terms_changed" else True
         for change in changes(old, new)
@@ -58,7 +62,7 @@ def requires_renewal(old: CaseType, new: CaseType) -> bool:
 
 
 def newer_version(begun: CaseType, newest: CaseType, values: Values) -> NewerVersion:
-    """What a draft meets when it is renewed to the newest version."""
+    """Describe the effect of upgrading a draft to the newest version of its case type."""
     return NewerVersion(
         binding=requires_renewal(begun, newest),
         version=newest.definition.version,
@@ -71,7 +75,7 @@ def newer_version(begun: CaseType, newest: CaseType, values: Values) -> NewerVer
 
 
 def dropped(new: CaseType, values: Values) -> list[str]:
-    """Fields whose answers the new version does not take, in their order in the form."""
+    """Return the names of the fields whose answers the new version rejects, in form order."""
     known = {name: value for name, value in values.items() if name in new.fields}
     refused = {name for name in known if not _takes(new, name, known[name])}
     return [name for name in values if name not in known or name in refused]
@@ -128,7 +132,7 @@ def _rules(old: CaseType, new: CaseType) -> Iterator[TypeChange]:
 
 
 def _terms(old: CaseType, new: CaseType) -> Iterator[TypeChange]:
-    """What stands beside the form: titles, deadline, who may apply, when it is open."""
+    """Yield changes outside the form, such as titles, deadline, eligibility and opening period."""
     for name in sorted({*old.source, *new.source} - NOT_TERMS):
         was, is_now = old.source.get(name), new.source.get(name)
         if was != is_now:
@@ -142,7 +146,7 @@ def _side(field: FieldView, parts: tuple[str, ...]) -> dict[str, Any]:
 
 
 def _written(side: Any) -> str:
-    """As it stands in the source of a type."""
+    """Render a value as it appears in a case type's YAML, truncated for display."""
     if side is None or side == {}:
         return ""
     text = side if isinstance(side, str) else _source(side)

@@ -1,4 +1,6 @@
-"""Copies answers from one case's form into another's, perhaps of a newer version or other type."""
+"""Copying of answers from one case's form to another, possibly of a newer version or another
+type.
+"""
 
 from __future__ import annotations
 
@@ -18,17 +20,17 @@ Values = dict[str, Any]
 
 @dataclass
 class CopiedAnswers:
-    """What fits the new form, and what was left behind."""
+    """The answers copied to a new form, and those that were dropped."""
 
     values: Values = field(default_factory=dict)
     dropped: list[Dropped] = field(default_factory=list)
 
 
 def copy_answers(source: CaseType, form: Values, target: CaseType, today: date) -> CopiedAnswers:
-    """Each answer by itself against the new version; files stay with the case they belong to.
+    """Copy each answer that is valid in the target form. Attachments are never copied.
 
-    A day that has passed is left behind: a copied start date would be wrong without anybody seeing.
-    What stays the same from job to job, as the date of a certificate, is carried.
+    Past dates are dropped, since a stale start date could go unnoticed. Dates that are the same
+    from job to job, such as a certificate's, are copied.
     """
     copied = CopiedAnswers()
     for name, value in source.visible(form).items():
@@ -63,7 +65,7 @@ def _has_passed(asked: FieldView, value: Any, today: date) -> bool:
 
 
 def fitting_answers(names: list[str], form: Values, target: CaseType) -> Iterator[tuple[str, Any]]:
-    """Of these fields, the answers that fit the new form."""
+    """Yield the named fields' answers that are valid in the target form."""
     for name in names:
         value = form.get(name)
         if value is None or name not in target.fields:

@@ -1,4 +1,4 @@
-"""What a case type is: the shape of a file in `types/`."""
+"""Schema of a case type definition, as written in the files in `types/`."""
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ from services.cases.domain.rows.row import LifecycleName
 from services.chassis.messages import Message
 
 TradeCode = Annotated[str, Field(pattern=r"^[a-z][a-z0-9_]{1,39}$")]
-"""A profession or a qualification; which ones there are is identity's to say."""
+"""Code of a profession or qualification; the identity service defines the valid codes."""
 
 
 class CaseTypeDefinition(Message):
@@ -25,22 +25,26 @@ class CaseTypeDefinition(Message):
     code: str = Field(pattern=r"^[A-Z]+(-[A-Z]+)*$", max_length=20)
     version: int = Field(ge=1)
     order: int
-    """Place in the catalogue."""
+    """Sort position in the catalogue."""
     class_: CaseClass = Field(alias="class")
     topic: Topic = "running"
-    """Versions published before there were topics go without."""
+    """Catalogue group. Has a default because versions from earlier releases lack a topic."""
     lifecycle: LifecycleName
     urgent: bool = False
     title: Texts
     summary: Texts
     for_whom: Texts
     how_long: Texts
-    """`{time}` stands for the deadline, so that the number is written once."""
+    """Description of the processing time; `{time}` is replaced with the period in `deadline`."""
     professions: list[TradeCode] = Field(min_length=1)
     qualifications: list[TradeCode | list[TradeCode]] = []
-    """All of them are needed to submit; of an inner list, one."""
+    """Qualifications that are all required for submission; a nested list means any one of its
+    entries.
+    """
     competence: list[Texts] = []
-    """Whoever does the work holds one of these; shown, and asked for in the form."""
+    """Certificates of which the person doing the work must hold one; displayed, and asked for in
+    the form.
+    """
     private: bool = False
     opens_at: datetime | None = None
     closes_at: datetime | None = None
@@ -48,17 +52,17 @@ class CaseTypeDefinition(Message):
     deadline: DeadlineRule
     appeal_weeks: int | None = Field(default=None, ge=1, le=26)
     appeal_body: Texts | None = None
-    """Who decides an appeal the utility does not follow."""
+    """Name of the body that decides an appeal if the utility upholds its decision."""
     interim_answer: bool = True
-    """An interim answer goes out after a month (forvaltningsloven section 11 a)."""
+    """Whether an interim answer is sent after a month (forvaltningsloven section 11 a)."""
     answer_weeks: int = Field(default=3, ge=1, le=26)
-    """What a firm is given to answer a deficiency letter when nobody chooses a day."""
+    """Default number of weeks that a firm has to answer a deficiency letter."""
     lapse_years: int | None = Field(default=3, ge=1, le=10)
-    """An approval nobody uses for so long lapses; None for those that stand."""
+    """Years after which an unused approval lapses; None if it never lapses."""
     work: WorkTerms | None = None
-    """What follows an approval; None where nothing is built."""
+    """Orders, documentation and obligations that follow approval; None if nothing is built."""
     letters: list[Literal["receipt", "deficiency", "decision", "statement"]] = []
-    """The letters the utility sends in such a case."""
+    """Kinds of letter that the utility sends for this case type."""
     old_names: list[str] = []
     keywords: list[str] = []
     preconditions: list[Texts] = []
@@ -66,18 +70,18 @@ class CaseTypeDefinition(Message):
     rules: list[FormRule] = []
 
     def fields(self) -> Iterator[FieldView]:
-        """Every field in the order of the form."""
+        """Yield every field in form order."""
         for step in self.steps:
             yield from step.fields
 
     def step_of(self, name: str) -> str:
-        """The key of the step that holds a field; empty for a field that does not exist."""
+        """Return the key of the step that contains a field; empty if the field does not exist."""
         for step in self.steps:
             if any(field.name == name for field in step.fields):
                 return step.key
         return ""
 
     def is_open(self, at: datetime) -> bool:
-        """True from `opens_at` until, not including, `closes_at`."""
+        """Return whether `at` is between `opens_at` (inclusive) and `closes_at` (exclusive)."""
         begun = self.opens_at is None or self.opens_at <= at
         return begun and (self.closes_at is None or at < self.closes_at)

@@ -1,5 +1,5 @@
-# Parts of the final documentation (sluttdokumentasjon). A type names them under `work`, and says
-# there which are required. After VA-norm chapter 3.9, as most municipalities use it.
+# Items of the final documentation (sluttdokumentasjon). A case type lists its items under `work` and marks those that
+# are required. Based on VA-norm chapter 3.9, as most municipalities apply it.
 trench_photos:
   kind: FOTO
   on_site: true

@@ -1,4 +1,4 @@
-"""Lines and areas drawn in a form: what such a field holds, and how it is said to API clients."""
+"""Value types and JSON Schema for form fields that hold lines or polygons drawn on a map."""
 
 from __future__ import annotations
 
@@ -14,7 +14,9 @@ LEAST_OF_LINE, LEAST_OF_AREA = 2, 3
 
 
 def _whole(value: Any, read: ValidatorFunctionWrapHandler) -> Any:
-    """One fault for all that can be wrong with it: nobody looks for the 17th corner."""
+    """Report any validation failure as one error for the whole drawing, rather than one per
+    vertex.
+    """
     try:
         return read(value)
     except ValidationError:
@@ -22,13 +24,16 @@ def _whole(value: Any, read: ValidatorFunctionWrapHandler) -> Any:
 
 
 def drawing(least: int) -> Any:
-    """A list of shapes, each with so many corners at the least; an area is closed by itself."""
+    """Return the value type for a list of shapes with a minimum number of vertices.
+
+    Polygons close implicitly.
+    """
     shape = Annotated[list[Corner], Field(min_length=least, max_length=MOST_CORNERS)]
     return Annotated[list[shape], Field(max_length=MOST_SHAPES), WrapValidator(_whole)]
 
 
 def drawing_schema(least: int) -> dict[str, Any]:
-    """The same as JSON Schema."""
+    """Return the JSON Schema for a list of shapes with a minimum number of vertices."""
     corners = {"type": "array", "minItems": least, "maxItems": MOST_CORNERS}
     return {
         "type": "array",

@@ -1,4 +1,6 @@
-"""How long the utility has, in words, so that a form says the number its deadline has."""
+"""Formats a case type's processing deadline as text, so that descriptions match the configured
+period.
+"""
 
 from __future__ import annotations
 
@@ -19,7 +21,9 @@ WORKING_DAYS: dict[Language, tuple[str, str]] = {
 
 
 def with_time(words: Texts, deadline: DeadlineRule) -> Texts:
-    """The texts with `{time}` as `3 uker` or `10 arbeidsdager`."""
+    """Replace `{time}` in each translation with the period, such as `3 uker` or `10
+    arbeidsdager`.
+    """
     return {
         language: text.replace("{time}", _time(deadline, language))
         for language, text in words.items()
@@ -27,7 +31,7 @@ def with_time(words: Texts, deadline: DeadlineRule) -> Texts:
 
 
 def _time(deadline: DeadlineRule, language: Language) -> str:
-    """One counts as one, others as several."""
+    """Format the deadline's period with the singular or plural unit."""
     names = WEEKS if deadline.weeks else WORKING_DAYS
     number = deadline.weeks or deadline.working_days or 0
     return f"{number} {names[language][number != 1]}"

@@ -1,5 +1,5 @@
-# What a permit obliges a firm to afterwards. A type names them under `work`, and says there when each
-# is due and for which answers.
+# Permit obligations. A case type lists its obligations under `work`, with when each is due and for which form answers
+# it applies.
 separator_report:
   kind: ANNET
   number: {nb: Antall tømminger det siste året, nn: Talet på tømmingar det siste året, en: Times emptied in the last year}

@@ -1,4 +1,4 @@
-"""What is wrong with a case type, where, and in words a portal can say in three languages."""
+"""Validation errors in case types, with a location and a code that the portal can translate."""
 
 from __future__ import annotations
 
@@ -12,11 +12,11 @@ from services.cases.contract.types.enums import FaultCode
 from services.cases.contract.types.publishing import Fault
 
 SHAPE: Mapping[str, FaultCode] = {"missing": "missing", "extra_forbidden": "unknown_key"}
-"""pydantic's words to ours; all others say that the value is of the wrong kind."""
+"""Error codes for pydantic error types; all other types become `wrong_value`."""
 
 
 class CatalogueInvalid(ValueError):
-    """A case type makes no sense; `faults` says where and why."""
+    """A case type definition is invalid; `faults` lists each error and its location."""
 
     def __init__(self, about: str, faults: Iterable[Fault]) -> None:
         self.faults = list(faults)
@@ -24,12 +24,12 @@ class CatalogueInvalid(ValueError):
 
 
 def fault(code: FaultCode, source: Any, path: Path, **facts: Any) -> Fault:
-    """A fault at a place of the source."""
+    """Build a validation error for a path in a case type's source."""
     return Fault(code=code, place=place_of(source, path), line=line_of(source, path), facts=facts)
 
 
 def from_validation_error(problem: ValidationError, source: Any) -> list[Fault]:
-    """What pydantic found, never repeating the value."""
+    """Convert pydantic's errors to case type errors, without including the input values."""
     return [
         fault(SHAPE.get(error["type"], "wrong_value"), source, error["loc"])
         for error in problem.errors(include_input=False, include_url=False)
@@ -37,7 +37,7 @@ def from_validation_error(problem: ValidationError, source: Any) -> list[Fault]:
 
 
 def _line(found: Fault) -> str:
-    """For the log of a process that does not start."""
+    """Format an error as one line, for the log when an invalid catalogue prevents startup."""
     where = f"line {found.line}, {found.place}" if found.line else found.place
     facts = ", ".join(f"{name} {value}" for name, value in found.facts.items())
     return " ".join(part for part in (f"{where}:", found.code, facts) if part)

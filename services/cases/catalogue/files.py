@@ -1,4 +1,6 @@
-"""The files of the catalogue, with blocks, lists of choices, numbers and attachments put in."""
+"""Loads the catalogue's YAML files and resolves references to shared blocks, choices, numbers and
+attachments.
+"""
 
 from __future__ import annotations
 
@@ -16,9 +18,9 @@ HERE = Path(__file__).parent
 
 
 def read_types(folder: Path = HERE) -> list[dict[str, Any]]:
-    """Every type as plain data, ready to be checked.
+    """Load every case type as plain data, ready for validation.
 
-    Raises CatalogueInvalid when a file is not YAML, or names something shared that is not there.
+    Raises CatalogueInvalid if a file is not valid YAML or refers to an unknown shared definition.
     """
     shared = read_shared(folder)
     return [
@@ -28,12 +30,12 @@ def read_types(folder: Path = HERE) -> list[dict[str, Any]]:
 
 
 def read_type(text: str, folder: Path = HERE) -> dict[str, Any]:
-    """One type as somebody sent it, with what is shared put in. Raises CatalogueInvalid."""
+    """Parse a submitted case type and resolve its shared references. Raises CatalogueInvalid."""
     return resolved(_mapping(text, "text"), read_shared(folder), "text")
 
 
 def read_shared(folder: Path = HERE) -> Shared:
-    """What types are built of."""
+    """Load the shared definitions that case types refer to."""
     return Shared(
         attachments=read_mapping(folder / "attachments.yaml"),
         blocks={file.stem: read_mapping(file) for file in sorted((folder / "blocks").glob("*"))},
@@ -45,7 +47,7 @@ def read_shared(folder: Path = HERE) -> Shared:
 
 
 def read_mapping(file: Path) -> MappingWithLines:
-    """A file of the catalogue as plain data. Raises CatalogueInvalid."""
+    """Load a catalogue file as plain data. Raises CatalogueInvalid."""
     return _mapping(file.read_text(encoding="utf-8"), file.name)
 
 

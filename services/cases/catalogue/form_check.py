@@ -1,4 +1,4 @@
-"""What a form shows, what is missing in it, and which of its answers do not fit each other."""
+"""Evaluation of a form's answers: field visibility, missing answers and cross-field rules."""
 
 from __future__ import annotations
 
@@ -15,11 +15,14 @@ from services.chassis import clock
 
 Values = dict[str, Any]
 EMPTY: tuple[Any, ...] = (None, "", [], {})
-"""Not answered; an empty list is no answer."""
+"""Values that count as unanswered."""
 
 
 def visible(fields: Iterable[FieldView], values: Values) -> Values:
-    """The values of shown fields; hidden means absent, also for what depends on the hidden."""
+    """Return the values of visible fields.
+
+    A hidden field counts as unanswered in later conditions.
+    """
     shown: Values = {}
     for field in fields:
         value = values.get(field.name)
@@ -29,19 +32,21 @@ def visible(fields: Iterable[FieldView], values: Values) -> Values:
 
 
 def required(field: FieldView, shown: Values) -> bool:
-    """True when the field must be answered, given the shown answers before it."""
+    """Return whether a field must be answered, given the visible answers."""
     if not holds(field.shown_when, shown):
         return False
     return field.required or (bool(field.required_when) and holds(field.required_when, shown))
 
 
 def holds(condition: dict[str, list[str]], shown: Values) -> bool:
-    """True when every named field has one of the named values."""
+    """Return whether every field in the condition has one of its listed values."""
     return all(not named(shown.get(name)).isdisjoint(wanted) for name, wanted in condition.items())
 
 
 def named(value: Any) -> set[str]:
-    """An answer as conditions name it: `yes` and `no`, a choice, or several."""
+    """Return an answer as the strings that conditions use: `yes` or `no`, or the selected
+    choices.
+    """
     if isinstance(value, bool):
         return {"yes" if value else "no"}
     if isinstance(value, list):
@@ -50,7 +55,7 @@ def named(value: Any) -> set[str]:
 
 
 def find_problems(definition: CaseTypeDefinition, shown: Values) -> Iterator[FieldProblem]:
-    """What the shown answers lack, then where they do not fit each other."""
+    """Yield the missing required answers, then the failed cross-field rules."""
     for step in definition.steps:
         for field in step.fields:
             if field.name not in shown and required(field, shown):
@@ -67,7 +72,7 @@ def find_problems(definition: CaseTypeDefinition, shown: Values) -> Iterator[Fie
 
 
 def _missing_in_rows(field: FieldView, rows: list[Values], step: str) -> Iterator[FieldProblem]:
-    """What each row lacks, and rows that are lacking."""
+    """Yield a repeating group's problems: too few rows, and missing required cells."""
     if len(rows) < (field.fewest or 1):
         yield FieldProblem(
             field=field.name, code="too_few", step=step, facts={"minimum": field.fewest}
@@ -81,18 +86,20 @@ def _missing_in_rows(field: FieldView, rows: list[Values], step: str) -> Iterato
 
 Answers = list[Any]
 ROUNDING = 0.001
-"""Sums of decimal numbers may differ by less than this."""
+"""Rounding tolerance when comparing sums of decimal numbers."""
 
 
 def broken(rules: list[FormRule], shown: Values) -> Iterator[tuple[str, FormRule]]:
-    """Each rule the shown answers break, with the field the problem is shown at."""
+    """Yield each rule that the visible answers violate, with the field at which to show the
+    error.
+    """
     for rule in rules:
         if holds(rule.when, shown) and not KINDS[rule.kind](rule, shown):
             yield rule.said_at or rule.total or rule.fields[-1].partition(".")[0], rule
 
 
 def _answers(rule: FormRule, shown: Values) -> Answers:
-    """The answers given, in the rule's order; a column gives one for each row."""
+    """Return the answers to a rule's fields, in order; a column contributes one answer per row."""
     answers: Answers = []
     for name in rule.fields:
         field, _, column = name.partition(".")
@@ -144,4 +151,4 @@ KINDS: dict[RuleKind, Callable[[FormRule, Values], bool]] = {
     "any_of": _any_answered,
     "equal": _all_equal,
 }
-"""What each kind asks; dates are stored as `2026-03-31`, so they compare as texts."""
+"""The check for each rule kind. Dates are stored in ISO format, so they compare as strings."""

@@ -1,4 +1,6 @@
-"""What earlier systems call things: legacy_words.yaml, and what a utility has explained itself."""
+"""Maps legacy systems' column headers, types and statuses to ours, using legacy_words.yaml and a
+utility's own mappings.
+"""
 
 from __future__ import annotations
 
@@ -19,17 +21,18 @@ from services.chassis.tables import match_columns
 
 
 class LegacyWords(BaseModel, frozen=True, extra="forbid"):
-    """Words by what they mean."""
+    """Known legacy column headers by field, and legacy status names by portal status."""
 
     columns: dict[LegacyColumn, list[str]]
     statuses: dict[Status, list[str]]
-    """Only those a case can be brought over in: others need a letter, a proposal or a delivery that
-    was made here."""
+    """Only the statuses in which a case can be imported; the others need a letter, proposal or
+    delivery created in the portal.
+    """
 
 
 @cache
 def legacy_words() -> LegacyWords:
-    """The file, read once."""
+    """Load legacy_words.yaml (cached)."""
     file = Path(__file__).with_name("legacy_words.yaml")
     return LegacyWords.model_validate(yaml.safe_load(file.read_text(encoding="utf-8")))
 
@@ -52,7 +55,10 @@ def columns_of(
 def vocabulary(
     types: Iterable[CaseType], explained: Mapping[tuple[str, str], str], kommunenr: str
 ) -> Vocabulary:
-    """A type is known by its code and its names; what was explained goes before all else."""
+    """Build the lookup from legacy values to case types and statuses.
+
+    Types match by code or title. The utility's own mappings (`explained`) take precedence.
+    """
     offered = [each.definition for each in types]
     allowed = {
         each.code: statuses(each.lifecycle) & legacy_words().statuses.keys() for each in offered

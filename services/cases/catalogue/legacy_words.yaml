@@ -1,5 +1,5 @@
-# Column headers and status names of earlier systems. Only the letters of a header count, and the most exact comes first.
-# An administrator is asked once about each status that is not here.
+# Column headers and status names used by legacy systems. Headers are compared by their letters only, and the most
+# specific is listed first. An administrator maps each unlisted status once.
 columns:
   number: [saksnummer, saksnr, casenumber, arkivsaksnummer, saksid, sakid, sak, referanse, number]
   type: [sakstype, casetype, type, skjema, kategori]

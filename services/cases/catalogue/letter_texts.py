@@ -1,4 +1,4 @@
-"""What the system itself writes in a deficiency letter."""
+"""Texts that the system generates for deficiency letters."""
 
 from __future__ import annotations
 
@@ -10,7 +10,9 @@ from services.chassis.i18n import Language
 
 
 def replace_document(filename: str, reason: str, language: Language) -> str:
-    """Asks for a new file; a reason this version does not know is described in general words."""
+    """Return the text that asks for a rejected file to be replaced; an unknown reason gets a
+    generic text.
+    """
     reasons = _texts()["reasons"]
     why: str = reasons.get(reason, reasons["other"])[language]
     asked: str = _texts()["replace_document"][language]

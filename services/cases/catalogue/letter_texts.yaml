@@ -1,5 +1,5 @@
-# What the system itself writes in a deficiency letter, when inspection rejects a file that was
-# sent in. `{filename}` is the file's own name.
+# Texts for the automatic deficiency letter sent when inspection rejects a submitted file. `{filename}` is replaced with
+# the file's name.
 replace_document:
   nb: Filen «{filename}» kan ikke brukes. {reason} Last opp en ny fil, eller forklar hvorfor den ikke trengs.
   nn: Fila «{filename}» kan ikkje brukast. {reason} Last opp ei ny fil, eller forklar kvifor ho ikkje trengst.

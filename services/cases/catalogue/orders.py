@@ -1,4 +1,4 @@
-"""The kinds of orders, with the rules that hold until a utility sets its own."""
+"""The kinds of work order, with the default rules that apply until a utility sets its own."""
 
 from __future__ import annotations
 
@@ -11,7 +11,7 @@ from services.cases.contract.types.orders import OrderKindView
 
 @cache
 def order_kinds() -> dict[OrderKind, OrderKindView]:
-    """By code, in the order they are shown."""
+    """Return the kinds of work order by code, in display order."""
     source = read_mapping(HERE / "orders.yaml")
     kinds = [OrderKindView.model_validate({"kind": kind, **rule}) for kind, rule in source.items()]
     return {each.kind: each for each in kinds}

@@ -1,8 +1,8 @@
-# What firms order of the utility's people on its own network. `lead`: an order must have come before
-# `cutoff` on the nth working day before the wanted day; `change`: the same for moving and cancelling
-# it. Ten o'clock on the third working day before is the rule of a large municipality, which gives
-# Friday and Tuesday as its example. A utility sets its own in the operator portal.
-# `asks`: permit - the building permit; fee - the connection fee; affected - who loses their water.
+# Kinds of work that firms order from the utility's crews. Each utility can override the rules in the operator portal.
+# `lead`: an order must be placed before `cutoff` on the nth working day before the requested day. The default, 10:00
+# three working days before, is a large municipality's rule (its example: Tuesday for Friday).
+# `change`: the same limit for rescheduling or cancelling.
+# `asks`: the questions to answer: `permit` (building permit), `fee` (connection fee), `affected` (who loses water).
 shut_off:
   label: {nb: Stenge vann, nn: Stengje vatn, en: Shut off water}
   help:

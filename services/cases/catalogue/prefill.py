@@ -1,4 +1,4 @@
-"""What a new draft is filled in with: prefill.yaml, read once."""
+"""Loads prefill.yaml, which lists the fields that are prefilled in a new draft."""
 
 from __future__ import annotations
 
@@ -11,7 +11,7 @@ from services.cases.catalogue.files import HERE, read_mapping
 
 @dataclass(frozen=True)
 class Prefill:
-    """Field names by where their answer comes from."""
+    """Names of prefilled fields, grouped by the source of their values."""
 
     reference: list[str]
     firm: dict[str, Literal["name", "orgnr"]]
@@ -20,5 +20,5 @@ class Prefill:
 
 @lru_cache(maxsize=1)
 def prefill() -> Prefill:
-    """Raises CatalogueInvalid when the file is no YAML."""
+    """Load prefill.yaml (cached). Raises CatalogueInvalid if it is not valid YAML."""
     return Prefill(**read_mapping(HERE / "prefill.yaml"))

@@ -1,7 +1,7 @@
-# What a new draft is filled in with, by field name; a form without the field is left alone.
-# Not part of a type's version: it changes nothing a case has to hold.
+# Fields that are prefilled in a new draft; fields that a form lacks are skipped. This file is not part of a case type's
+# version, because it does not affect what a case must contain.
 
-# From the case the new one follows on: where, and for whom.
+# Copied from the case that the new draft follows up: location and client.
 reference:
   - properties
   - place_description
@@ -14,12 +14,12 @@ reference:
   - subscriber_is_owner
   - subscriber_name
 
-# From the firm that applies, when it is a plumbing firm itself.
+# Copied from the applicant firm, if it is itself a plumbing firm.
 firm:
   plumber_name: name
   plumber_orgnr: orgnr
 
-# From what the same person wrote last, in whichever type: who is responsible does not change often.
+# Copied from the same user's latest case of any type, since these answers rarely change.
 last:
   - qualification
   - responsible_name

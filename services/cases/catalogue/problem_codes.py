@@ -1,4 +1,6 @@
-"""What is wrong with a value, as the stable codes of the API; never the value itself."""
+"""Converts pydantic validation errors to the API's stable error codes, without echoing the
+input.
+"""
 
 from __future__ import annotations
 
@@ -26,12 +28,14 @@ CODES = {
     "int_from_float": "whole_number",
     "int_type": "whole_number",
 }
-"""pydantic's words to ours; custom codes (`orgnr_invalid`, `date_invalid`) stay as they are."""
+"""API error codes for pydantic error types; custom codes such as `orgnr_invalid` pass through."""
 LIMITS = {"ge": "minimum", "le": "maximum", "max_length": "maximum"}
 
 
 def field_errors(problem: ValidationError) -> list[FieldError]:
-    """One error per wrong place: `properties.0.gnr`, its code, and the limit it broke."""
+    """Return one error per invalid value, with its path (`properties.0.gnr`), code and violated
+    limit.
+    """
     return [
         FieldError(
             field=".".join(str(part) for part in error["loc"] if not _is_inner(part)),
@@ -47,5 +51,5 @@ def field_errors(problem: ValidationError) -> list[FieldError]:
 
 
 def _is_inner(part: int | str) -> bool:
-    """Names of validators that pydantic puts into the place of an error."""
+    """Return whether part of an error's path is a validator name inserted by pydantic."""
     return isinstance(part, str) and ("[" in part or "(" in part)

@@ -1,4 +1,4 @@
-"""Answers as the receipt shows them."""
+"""Formats form answers for display on the receipt."""
 
 from __future__ import annotations
 
@@ -20,8 +20,10 @@ NO: Texts = {"nb": "Nei", "nn": "Nei", "en": "No"}
 def answers_for_receipt(
     case_type: CaseType, values: Values, filenames: Mapping[str, str]
 ) -> dict[str, Any]:
-    """The `summary` and `translations` of `CaseReceived`: each answered field in the order of the
-    form, its value in bokmål, and what another language says otherwise.
+    """Return the `summary` and `translations` fields of `CaseReceived`.
+
+    The summary lists each answered field in form order, with its value in bokmål. Translations
+    cover the values that differ in other languages.
     """
     shown = case_type.visible(values)
     answered = [
@@ -68,7 +70,7 @@ def _format(field: FieldView, value: Any, filenames: Mapping[str, str], language
 
 
 def _row(field: FieldView, row: Values, language: Language) -> str:
-    """One row as a line: `Vann, 32 mm, PE`."""
+    """Format a row of a repeating group as one line, such as `Vann, 32 mm, PE`."""
     return ", ".join(
         _format(column, row[column.name], {}, language)
         for column in field.columns

@@ -1,14 +1,14 @@
-"""Puts what is shared into a case type, so that nothing is written twice.
+"""Resolves a case type's references to shared definitions.
 
-- block: owner             fields (and rules) of blocks/owner.yaml: all, or `only` some;
-                           required, shown_when, required_when beside it go on each of them,
-                           `with: {name: {...}}` on one
-choices: pipe_material     a list of choices.yaml
-days: =adk1_valid_days     a number of numbers.yaml; `{adk1_valid_days}` within a text
-appeal_body: municipal     one of the bodies of choices.yaml
-- part: survey             a part of documentation.yaml, under `work`
-- duty: meter_returned     a duty of duties.yaml, there too
-kind: FOTO                 an attachment of attachments.yaml gives label and media types
+- block: owner             the fields and rules of blocks/owner.yaml; `only` selects fields,
+                           `required`, `shown_when` and `required_when` apply to all of them,
+                           and `with: {name: {...}}` overrides one field
+choices: pipe_material     a list from choices.yaml
+days: =adk1_valid_days     a number from numbers.yaml; `{adk1_valid_days}` inside a text
+appeal_body: municipal     an appeal body from choices.yaml
+- part: survey             a documentation item from documentation.yaml (under `work`)
+- duty: meter_returned     a permit obligation from duties.yaml (under `work`)
+kind: FOTO                 the label and media types of a type in attachments.yaml
 """
 
 from __future__ import annotations
@@ -24,16 +24,16 @@ from services.cases.contract.types.enums import FaultCode
 from services.cases.contract.types.publishing import Fault
 
 LONGEST = {"text": 200, "long_text": 4000}
-"""Characters a text field may have when the file does not say."""
+"""Default maximum length of text fields, in characters."""
 NUMBER = re.compile(r"\{([a-z0-9_]+)\}")
 ON_EACH = frozenset({"required", "shown_when", "required_when"})
-"""Keys beside a block's name that apply to each of its fields."""
+"""Keys of a block reference that apply to every field in the block."""
 BESIDE_BLOCK = ON_EACH | {"block", "only", "with"}
 
 
 @dataclass(frozen=True)
 class Shared:
-    """What types are built of."""
+    """The shared definitions that case types refer to."""
 
     attachments: Mapping[str, Any]
     blocks: Mapping[str, Mapping[str, Any]]
@@ -44,7 +44,10 @@ class Shared:
 
 
 def resolved(source: MappingWithLines, shared: Shared, name: str) -> MappingWithLines:
-    """The type with everything put in. Raises CatalogueInvalid naming all that is not there."""
+    """Return a case type with its references resolved.
+
+    Raises CatalogueInvalid listing every unknown reference.
+    """
     resolver = _Resolver(source, shared)
     made = resolver.whole()
     if resolver.faults:
@@ -53,7 +56,9 @@ def resolved(source: MappingWithLines, shared: Shared, name: str) -> MappingWith
 
 
 class _Resolver:
-    """One run over one type; collects what is not there instead of stopping at the first."""
+    """Resolves one case type's references, collecting all errors instead of stopping at the
+    first.
+    """
 
     def __init__(self, source: MappingWithLines, shared: Shared) -> None:
         self.source, self.shared = source, shared
@@ -79,7 +84,7 @@ class _Resolver:
         return made if isinstance(made, MappingWithLines) else self.source
 
     def _work(self, terms: Mapping[str, Any]) -> MappingWithLines:
-        """The terms of an approval, with each part of the documentation and each duty whole."""
+        """Resolve the documentation items and permit obligations under `work`."""
         shared = {
             "documentation": ("part", self.shared.documentation),
             "duties": ("duty", self.shared.duties),
@@ -95,7 +100,9 @@ class _Resolver:
         return at_same_lines(terms, {**terms, **whole})
 
     def _named_in(self, known: Mapping[str, Any], key: str, entry: Any, path: Path) -> Any:
-        """What the entry names, with what it says itself; one that names nothing as it stands."""
+        """Merge an entry over the shared definition it names; return an entry without a reference
+        unchanged.
+        """
         if not isinstance(entry, dict) or key not in entry:
             return entry
         found = self._named(known, entry[key], "unknown_list", (*path, key))
@@ -116,7 +123,9 @@ class _Resolver:
         return at_same_lines(entry, {**step, "fields": fields})
 
     def _fields(self, part: Any, path: Path) -> list[Any]:
-        """A field, or all fields of a block, each with the keys that stand beside its name."""
+        """Expand a block reference to its fields, with overrides applied; return a plain field as
+        it is.
+        """
         if not isinstance(part, dict) or "block" not in part:
             return [part]
         block = self._block(part, path)
@@ -183,7 +192,7 @@ class _Resolver:
         return {}
 
     def _numbered(self, node: Any, path: Path) -> Any:
-        """The node with `=name` and `{name}` replaced by the numbers they name."""
+        """Replace `=name` and `{name}` in a node with the values from numbers.yaml."""
         if isinstance(node, dict):
             return at_same_lines(
                 node, {key: self._numbered(node[key], (*path, key)) for key in node}

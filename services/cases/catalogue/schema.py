@@ -1,4 +1,4 @@
-"""JSON Schema (draft 2020-12) of a type's form, for clients of the API."""
+"""Builds the JSON Schema (draft 2020-12) of a case type's form, for API clients."""
 
 from __future__ import annotations
 
@@ -14,11 +14,13 @@ from services.chassis.norway import Property
 
 Schema = dict[str, Any]
 RULES = "x-rules"
-"""Rules that JSON Schema cannot say, as `past` or `sum`; the server holds to them too."""
+"""Extension keyword for rules that JSON Schema cannot express, such as `past` or `sum`; the server
+enforces them.
+"""
 
 
 def json_schema(definition: CaseTypeDefinition) -> Schema:
-    """What a complete form must satisfy; titles are in bokmål."""
+    """Return the JSON Schema that a complete form must satisfy, with titles in bokmål."""
     fields = list(definition.fields())
     by_name = {field.name: field for field in fields}
     always = [field.name for field in fields if field.required and not field.shown_when]
@@ -98,7 +100,7 @@ def _number(field: FieldView) -> Schema:
 
 
 def _rows(field: FieldView) -> Schema:
-    """Rows without conditions: what a row needs it always needs."""
+    """Return the schema of a repeating group, whose columns have no conditions."""
     return {
         "type": "array",
         "minItems": field.fewest or 1,

@@ -1,4 +1,4 @@
-"""Finds a type by its name, what it was called before, or what it is about."""
+"""Searches case types by title, former name, keyword or summary."""
 
 from __future__ import annotations
 
@@ -11,17 +11,20 @@ from services.cases.contract.types.catalogue import OldForm
 from services.chassis.norway import plain_words
 
 TITLE, OLD_NAME, KEYWORD, SUMMARY = 8, 5, 4, 2
-"""What a word counts where it is found."""
+"""Score weights, by where a search word is found."""
 CLOSE = 0.8
-"""Two words this alike are the same word spelt differently."""
+"""Minimum similarity ratio at which two words count as spelling variants."""
 SHORTEST_BLURRED = 5
-"""Shorter words must be spelt right: too many are alike."""
+"""Minimum word length for fuzzy matching; shorter words would match too many others."""
 
 
 def search(
     types: Sequence[CaseType], q: str, own_names: Mapping[str, Sequence[str]]
 ) -> list[CaseType]:
-    """The types that every word of the search fits, best first; `own_names` are a utility's."""
+    """Return the case types that match every word of the query, best first.
+
+    `own_names` holds the utility's own legacy form names, by case type code.
+    """
     words = plain_words(q)
     scored = [
         (min(_score(word, case_type, own_names) for word in words), case_type)
@@ -35,7 +38,7 @@ def search(
 def find_by_old_address(
     types: Iterable[CaseType], address: str, own_forms: Iterable[OldForm]
 ) -> str | None:
-    """The code an old form leads to; None when nobody knows the form."""
+    """Return the code of the case type that replaced a legacy form; None if the form is unknown."""
     wanted = slug(address)
     for form in own_forms:
         if slug(form.address) == wanted:
@@ -49,7 +52,7 @@ def find_by_old_address(
 
 
 def slug(name: str) -> str:
-    """`Søknad om tilknytning` and `soknad-om-tilknytning` are the same."""
+    """Convert a name to a slug: `Søknad om tilknytning` becomes `soknad-om-tilknytning`."""
     return "-".join(plain_words(name))
 
 
@@ -65,7 +68,7 @@ def _score(word: str, case_type: CaseType, own_names: Mapping[str, Sequence[str]
 
 
 def _fit(word: str, texts: tuple[str, ...]) -> int:
-    """2 for a word that begins or ends like it, 1 for one that is spelt almost like it."""
+    """Score a search word: 2 for a prefix or substring match, 1 for a fuzzy match, otherwise 0."""
     known = _known_words(texts)
     if any(other.startswith(word) or (len(word) > 3 and word in other) for other in known):
         return 2

@@ -1,4 +1,6 @@
-"""What somebody can have typed in a field, whether or not it is an answer yet."""
+"""Validation of unfinished draft input, which is stored as typed even if it is not a valid
+answer.
+"""
 
 from __future__ import annotations
 
@@ -12,11 +14,14 @@ from services.cases.contract.types.enums import FieldType
 
 LONGEST = 20_000
 MOST = 100
-"""Characters of a text, and rows or corners: more than any field takes, so that nobody is cut."""
+"""Limits on typed characters and on rows or vertices.
+
+Both exceed every field's own limit, so that no input is lost.
+"""
 
 
 def _storable(value: str) -> str:
-    """PostgreSQL cannot store NUL."""
+    """Reject text that contains NUL, which PostgreSQL cannot store."""
     if "\0" in value:
         raise PydanticCustomError("string_unicode", "Holds a character that cannot be stored")
     return value
@@ -42,11 +47,14 @@ TYPED: dict[FieldType, TypeAdapter[Any]] = {
     "line": _DRAWN,
     "area": _DRAWN,
 }
-"""Choices and files are picked: nobody has half of one."""
+"""Validator for unfinished input, by field type.
+
+Choices and files are selected, so they are never unfinished.
+"""
 
 
 def can_be_typed(kind: FieldType, value: Any) -> bool:
-    """False for what only a program sends."""
+    """Return whether a user could have typed this value into a field of the given type."""
     if kind not in TYPED:
         return False
     try:

@@ -1,4 +1,4 @@
-"""YAML whose mappings know their lines, so that a fault can name one."""
+"""A YAML loader that records line numbers, so that validation errors can cite them."""
 
 from __future__ import annotations
 
@@ -11,14 +11,14 @@ Path = tuple[str | int, ...]
 
 
 class MappingWithLines(dict[str, Any]):
-    """A mapping with the line it begins on, and the line of each key."""
+    """A YAML mapping that records its own first line and the line of each key."""
 
     line: int = 0
     lines: Mapping[str, int] = {}
 
 
 def at_same_lines(origin: Mapping[str, Any], content: Mapping[str, Any]) -> MappingWithLines:
-    """Other content, at the lines of the origin."""
+    """Return `content` as a mapping with the line numbers of `origin`."""
     mapping = MappingWithLines(content)
     if isinstance(origin, MappingWithLines):
         mapping.line, mapping.lines = origin.line, origin.lines
@@ -26,12 +26,12 @@ def at_same_lines(origin: Mapping[str, Any], content: Mapping[str, Any]) -> Mapp
 
 
 def load(text: str) -> Any:
-    """The text as plain values and marked mappings. Raises yaml.YAMLError."""
+    """Parse YAML into plain values and `MappingWithLines` objects. Raises yaml.YAMLError."""
     return yaml.load(text, Loader=_Loader)  # noqa: S506 - a SafeLoader that also remembers lines
 
 
 def line_of(source: Any, path: Path) -> int | None:
-    """The line of the innermost part of the path that is known; None when none is."""
+    """Return the line of the deepest part of a path that has a known line, or None."""
     line = None
     for part in path:
         if isinstance(source, MappingWithLines):
@@ -44,7 +44,7 @@ def line_of(source: Any, path: Path) -> int | None:
 
 
 def place_of(source: Any, path: Path) -> str:
-    """`steps.work.fields.kind`: positions by the names of what stands there."""
+    """Format a path with names in place of list indexes, such as `steps.work.fields.kind`."""
     names: list[str] = []
     for part in path:
         try:
@@ -57,7 +57,10 @@ def place_of(source: Any, path: Path) -> str:
 
 
 class _Loader(yaml.CSafeLoader):
-    """Plain YAML, read by libyaml: six times as quick; nothing in it can name a Python object."""
+    """A safe YAML loader, which cannot construct Python objects.
+
+    Uses libyaml, which is six times faster.
+    """
 
 
 def _mapping(loader: _Loader, node: yaml.MappingNode) -> MappingWithLines:

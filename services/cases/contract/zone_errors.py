@@ -1,4 +1,4 @@
-"""How cases refuses around zones."""
+"""Errors about zones."""
 
 from __future__ import annotations
 
@@ -6,16 +6,18 @@ from services.chassis.messages import Refusal
 
 
 class NoSuchZone(Refusal):
-    """The utility has no zone of that code."""
+    """The zone code given in a request's body does not exist at this utility."""
 
     kind = "invalid"
 
 
 class ZoneNotFound(Refusal):
-    """The utility has no zone at that address."""
+    """The zone to be updated does not exist at this utility."""
 
     kind = "not_found"
 
 
 class ZoneRangeTaken(Refusal):
-    """The same range is another zone's; facts: `zone`, `kommunenr`, `gnr_from`, `gnr_to`."""
+    """The cadastral range already belongs to another zone; facts: `zone`, `kommunenr`, `gnr_from`,
+    `gnr_to`.
+    """

@@ -1,4 +1,4 @@
-"""How long the utility, the firm and a draft have; all instants are half-open."""
+"""Deadline calculations for the utility, the firm and drafts. All deadlines are exclusive."""
 
 from __future__ import annotations
 
@@ -22,25 +22,27 @@ from services.chassis.norway import (
 )
 
 REMIND_WORKING_DAYS = 3
-"""A firm is reminded this long before a letter's last day."""
+"""Working days before a deficiency letter's last day at which the firm is reminded."""
 CLOSING_WORKING_DAYS = 10
-"""A firm has this long from the notice that its unanswered case will be closed."""
+"""Working days between the warning to the firm and the closing of an unanswered case."""
 DRAFT_LIFETIME = timedelta(days=90)
-"""A draft lives so long after the last save."""
+"""How long a draft is retained after its last save."""
 DRAFT_WARNING = timedelta(days=14)
-"""Its firm is warned this long before."""
+"""How long before a draft expires the firm is warned."""
 FAR_AHEAD = timedelta(weeks=12)
-"""A date somebody chooses beyond it is asked about: a wrong month or year is soon picked."""
+"""Dates further ahead than this need confirmation, because a wrong month or year is easy to
+pick.
+"""
 SHORT_NOTICE = 3
-"""Working days; a firm that has fewer to answer gets no reminder, and whoever asks is asked."""
+"""An answer period shorter than this many working days needs confirmation, and gets no reminder."""
 UNSENT_FILE_LIFETIME = timedelta(days=21)
-"""A file chosen for an answer waits as long as a deficiency letter does as a rule."""
+"""Retention of files uploaded for an answer but not submitted; matches the usual answer period."""
 
 
 class DeadlineRule(Message):
-    """Calendar weeks or working days from receipt; exactly one of them.
+    """A processing deadline, in either calendar weeks or working days from receipt.
 
-    An end on a weekend or holiday moves to the next working day.
+    A deadline on a weekend or holiday moves to the next working day.
     """
 
     weeks: int | None = Field(default=None, ge=1, le=52)
@@ -53,36 +55,46 @@ class DeadlineRule(Message):
         return self
 
     def last_day(self, first: date, added: int) -> date:
-        """The last day, with days added; not yet moved out of a weekend or holiday."""
+        """Return the period's last day, including `added` days, before adjusting for weekends and
+        holidays.
+        """
         if self.working_days is not None:
             return add_working_days(first, self.working_days + added)
         return add_weeks(first, self.weeks or 0) + timedelta(days=added)
 
     def days_between(self, first: date, last: date) -> int:
-        """Days after the first up to and with the last, in the unit of the limit."""
+        """Count the days after `first` up to and including `last`, in working days if the rule uses
+        them.
+        """
         if self.working_days is not None:
             return working_days_between(first, last)
         return (last - first).days
 
 
 Owner = Literal["utility", "firm", "nobody"]
-"""Whose time it is; nobody's before receipt, after the end, and while another body decides."""
+"""The side whose clock is running; `nobody` before receipt, after the end, and while another body
+decides.
+"""
 
 
 @dataclass(frozen=True)
 class Turn:
-    """Whose turn it was, from and to; the running one has no end."""
+    """A period in which a case waited on one side; `until` is None for the current period."""
 
     owner: Owner
     since: datetime
     until: datetime | None = None
     resets: bool = False
-    """Neither this turn nor those before it count: a major gap, or an end."""
+    """Whether the clock restarts after this period, because of a major deficiency or the end of the
+    case.
+    """
 
 
 @dataclass(frozen=True)
 class Extension:
-    """More time, in the unit of the limit, granted at an instant."""
+    """An extension of the processing deadline; `added` is in calendar or working days, like the
+    rule.
+    """
 
     at: datetime
     added: int
@@ -91,10 +103,11 @@ class Extension:
 def expected_by(
     turns: Sequence[Turn], limit: DeadlineRule, extensions: Sequence[Extension] = ()
 ) -> datetime | None:
-    """When the utility's time is over; None while it does not run.
+    """Return the utility's processing deadline; None while its clock is not running.
 
-    A minor gap deducts the days the firm used; after a major one the time starts when the
-    answer came (byggesak practice). An end on a weekend or holiday moves to the next working day.
+    A minor deficiency adds the days that the firm used. After a major deficiency, the clock
+    restarts when the answer arrives (byggesak practice). A deadline on a weekend or holiday moves
+    to the next working day.
     """
     last = last_day(turns, limit, extensions)
     return None if last is None else end_of_day(push_to_working_day(last))
@@ -103,7 +116,9 @@ def expected_by(
 def last_day(
     turns: Sequence[Turn], limit: DeadlineRule, extensions: Sequence[Extension] = ()
 ) -> date | None:
-    """The last day before it is moved to a working day; None while the time does not run."""
+    """Return the last day of processing, before adjusting to a working day; None while the clock is
+    stopped.
+    """
     if not turns or turns[-1].owner != "utility" or turns[-1].until is not None:
         return None
     resets = [position for position, turn in enumerate(turns) if turn.resets]
@@ -117,7 +132,9 @@ def last_day(
 def added_until(
     turns: Sequence[Turn], limit: DeadlineRule, extensions: Sequence[Extension], until: date
 ) -> int | None:
-    """What an extension must add for the time to end with that day; None when it adds nothing."""
+    """Return the days that an extension must add to move the deadline to `until`; None if that is
+    not later.
+    """
     last = last_day(turns, limit, extensions)
     if last is None or push_to_working_day(until) <= push_to_working_day(last):
         return None
@@ -125,63 +142,71 @@ def added_until(
 
 
 def appeal_until(decided_at: datetime, weeks: int | None) -> datetime | None:
-    """The end of the time to appeal (forvaltningsloven section 29: three weeks from the notice)."""
+    """Return the appeal deadline (forvaltningsloven section 29: three weeks from notification)."""
     if weeks is None:
         return None
     return end_of_day(push_to_working_day(add_weeks(local_day(decided_at), weeks)))
 
 
 def answer_within(asked_at: datetime, weeks: int) -> datetime:
-    """The end of a letter's time when nobody chose a day."""
+    """Return the default deadline for answering a deficiency letter."""
     return end_of_day(push_to_working_day(add_weeks(local_day(asked_at), weeks)))
 
 
 def interim_due(received_at: datetime) -> datetime:
-    """When an interim answer goes out, so that it comes within a month (section 11 a)."""
+    """Return when an interim answer is sent, so that it arrives within a month (forvaltningsloven
+    section 11 a).
+    """
     return start_of_day(add_months(local_day(received_at), 1))
 
 
 def remind_from(due_at: datetime) -> datetime:
-    """When a firm is reminded of a letter that ends then; working days before its last day."""
+    """Return when to remind a firm of a deficiency letter that is due at `due_at`."""
     last = local_day(due_at - timedelta(microseconds=1))
     return start_of_day(add_working_days(last, -REMIND_WORKING_DAYS))
 
 
 def closes_after(told_at: datetime) -> datetime:
-    """From when a case may be closed, when the firm is notified of that now."""
+    """Return when an unanswered case may be closed, given when the firm was warned."""
     return end_of_day(add_working_days(local_day(told_at), CLOSING_WORKING_DAYS))
 
 
 def lapses_at(decided_at: datetime, years: int | None) -> datetime | None:
-    """When an unused approval lapses; the last day counts to its end."""
+    """Return when an unused approval lapses: at the end of its last day, or None for never."""
     return None if years is None else end_of_day(add_months(local_day(decided_at), 12 * years))
 
 
 def lapse_warnings(lapses: datetime) -> tuple[datetime, datetime]:
-    """When the firm is warned: three months before, and two weeks before."""
+    """Return the times of the two lapse warnings: three months and two weeks before the approval
+    lapses.
+    """
     day = local_day(lapses)
     return start_of_day(add_months(day, -3)), start_of_day(add_weeks(day, -2))
 
 
 def lapses_after_warning(warned_at: datetime) -> datetime:
-    """The earliest end after the last warning, should that have come late."""
+    """Return the earliest time that an approval may lapse after the last warning, in case it was
+    sent late.
+    """
     return start_of_day(add_weeks(local_day(warned_at), 2))
 
 
 def draft_expires_at(edited_at: datetime, warned_at: datetime | None) -> datetime | None:
-    """When the draft is taken away: two weeks after the warning at the soonest; None before it."""
+    """Return when a draft is deleted, at least two weeks after the warning; None if the firm has
+    not been warned.
+    """
     if warned_at is None:
         return None
     return max(edited_at + DRAFT_LIFETIME, warned_at + DRAFT_WARNING)
 
 
 def local_day(instant: datetime) -> date:
-    """The date on the wall in Oslo."""
+    """Return the local date in Oslo."""
     return instant.astimezone(OSLO).date()
 
 
 def _used(turn: Turn, limit: DeadlineRule) -> int:
-    """Whole days in Oslo, so that summer time neither gives nor takes one."""
+    """Count a finished period in whole Oslo days, so that daylight saving time has no effect."""
     if turn.until is None:
         return 0
     return limit.days_between(local_day(turn.since), local_day(turn.until))

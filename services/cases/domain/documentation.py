@@ -1,4 +1,4 @@
-"""The final documentation of a case: which parts it has, and how far each has come."""
+"""Rules for a case's final documentation: its checklist items, their status and the deadline."""
 
 from __future__ import annotations
 
@@ -24,13 +24,13 @@ from services.chassis.norway import (
 )
 
 LEAST_WORKING_DAYS = 3
-"""A firm has at least this long from its completion notice to deliver what is missing."""
+"""Minimum working days that a firm has to deliver missing items after reporting completion."""
 URGENT_BEFORE = timedelta(days=30)
-"""How long before its case was begun urgent work may have been done."""
+"""How long before a case was created its work may have been done, to allow for emergency work."""
 
 
 class Delivery(Protocol):
-    """What has happened to a part."""
+    """The delivery and review state of one documentation item."""
 
     @property
     def status(self) -> ItemStatus: ...
@@ -58,9 +58,11 @@ def list_items(
     decision: int,
     deliveries: Mapping[str, Delivery],
 ) -> list[ChecklistItem]:
-    """The parts a case has, then the conditions of its decision, each with what has happened to it.
+    """Build a case's checklist: documentation items, then decision conditions, each with its
+    delivery state.
 
-    `decision` tells the conditions of a decision from those of one that was set aside before it.
+    `decision` is the decision's number, which separates its conditions from those of superseded
+    decisions.
     """
     items = [
         ChecklistItem(
@@ -103,7 +105,10 @@ def _with(item: ChecklistItem, delivery: Delivery | None) -> ChecklistItem:
 
 
 def ensure_day_of_work(day: date, today: date, case_begun_at: datetime, field: str) -> None:
-    """Raises DateAhead for one that has not come, InvalidRequest for one long before the case."""
+    """Validate a work date.
+
+    Raises DateAhead if it is in the future, InvalidRequest if it is long before the case.
+    """
     if day > today:
         raise DateAhead(errors=[FieldError(field=field, code="date_ahead")])
     if day < (case_begun_at - URGENT_BEFORE).date():
@@ -111,9 +116,9 @@ def ensure_day_of_work(day: date, today: date, case_begun_at: datetime, field: s
 
 
 def documentation_due(completed_on: date, reported_on: date, terms: WorkTerms) -> datetime:
-    """When the last part must be in; a day on which nobody works moves to the next.
+    """Return the deadline for the final documentation, moved to a working day.
 
-    Work that is reported late leaves some days all the same.
+    If completion is reported late, the firm still gets a minimum number of working days.
     """
     last = push_to_working_day(add_weeks(completed_on, terms.documentation_weeks))
     return end_of_day(max(last, add_working_days(reported_on, LEAST_WORKING_DAYS)))

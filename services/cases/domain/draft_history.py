@@ -1,4 +1,4 @@
-"""Earlier versions of a draft, worked out backwards from what each save changed."""
+"""Reconstructs earlier versions of a draft by undoing the changes of each save."""
 
 from __future__ import annotations
 
@@ -7,11 +7,11 @@ from datetime import datetime, timedelta
 from typing import Any, Protocol, TypeVar
 
 ONE_SITTING = timedelta(minutes=10)
-"""Saves of one person closer than this are one version to choose from."""
+"""Saves by one person less than this far apart are grouped into one restorable version."""
 
 
 class Change(Protocol):
-    """One save: the fields it changed, as they were and as they became."""
+    """One save of a draft, with the old and new values of the changed fields."""
 
     @property
     def at(self) -> datetime: ...
@@ -29,7 +29,9 @@ C = TypeVar("C", bound=Change)
 
 
 def form_before(form: Mapping[str, Any], changes: Sequence[Change]) -> dict[str, Any]:
-    """The answers as they were before the changes, given all up to now."""
+    """Return a form's answers as they were before `changes`, which must include every save up to
+    now.
+    """
     earlier = dict(form)
     for change in reversed(changes):
         earlier |= change.before
@@ -39,7 +41,9 @@ def form_before(form: Mapping[str, Any], changes: Sequence[Change]) -> dict[str,
 def form_on_page(
     form: Mapping[str, Any], changes: Sequence[C], page: str
 ) -> tuple[dict[str, Any], list[C]]:
-    """The answers an open page shows, and the saves since it was loaded that are others'."""
+    """Return the answers that a browser page shows, and the saves from other pages since it
+    loaded.
+    """
     shown = form_before(form, changes)
     own = [change for change in changes if page and change.page == page]
     for change in own:
@@ -48,7 +52,7 @@ def form_on_page(
 
 
 def group_by_sitting(changes: Sequence[C]) -> list[list[C]]:
-    """The versions to choose from, each with its saves, oldest first."""
+    """Group saves into restorable versions, oldest first."""
     groups: list[list[C]] = []
     for change in changes:
         last = groups[-1][-1] if groups else None

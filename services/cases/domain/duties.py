@@ -1,4 +1,4 @@
-"""Duties that follow a permit: when one begins, is due, is reminded of, and comes again."""
+"""Scheduling of permit obligations: their start, due dates and reminders."""
 
 from __future__ import annotations
 
@@ -18,11 +18,13 @@ from services.chassis.norway import (
 )
 
 WEEKS_AHEAD = 4
-"""A report or a control is prepared for longer than a letter is answered."""
+"""Weeks of notice for a recurring obligation; a report or inspection takes longer to prepare than
+an answer.
+"""
 
 
 def begins(terms: DutyTerms, before: Status, after: Status) -> bool:
-    """True when the case comes to what the duty follows from."""
+    """Return whether a change of case status starts the obligation."""
     if terms.follows == "approval":
         return after in APPROVED
     return before in {*APPROVED, *BUILDING} and after in {"completion_reported", "closed"}
@@ -38,12 +40,12 @@ def first_day(terms: DutyTerms, begun: date, counted_from: date | None) -> date:
 
 
 def due_at(day: date) -> datetime:
-    """The end of that day, or of the next on which people work."""
+    """Return the end of `day`, or of the next working day if it is a weekend or holiday."""
     return end_of_day(push_to_working_day(day))
 
 
 def remind_at(terms: DutyTerms, day: date) -> datetime:
-    """When the firm is reminded of a duty with that last day."""
+    """Return when to remind the firm of an obligation that is due on `day`."""
     if terms.every_months is None:
         return remind_from(due_at(day))
     return start_of_day(add_weeks(day, -WEEKS_AHEAD))

@@ -1,4 +1,4 @@
-"""Freeze windows (nedetid): intervals of instants; week numbers are only shown."""
+"""Rules for freeze windows (nedetid), the time intervals in which submissions are blocked."""
 
 from __future__ import annotations
 
@@ -11,11 +11,11 @@ from services.cases.domain.deadlines import local_day
 from services.chassis.norway import add_working_days, end_of_day
 
 DAYS_AFTER = 3
-"""Working days a firm has after a freeze that its date fell into."""
+"""Working days that a firm gets after a freeze if its deadline fell within the freeze."""
 
 
 class Window(Protocol):
-    """What the rules need to know of a freeze."""
+    """The attributes of a freeze window that the rules need."""
 
     @property
     def starts_at(self) -> datetime: ...
@@ -30,7 +30,7 @@ class Window(Protocol):
 
 
 def state_at(window: Window, at: datetime) -> FreezeState:
-    """Where it stands; the interval is half-open, `[starts_at, ends_at)`."""
+    """Return a freeze window's state at a given time; the interval is `[starts_at, ends_at)`."""
     if window.cancelled_at is not None:
         return "cancelled"
     if at >= window.ends_at:
@@ -41,13 +41,13 @@ def state_at(window: Window, at: datetime) -> FreezeState:
 
 
 def overlap(one: Window, other: Window) -> bool:
-    """Both stop the same thing at some instant."""
+    """Return whether two freeze windows block the same action at the same time."""
     meets = one.starts_at < other.ends_at and other.starts_at < one.ends_at
     return meets and not set(one.blocks).isdisjoint(other.blocks)
 
 
 def frozen_until(windows: Iterable[Window], at: datetime) -> dict[Switch, datetime]:
-    """What is blocked at the instant, and until when (the latest end of overlapping windows)."""
+    """Return the actions blocked at `at`, each with the latest end of the windows that block it."""
     until: dict[Switch, datetime] = {}
     for window in windows:
         if state_at(window, at) == "active":
@@ -57,7 +57,9 @@ def frozen_until(windows: Iterable[Window], at: datetime) -> dict[Switch, dateti
 
 
 def moved_due(due_at: datetime, windows: Iterable[Window]) -> datetime:
-    """A firm's date: inside a freeze of supplements it moves to its end + 3 working days."""
+    """Move a firm's deadline that falls in a freeze on supplements to three working days after the
+    freeze.
+    """
     blocking = [w for w in windows if w.cancelled_at is None and "supplements" in w.blocks]
     for window in sorted(blocking, key=lambda w: w.starts_at):
         if window.starts_at < due_at <= window.ends_at:

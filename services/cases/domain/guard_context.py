@@ -1,4 +1,4 @@
-"""Everything a guard may look at, gathered once per question."""
+"""The input to lifecycle guards, loaded once per check."""
 
 from __future__ import annotations
 
@@ -15,68 +15,71 @@ from services.chassis.messages import Actor
 
 @dataclass(frozen=True)
 class FirmHindrances:
-    """What stands in a firm's way at a utility."""
+    """Conditions at a utility that can block a firm's actions."""
 
     firm_stopped: bool = False
-    """The applicant is rejected or suspended at the utility."""
+    """Whether the applicant firm is rejected or suspended at the utility."""
     utility_opens_at: datetime | None = None
     """Go-live of the utility; None when it has always been open."""
     frozen_until: Mapping[Switch, datetime] = field(default_factory=dict)
-    """What running freezes block for the actor, and until when."""
+    """The actions that active freezes block for the actor, each with its end time."""
 
 
 @dataclass(frozen=True)
 class GuardContext:
-    """A case, who looks at it, and what holds at that instant."""
+    """The facts about a case, the actor and the current time that guards evaluate."""
 
     actor: Actor
     at: datetime
     lifecycle: LifecycleName
     status: Status
     professions: frozenset[str] = frozenset()
-    """Those that may apply for the type."""
+    """Professions that may apply for the case type."""
     qualifications: Sequence[str | Sequence[str]] = ()
-    """Needed to submit; of an inner list, one."""
+    """Qualifications required for submission; a nested list means any one of its entries."""
     opens_at: datetime | None = None
     closes_at: datetime | None = None
     replaced_by: int | None = None
-    """The version of the type that asks otherwise than the one a draft began with."""
+    """The newer case type version to which a draft must upgrade before submission, if any."""
     standing: Standing = "applicant"
-    """What the actor's firm is on the case."""
+    """The relationship of the actor's firm to the case."""
     urgent: bool = False
-    """Goes ahead of everything, also of a freeze."""
+    """Whether the case is urgent, which gives it priority and exempts it from freezes."""
     hindrances: FirmHindrances = FirmHindrances()
     problems: tuple[FieldProblem, ...] = ()
-    """What is missing in a draft's form."""
+    """Validation errors in a draft's form."""
     proposed_by: str | None = None
     expected_by: datetime | None = None
-    """When the utility's time is over, while it runs."""
+    """The utility's processing deadline; None while its clock is not running."""
     may_appeal: bool = False
-    """There is a decision that can be appealed, in time or not."""
+    """Whether the case has an appealable decision, regardless of the appeal deadline."""
     appeal: AppealState | None = None
-    """Of a decided case; of a case that is an appeal, as it stands with the case it is about."""
+    """State of the appeal against the decision.
+
+    A case that is itself an appeal takes it from the appealed case.
+    """
     appeal_prepared: bool = False
-    """The letter to the appeal body is written."""
+    """Whether the letter to the appeal body has been written."""
     status_before: Status | None = None
-    """Of an appealed case: what it is again when the decision stands."""
+    """The status that an appealed case returns to if the decision is upheld."""
     appeal_case_open: bool = False
-    """The appeal is a case of its own, which is being handled."""
+    """Whether the appeal was submitted as a separate case that is still open."""
     closes_after: datetime | None = None
-    """From when an unanswered case may be closed; None until the firm was notified."""
+    """When the case may be closed as unanswered; None until the firm has been warned."""
     started: bool = False
-    """The firm reported that the work has begun."""
+    """Whether the firm has reported that the work has started."""
     lapses_at: datetime | None = None
     work_follows: bool = False
-    """The type has work to order, report and document."""
+    """Whether the case type has work to order, report and document after approval."""
     orders_first: bool = False
-    """Work on the public network must be ordered before the firm's own may start."""
+    """Whether work on the public network must be ordered before the firm may start."""
     water_left_off: bool = False
-    """The work is over, the water is off, and nobody is to turn it on."""
+    """Whether the work is over but the water is still off, with no order to turn it on."""
     documentation_owed: tuple[str, ...] = ()
-    """Parts and conditions that must be in order before the case can end."""
+    """Outstanding documentation items and conditions that prevent the case from ending."""
     documentation_sent: bool = False
-    """The utility has all of it."""
+    """Whether all final documentation has been delivered to the utility."""
     duties_open: bool = False
-    """The permit obliges the firm to something it has not done yet."""
+    """Whether the firm has unfulfilled permit obligations."""
     expires_at: datetime | None = None
-    """When a draft that the firm was warned of is taken away."""
+    """When the draft will be deleted, once the firm has been warned."""

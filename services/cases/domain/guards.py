@@ -1,4 +1,6 @@
-"""The closed registry of guards: named pure functions that close a move, each with its refusal."""
+"""Registry of lifecycle guards: named pure functions that return an error if a transition is not
+allowed.
+"""
 
 from __future__ import annotations
 
@@ -35,7 +37,9 @@ Check = Callable[[GuardContext], Refusal | None]
 
 @dataclass(frozen=True)
 class Guard:
-    """`reason` is what a portal shows beside the closed button."""
+    """A precondition of a transition; `reason` is the message code shown beside the disabled
+    button.
+    """
 
     reason: str
     refusal: Check
@@ -49,7 +53,9 @@ def _role(*roles: str) -> Guard:
 
 
 def _firm_role(*standings: Standing, roles: Sequence[str] = FIRM_WRITERS) -> Guard:
-    """Who writes for a firm, of a firm that stands so on the case."""
+    """Build a guard that requires one of `roles`, and one of the given relationships to the
+    case.
+    """
     role = _role(*roles)
 
     def check(context: GuardContext) -> Refusal | None:
@@ -92,12 +98,12 @@ def _type_open(context: GuardContext) -> Refusal | None:
 
 
 def _type_current(context: GuardContext) -> Refusal | None:
-    """What is sent in answers what is asked today; what was sent in keeps what it answered."""
+    """Require a draft to use the current case type version; submitted cases keep their version."""
     return DraftOutdated(version=context.replaced_by) if context.replaced_by else None
 
 
 def _utility_open(context: GuardContext) -> Refusal | None:
-    """Go-live: the new portal takes applications from an instant on."""
+    """Require that the utility's go-live time has passed."""
     opens_at = context.hindrances.utility_opens_at
     if opens_at is None or opens_at <= context.at:
         return None
@@ -105,7 +111,7 @@ def _utility_open(context: GuardContext) -> Refusal | None:
 
 
 def _unfrozen(switch: Switch) -> Check:
-    """What is urgent no freeze stops."""
+    """Build a check that no freeze blocks the action; urgent cases are exempt."""
 
     def check(context: GuardContext) -> Refusal | None:
         if context.urgent:
@@ -128,18 +134,20 @@ def _error(problem: FieldProblem) -> FieldError:
 
 
 def _not_own_proposal(context: GuardContext) -> Refusal | None:
-    """Two pairs of eyes: who proposed a decision does not make it."""
+    """Enforce the four-eyes principle: the author of a proposal may not approve it."""
     return OwnProposal() if context.proposed_by == context.actor.user_id else None
 
 
 def _limit_running(context: GuardContext) -> Refusal | None:
-    """An extension is announced before the limit ends (byggesaksforskriften section 7-3)."""
+    """Require an extension to be announced before the deadline (byggesaksforskriften section
+    7-3).
+    """
     running = context.expected_by is not None and context.at < context.expected_by
     return None if running else LimitPassed()
 
 
 def _closing_announced(context: GuardContext) -> Refusal | None:
-    """No case is closed silently: the announced instant must have passed."""
+    """Require that the firm was warned of the closing and that the notice period has ended."""
     if context.closes_after is not None and context.closes_after <= context.at:
         return None
     after = context.closes_after.isoformat() if context.closes_after else None
@@ -151,14 +159,17 @@ def _may_appeal(context: GuardContext) -> Refusal | None:
 
 
 def _decided(context: GuardContext) -> Refusal | None:
-    """A notice that was taken note of has no decision."""
+    """Require a decision on the case; an acknowledged notice has none."""
     if context.may_appeal:
         return None
     return ActionNotOpen(action="correct_decision", status=context.status, reason="no_decision")
 
 
 def _appeal(*states: AppealState) -> Check:
-    """An appeal case that no decided case waits for is closed to none of its ways."""
+    """Build a check that the appeal is in one of `states`.
+
+    An appeal case with no linked decided case always passes.
+    """
 
     def check(context: GuardContext) -> Refusal | None:
         return None if context.appeal in {None, *states} else AppealElsewhere(state=context.appeal)
@@ -167,14 +178,14 @@ def _appeal(*states: AppealState) -> Check:
 
 
 def _appeal_prepared(context: GuardContext) -> Refusal | None:
-    """It goes with a letter; one that no decided case waits for needs none."""
+    """Require the letter to the appeal body, unless the appeal has no linked decided case."""
     if context.appeal is None or context.appeal_prepared:
         return None
     return ActionNotOpen(action="send_on_appeal", status=context.status, reason="not_prepared")
 
 
 def _appeal_here_alone(context: GuardContext) -> Refusal | None:
-    """One place to handle an appeal: its own case, while it has one that is open."""
+    """Block appeal actions on the decided case while the appeal has its own open case."""
     return AppealElsewhere(state=context.appeal) if context.appeal_case_open else None
 
 
@@ -274,7 +285,7 @@ GUARDS: dict[str, Guard] = {
 
 
 def first_closed(names: tuple[str, ...], context: GuardContext) -> tuple[str, Refusal] | None:
-    """The reason and refusal of the first guard that closes the way; None when it is open."""
+    """Return the reason code and error of the first failing guard; None if all pass."""
     for name in names:
         refusal = GUARDS[name].refusal(context)
         if refusal is not None:

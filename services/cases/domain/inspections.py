@@ -1,4 +1,4 @@
-"""Inspections of an open trench: what the last one found."""
+"""Rules for open-trench inspections."""
 
 from __future__ import annotations
 
@@ -11,7 +11,7 @@ from services.cases.domain.order_moves import GIVEN_UP
 
 
 class Order(Protocol):
-    """What was ordered when, and how far it has come."""
+    """The attributes of a work order that the inspection rules need."""
 
     @property
     def kind(self) -> OrderKind: ...
@@ -22,7 +22,9 @@ class Order(Protocol):
 
 
 def is_to_inspect_again(orders: Iterable[Order]) -> bool:
-    """The last inspection found something wrong, and no other has been ordered since."""
+    """Return whether the latest inspection found a defect and no new inspection has been
+    ordered.
+    """
     inspections = [
         each for each in orders if each.kind == "inspection" and each.status not in GIVEN_UP
     ]

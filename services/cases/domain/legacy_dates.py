@@ -11,10 +11,10 @@ from services.cases.contract.types.legacy_cases import LegacyColumn
 from services.chassis.clock import OSLO
 
 EARLIEST = date(1900, 1, 1)
-"""An earlier year is a typo."""
+"""Dates before this are treated as typos."""
 LONGEST = 60
 PIVOT = 69
-"""Two-digit years from this one on are in the 1900s, as in POSIX."""
+"""Two-digit years from this value upwards are in the 1900s, as in POSIX."""
 MONTHS = {
     name: number
     for names in (
@@ -53,7 +53,7 @@ def _readings(written: str) -> Iterator[date]:
     text = _WEEKDAY.sub("", written.lower())
     for pattern in _FORMATS:
         found = pattern.fullmatch(text)
-        if found is None or (pattern is _DAY_FIRST and found["half"]):  # AM or PM: month first?
+        if found is None or (pattern is _DAY_FIRST and found["half"]):  # AM/PM suggests month first
             continue
         year = int(found["year"])
         if len(found["year"]) == len("yy"):

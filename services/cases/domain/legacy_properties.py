@@ -7,7 +7,9 @@ import re
 PARTS = ("gnr", "bnr", "fnr", "snr")
 LONGEST = 100
 LOWEST_CERTAIN_KOMMUNENR = 3000
-"""A lower four-digit number may be a gårdsnummer too."""
+"""Lowest four-digit number that is certainly a municipality number; a lower one could be a
+gårdsnummer.
+"""
 _HEADING = re.compile(r"g\.?nr\.? ?/ ?b\.?nr[.: ]{0,3}")
 _LABELLED = re.compile(
     r"\b(?P<label>k|kommune|g|gårds|gards|b|bruks|f|feste|s|seksjons)[. ]{0,2}(?:nr|nummer)"
@@ -55,7 +57,10 @@ def _slashed(prefix: str | None, numbers: list[str], kommunenr: str) -> list[tup
 
 
 def _starts_with_kommunenr(numbers: list[str], kommunenr: str) -> bool:
-    """Decide between kommunenr/gnr/bnr and gnr/bnr/fnr."""
+    """Return whether the numbers mean kommunenr/gnr/bnr rather than gnr/bnr/fnr.
+
+    May raise AmbiguousProperty.
+    """
     first, _, *more = numbers
     if len(numbers) > len(PARTS):
         return True

@@ -1,4 +1,4 @@
-"""What a row of the old system's file says of a case, and what is wrong with it; pure."""
+"""Parsing and validation of the rows of a legacy import file."""
 
 from __future__ import annotations
 
@@ -32,20 +32,22 @@ _DIGITS = re.compile(r"\d+")
 
 @dataclass(frozen=True)
 class Vocabulary:
-    """What the words of a utility's old system stand for; words are `plain`."""
+    """Lookup from a utility's legacy values, as normalised by `normalise_word`, to types and
+    statuses.
+    """
 
     types: Mapping[str, str]
-    """To the code of a case type."""
+    """Case type code by legacy value."""
     statuses: Mapping[str, Status]
     allowed: Mapping[str, Collection[Status]]
-    """By type: where its cases can stand."""
+    """Statuses in which a case can be imported, by case type code."""
     kommunenr: str
-    """For a row that names no municipality; empty when the utility has several."""
+    """Default municipality number for rows that have none; empty if the utility serves several."""
 
 
 @dataclass(frozen=True)
 class LegacyCase:
-    """A row as it is understood."""
+    """A parsed and validated row of a legacy import file."""
 
     number: str
     type: str
@@ -54,7 +56,7 @@ class LegacyCase:
     received_on: date
     ended_on: date | None
     orgnr: str
-    """Empty when nobody knows it."""
+    """Organisation number of the applicant firm; empty if unknown."""
     firm: str
     place: Property | None
     client: str
@@ -62,23 +64,25 @@ class LegacyCase:
     description: str
     designer: str
     builder: str
-    """Organisation numbers of further firms on it."""
+    """`designer` and `builder` are organisation numbers of other firms on the case."""
 
     @property
     def has_ended(self) -> bool:
-        """Nothing is left to do."""
+        """Whether the case has a final status."""
         return self.status in ENDED
 
 
 def plain(word: str) -> str:
-    """The same word, whatever its case and spaces."""
+    """Normalise the case and whitespace of a legacy value, for lookup."""
     return clean_line(word).casefold()
 
 
 def read_row(
     number: str, cells: Cells, words: Vocabulary, *, today: date, repeated: bool
 ) -> tuple[LegacyCase | None, list[LegacyProblem]]:
-    """The case, None when something keeps it out; and everything that is better mended."""
+    """Parse an import row into a case (None if an error blocks it) and a list of errors and
+    warnings.
+    """
     row = _Row(cells, today)
     if repeated:
         row.fault("number", "repeated")
@@ -118,7 +122,7 @@ def read_row(
 
 
 class _Row:
-    """The cells of one row; whoever reads one notes what is wrong with it."""
+    """Reads the cells of one import row, collecting errors and warnings in `problems`."""
 
     def __init__(self, cells: Cells, today: date) -> None:
         self.cells, self.today = cells, today
@@ -138,7 +142,7 @@ class _Row:
         return clean_line(self.cells.get(column, ""))
 
     def cut(self, column: LegacyColumn, longest: int) -> str:
-        """Return the text, with a remark if it had to be shortened."""
+        """Return a cell's text, truncated with a warning if it is too long."""
         text = self.text(column)
         if len(text) > longest:
             self.remark(column, "shortened")
@@ -152,7 +156,7 @@ class _Row:
         return found
 
     def day(self, column: LegacyColumn, *, needed: bool = False) -> date | None:
-        """The day, which has been; what hour it was does not matter."""
+        """Parse a date cell, ignoring the time of day; a future date is an error."""
         written = self.text(column)
         found = read_date(written)
         if found and found > self.today:
@@ -162,7 +166,10 @@ class _Row:
         return found
 
     def orgnr(self, column: LegacyColumn, *, needed: bool = False) -> str:
-        """The number; a case that goes on needs its firm, one that has ended can do without."""
+        """Parse an organisation number cell.
+
+        The applicant's is required for an open case and optional for an ended case.
+        """
         written = self.text(column)
         try:
             if written:

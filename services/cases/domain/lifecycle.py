@@ -1,4 +1,6 @@
-"""The lifecycles: who may do what, from where, to where, and on whom a case waits."""
+"""The case lifecycles: which side may perform which transition, and whose turn it is in each
+status.
+"""
 
 from __future__ import annotations
 
@@ -58,9 +60,9 @@ LIFECYCLES: dict[LifecycleName, tuple[Transition, ...]] = {
         reopen(*_GIVEN_UP, "dismissed"),
     ),
 }
-"""By the name a case type gives. Status codes and moves follow the domain's case lifecycle.
+"""The transitions of each lifecycle, by the name that case types use.
 
-A notice may be taken note of without a decision.
+The `notice` lifecycle lets the utility acknowledge a case without making a decision.
 """
 
 AUDIENCES: dict[str, By] = {"contractor": "firm", "operator": "staff", "system": "system"}
@@ -68,10 +70,10 @@ SIDES: dict[By, WaitingOn] = {"firm": "firm", "staff": "utility", "system": "uti
 
 
 def choose(context: GuardContext, action: str, outcome: str = "") -> Transition:
-    """The one transition this is.
+    """Return the transition for an action and outcome, after checking its guards.
 
-    Raises ActionNotOpen when the status has no such transition for the actor's side, else what the
-    first closed guard refuses with.
+    Raises ActionNotOpen if the actor's side has no such transition in this status, or else the
+    error of the first failing guard.
     """
     for transition in _transitions_from(context):
         if (transition.action, transition.outcome) == (action, outcome):
@@ -83,18 +85,22 @@ def choose(context: GuardContext, action: str, outcome: str = "") -> Transition:
 
 
 def is_open(context: GuardContext, action: str) -> bool:
-    """True when the actor's side has the action in this status; guards are not asked."""
+    """Return whether the actor's side has the action in this status, without checking guards."""
     return any(transition.action == action for transition in _transitions_from(context))
 
 
 def ensure_open(context: GuardContext, action: str) -> None:
-    """Raise what `choose` would, before the outcome is known."""
+    """Check that an action is allowed before its outcome is known, raising the errors of
+    `choose`.
+    """
     outcomes = [each.outcome for each in _transitions_from(context) if each.action == action]
     choose(context, action, outcomes[0] if outcomes else "")
 
 
 def available_actions(context: GuardContext) -> list[ActionView]:
-    """Each action the actor's side has in this status, open or with the reason why not."""
+    """Return the actions that the actor's side has in this status, each enabled or with the reason
+    it is blocked.
+    """
     actions: dict[str, ActionView] = {}
     for transition in _transitions_from(context):
         name, closed = transition.action, first_closed(transition.guards, context)
@@ -105,7 +111,7 @@ def available_actions(context: GuardContext) -> list[ActionView]:
 
 
 def waiting_on(lifecycle: LifecycleName, status: Status) -> WaitingOn:
-    """The side whose next step others wait for; nobody when the case has come to its end."""
+    """Return the side that must act next in a status; `nobody` if the case has ended."""
     for transition in LIFECYCLES[lifecycle]:
         if status in transition.sources and not transition.optional:
             return SIDES[transition.by]
@@ -113,19 +119,21 @@ def waiting_on(lifecycle: LifecycleName, status: Status) -> WaitingOn:
 
 
 def statuses(lifecycle: LifecycleName) -> set[Status]:
-    """Every status a case can be in."""
+    """Return every status of a lifecycle."""
     transitions = LIFECYCLES[lifecycle]
     targets = {each.target for each in transitions if each.target is not None}
     return targets | {status for each in transitions for status in each.sources}
 
 
 def terminal(lifecycle: LifecycleName) -> set[Status]:
-    """The statuses in which nobody waits for anything; only optional transitions leave them."""
+    """Return the statuses in which neither side must act; only optional transitions leave them."""
     return {status for status in statuses(lifecycle) if waiting_on(lifecycle, status) == "nobody"}
 
 
 def statuses_waiting_on(side: WaitingOn) -> set[Status]:
-    """The statuses in which the side has the next step; the same in every lifecycle."""
+    """Return the statuses in which the given side must act next; these are the same in every
+    lifecycle.
+    """
     return {
         status
         for lifecycle in LIFECYCLES
@@ -144,6 +152,8 @@ def _transitions_from(context: GuardContext) -> list[Transition]:
 
 
 def _leaves_from(transition: Transition, context: GuardContext) -> bool:
-    """True for a move of that status, and for work that goes on while the case is appealed."""
+    """Return whether a transition applies in the current status, including work that continues
+    during an appeal.
+    """
     goes_on = transition.beside_appeal and context.status_before in transition.sources
     return context.status in transition.sources or goes_on

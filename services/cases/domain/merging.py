@@ -1,4 +1,4 @@
-"""Two people wrote in one draft: what each changed since they parted, and where they collide."""
+"""Three-way merge of two users' concurrent edits to a draft."""
 
 from __future__ import annotations
 
@@ -11,17 +11,20 @@ Values = Mapping[str, Any]
 
 @dataclass(frozen=True)
 class Merge:
-    """`mine` may be saved as it is; `conflicts` were changed by both, to different answers."""
+    """Result of a merge: `mine` can be saved as is; `conflicts` names fields that both sides
+    changed differently.
+    """
 
     mine: dict[str, Any]
     conflicts: tuple[str, ...]
 
 
 def merge(base: Values, mine: Values, theirs: Values, attachments: Collection[str] = ()) -> Merge:
-    """Compare field by field with what both began from.
+    """Merge two sets of answers field by field against their common `base`.
 
-    `mine` holds the fields one sends, None where one is emptied; what one did not change is not
-    one's own, however it differs from theirs. Files never collide: both sides' stay.
+    `mine` holds the caller's submitted fields, with None for a cleared field. A value equal to
+    `base` is not a change, even if it differs from `theirs`. Attachment fields never conflict: both
+    sides' files are retained.
     """
     changed = {
         name: _both(base.get(name), value, theirs.get(name)) if name in attachments else value
@@ -44,7 +47,7 @@ def merge(base: Values, mine: Values, theirs: Values, attachments: Collection[st
 def _both(
     base: list[str] | None, mine: list[str] | None, theirs: list[str] | None
 ) -> list[str] | None:
-    """The files that are there now, less those I removed, with those I added."""
+    """Apply the caller's file additions and removals to the current list of files."""
     before, now, own = base or [], theirs or [], mine or []
     stay = [each for each in now if each in own or each not in before]
     return [*stay, *(each for each in own if each not in before and each not in stay)] or None

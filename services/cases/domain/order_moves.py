@@ -1,4 +1,4 @@
-"""The life of an order: who may do what, from where, to where."""
+"""The lifecycle of a work order: its transitions and who may perform them."""
 
 from __future__ import annotations
 
@@ -15,44 +15,44 @@ from services.cases.domain.roles import FIRM_WRITERS
 from services.chassis.messages import Actor, Refusal, RoleMissing
 
 ORDER_HANDLERS = ("zone_operator", "duty_officer")
-"""Who plans and carries out orders."""
+"""Roles that schedule and carry out work orders."""
 COMING: tuple[OrderStatus, ...] = ("sent", "accepted", "planned", "told")
-"""Nobody has gone out yet."""
+"""Statuses of an order for which the crew has not yet gone out."""
 CONFIRMED: tuple[OrderStatus, ...] = ("accepted", "planned", "told")
-"""The firm knows when somebody comes."""
+"""Statuses of an order whose time has been confirmed to the firm."""
 HOLDS_A_CREW: tuple[OrderStatus, ...] = (*COMING, "started")
-"""Its window is taken."""
+"""Statuses in which an order occupies a crew's time window."""
 OPEN: tuple[OrderStatus, ...] = (*HOLDS_A_CREW, "postponed")
-"""There is something left to do."""
+"""Statuses of an order that is neither finished nor abandoned."""
 GIVEN_UP: tuple[OrderStatus, ...] = ("rejected", "cancelled")
-"""Nobody comes."""
+"""Statuses of an order that will not be carried out."""
 TAKEN_BACK_WITHIN = timedelta(days=1)
-"""So long a wrong tap can be undone."""
+"""How long a mistaken completion of an order can be undone."""
 
 
 RETIMING = frozenset({"change", "move", "postpone", "wasted_trip"})
-"""After these moves an order has another time, or none."""
+"""Actions that change or remove an order's time window."""
 
 
 @dataclass(frozen=True)
 class OrderMove:
-    """One move. `target` None: the status stays."""
+    """One transition of a work order; a `target` of None leaves the status unchanged."""
 
     by: Literal["firm", "staff"]
     sources: tuple[OrderStatus, ...]
     target: OrderStatus | None
     limited: bool = False
-    """A firm may do it until a limit before the window."""
+    """Whether the firm must act before the order's change cut-off."""
     timed: bool = False
-    """Only of an order that has a window, and a crew where the zone has crews."""
+    """Whether the order must have a time window and, if the zone has crews, a crew."""
     begun: bool = False
-    """Only once the window has begun."""
+    """Whether the order's time window must have begun."""
     telling: bool = False
-    """Only where the firm has taken it on to tell those who lose their water."""
+    """Whether the firm must be the one responsible for notifying affected residents."""
     judging: bool = False
-    """Only of an inspection."""
+    """Whether the order must be an inspection."""
     undoes: bool = False
-    """It takes the last move back, and only for a while."""
+    """Whether this undoes the previous transition, which is allowed only for a limited time."""
 
 
 MOVES: Mapping[str, OrderMove] = {
@@ -69,12 +69,17 @@ MOVES: Mapping[str, OrderMove] = {
     "postpone": OrderMove("staff", HOLDS_A_CREW, "postponed"),
     "wasted_trip": OrderMove("staff", HOLDS_A_CREW, "postponed", begun=True),
 }
-"""A trip is wasted when the crew came and could not work: the firm orders another time."""
+"""Order transitions by action.
+
+`wasted_trip` means that the crew came but could not work, so the firm must reschedule.
+"""
 
 
 @dataclass(frozen=True)
 class OrderContext:
-    """An order, and who looks at it when."""
+    """The facts about a work order, the actor and the current time that decide which actions are
+    allowed.
+    """
 
     actor: Actor
     at: datetime
@@ -82,19 +87,22 @@ class OrderContext:
     change_until: datetime | None
     starts_at: datetime | None
     changed_at: datetime
-    """When the last move was made."""
+    """Time of the order's latest transition."""
     lacks_crew: bool
-    """The zone has crews, and none of them is to come."""
+    """Whether the zone has crews but none is assigned to the order."""
     own: bool
-    """The actor's firm ordered it, or has its case."""
+    """Whether the actor's firm placed the order or owns its case."""
     firm_tells: bool
-    """The firm tells those who lose their water."""
+    """Whether the firm is responsible for notifying residents who lose water."""
     is_inspection: bool
-    """The utility looks at the firm's work."""
+    """Whether the order is an inspection of the firm's work."""
 
 
 def choose(context: OrderContext, action: str) -> OrderMove:
-    """The move. Raises ActionNotOpen, RoleMissing, ChangeTooLate."""
+    """Return the transition for an action on an order.
+
+    Raises ActionNotOpen, RoleMissing, ChangeTooLate.
+    """
     move, refusal = MOVES[action], _refusal(context, action)
     if refusal:
         raise refusal[1]
@@ -102,7 +110,9 @@ def choose(context: OrderContext, action: str) -> OrderMove:
 
 
 def available_actions(context: OrderContext) -> list[ActionView]:
-    """Each move of the actor's side from here, open or with the reason why not."""
+    """Return the order actions that the actor's side has in this status, each enabled or with the
+    reason it is blocked.
+    """
     actions = []
     side = "firm" if context.actor.audience == "contractor" else "staff"
     for action, move in MOVES.items():
@@ -130,7 +140,7 @@ def _refusal(context: OrderContext, action: str) -> tuple[str, Refusal] | None:
 
 
 def _obstacle(context: OrderContext, move: OrderMove) -> str:
-    """Code of what the order lacks for the move; empty for nothing."""
+    """Return the code of the transition's first unmet precondition; empty if all are met."""
     if move.timed and context.starts_at is None:
         return "no_time"
     if move.timed and context.lacks_crew:

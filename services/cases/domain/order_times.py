@@ -1,4 +1,4 @@
-"""When an order can be had: lead time, windows, and which crew is free."""
+"""Availability of work orders: lead times, time windows and free crews."""
 
 from __future__ import annotations
 
@@ -20,14 +20,14 @@ from services.chassis.clock import OSLO
 from services.chassis.norway import at_local_time, is_working_day
 
 AHEAD = timedelta(days=60)
-"""How far ahead one may order."""
+"""How far ahead work can be ordered."""
 DAYTIME = Hours(from_=time(6), to=time(20))
-"""When crews go out to what can wait."""
+"""Working hours for orders that are not urgent."""
 
 
 @dataclass(frozen=True)
 class Booking:
-    """A crew, and when it is out."""
+    """A period in which a crew is occupied."""
 
     crew: str
     starts_at: datetime
@@ -36,31 +36,31 @@ class Booking:
 
 @dataclass(frozen=True)
 class Interval:
-    """A window as instants."""
+    """An order's time window as absolute start and end times."""
 
     starts_at: datetime
     ends_at: datetime
 
     @classmethod
     def of(cls, day: date, hours: Hours) -> Interval:
-        """On that day, by Oslo's clocks."""
+        """Build the interval for the given hours of a day, in Oslo time."""
         return cls(at_local_time(day, hours.from_), at_local_time(day, hours.to))
 
     def shown(self) -> OrderTime:
-        """As people read it."""
+        """Return the interval as an Oslo date and times of day, for display."""
         begins, ends = (each.astimezone(OSLO) for each in (self.starts_at, self.ends_at))
         return OrderTime(day=begins.date(), from_=begins.time(), to=ends.time())
 
 
 def crews_for(rules: OrderRules, zone: str, kind: OrderKind) -> list[Crew]:
-    """The zone's crews that do such work."""
+    """Return the zone's crews that handle the given kind of order."""
     return [
         crew for crew in rules.crews if crew.zone == zone and (not crew.kinds or kind in crew.kinds)
     ]
 
 
 def free_crew(crews: Sequence[Crew], bookings: Iterable[Booking], at: Interval) -> Crew | None:
-    """The first that is not out then."""
+    """Return the first crew with no booking that overlaps the interval, or None."""
     out = {
         booking.crew
         for booking in bookings
@@ -70,7 +70,7 @@ def free_crew(crews: Sequence[Crew], bookings: Iterable[Booking], at: Interval) 
 
 
 def plans_by_hand(rules: OrderRules, zone: str) -> bool:
-    """A zone that has named no crews takes any number of orders in each window."""
+    """Return whether the zone has no crews, and so accepts unlimited orders per time window."""
     return all(crew.zone != zone for crew in rules.crews)
 
 
@@ -83,7 +83,7 @@ def list_days(
     bookings: Sequence[Booking],
     ordered_at: datetime,
 ) -> Iterator[OrderDay]:
-    """The working days one can still order for, each with its windows."""
+    """Yield the working days that can still be ordered, each with its time windows."""
     closed: Collection[date] = rules.closed
     crews, by_hand = crews_for(rules, zone, rule.kind), plans_by_hand(rules, zone)
     for day in days:
@@ -101,6 +101,6 @@ def list_days(
 
 
 def days_from(first: date, last: date) -> Iterator[date]:
-    """Each day, both ends included."""
+    """Yield each day from `first` to `last`, inclusive."""
     for count in range((last - first).days + 1):
         yield first + timedelta(days=count)

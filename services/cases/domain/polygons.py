@@ -1,4 +1,4 @@
-"""Whether a point lies in a polygon; both in EPSG:25832, metres. Pure, no library."""
+"""Point-in-polygon test and polygon area, for coordinates in EPSG:25832 metres."""
 
 from __future__ import annotations
 
@@ -9,7 +9,7 @@ Point = tuple[float, float]
 
 
 def contains(ring: Sequence[Point], point: Point) -> bool:
-    """By how many edges a ray eastwards crosses; a point on an edge belongs to the polygon."""
+    """Return whether a point is inside a polygon or on its edge, using ray casting."""
     x, y = point
     inside = False
     for (ax, ay), (bx, by) in _edges(ring):
@@ -22,7 +22,9 @@ def contains(ring: Sequence[Point], point: Point) -> bool:
 
 
 def size(ring: Sequence[Point]) -> float:
-    """Square metres: of two that hold a point the smaller is the more exact."""
+    """Return a polygon's area in square metres, used to prefer the smaller of two matching
+    polygons.
+    """
     return abs(sum(ax * by - bx * ay for (ax, ay), (bx, by) in _edges(ring))) / 2
 
 

@@ -1,4 +1,6 @@
-"""Which cases another case may refer to: to send more to it, to revise it, to appeal against it."""
+"""Rules for which cases another case may refer to, in order to supplement, revise or appeal
+them.
+"""
 
 from __future__ import annotations
 
@@ -6,7 +8,7 @@ from services.cases.contract.types.enums import Referable, Status
 from services.cases.domain.rows import row
 
 APPROVED: frozenset[Status] = frozenset({*row.APPROVED, *row.BUILDING})
-"""Approved, and the work not yet taken over."""
+"""Statuses of an approved case whose work the utility has not yet accepted."""
 HANDLED: frozenset[Status] = frozenset(
     {
         "submitted",
@@ -23,11 +25,18 @@ REFERABLE: dict[Referable, frozenset[Status]] = {
     "approved": APPROVED,
     "decided": APPROVED | {"refused", "dismissed"},
 }
-"""A statement is advice: it can be neither revised nor appealed against."""
+"""Statuses that satisfy each `refers_to` value.
+
+A statement is only advice, so it cannot be revised or appealed.
+"""
 
 
 def can_be_referred_to(status: Status, wanted: Referable, *, may_be_appealed: bool) -> bool:
-    """A case closed after its decision still counts as decided: its time to appeal may run."""
+    """Return whether a case in this status may be referred to.
+
+    A closed case with an appealable decision counts as decided, since its appeal period may still
+    run.
+    """
     if wanted == "decided" and status == "closed":
         return may_be_appealed
     return status in REFERABLE[wanted]

@@ -1,4 +1,4 @@
-"""Which roles write and decide; who reads is in `contract/readers.py`."""
+"""Roles that may write and decide; the roles that may read are in `contract/readers.py`."""
 
 from __future__ import annotations
 
@@ -8,10 +8,10 @@ FIRM_WRITERS = ("firm_admin", "applicant")
 FIRM_CORRESPONDENTS = ("firm_admin", "applicant", "field_worker")
 STAFF_CORRESPONDENTS = ("caseworker", "approver", "zone_operator")
 EXEMPTION_GRANTERS = ("zone_operator", "approver")
-"""Who lets one firm or case through a freeze."""
+"""Roles that may exempt a firm or case from a freeze window."""
 
 
 def ensure_role(actor: Actor, *roles: str) -> None:
-    """Raises RoleMissing when the actor holds none of the roles."""
+    """Raise RoleMissing unless the actor has one of the roles."""
     if not actor.has(*roles):
         raise RoleMissing(needs=list(roles))

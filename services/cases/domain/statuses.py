@@ -1,4 +1,4 @@
-"""Groups of statuses that more than one rule asks for."""
+"""Groups of case statuses shared by several rules."""
 
 from __future__ import annotations
 
@@ -7,4 +7,4 @@ from services.cases.contract.types.enums import Status
 ENDED: frozenset[Status] = frozenset(
     {"refused", "dismissed", "closed", "closed_unanswered", "withdrawn", "lapsed"}
 )
-"""Nothing is left to do; a case in any other status may change firm, zone and names."""
+"""Final statuses. In any other status, a case's firm, zone and names can still change."""

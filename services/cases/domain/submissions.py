@@ -1,4 +1,4 @@
-"""How two versions of what was sent in differ, and what an answer changes in the form; pure."""
+"""Pure functions that compare submitted versions of a form and apply file changes to it."""
 
 from __future__ import annotations
 
@@ -11,7 +11,9 @@ Form = Mapping[str, Any]
 def changed_fields(
     before: Form, after: Form, order: Iterable[str], attachments: Collection[str]
 ) -> list[tuple[str, Any, Any]]:
-    """Field, value before, value after, in the order of the form; fields of files left out."""
+    """Return (field, old value, new value) for each changed field, in form order, excluding
+    attachments.
+    """
     return [
         (name, before.get(name), after.get(name))
         for name in order
@@ -20,7 +22,7 @@ def changed_fields(
 
 
 def files_of(form: Form, beside: Sequence[str], attachments: Collection[str]) -> dict[str, str]:
-    """Document id -> field; empty for one beside the form."""
+    """Map each document id to its form field, or to an empty string for a file outside the form."""
     inside = {document_id: name for name in attachments for document_id in form.get(name) or []}
     return {**dict.fromkeys(beside, ""), **inside}
 
@@ -33,8 +35,10 @@ def with_files(
     *,
     instead: bool = False,
 ) -> Form:
-    """The form with the files where the item is aimed: in a file's place, or in a field, beside
-    the others or instead of them.
+    """Return the form with `files` placed at a deficiency item's target.
+
+    If the target is a file, they replace it. If it is a field, they are appended, or replace its
+    files when `instead` is set.
     """
     if not files:
         return form
@@ -53,7 +57,7 @@ def with_files(
 def without_files(
     form: Form, gone: Collection[str], attachments: Collection[str]
 ) -> dict[str, Any]:
-    """The form without the files named; a field that held no other is not answered."""
+    """Return the form without the given files, omitting attachment fields that become empty."""
     left = {
         name: [each for each in value if each not in gone] if name in attachments else value
         for name, value in form.items()

@@ -1,4 +1,4 @@
-"""Water that is shut off for a case's work, and turned on again."""
+"""Tracks whether the water is shut off for a case's work, based on its orders."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ from services.cases.domain.order_moves import HOLDS_A_CREW, OPEN
 
 
 class Order(Protocol):
-    """What was ordered, and how far it has come."""
+    """The attributes of a work order that the water supply rules need."""
 
     @property
     def kind(self) -> OrderKind: ...
@@ -25,34 +25,34 @@ class Order(Protocol):
 
 
 class Water:
-    """How the water stands, by the orders of one case."""
+    """The state of the water supply, derived from one case's orders."""
 
     def __init__(self, orders: Iterable[Order]) -> None:
-        """Orders of other kinds do not matter."""
+        """Use only the shut-off and turn-on orders among `orders`."""
         self._orders = [each for each in orders if each.kind in {"shut_off", "turn_on"}]
 
     @property
     def is_off(self) -> bool:
-        """Somebody has shut it off, and nobody turned it on since."""
+        """Whether the water was shut off and has not been turned on since."""
         done = [(each.log[-1].at, each.kind) for each in self._orders if each.status == "done"]
         return bool(done) and max(done)[1] == "shut_off"
 
     @property
     def is_forgotten(self) -> bool:
-        """It is off, and nobody has ordered it on again."""
+        """Whether the water is off and there is no open order to turn it on."""
         ordered = any(each.kind == "turn_on" and each.status in OPEN for each in self._orders)
         return self.is_off and not ordered
 
     @property
     def leaves_nothing_to_turn_on(self) -> bool:
-        """It is on, and nobody is to shut it off any more."""
+        """Whether the water is on and there is no open order to shut it off."""
         return not self.is_off and not any(
             each.kind == "shut_off" and each.status in OPEN for each in self._orders
         )
 
     @property
     def is_planned_backwards(self) -> bool:
-        """It is to be turned on first and shut off afterwards."""
+        """Whether the water is on and a turn-on is scheduled before the shut-off."""
         coming = sorted(
             (each.starts_at, each.kind)
             for each in self._orders

@@ -1,4 +1,4 @@
-"""Which zone a case belongs to: by where it is on the map, else by its cadastral number."""
+"""Routing of a case to a zone, by map position or else by cadastral number."""
 
 from __future__ import annotations
 
@@ -10,11 +10,11 @@ from services.chassis.norway import Property
 from services.chassis.norway.utm import to_utm32
 
 FALLBACK = "fordeling"
-"""Where cases go that no zone's area holds: somebody distributes them by hand."""
+"""Code of the fallback zone for cases that match no other zone and are routed manually."""
 
 
 class Area(Protocol):
-    """A range of a zone, both ends included."""
+    """An inclusive range of cadastral numbers that belongs to a zone."""
 
     @property
     def zone(self) -> str: ...
@@ -42,10 +42,10 @@ class Polygon(Protocol):
 def zone_of(
     properties: Iterable[Property], areas: Iterable[Area], polygons: Iterable[Polygon] = ()
 ) -> str:
-    """The zone of the first property that has one.
+    """Return the zone of the first property that matches a zone, or the fallback zone.
 
-    A point in a polygon is more exact than a number; the smallest polygon wins, and the narrowest
-    of overlapping ranges.
+    Polygons take precedence over cadastral ranges. Among overlaps, the smallest polygon or
+    narrowest range wins.
     """
     outlines = sorted(polygons, key=lambda outline: (size(outline.ring), outline.zone))
     ranges = sorted(areas, key=lambda area: (*_width(area), area.zone))

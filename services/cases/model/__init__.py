@@ -1,4 +1,7 @@
-"""Cases' tables."""
+"""SQLAlchemy models of the cases service.
+
+Shared by all features of the service. May import only `catalogue`, `domain` and `contract`.
+"""
 
 from services.cases.model.absences import Absence
 from services.cases.model.base import Base

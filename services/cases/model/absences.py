@@ -1,4 +1,4 @@
-"""Approvers who are away."""
+"""Table of approvers' absences."""
 
 from __future__ import annotations
 
@@ -10,7 +10,7 @@ from services.cases.model.base import Base
 
 
 class Absence(Base):
-    """An approver is away, and another stands in; what they are called stands in `KnownPerson`."""
+    """An approver's absence and substitute; their names are stored in `KnownPerson`."""
 
     __tablename__ = "absence"
 
@@ -19,6 +19,6 @@ class Absence(Base):
     stand_in_id: Mapped[str]
     starts_at: Mapped[datetime]
     ends_at: Mapped[datetime]
-    """The midnight after the last day."""
+    """Midnight at the end of the absence's last day."""
     told_at: Mapped[datetime | None]
-    """When the stand-in was told what waits."""
+    """When the substitute was notified of the pending proposals."""

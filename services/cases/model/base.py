@@ -1,4 +1,4 @@
-"""What cases' own tables share."""
+"""Declarative base and column types shared by the service's models."""
 
 from __future__ import annotations
 
@@ -15,14 +15,14 @@ from services.chassis.db.base import COLUMN_TYPES, new_metadata
 
 
 class Base(DeclarativeBase):
-    """Cases' own tables."""
+    """Base class of the cases service's models."""
 
     metadata = new_metadata()
     type_annotation_map = COLUMN_TYPES
 
 
 class Json(TypeDecorator[Any]):
-    """JSONB that is read and written as a type of the contract; None is SQL's null."""
+    """A JSONB column that is converted to and from a contract type; None maps to SQL NULL."""
 
     impl = JSONB
     cache_ok = True
@@ -36,11 +36,11 @@ class Json(TypeDecorator[Any]):
         return TypeAdapter(self.kind)
 
     def process_bind_param(self, value: Any, dialect: Dialect) -> Any:
-        """As it is stored."""
+        """Serialise a value to JSON for storage."""
         del dialect
         return None if value is None else self._adapter.dump_python(value, mode="json")
 
     def process_result_value(self, value: Any, dialect: Dialect) -> Any:
-        """As the code uses it."""
+        """Parse stored JSON into the contract type."""
         del dialect
         return None if value is None else self._adapter.validate_python(value)

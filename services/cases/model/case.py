@@ -1,4 +1,4 @@
-"""A case, from draft to end."""
+"""The `case` table."""
 
 from __future__ import annotations
 
@@ -21,16 +21,16 @@ from services.cases.model.read_models import current_firm, current_name
 
 
 class Case(Base):
-    """A case from draft to end.
+    """A case, from draft to final status.
 
-    While somebody has a next step, its firm and people are shown by the names they have now; the
-    names in its own columns are those it ends with, and what search finds until
-    `case_updates.py` has followed a new name.
+    While the case waits on either side, its firm and people are shown with their current names. The
+    name columns hold the names shown after it ends; search also uses them, so it finds an old name
+    until a background case update has stored the new one.
     """
 
     __tablename__ = "case"
     __mapper_args__ = {"eager_defaults": False}
-    """What PostgreSQL computes is for finding; nobody reads it back."""
+    """Computed columns serve only search and sorting, so they are not fetched after a write."""
     __table_args__ = (
         UniqueConstraint("utility", "number"),
         ForeignKeyConstraint(
@@ -50,17 +50,20 @@ class Case(Base):
     type_version: Mapped[int]
     type_title: Mapped[Texts] = mapped_column(JSONB)
     type_text: Mapped[str]
-    """The type's name in all languages, for search."""
+    """The case type's title in all languages, for search."""
     case_class: Mapped[CaseClass] = mapped_column(Text)
     lifecycle: Mapped[LifecycleName] = mapped_column(Text)
     title: Mapped[str]
     status: Mapped[Status] = mapped_column(Text)
     waiting_on: Mapped[WaitingOn] = mapped_column("ball", Text)
-    """The side with the next step; follows from the status, stored because lists filter by it."""
+    """The side that must act next.
+
+    Derived from the status, and stored so that lists can filter on it.
+    """
     moves: Mapped[int]
-    """Sequence of the last entry of the history."""
+    """Sequence number of the latest history entry."""
     version: Mapped[int]
-    """Grows with every write; the revision of the events published."""
+    """Incremented on every write; published as the `revision` of case events."""
     number: Mapped[str | None]
     firm_id: Mapped[str] = mapped_column()
     firm_name: Mapped[str]
@@ -82,23 +85,26 @@ class Case(Base):
     place: Mapped[str] = mapped_column(default="")
     property_text: Mapped[str] = mapped_column(default="")
     client_text: Mapped[str] = mapped_column(default="")
-    """Name and organisation number of whom the case is for, for search."""
+    """The client's name and organisation number, for search."""
     urgent: Mapped[bool] = mapped_column(default=False)
-    """For the queue; follows from the type and the answers."""
+    """Whether the case is urgent. Derived from its type and answers, and stored for the queue."""
     answers_text: Mapped[str] = mapped_column(default="", deferred=True)
-    """What the answers say in free text, for search."""
+    """The form's free-text answers, for search."""
     form: Mapped[dict[str, Any]]
     unfinished: Mapped[dict[str, Any]] = mapped_column(default=dict)
-    """What a draft has that is no answer yet, as it was typed; no field stands here and in `form`.
-    """
+    """A draft's incomplete or invalid input, as typed. A field is never both here and in `form`."""
     parties: Mapped[dict[str, PartyRight]] = mapped_column(JSONB, default=dict)
-    """Other firms on the case now -> their right; follows from `case_party`."""
+    """Access rights of the other firms currently on the case, by firm id; derived from
+    `case_party`.
+    """
     previous_firms: Mapped[list[Any]] = mapped_column("formers", default=list)
-    """Firms it was transferred from; what each saw last is in `former_party`."""
+    """Ids of the firms that the case was transferred from; `former_party` holds each firm's
+    snapshot.
+    """
     continues: Mapped[str | None]
-    """The case whose work it takes over, when a transfer demands a new application."""
+    """Id of the case whose work this one takes over, if a transfer required a new application."""
     origin: Mapped[Origin] = mapped_column(Json(Origin))
-    """Where a draft comes from: a copied or referenced case, and what was not taken along."""
+    """The draft's origin: the copied or referenced case, and the answers that were dropped."""
     edited_by_id: Mapped[str | None]
     edited_by_name: Mapped[str | None]
     edited_at: Mapped[datetime | None]
@@ -107,28 +113,30 @@ class Case(Base):
     created_at: Mapped[datetime]
     updated_at: Mapped[datetime]
     firm_news_at: Mapped[datetime | None]
-    """When the utility last did something the firm should see; receiving is not news."""
+    """When the utility last made a change that the firm should see; receiving the case does not
+    count.
+    """
     utility_news_at: Mapped[datetime | None]
-    """When the firm last did something."""
+    """When the firm last made a change that the utility should see."""
     submitted_at: Mapped[datetime | None]
     received_at: Mapped[datetime | None]
     complete_at: Mapped[datetime | None]
     expected_by: Mapped[datetime | None]
     due_at: Mapped[datetime | None]
     asked_at: Mapped[datetime | None]
-    """Since when a question of the firm's has waited for an answer."""
+    """When the firm asked a question that is still unanswered."""
     proposal: Mapped[ProposalView | None] = mapped_column(Json(ProposalView))
     decision: Mapped[DecisionView | None] = mapped_column(Json(DecisionView))
     earlier_decisions: Mapped[list[DecisionView]] = mapped_column(
         Json(list[DecisionView]), default=list
     )
-    """Those a reopening or an appeal put aside, oldest first."""
+    """Decisions superseded by a reopening or an appeal, oldest first."""
     appeal: Mapped[AppealView | None] = mapped_column(Json(AppealView))
     interim_due_at: Mapped[datetime | None]
-    """When the firm gets an interim answer, unless it has one by then."""
+    """When an interim answer is due, unless the case has been answered by then."""
     started_at: Mapped[datetime | None]
     completed_on: Mapped[date | None]
-    """The day the firm said that the work was done."""
+    """Completion date of the work, as reported by the firm."""
     lapses_at: Mapped[datetime | None]
     lapse_warnings: Mapped[int] = mapped_column(default=0)
     due_order: Mapped[datetime] = mapped_column(
@@ -143,29 +151,29 @@ class Case(Base):
     pieces: Mapped[Any] = mapped_column(
         TSVECTOR, Computed(PIECES, persisted=True), nullable=False, deferred=True
     )
-    """What stands between spaces, as it is written; found by its beginning."""
+    """Unstemmed, space-separated tokens of the case's text, for prefix search."""
     search_text: Mapped[str] = mapped_column(Computed(SEARCH_TEXT, persisted=True), deferred=True)
 
     @property
     def written(self) -> dict[str, Any]:
-        """All that stands in the fields of a draft."""
+        """All of a draft's field values, both valid and unfinished."""
         return {**self.form, **self.unfinished}
 
     @property
     def is_running(self) -> bool:
-        """Somebody has a next step."""
+        """Whether the case is waiting on the firm or the utility."""
         return self.waiting_on != "nobody"
 
     @property
     def work_status(self) -> Status:
-        """How far the work has come: an appeal does not stop it."""
+        """The status of the work, which during an appeal is the status before the appeal."""
         if self.status == "appealed" and self.appeal:
             return self.appeal.status_before
         return self.status
 
     @property
     def stored_firm(self) -> FirmRef:
-        """The applicant as the case's own columns have it."""
+        """The applicant firm as stored in the case's own columns."""
         return FirmRef(firm_id=self.firm_id, name=self.firm_name, orgnr=self.firm_orgnr)
 
     @property
@@ -183,7 +191,9 @@ class Case(Base):
 
     @property
     def contact(self) -> PersonRef | None:
-        """Who acts for the firm; nobody after a transfer, until somebody takes it."""
+        """The firm's contact person; None after a transfer, until a member of the new firm takes
+        the role.
+        """
         if not self.contact_id:
             return None
         current = self.current_contact_name if self.is_running else None
@@ -196,7 +206,7 @@ class Case(Base):
 
     @property
     def caseworker(self) -> PersonRef | None:
-        """Who handles it at the utility."""
+        """The assigned caseworker, if any."""
         if self.caseworker_id is None:
             return None
         current = self.current_caseworker_name if self.is_running else None
@@ -208,15 +218,13 @@ class Case(Base):
         self.caseworker_name = self.current_caseworker_name = person.name if person else None
 
     def store_current_names(self) -> None:
-        """Write down what its people are called now; a case that has ended keeps the names it
-        ended with.
-        """
+        """Copy the current names of the contact and caseworker to the case, unless it has ended."""
         if self.is_running:
             self.contact, self.caseworker = self.contact, self.caseworker
 
     @property
     def last_edit(self) -> Edited | None:
-        """Who saved the draft last, and when."""
+        """Author and time of the draft's last save."""
         if self.edited_at is None:
             return None
         by = PersonRef(person_id=self.edited_by_id or "", name=self.edited_by_name or "")
@@ -224,12 +232,12 @@ class Case(Base):
 
     @property
     def ref(self) -> CaseRef:
-        """The case as another one names it."""
+        """A reference to this case, for use in another case."""
         return CaseRef(
             case_id=self.id, number=self.number, type_title=self.type_title, place=self.place
         )
 
     @property
     def may_be_appealed(self) -> bool:
-        """There is a decision that can be appealed, in time or not."""
+        """Whether the case has an appealable decision, regardless of the appeal deadline."""
         return self.decision is not None and self.decision.appeal_until is not None

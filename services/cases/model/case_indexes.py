@@ -1,28 +1,28 @@
-"""How a case is found: what lists sort by, what search looks in, and the indexes for both."""
+"""Indexes of the `case` table, and the SQL expressions used for sorting and search."""
 
 from __future__ import annotations
 
 from sqlalchemy import Index, text
 
 NOT_DUE = "9999-12-31 00:00:00+00"
-"""Sorts what has no date after all that has."""
+"""Sentinel timestamp that sorts cases without a deadline last."""
 SENT = text("submitted_at IS NOT NULL")
-"""What the utility sees."""
+"""SQL condition for submitted cases, the only cases that the utility sees."""
 UNFINISHED = text(
     "submitted_at IS NOT NULL AND (ball <> 'nobody'"
     " OR status IN ('approved', 'approved_with_conditions', 'under_construction'))"
 )
-"""Sent in, and somebody has a next step or may be building."""
+"""SQL condition for submitted cases that wait on either side or may be under construction."""
 PLACED_LAT, PLACED_LON = (
     f"(CAST(form #>> '{{properties,0,{part}}}' AS double precision))" for part in ("lat", "lon")
 )
-"""Where the case's first property lies, in degrees; null when nobody has placed it."""
+"""SQL for the coordinates of the case's first property, in degrees; null if it has none."""
 PLANNED_START = "(form ->> 'planned_start')"
-"""The day on which the firm means to begin, as the form has it; null where none is asked for."""
+"""SQL for the form's planned start date; null if the form has no such answer."""
 TO_BE_BUILT = text("status IN ('approved', 'approved_with_conditions', 'under_construction')")
-"""Approved, and not yet reported as done."""
+"""SQL condition for approved cases whose work is not yet reported complete."""
 OWING = text("ball = 'firm' AND status IN ('completion_reported', 'documentation_returned')")
-"""The work is done, and its firm has yet to deliver documentation."""
+"""SQL condition for cases whose work is complete and whose firm still owes documentation."""
 SEARCH = (
     "to_tsvector('norwegian', coalesce(number, '') || ' ' || title || ' ' || place || ' ' || "
     "property_text || ' ' || type_text || ' ' || firm_name || ' ' || client_text || ' ' || "
@@ -34,14 +34,18 @@ _SAID = (
     "client_text || ' ' || contact_name"
 )
 SEARCH_TEXT = f"plain_text({_SAID})"
-"""Lower case without accents; `plain_text` and `pieces_of` are cases' own functions."""
+"""SQL for the search text in lower case without accents.
+
+This service defines the SQL functions `plain_text` and `pieces_of`.
+"""
 PIECES = (
     f"pieces_of({_SAID} || ' ' || coalesce(ltrim(substr(number, 9), '0'), '') || ' ' || "
     "type_text || ' ' || answers_text)"
 )
 FOUND_BY = ("search", "pieces", "utility", "firm_id", "updated_at")
-"""What the index of words knows of a case: its words, its firm, and in which half-year it changed
-last; each half-year is 180 days (decision 43)."""
+"""Columns in the full-text index: a case's words, its utility and firm, and the 180-day period of
+its last change (decision 43).
+"""
 INDEXES = (
     Index("ix_case_firm_updated", "utility", "firm_id", "updated_at", "id"),
     Index("ix_case_firm_due", "utility", "firm_id", "due_order", "id"),

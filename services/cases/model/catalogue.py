@@ -1,4 +1,4 @@
-"""The catalogue: published versions of case types, and what a utility has set up around them."""
+"""Tables of published case type versions and of each utility's catalogue settings."""
 
 from __future__ import annotations
 
@@ -18,22 +18,27 @@ class CaseTypeVersion(Base):
 
     code: Mapped[str] = mapped_column(primary_key=True)
     version: Mapped[int] = mapped_column(primary_key=True)
-    """Unique across utilities, so that a case needs no more than its number to keep it."""
+    """Version number.
+
+    Unique across utilities, so that code and number identify a case's version.
+    """
     utility: Mapped[str] = mapped_column(server_default="")
-    """Whose own it is; empty for those that came with the product, which every utility has."""
+    """The utility that published the version; empty for built-in versions, which all utilities
+    share.
+    """
     fingerprint: Mapped[str]
     source: Mapped[dict[str, Any]]
     valid_from: Mapped[datetime | None]
-    """New cases begin with it from this instant; None: from the beginning."""
+    """When new cases start to use this version; None means always."""
     published_at: Mapped[datetime]
     published_by: Mapped[str] = mapped_column(server_default="")
 
 
 class CatalogueSetting(Base):
-    """What a utility says of its catalogue."""
+    """A utility's catalogue settings."""
 
     __tablename__ = "catalogue_setting"
 
     utility: Mapped[str] = mapped_column(primary_key=True)
     old_forms: Mapped[list[dict[str, str]]] = mapped_column(JSONB)
-    """Addresses of forms that used to be, with the types that took their place."""
+    """Addresses of legacy forms, with the case types that replaced them."""

@@ -1,4 +1,4 @@
-"""What a firm has delivered of the final documentation."""
+"""Table of delivered final documentation items."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ from services.cases.model.base import Base, Json
 
 
 class DeliveredItem(Base):
-    """A part that somebody has delivered or checked; one nobody has touched has no row."""
+    """A documentation item that has been delivered or reviewed; untouched items have no row."""
 
     __tablename__ = "delivered_item"
     __table_args__ = (

@@ -1,4 +1,4 @@
-"""The dialogue of a case: messages, who has read them, and whom to notify of unread ones."""
+"""Tables of case messages, read receipts and pending notifications of unread messages."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ from services.cases.model.base import Base
 
 
 class CaseMessage(Base):
-    """A message, never changed; names are as they were."""
+    """An immutable case message, with the author's names as they were when it was written."""
 
     __tablename__ = "case_message"
     __table_args__ = (
@@ -37,23 +37,25 @@ class CaseMessage(Base):
     firm_orgnr: Mapped[str]
     at: Mapped[datetime]
     by_mail: Mapped[bool] = mapped_column(default=False)
-    """It came as an answer to a mail."""
+    """Whether the message arrived as an e-mail reply."""
 
     @property
     def by(self) -> PersonRef:
-        """Who wrote it."""
+        """The message's author."""
         return PersonRef(person_id=self.by_id, name=self.by_name)
 
     @property
     def firm(self) -> FirmRef | None:
-        """The firm it was written for; None for the utility's people."""
+        """The author's firm; None if the author is utility staff."""
         if self.firm_id is None:
             return None
         return FirmRef(firm_id=self.firm_id, name=self.firm_name, orgnr=self.firm_orgnr)
 
 
 class MailAnswer(Base):
-    """An answer to a mail that has been dealt with; it may be told of more than once."""
+    """An e-mail reply that has been processed, recorded because its event may arrive more than
+    once.
+    """
 
     __tablename__ = "mail_answer"
 
@@ -62,7 +64,7 @@ class MailAnswer(Base):
 
 
 class MessageReading(Base):
-    """Somebody has read a message."""
+    """A read receipt: one person has read one case message."""
 
     __tablename__ = "message_reading"
     __table_args__ = (Index("ix_message_reading_person_id", "person_id"),)
@@ -75,7 +77,9 @@ class MessageReading(Base):
 
 
 class MessageNotice(Base):
-    """A side is to be notified of unread messages; deleted when it was, or has read them."""
+    """A pending notification of unread messages; deleted once it is sent or the messages are
+    read.
+    """
 
     __tablename__ = "untold_messages"
     __table_args__ = (Index("ix_untold_messages_last_at", "last_at"),)

@@ -1,4 +1,4 @@
-"""What has been written in drafts, save by save, for as long as they are drafts."""
+"""Table of each save of a draft, retained until the case is no longer a draft."""
 
 from __future__ import annotations
 
@@ -13,24 +13,24 @@ from services.cases.model.base import Base
 
 
 class DraftChange(Base):
-    """One save of a draft: the fields it changed, as they were and as they became."""
+    """One save of a draft, with the old and new values of the changed fields."""
 
     __tablename__ = "draft_change"
     __table_args__ = (Index("ix_draft_change_by_id", "by_id"),)
 
     case_id: Mapped[str] = mapped_column(primary_key=True)
     version: Mapped[int] = mapped_column(primary_key=True)
-    """The case's version after it."""
+    """The case's version after this save."""
     at: Mapped[datetime]
     by_id: Mapped[str]
     by_name: Mapped[str]
     page: Mapped[str]
-    """The open page that saved, as it named itself."""
+    """Client-supplied id of the browser page that saved."""
     before: Mapped[dict[str, Any]]
-    """Null where the field was not answered."""
+    """Old values of the changed fields; null for a field that was unanswered."""
     after: Mapped[dict[str, Any]]
 
     @property
     def by(self) -> PersonRef:
-        """Who saved."""
+        """The person who saved the draft."""
         return PersonRef(person_id=self.by_id, name=self.by_name)

@@ -1,4 +1,4 @@
-"""Duties that follow a permit."""
+"""Table of permit obligations."""
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ from services.cases.model.case import Case
 
 
 class Duty(Base):
-    """One time a duty is to be done; changed under the case's lock."""
+    """One occurrence of a permit obligation; modified only while its case is locked."""
 
     __tablename__ = "duty"
     __table_args__ = (
@@ -28,13 +28,13 @@ class Duty(Base):
     id: Mapped[str] = mapped_column(primary_key=True)
     case_id: Mapped[str] = mapped_column(ForeignKey("case.id"))
     terms: Mapped[DutyTerms] = mapped_column(Json(DutyTerms))
-    """As the case type named it then."""
+    """The obligation's definition, copied from the case type."""
     due_on: Mapped[date]
-    """The last day by the terms; the next time counts from it."""
+    """The nominal due date, from which the next occurrence is calculated."""
     due_at: Mapped[datetime]
-    """Its end, or that of the next working day."""
+    """The effective deadline: the end of `due_on`, or of the next working day."""
     remind_at: Mapped[datetime | None]
-    """None when the firm has been told that it is late."""
+    """When the next reminder is due; None once the overdue reminder has been sent."""
     answered_at: Mapped[datetime | None]
     answered_by: Mapped[PersonRef | None] = mapped_column(Json(PersonRef))
     text: Mapped[str] = mapped_column(default="")
@@ -42,7 +42,7 @@ class Duty(Base):
     document_ids: Mapped[list[Any]] = mapped_column(default=list)
 
     def view(self, case: Case, rules: RulesView) -> DutyView:
-        """With the case it belongs to, at a utility with those rules."""
+        """Build the obligation's contract view from its case and the utility's settings."""
         terms = self.terms
         return DutyView(
             duty_id=self.id,

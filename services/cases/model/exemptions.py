@@ -1,4 +1,4 @@
-"""What a freeze does not stop, and whom it was announced to once more."""
+"""Tables of freeze exemptions and of reminders sent before a freeze."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ from services.cases.model.base import Base
 
 
 class FreezeExemption(Base):
-    """One firm, or one case, let through a freeze; names are as they were."""
+    """A freeze exemption for one firm or one case, with names as they were when it was granted."""
 
     __tablename__ = "freeze_exemption"
     __table_args__ = (Index("ix_freeze_exemption_freeze_id", "freeze_id"),)
@@ -25,7 +25,7 @@ class FreezeExemption(Base):
     firm_name: Mapped[str]
     firm_orgnr: Mapped[str]
     case_id: Mapped[str | None]
-    """Only this case; None: all of the firm's."""
+    """The exempted case; None exempts all the firm's cases."""
     case_number: Mapped[str | None]
     reason: Mapped[str]
     ends_at: Mapped[datetime]
@@ -36,16 +36,16 @@ class FreezeExemption(Base):
 
     @property
     def firm(self) -> FirmRef:
-        """The firm that is let through."""
+        """The exempted firm."""
         return FirmRef(firm_id=self.firm_id, name=self.firm_name, orgnr=self.firm_orgnr)
 
     @property
     def case(self) -> CaseLink | None:
-        """The case, when the exemption is for one only."""
+        """The exempted case; None if the whole firm is exempt."""
         return CaseLink(case_id=self.case_id, number=self.case_number) if self.case_id else None
 
     def view(self) -> ExemptionView:
-        """As staff and the firm see it."""
+        """Convert the exemption to its contract view."""
         return ExemptionView(
             exemption_id=self.id,
             freeze_id=self.freeze_id,
@@ -59,7 +59,9 @@ class FreezeExemption(Base):
 
 
 class FreezeReminder(Base):
-    """A firm was reminded of a letter before a freeze; once for each freeze."""
+    """A record that a firm was reminded of a deficiency letter before a freeze, so that it happens
+    once per freeze.
+    """
 
     __tablename__ = "freeze_reminder"
 

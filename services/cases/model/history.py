@@ -1,4 +1,4 @@
-"""What has happened to a case: its moves, whose turn it was, and the time that was added."""
+"""Tables of a case's history: transitions, processing clock intervals and deadline extensions."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ from services.cases.model.base import Base
 
 
 class CaseHistory(Base):
-    """Every move of a case, with who made it as they were; never changed."""
+    """An immutable record of one case transition, with the actor's name at the time."""
 
     __tablename__ = "case_history"
     __table_args__ = (UniqueConstraint("case_id", "sequence", "status"),)
@@ -30,11 +30,14 @@ class CaseHistory(Base):
     by_id: Mapped[str]
     by_name: Mapped[str]
     internal: Mapped[bool]
-    """Of its facts the firm sees only what it is about."""
+    """Whether the entry's facts are for staff only; firms see just its `label`."""
     facts: Mapped[dict[str, Any]]
 
     def view(self, *, for_firm: bool) -> TimelineEntry:
-        """The step as one side may see it; the system has no name."""
+        """Convert to a timeline entry, hiding internal facts from firms.
+
+        System actions have no actor name.
+        """
         facts = self.facts
         if for_firm and self.internal:
             facts = {"label": facts["label"]} if "label" in facts else {}
@@ -48,7 +51,7 @@ class CaseHistory(Base):
 
 
 class ClockInterval(Base):
-    """Whose turn it was, from and to."""
+    """A period in which a case waited on one side, used to compute the processing deadline."""
 
     __tablename__ = "clock_interval"
 
@@ -61,7 +64,7 @@ class ClockInterval(Base):
 
 
 class CaseExtension(Base):
-    """More time than the rule gives, with its reason; the clock counts it in."""
+    """An extension of a case's processing deadline, with its reason."""
 
     __tablename__ = "case_extension"
 
@@ -69,7 +72,7 @@ class CaseExtension(Base):
     position: Mapped[int] = mapped_column(primary_key=True)
     at: Mapped[datetime]
     added: Mapped[int]
-    """In the unit of the type's limit."""
+    """Days added: calendar or working days, according to the case type's deadline rule."""
     until: Mapped[datetime]
     reason: Mapped[str]
     by_id: Mapped[str]

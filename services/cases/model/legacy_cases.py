@@ -1,4 +1,4 @@
-"""Cases of the earlier system on their way into the portal."""
+"""Tables for importing cases from a legacy system."""
 
 from __future__ import annotations
 
@@ -20,7 +20,10 @@ from services.cases.model.base import Base, Json
 
 
 class StagedCase(Base):
-    """A row of the file; it stays when its case has been made, so that it is made once."""
+    """A staged row of an import file.
+
+    It is retained after import, so that its case is created only once.
+    """
 
     __tablename__ = "staged_case"
     __table_args__ = (
@@ -34,35 +37,37 @@ class StagedCase(Base):
 
     utility: Mapped[str] = mapped_column(primary_key=True)
     number: Mapped[str] = mapped_column(primary_key=True)
-    """The old system's, and the case's."""
+    """The legacy case number, which the imported case also gets."""
     line: Mapped[int]
     upload: Mapped[str]
-    """The file it came with last."""
+    """Id of the latest upload that contained this row."""
     repeated: Mapped[bool]
-    """The file names the number twice, and says different things."""
+    """Whether the file repeats this case number with different values."""
     other: Mapped[RepeatedRow | None] = mapped_column(Json(RepeatedRow))
-    """What it says the second time."""
+    """The conflicting row with the same case number."""
     cells: Mapped[dict[LegacyColumn, str]] = mapped_column(JSONB)
-    """As the file says, by column."""
+    """The file's values, by column."""
     mended: Mapped[dict[LegacyColumn, str]] = mapped_column(JSONB)
-    """What was corrected since; it goes before the file."""
+    """An administrator's corrections, which override the file's values."""
     state: Mapped[LegacyState] = mapped_column(Text)
     problems: Mapped[list[LegacyProblem]] = mapped_column(Json(list[LegacyProblem]))
     orgnr: Mapped[str]
-    """The firm's, as it is understood; empty when nobody knows it."""
+    """The firm's parsed organisation number; empty if unknown."""
     has_ended: Mapped[bool]
     case_id: Mapped[str | None]
     moves: Mapped[int]
-    """The length of the case's history when the file had its last word: a longer one shows that
-    somebody has worked on it here."""
+    """Length of the case's history when it was last updated from the file.
+
+    A longer history means that it was changed in the portal.
+    """
 
     @property
     def said(self) -> dict[LegacyColumn, str]:
-        """The file with what was mended."""
+        """The file's values with the corrections applied."""
         return {**self.cells, **self.mended}
 
     def view(self) -> LegacyRow:
-        """As the administrator sees it."""
+        """Convert the staged row to its contract view."""
         return LegacyRow(
             number=self.number,
             line=self.line,
@@ -75,19 +80,19 @@ class StagedCase(Base):
 
 
 class ExplainedWord(Base):
-    """What a type or a status of the old system stands for here."""
+    """A utility's mapping from a legacy value to a case type or status."""
 
     __tablename__ = "explained_word"
 
     utility: Mapped[str] = mapped_column(primary_key=True)
     column: Mapped[str] = mapped_column(primary_key=True)
     written: Mapped[str] = mapped_column(primary_key=True)
-    """`domain.legacy_rows.plain`."""
+    """The legacy value, normalised by `domain.legacy_rows.normalise_word`."""
     means: Mapped[str]
 
 
 class BringingOver(Base):
-    """Whether a utility's cases are being brought over now, and who began it."""
+    """State of a utility's legacy import job: whether it is running, and who started it."""
 
     __tablename__ = "bringing_over"
 
@@ -98,7 +103,7 @@ class BringingOver(Base):
 
 
 class AwaitedParty(Base):
-    """A designer or builder of an earlier case who is not in the portal yet."""
+    """A designer or builder on an imported case whose firm is not yet registered in the portal."""
 
     __tablename__ = "awaited_party"
     __table_args__ = (Index("ix_awaited_party_orgnr", "utility", "orgnr"),)

@@ -1,4 +1,4 @@
-"""Deficiency letters and their items."""
+"""Tables of deficiency letters, their items, and the firm's submissions."""
 
 from __future__ import annotations
 
@@ -31,24 +31,26 @@ class Letter(Base):
     severity: Mapped[Severity] = mapped_column(Text)
     sent_at: Mapped[datetime]
     asked_due_at: Mapped[datetime]
-    """As asked for; `due_at` is where a freeze has moved it."""
+    """The deadline as originally set; `due_at` is the deadline after any freeze has moved it."""
     due_at: Mapped[datetime]
     closed_at: Mapped[datetime | None]
     reminded_of: Mapped[datetime | None]
-    """The date the firm was reminded of; another date is reminded of anew."""
+    """The deadline for which the firm was reminded; a changed deadline gets a new reminder."""
     overdue_told_at: Mapped[datetime | None]
     closes_after: Mapped[datetime | None]
-    """From when the case may be closed unanswered, as the firm was told."""
+    """When the case may be closed as unanswered, as announced to the firm."""
 
     @property
     def closing_announced_for(self) -> datetime | None:
-        """The same, unless the letter's date has moved since: that makes the notice void."""
+        """The announced closing time; None if the deadline has since moved past it, which voids the
+        warning.
+        """
         if self.closes_after is None or self.closes_after < self.due_at:
             return None
         return self.closes_after
 
     def facts(self, items: Sequence[LetterItem]) -> dict[str, Any]:
-        """What `InformationRequested` says of the letter."""
+        """Return the letter's fields for an `InformationRequested` event."""
         return {
             "letter": self.number,
             "severity": self.severity,
@@ -58,7 +60,7 @@ class Letter(Base):
 
 
 class LetterItem(Base):
-    """One thing asked for, and its answer; numbered within the case."""
+    """An item of a deficiency letter, with its answer; numbered within the case."""
 
     __tablename__ = "letter_item"
     __table_args__ = (
@@ -73,7 +75,7 @@ class LetterItem(Base):
     code: Mapped[deficiencies.ItemCode] = mapped_column(Text)
     reason: Mapped[DeficiencyReason] = mapped_column(Text, default="other")
     step: Mapped[str] = mapped_column(default="")
-    """The form step it is aimed at; empty for none."""
+    """The form step that the item refers to; empty if none."""
     text: Mapped[str]
     target: Mapped[str]
     mark: Mapped[deficiencies.PageMark | None] = mapped_column(Json(deficiencies.PageMark))
@@ -84,7 +86,7 @@ class LetterItem(Base):
     answered_at: Mapped[datetime | None]
 
     def view(self) -> deficiencies.ItemView:
-        """The item with its answer."""
+        """Convert the item and its answer to the contract view."""
         return deficiencies.ItemView(
             item_id=self.id,
             number=self.number,
@@ -102,7 +104,7 @@ class LetterItem(Base):
 
 
 class PreparedLetter(Base):
-    """A deficiency letter being written; at most one a case, and nobody else's business."""
+    """A draft deficiency letter, visible to staff only; at most one per case."""
 
     __tablename__ = "prepared_letter"
 
@@ -111,7 +113,7 @@ class PreparedLetter(Base):
 
 
 class Submission(Base):
-    """One version of what the firm has sent in; never changed."""
+    """An immutable snapshot of one version that the firm submitted."""
 
     __tablename__ = "submission"
     __table_args__ = (Index("ix_submission_by_id", "by_id"),)
@@ -123,8 +125,8 @@ class Submission(Base):
     by_name: Mapped[str]
     letter: Mapped[int | None]
     items: Mapped[list[Any]]
-    """Numbers of the items it answers."""
+    """Numbers of the deficiency items that this submission answers."""
     text: Mapped[str]
     form: Mapped[dict[str, Any]]
     beside: Mapped[list[Any]]
-    """Files that came with it and stand in no field."""
+    """Ids of submitted files that belong to no form field."""

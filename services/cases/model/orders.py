@@ -1,4 +1,4 @@
-"""Orders of work on the public network, and how a utility takes them."""
+"""Tables of work orders and of each utility's order rules."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ from services.cases.model.case import Case
 
 
 class WorkOrder(Base):
-    """An order on a case; changed under the case's lock (`locked_order.py`)."""
+    """A work order on a case; modified only while its case is locked."""
 
     __tablename__ = "work_order"
     __table_args__ = (
@@ -35,10 +35,10 @@ class WorkOrder(Base):
     applicant_id: Mapped[str | None] = column_property(
         select(Case.firm_id).where(Case.id == case_id).scalar_subquery(), expire_on_flush=False
     )
-    """The firm whose case it is now; it may be another than the one that ordered."""
+    """The firm that currently owns the case, which may differ from the firm that ordered."""
     firm_id: Mapped[str]
     firm: Mapped[FirmRef] = mapped_column(Json(FirmRef))
-    """Who ordered, as it was called then."""
+    """The ordering firm, with its name at the time."""
     contact: Mapped[PersonRef | None] = mapped_column(Json(PersonRef))
     kind: Mapped[OrderKind] = mapped_column(Text)
     status: Mapped[OrderStatus] = mapped_column(Text)
@@ -46,7 +46,7 @@ class WorkOrder(Base):
     place: Mapped[str]
     zone: Mapped[str]
     crew: Mapped[str] = mapped_column(default="")
-    """Code of the crew that is booked; empty in a zone that plans by hand."""
+    """Code of the booked crew; empty if the zone has no crews configured."""
     starts_at: Mapped[datetime | None]
     ends_at: Mapped[datetime | None]
     earliest: Mapped[date | None]
@@ -57,20 +57,23 @@ class WorkOrder(Base):
 
     @property
     def changed_at(self) -> datetime:
-        """When something last happened to it."""
+        """Time of the order's latest change."""
         return self.log[-1].at if self.log else self.created_at
 
 
 class OrderSetup(Base):
-    """How a utility takes orders; locked while a window is given away, so that none is twice."""
+    """A utility's order rules.
+
+    The row is locked while booking a time window, to prevent double booking.
+    """
 
     __tablename__ = "order_setup"
 
     utility: Mapped[str] = mapped_column(primary_key=True)
     kinds: Mapped[dict[OrderKind, OrderRule]] = mapped_column(Json(dict[OrderKind, OrderRule]))
-    """Where it differs from `catalogue/orders.yaml`."""
+    """The utility's overrides of the defaults in `catalogue/orders.yaml`."""
     closed: Mapped[list[date]] = mapped_column(Json(list[date]))
     crews: Mapped[list[Crew]] = mapped_column(Json(list[Crew]))
     year: Mapped[int]
-    """Of the last number given."""
+    """Year of the latest order number; `last` is its sequence number."""
     last: Mapped[int]

@@ -1,4 +1,4 @@
-"""What a person has set up for their own overview."""
+"""Tables of per-user overview state: viewed cases and saved views."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ from services.chassis.db.base import SortedId
 
 
 class CaseSeen(Base):
-    """When somebody last looked at a case."""
+    """When a person last viewed a case."""
 
     __tablename__ = "case_seen"
 
@@ -24,7 +24,7 @@ class CaseSeen(Base):
 
 
 class SavedView(Base):
-    """Filters somebody has given a name, at one utility and portal; nobody else sees them."""
+    """A user's private, named case list filters for one utility and portal."""
 
     __tablename__ = "saved_view"
     __table_args__ = (UniqueConstraint("utility", "portal", "person_id", "name"),)
@@ -38,6 +38,6 @@ class SavedView(Base):
     created_at: Mapped[datetime]
 
     def view(self) -> SavedViewView:
-        """As its owner sees it."""
+        """Convert the saved view to its contract type."""
         filters = CaseFilters.model_validate(self.filters)
         return SavedViewView(view_id=self.id, name=self.name, filters=filters)

@@ -1,4 +1,4 @@
-"""Firms on a case besides its applicant, and those that were."""
+"""Tables of a case's additional firms and previous owners."""
 
 from __future__ import annotations
 
@@ -23,7 +23,7 @@ LIVING = text("state IN ('invited', 'active')")
 
 
 class CaseParty(Base):
-    """A firm invited to a case, and what came of it."""
+    """A firm invited to a case, and the state of its participation."""
 
     __tablename__ = "case_party"
     __table_args__ = (
@@ -51,7 +51,7 @@ class CaseParty(Base):
 
     @property
     def firm(self) -> FirmRef:
-        """The firm as it is called now, or the one it was merged into."""
+        """The firm with its current name, or the firm it was merged into."""
         stored = FirmRef(firm_id=self.firm_id, name=self.firm_name, orgnr=self.firm_orgnr)
         return self.current_firm or stored
 
@@ -62,11 +62,11 @@ class CaseParty(Base):
 
     @property
     def invited_by(self) -> PersonRef:
-        """Who invited it."""
+        """The person who invited the firm."""
         return PersonRef(person_id=self.invited_by_id, name=self.invited_by_name)
 
     def view(self) -> PartyView:
-        """One firm on the case page."""
+        """Convert the party to its contract view."""
         return PartyView(
             party_id=self.id,
             firm=self.firm,
@@ -90,6 +90,6 @@ class PreviousFirm(Base):
     snapshot: Mapped[CaseView] = mapped_column("seen", Json(CaseView))
 
     def view(self) -> CaseView:
-        """The case as it was; nothing can be done to it any more."""
+        """Return the snapshot as a read-only case view with no actions."""
         closed = {"actions": [], "unread": 0, "standing": "former", "former_until": self.until}
         return self.snapshot.model_copy(update=closed)

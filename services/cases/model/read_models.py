@@ -1,4 +1,4 @@
-"""Read models: what identity and documents publish, as far as cases needs it."""
+"""Read models: local copies of data published by the identity and documents services."""
 
 from __future__ import annotations
 
@@ -24,7 +24,7 @@ from services.chassis.messages import Actor
 
 
 class CaseDocument(Base):
-    """A file attached to a case, as documents publishes it."""
+    """A file attached to a case, replicated from the documents service's events."""
 
     __tablename__ = "case_document"
     __table_args__ = (
@@ -44,25 +44,25 @@ class CaseDocument(Base):
     uploader_id: Mapped[str]
     heard_at: Mapped[datetime]
     sent_at: Mapped[datetime | None]
-    """Since when it belongs to the case; None while its writer has not sent it."""
+    """When the file was submitted and became part of the case; None until then."""
     media_type: Mapped[str | None]
     reason: Mapped[str | None]
     letter: Mapped[str | None]
-    """The kind of letter it is, for the utility's own letters."""
+    """The kind of letter, if the file is a letter from the utility."""
     published: Mapped[bool] = mapped_column(default=False)
-    """The utility put it on the case, and the timeline says so."""
+    """Whether the utility added the file to the case and recorded that in the timeline."""
     shielded: Mapped[bool] = mapped_column(default=False)
-    """Kept from firms now, as of `shielding_revision`."""
+    """Whether the file is withheld from firms, as of `shielding_revision`."""
     shielding_revision: Mapped[int] = mapped_column(default=0)
 
     def is_unsent_of(self, actor: Actor) -> bool:
-        """The actor chose it, and may still remove it."""
+        """Return whether the actor uploaded the file and has neither submitted nor removed it."""
         is_there = self.sent_at is None and self.state != "removed"
         return is_there and self.uploader_id == actor.user_id
 
 
 class KnownFirm(Base):
-    """A firm at a utility, as identity publishes it."""
+    """A firm at a utility, replicated from the identity service's events."""
 
     __tablename__ = "known_firm"
 
@@ -74,17 +74,21 @@ class KnownFirm(Base):
     language: Mapped[str]
     professions: Mapped[list[Any]] = mapped_column(default=list)
     merged_into: Mapped[str | None]
-    """The firm that has its cases now; never one that was merged itself."""
+    """Id of the firm that took over this firm's cases in a merger; never a firm that was itself
+    merged.
+    """
     revision: Mapped[int]
 
     @property
     def ref(self) -> FirmRef:
-        """Who it is."""
+        """The firm's id, name and organisation number."""
         return FirmRef(firm_id=self.firm_id, name=self.name, orgnr=self.orgnr)
 
 
 class KnownPerson(Base):
-    """A person's name, and where they are staff, as identity publishes it."""
+    """A person's name, staff roles and firm memberships, replicated from the identity service's
+    events.
+    """
 
     __tablename__ = "known_person"
     __table_args__ = (Index("ix_known_person_works_for", "works_for", postgresql_using="gin"),)
@@ -94,32 +98,35 @@ class KnownPerson(Base):
     staff_of: Mapped[list[Any]]
     staff_roles: Mapped[list[Any]]
     works_for: Mapped[list[Any]] = mapped_column(default=list)
-    """`firm@utility` where they write for the firm, not only read."""
+    """The memberships, as `firm@utility`, in which the person has write access."""
     active: Mapped[bool]
     revision: Mapped[int]
 
     def handles_cases_at(self, utility: str) -> bool:
-        """True for a caseworker of the utility who has not left."""
+        """Return whether the person is an active caseworker at the utility."""
         return self.active and utility in self.staff_of and "caseworker" in self.staff_roles
 
 
 class KnownUtility(Base):
-    """A utility, as identity publishes it; `sequence` is that of the event."""
+    """A utility, replicated from the identity service's events; `sequence` is that of the last
+    event applied.
+    """
 
     __tablename__ = "known_utility"
 
     utility: Mapped[str] = mapped_column(primary_key=True)
     training: Mapped[bool]
-    """For practice: left out of every count."""
+    """Whether this is a training utility, which is excluded from all statistics."""
     professions: Mapped[list[Any]] = mapped_column(default=list)
-    """What firms may call themselves there; empty: every profession."""
+    """Professions that firms may register at this utility; empty means all."""
     sequence: Mapped[int] = mapped_column(BigInteger)
 
 
 def current_firm(firm_id: Mapped[str], utility: Mapped[str]) -> ScalarSelect[Any]:
-    """What a firm is called now, or the firm it was merged into; NULL when neither is known.
+    """Build a subquery for a firm's current identity, following a merger; NULL if the firm is
+    unknown.
 
-    Two look-ups by primary key for each row that is shown, whatever the number of cases.
+    Costs two primary key lookups per returned row, regardless of the number of cases.
     """
     current = aliased(KnownFirm)
     facts = func.jsonb_build_object(
@@ -145,7 +152,7 @@ def current_firm(firm_id: Mapped[str], utility: Mapped[str]) -> ScalarSelect[Any
 
 
 def current_name(person_id: Mapped[Any]) -> ScalarSelect[Any]:
-    """What a person is called now; NULL when they are not known, or erased."""
+    """Build a subquery for a person's current name; NULL if the person is unknown or erased."""
     return (
         select(func.nullif(KnownPerson.name, ""))
         .where(KnownPerson.person_id == person_id)

@@ -1,4 +1,4 @@
-"""What is left to do on cases after a firm or a person has changed."""
+"""Table of pending background updates to cases after a firm or person has changed."""
 
 from __future__ import annotations
 
@@ -14,7 +14,9 @@ Changed = Literal["firm", "person"]
 
 
 class CaseUpdate(Base):
-    """One row for each that changed, however many cases are to follow (`case_updates.py`)."""
+    """A pending update of the cases of one changed firm or person; one row, regardless of the
+    number of cases.
+    """
 
     __tablename__ = "case_update"
     __table_args__ = (Index("ix_case_update_next_at", "next_at"),)
@@ -22,9 +24,9 @@ class CaseUpdate(Base):
     changed: Mapped[Changed] = mapped_column(Text, primary_key=True)
     subject_id: Mapped[str] = mapped_column(primary_key=True)
     utility: Mapped[str] = mapped_column(primary_key=True)
-    """Where the firm changed; empty for a person, who may work at several."""
+    """The utility at which the firm changed; empty for a person, who may work at several."""
     since: Mapped[datetime]
     next_at: Mapped[datetime]
-    """When the next cases are due."""
+    """When the next batch of cases is due to be updated."""
     after: Mapped[str | None]
-    """The last case that got the firm's new name."""
+    """Cursor: id of the last case updated with the firm's new name."""

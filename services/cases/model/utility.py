@@ -1,4 +1,4 @@
-"""What a utility has set up: published types, zones, numbers, freezes."""
+"""Per-utility tables: case number counters, address words, zones and freeze windows."""
 
 from __future__ import annotations
 
@@ -20,7 +20,7 @@ from services.chassis.messages import version_of
 
 
 class CaseNumber(Base):
-    """The last number given per utility and year."""
+    """The last case number issued, per utility and year."""
 
     __tablename__ = "case_number"
 
@@ -30,7 +30,9 @@ class CaseNumber(Base):
 
 
 class PlaceWord(Base):
-    """A word of an address with a case; a street, never a person."""
+    """A word from the addresses of cases, for fuzzy search; a street name, never a person's
+    name.
+    """
 
     __tablename__ = "place_word"
     __table_args__ = (
@@ -47,7 +49,7 @@ class PlaceWord(Base):
 
 
 class Zone(Base):
-    """Who handles an area."""
+    """A zone: the unit of the utility that handles the cases in an area."""
 
     __tablename__ = "zone"
 
@@ -59,7 +61,7 @@ class Zone(Base):
     default_caseworker_id: Mapped[str | None]
 
     def view(self) -> ZoneView:
-        """Whom to reach."""
+        """Return the zone's name and contact details."""
         return ZoneView(code=self.code, name=self.name, email=self.email, phone=self.phone)
 
 
@@ -89,7 +91,7 @@ class ZonePolygon(Base):
 
 
 class FreezeWindow(Base):
-    """A planned freeze; its state follows from the instants."""
+    """A freeze window; its state is derived from its timestamps."""
 
     __tablename__ = "freeze_window"
     __table_args__ = (Index("ix_freeze_window_utility_ends_at", "utility", "ends_at"),)
@@ -104,10 +106,12 @@ class FreezeWindow(Base):
     reason: Mapped[Texts] = mapped_column(JSONB)
     revision: Mapped[int]
     published_state: Mapped[str] = mapped_column("told")
-    """The state last published."""
+    """The state announced in the latest `FreezeChanged` event."""
 
     def view(self, at: datetime, exemptions: Sequence[FreezeExemption] = ()) -> FreezeView:
-        """The window as it stands at the instant, with those of the exemptions that are its own."""
+        """Build the contract view with the state at `at`, including only this window's
+        exemptions.
+        """
         return FreezeView(
             freeze_id=self.id,
             utility=self.utility,

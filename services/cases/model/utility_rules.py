@@ -1,4 +1,4 @@
-"""What a utility has chosen where utilities differ."""
+"""Table of each utility's policy settings."""
 
 from __future__ import annotations
 
@@ -13,13 +13,13 @@ from services.cases.model.base import Base
 
 
 class UtilityRules(Base):
-    """One row a utility; without it the defaults of `store/rules.py` hold."""
+    """A utility's policy settings; defaults apply if it has no row."""
 
     __tablename__ = "utility_rules"
 
     utility: Mapped[str] = mapped_column(primary_key=True)
     opens_at: Mapped[datetime | None]
-    """Go-live: before it drafts are made and nothing is sent in."""
+    """The go-live time, before which drafts can be created but not submitted."""
     transfer: Mapped[TransferPolicy] = mapped_column(Text)
     duty_forms: Mapped[dict[str, Any]] = mapped_column(default=dict)
     not_offered: Mapped[list[Any]] = mapped_column(default=list)

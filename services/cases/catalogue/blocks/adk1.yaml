@@ -1,4 +1,4 @@
-# The certificate of whoever lays pipes in a trench (ADK, asked for by the national VA norm).
+# The pipe layer's ADK certificate, which the national VA norm requires for work in a trench.
 fields:
   - name: adk1_number
     type: text

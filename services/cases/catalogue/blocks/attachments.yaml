@@ -1,4 +1,4 @@
-# Attachments several types ask for; a type takes those it needs with `only`.
+# Attachment fields shared by several case types; each type selects fields with `only`.
 fields:
   - name: site_plan
     type: attachment

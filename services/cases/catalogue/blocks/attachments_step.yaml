@@ -1,4 +1,4 @@
-# The step with the files; a type puts in its own fields.
+# The form step for attachments; each case type adds its own fields.
 step:
   key: attachments
   title: {nb: Vedlegg, nn: Vedlegg, en: Attachments}

@@ -1,4 +1,4 @@
-# The building case the work belongs to.
+# Fields for the building permit case (byggesak) that the work belongs to.
 fields:
   - name: building_case
     type: text

@@ -1,4 +1,5 @@
-# The business that discharges: a party of the case, while a professional firm applies for it.
+# Fields for the business that discharges wastewater. It is a party to the case; a professional firm applies on its
+# behalf.
 fields:
   - name: business_name
     type: text

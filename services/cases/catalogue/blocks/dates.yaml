@@ -1,4 +1,4 @@
-# When the work is done.
+# Fields for the planned dates of the work.
 fields:
   - name: planned_start
     type: date

@@ -1,4 +1,4 @@
-# Rights across other land and shared pipes, and their papers.
+# Fields for rights across other land and for shared pipes, with supporting documents.
 fields:
   - name: crosses_other_land
     type: yes_no

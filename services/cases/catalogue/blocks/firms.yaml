@@ -1,4 +1,4 @@
-# The firms with responsibility in the case, each with its area and class.
+# Fields for the responsible firms, each with its area of responsibility and class.
 fields:
   - name: firms
     type: rows

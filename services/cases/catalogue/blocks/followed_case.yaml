@@ -1,4 +1,4 @@
-# The case this one belongs to.
+# Field for the earlier case that this case refers to.
 fields:
   - name: followed_case
     type: case

@@ -1,4 +1,4 @@
-# Who the work is done for, and who pays for water and wastewater there.
+# Fields for the client, and for who pays the property's water and wastewater fees.
 fields:
   - name: owner_kind
     type: choice

@@ -1,4 +1,4 @@
-# The step that says who is on the case; a type puts in its own fields.
+# The form step for the parties to the case; each case type adds its own fields.
 step:
   key: parties
   title: {nb: Parter, nn: Partar, en: Parties}

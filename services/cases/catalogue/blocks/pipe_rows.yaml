@@ -1,4 +1,4 @@
-# The pipes of a work one by one, and the manholes on them.
+# Repeating groups that list each pipe and manhole of the work.
 fields:
   - name: pipes
     type: rows

@@ -1,4 +1,4 @@
-# Dimensions and materials of the pipes a small work concerns.
+# Fields for pipe dimensions and materials in a small job.
 fields:
   - name: pipe_services
     type: choices

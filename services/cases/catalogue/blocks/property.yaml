@@ -1,4 +1,4 @@
-# The first step of every type: where.
+# The first form step of every case type: the property where the work is done.
 step:
   key: property
   title: {nb: Eiendom, nn: Eigedom, en: Property}

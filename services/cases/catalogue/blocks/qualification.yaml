@@ -1,4 +1,4 @@
-# What whoever does outdoor work holds; the same list stands on the type's page.
+# Field for the qualification required for outdoor work; the case type's page shows the same list.
 fields:
   - name: qualification
     type: choice

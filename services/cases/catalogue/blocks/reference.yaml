@@ -1,4 +1,4 @@
-# How the firm itself knows the job.
+# Field for the firm's own reference for the job.
 fields:
   - name: own_reference
     type: text

@@ -1,4 +1,4 @@
-# Who is in charge on site.
+# Fields for the person in charge on site.
 fields:
   - name: responsible_name
     type: text

@@ -1,4 +1,4 @@
-# Where the pipes will lie, drawn on the map.
+# Field for the planned pipe route, drawn on the map.
 fields:
   - name: route
     type: line

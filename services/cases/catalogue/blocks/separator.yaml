@@ -1,4 +1,4 @@
-# A separator as its plate and papers describe it.
+# Fields for a grease or oil separator's data, from its nameplate and documentation.
 fields:
   - name: application_kind
     type: choice

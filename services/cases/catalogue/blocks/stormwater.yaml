@@ -1,4 +1,4 @@
-# Where the rain goes.
+# Fields for how stormwater is handled.
 fields:
   - name: stormwater_solution
     type: choice

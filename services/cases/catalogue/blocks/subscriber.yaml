@@ -1,4 +1,4 @@
-# Who pays the fees, when that is not the client.
+# Fields for the subscriber who pays the fees, if that is not the client.
 fields:
   - name: subscriber_is_owner
     type: yes_no

@@ -1,4 +1,4 @@
-# Haste. Acute damage never waits for a form: the duty centre is called.
+# Fields for marking a case as urgent. Acute damage is reported by phone to the duty centre instead.
 fields:
   - name: is_urgent
     type: yes_no

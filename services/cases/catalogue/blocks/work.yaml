@@ -1,4 +1,4 @@
-# What is to be done, in the firm's own words.
+# Fields for the firm's own description of the work.
 fields:
   - name: description
     type: long_text

@@ -1,1 +1,1 @@
-"""The moves of the lifecycles as data; `lifecycle.py` puts them together."""
+"""Transition tables of the case lifecycles, which `lifecycle.py` assembles."""

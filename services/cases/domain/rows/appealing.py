@@ -1,7 +1,7 @@
-"""Appeals: on the case that was decided, and as a case of their own that it follows.
+"""Transitions for appeals, made either on the decided case or as a separate case.
 
-Forvaltningsloven sections 28-33: to the body that decided, which may change the decision or send
-the appeal on; an appeal that came too late may be let in.
+Forvaltningsloven sections 28-33: an appeal goes to the body that decided, which may change its
+decision or forward the appeal. A late appeal may be admitted.
 """
 
 from __future__ import annotations
@@ -10,13 +10,17 @@ from services.cases.contract.types.enums import Status
 from services.cases.domain.rows.row import BUILDING, DECIDED, By, Clock, Transition
 
 APPEALABLE: tuple[Status, ...] = (*DECIDED, *BUILDING, "closed")
-"""The time to appeal may run while the work is under way, and after the case has ended."""
+"""Statuses from which a decision can be appealed; the appeal period may run during the work and
+after closing.
+"""
 SENDING_ON = ("handles_cases", "appeal_here", "appeal_admitted")
 OVERTURNING = ("is_approver", "appeal_admitted")
 
 
 def _back(action: str, by: By, guards: tuple[str, ...]) -> tuple[Transition, ...]:
-    """The decision stands: the case is again what it was before the appeal."""
+    """Build the transitions that return a case to its status before the appeal, leaving the
+    decision in force.
+    """
     return tuple(
         Transition(
             action,
@@ -82,7 +86,10 @@ APPEAL_ON_CASE: tuple[Transition, ...] = (
         "start",
     ),
 )
-"""Of a decision made in the portal; one sent in as a case is handled there, save letting it in."""
+"""Appeal transitions on a case decided in the portal.
+
+An appeal submitted as a separate case is handled there, except for admitting it.
+"""
 
 APPEAL_AS_CASE: tuple[Transition, ...] = (
     _staff("prepare_appeal", "in_progress", None, SENDING_ON, emits="AppealPrepared"),
@@ -94,5 +101,6 @@ APPEAL_AS_CASE: tuple[Transition, ...] = (
     _staff("overturn_decision", "appealed", "closed", OVERTURNING, "stop"),
     _staff("uphold_decision", "appealed", "closed", ("handles_cases", "appeal_sent_on"), "stop"),
 )
-"""Sent in as a case; the decided case takes the same steps
-(`appeal_steps.handle_on_appealed_case`)."""
+"""Transitions of an appeal submitted as a separate case; the decided case mirrors them
+(`appeal_steps.handle_on_appealed_case`).
+"""

@@ -1,4 +1,4 @@
-"""Decisions with two pairs of eyes, statements, and more time for either."""
+"""Transitions for decisions (with four-eyes approval), statements and deadline extensions."""
 
 from __future__ import annotations
 
@@ -9,7 +9,7 @@ from services.cases.domain.rows.row import BUILDING, DECIDED, HANDLED, Transitio
 
 
 def waiting(*sources: Status) -> tuple[Transition, ...]:
-    """The firm is told of a new date, or that no answer is ready yet."""
+    """Build the transitions that extend the processing deadline or send an interim answer."""
     return (
         Transition(
             "extend",

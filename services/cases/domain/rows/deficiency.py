@@ -1,4 +1,4 @@
-"""Asking for what is missing, answering, and closing what nobody answered."""
+"""Transitions for sending and answering deficiency letters, and for closing unanswered cases."""
 
 from __future__ import annotations
 
@@ -20,7 +20,7 @@ def _request(outcome: str, clock: Clock) -> Transition:
 
 
 def reject_document(*sources: Status) -> Transition:
-    """A file that was sent in turns out to be unusable: the system asks for another."""
+    """Build the transition by which the system asks the firm to replace an unusable file."""
     return Transition(
         "reject_document",
         sources,
@@ -33,7 +33,9 @@ def reject_document(*sources: Status) -> Transition:
 
 
 def supplement_freely(*sources: Status) -> Transition:
-    """The firm sends something of its own accord; the clock runs on."""
+    """Build the transition for an unrequested supplement, which does not affect the processing
+    clock.
+    """
     return Transition(
         "supplement",
         sources,
@@ -47,7 +49,9 @@ def supplement_freely(*sources: Status) -> Transition:
 
 
 def _do_without(action: str, *outcomes: tuple[str, Status | None]) -> tuple[Transition, ...]:
-    """The utility needs no answer after all: the case goes on when nothing is left to answer."""
+    """Build the transitions that waive deficiency items; processing resumes once no item is
+    open.
+    """
     return tuple(
         Transition(
             action,
@@ -68,7 +72,9 @@ _NOTHING_OPEN: tuple[tuple[str, Status], ...] = (
     ("answered", "supplemented"),
     ("needless", "in_progress"),
 )
-"""Answers have come that are to be read, or there is none."""
+"""Outcome and next status when no item remains open, depending on whether there are answers to
+review.
+"""
 
 DEFICIENCY: tuple[Transition, ...] = (
     _request("minor", "pause"),

@@ -1,4 +1,4 @@
-"""What comes after the answer: closing, lapsing, and opening again."""
+"""Transitions for closing, lapsing and reopening a case."""
 
 from __future__ import annotations
 
@@ -9,7 +9,7 @@ from services.cases.domain.rows.row import APPROVED, BUILDING, DECIDED, Transiti
 
 
 def close(*sources: Status) -> Transition:
-    """Nothing more is to be done."""
+    """Build the transition that closes a case from the given statuses."""
     return Transition(
         "close",
         sources,
@@ -23,11 +23,15 @@ def close(*sources: Status) -> Transition:
 
 
 CLOSE_BUILT = replace(close(*BUILDING), guards=("handles_cases", "documentation_complete"))
-"""What was built is documented, and the decision's conditions are met, before the case ends."""
+"""Closing a case whose work has started, which requires complete documentation, including the
+decision's conditions.
+"""
 
 
 def reopen(*sources: Status) -> Transition:
-    """A leader opens it again, with a reason, and it is handled anew; the firm cannot."""
+    """Build the transition by which a manager reopens a case for new processing; firms cannot
+    reopen.
+    """
     return Transition(
         "reopen",
         sources,
@@ -41,11 +45,13 @@ def reopen(*sources: Status) -> Transition:
 
 
 ANSWERED: tuple[Status, ...] = (*DECIDED, *BUILDING, "statement_given")
-"""What a case with an answer was before it was closed."""
+"""Statuses that a decided or answered case can have had before it was closed."""
 
 
 def undo_closing(*statuses: Status) -> tuple[Transition, ...]:
-    """A case that should not have been closed is again what it was, and its answer stands."""
+    """Build the transitions that restore a wrongly closed case to its earlier status, with its
+    decision intact.
+    """
     return tuple(
         replace(reopen("closed"), target=status, outcome=status, clock="untouched")
         for status in statuses
@@ -73,4 +79,6 @@ LAPSING: tuple[Transition, ...] = (
         optional=True,
     ),
 )
-"""An approval that nobody used in three years (plan- og bygningsloven section 21-9)."""
+"""Transitions for an approval that lapses after three years unused (plan- og bygningsloven section
+21-9).
+"""

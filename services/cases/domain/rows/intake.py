@@ -1,4 +1,4 @@
-"""From draft to somebody's desk, and taking it back."""
+"""Transitions for submitting, receiving, assigning and withdrawing a case."""
 
 from __future__ import annotations
 
@@ -25,13 +25,12 @@ SUBMIT_GUARDS = (
     "form_complete",
 )
 APPEAL_GUARDS = tuple(guard for guard in SUBMIT_GUARDS if guard != "new_cases_open")
-"""No freeze ever blocks an appeal."""
+"""Guards for submitting an appeal, which a freeze never blocks."""
 
 
 def intake(guards: tuple[str, ...] = SUBMIT_GUARDS) -> tuple[Transition, ...]:
-    """Sent in, received by itself, taken by a caseworker; taken back until the end.
-
-    A draft nobody writes in is taken back by itself.
+    """Build the intake transitions: submit, automatic receipt, assign, withdraw, and expiry of
+    inactive drafts.
     """
     return (
         Transition("submit", ("draft",), "submitted", "firm", "CaseSubmitted", guards=guards),
@@ -59,14 +58,14 @@ def intake(guards: tuple[str, ...] = SUBMIT_GUARDS) -> tuple[Transition, ...]:
 
 
 def assign_again(*sources: Status) -> Transition:
-    """Somebody else handles it; nothing else changes."""
+    """Build the transition that reassigns a case without changing its status."""
     return Transition(
         "assign", sources, None, "staff", "CaseAssigned", guards=("is_caseworker",), optional=True
     )
 
 
 def withdraw(*sources: Status) -> Transition:
-    """The firm takes its case back."""
+    """Build the transition by which a firm withdraws its case."""
     return Transition(
         "withdraw",
         sources,

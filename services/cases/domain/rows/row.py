@@ -1,4 +1,4 @@
-"""What a move is: one row of a lifecycle's table."""
+"""The `Transition` type, and groups of statuses shared by the transition tables."""
 
 from __future__ import annotations
 
@@ -8,47 +8,59 @@ from typing import Literal
 from services.cases.contract.types.enums import Status
 
 LifecycleName = Literal["decision", "notice", "statement", "appeal"]
-"""The name a case type gives."""
+"""Names by which a case type selects its lifecycle."""
 By = Literal["firm", "staff", "system"]
 Clock = Literal["untouched", "start", "pause", "reset", "resume", "release", "stop"]
-"""`start` counts from now, `release` hands the case to somebody outside, `stop` ends the count."""
+"""A transition's effect on the processing clock.
+
+`start` counts from now, `release` hands the case to an outside body, and `stop` ends the count.
+"""
 
 
 @dataclass(frozen=True)
 class Transition:
-    """One move. `outcome` tells apart moves of one action from one status (`minor`, `complete`)."""
+    """One lifecycle transition.
+
+    `outcome` (`minor`, `complete`) distinguishes transitions with the same action and source.
+    """
 
     action: str
     sources: tuple[Status, ...]
     target: Status | None
-    """None: the status stays, and the move stands in the history."""
+    """The new status; None leaves the status unchanged but still records the transition in the
+    history.
+    """
     by: By
     emits: str
-    """The event of the contract that tells it."""
+    """Name of the contract event that the transition publishes."""
     guards: tuple[str, ...] = ()
     outcome: str = ""
     clock: Clock = "untouched"
     optional: bool = False
-    """A way that may be taken, but that nobody waits for; the case does not wait on its side."""
+    """Whether the transition is optional, so that the case does not count as waiting on its
+    side.
+    """
     internal: bool = False
-    """Its facts are the utility's own."""
+    """Whether the transition's details are visible to staff only."""
     beside_appeal: bool = False
-    """An appeal does not stop it: it is open as it was before, and so is what it leads to."""
+    """Whether the transition, and those that follow from it, remain available during an appeal."""
 
 
 HANDLED: tuple[Status, ...] = ("received", "in_progress", "supplemented")
-"""The utility has it and may still ask."""
+"""Statuses in which the utility is processing a case and may still request information."""
 APPROVED: tuple[Status, ...] = ("approved", "approved_with_conditions")
 BUILDING: tuple[Status, ...] = (
     "under_construction",
     "completion_reported",
     "documentation_returned",
 )
-"""The approved work has begun, and the utility has not yet taken note of its end."""
+"""Statuses in which the approved work has started and the utility has not yet accepted its
+completion.
+"""
 TO_BE_BUILT: tuple[Status, ...] = (*APPROVED, "under_construction")
-"""Approved, and not yet reported as done."""
+"""Statuses of an approved case whose work is not yet reported complete."""
 RESTING: tuple[Status, ...] = ("appealed", "closed")
-"""An approval holds, if there was one, and the case itself asks for no more work."""
+"""Statuses in which any approval remains valid but the case calls for no further work."""
 IN_FORCE: tuple[Status, ...] = (*APPROVED, *BUILDING, *RESTING)
-"""An approval holds, if there was one, and with it what it obliges to."""
+"""Statuses in which any approval, with its permit obligations, is in force."""
 DECIDED: tuple[Status, ...] = (*APPROVED, "refused", "dismissed")

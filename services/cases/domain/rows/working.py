@@ -1,4 +1,4 @@
-"""From an approval to the end of the work: start, completion, final documentation."""
+"""Transitions after approval: orders, start of work, completion and final documentation."""
 
 from __future__ import annotations
 
@@ -131,7 +131,7 @@ DUTIES: tuple[Transition, ...] = (
         optional=True,
     ),
 )
-"""What an approval obliges to afterwards, also when the case has ended."""
+"""Transitions for permit obligations, which continue after the case has ended."""
 
 ACCEPTING = Transition(
     "accept_notice",
@@ -143,4 +143,6 @@ ACCEPTING = Transition(
     clock="stop",
     optional=True,
 )
-"""A notice needs no decision: the utility takes note of it, and the work may start."""
+"""The transition that acknowledges a notice, which needs no decision, so that the work may
+start.
+"""

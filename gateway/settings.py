@@ -97,7 +97,7 @@ class GatewaySettings(ProcessSettings):
     lifeline_phones: str = ""
     duty_phone_shown: str = ""
     """Duty centre number shown on pages when the utility's own number is not available."""
-    heartbeat: HeartbeatMonitor = Watcher()
+    heartbeat: HeartbeatMonitor = HeartbeatMonitor()
     """External dead man's switch, requested every 30 s while no emergency report is a minute late.
     """
     twilio_account_sid: str = ""

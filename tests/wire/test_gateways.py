@@ -42,7 +42,7 @@ def test_two_gateways_count_a_caller_as_one(bed: Description) -> None:
             for _ in range(60):
                 rates[0].count_anonymous("198.51.100.66", writes=True)
             rates[1].count_anonymous("198.51.100.66", writes=True)
-            shared[0].tell()
+            shared[0].broadcast()
             async with asyncio.timeout(LONGEST_WAIT):
                 while has_room(rates[1], "198.51.100.66"):
                     await asyncio.sleep(0.02)

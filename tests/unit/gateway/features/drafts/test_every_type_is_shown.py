@@ -61,7 +61,7 @@ def test_each_field_is_on_the_page_with_its_words(kind: CaseType, language: Lang
 def test_a_step_gives_its_script_enough_to_agree_with_the_server(
     kind: CaseType, choose: Choose
 ) -> None:
-    """The script sees only the step's own answers and `known_elsewhere`.
+    """The script sees only the step's own answers and `answers_from_other_steps`.
 
     If they lead to another result than the whole form, it hides a question the server requires.
     """

@@ -1,4 +1,4 @@
-"""Call and text the person on call about incidents, within what a phone is used."""
+"""Page the person on call about incidents by call and SMS, within each phone's rate limits."""
 
 from __future__ import annotations
 
@@ -39,11 +39,11 @@ from services.notify.on_call.store import escalation
 
 log = logger(__name__)
 Rounds = Mapping[tuple[str, int], Sequence[Ring]]
-"""Whom incidents ring now, by utility and severity."""
+"""The current escalation sequences, by utility and severity."""
 
 
 def new_incident(work: Work, report: EmergencyReport) -> Incident:
-    """A report nobody has been told of yet; not stored."""
+    """Return a new, unsaved incident for a report."""
     return Incident(
         reference=report.reference,
         utility=report.utility,
@@ -61,7 +61,9 @@ def new_incident(work: Work, report: EmergencyReport) -> Incident:
 
 
 def page_first(work: Work, incident: Incident) -> None:
-    """At once, or, when the phone may not be called now or more are to be expected, soon."""
+    """Send an incident's first page now, or schedule it if the report is batched or
+    rate-limited.
+    """
     if is_gathered(incident.source_count):
         incident.escalate_at = work.now + GATHERING
     else:
@@ -70,7 +72,7 @@ def page_first(work: Work, incident: Incident) -> None:
 
 
 def note_first_ring(work: Work, incident: Incident) -> None:
-    """Somebody was rung by others than notify; the next is rung if nobody takes it in time."""
+    """Record that the first page was made elsewhere, and schedule escalation to the next phone."""
     round_ = escalation.rounds(work.session, [incident.utility], work.now)
     ring = ring_at(round_[incident.utility, incident.severity], 0)
     incident.rung_steps = incident.texted_steps = 1
@@ -78,9 +80,9 @@ def note_first_ring(work: Work, incident: Incident) -> None:
 
 
 def page(work: Work, waiting: Sequence[Incident]) -> int:
-    """Text about each at once, and call about all of a utility, as far as phones may be used now.
+    """Queue an SMS per incident and one call per phone and utility, within the rate limits.
 
-    Returns how many were told of; the others stay due for the next call.
+    Returns the number of incidents paged; the others stay due for the next call.
     """
     utilities = {each.utility for each in waiting}
     rounds = escalation.rounds(work.session, utilities, work.now)
@@ -109,7 +111,7 @@ def _tell(work: Work, phone: str, due: list[Incident], rounds: Rounds) -> int:
             *phone_use.planned_calls(work.session, phone, since),
         ]
         if free_at(to_call[0].source_count, calls) is None:
-            new = _call(work, phone, to_call, rounds) + new  # the ring goes out first
+            new = _call(work, phone, to_call, rounds) + new  # the call is sent first
         else:
             due = texted
     send(work, new)
@@ -117,24 +119,24 @@ def _tell(work: Work, phone: str, due: list[Incident], rounds: Rounds) -> int:
 
 
 def _ring(incident: Incident, rounds: Rounds) -> Ring:
-    """The one that is due: there is one, or the incident would not have come here."""
+    """Return the incident's current escalation step. The caller has checked that one exists."""
     round_ = rounds[incident.utility, incident.severity]
     return round_[incident.rung_steps % len(round_)]
 
 
 def _is_only_texted(incident: Incident, rounds: Rounds) -> bool:
-    """True when the plan wants no call now, and the text was its own and not gathered."""
+    """Return whether the current step is SMS-only and the incident already has its own SMS."""
     return not _ring(incident, rounds).calls and incident.texted_steps > incident.rung_steps
 
 
 def _wait(work: Work, incident: Incident, rounds: Rounds) -> None:
-    """The phone has been told; when its time is over the next one is."""
+    """Advance the incident to its next step, due when the current step's wait is over."""
     incident.escalate_at = work.now + _ring(incident, rounds).wait
     incident.rung_steps += 1
 
 
 def _own_texts(work: Work, phone: str, due: Sequence[Incident]) -> list[NewDelivery]:
-    """One for each that has had none at this step and is not to be gathered."""
+    """Build an SMS for each incident that has none at this step and is not batched."""
     sent = phone_use.texts(work.session, phone, work.now - A_MINUTE)
     new: list[NewDelivery] = []
     for incident in due:
@@ -146,7 +148,9 @@ def _own_texts(work: Work, phone: str, due: Sequence[Incident]) -> list[NewDeliv
 
 
 def _call(work: Work, phone: str, due: Sequence[Incident], rounds: Rounds) -> list[NewDelivery]:
-    """One call that begins with the first, and one text for those without a text of their own."""
+    """Build one call, led by the first incident, and one SMS for the incidents without their
+    own.
+    """
     lead = due[0]
     waits = {
         severity: ring.wait
@@ -175,9 +179,9 @@ def _call(work: Work, phone: str, due: Sequence[Incident], rounds: Rounds) -> li
 
 
 def page_accepted(work: Work, row: Delivery) -> None:
-    """The provider has the call: tell it once, so that the lifeline stands down.
+    """Publish `PageAccepted` once per incident, so that the lifeline cancels its own call.
 
-    The text counts too while the call has to wait for the phone.
+    An accepted SMS counts too while the call is delayed by the rate limit.
     """
     if row.subject is None:
         return
@@ -189,9 +193,9 @@ def page_accepted(work: Work, row: Delivery) -> None:
 
 
 def page_failed(work: Work, row: Delivery) -> None:
-    """This phone was not reached: the next one is rung at once.
+    """Escalate to the next phone immediately, because this one was not reached.
 
-    A text that was not delivered counts where no call went with it.
+    A failed SMS escalates only if no call accompanied it.
     """
     if row.subject is not None:
         text_of = row.created_at if row.channel == "sms" else None
@@ -199,22 +203,22 @@ def page_failed(work: Work, row: Delivery) -> None:
 
 
 def call_ended(work: Work, row: Delivery) -> None:
-    """Somebody hung up, or their voicemail did: what is critical and not taken rings on soon."""
+    """Escalate critical incidents early when a call ends without an acknowledgement."""
     if row.channel == "call" and row.subject is not None:
         incidents.hurry(work.session, row.subject, work.now + AFTER_A_CALL, only_critical=True)
 
 
 def note_answered(work: Work, reference: str, phone: str) -> None:
-    """A key was pressed in the call about it, whether or not the provider has told us more yet."""
+    """Mark the phone's call as answered after a key press, without waiting for the callback."""
     for call in ringing_calls(work.session, [reference]):
         if call.recipient == phone:
             call.state, call.execute_after = "delivered", None
 
 
 def fall_silent(work: Work, references: Collection[str]) -> None:
-    """End the calls about these that nobody has answered, unless they tell of more that waits.
+    """Cancel unanswered calls about these incidents, unless they cover another that is still open.
 
-    The lane that rang does it: the calls are due once more, and not wanted.
+    The calls are made due again, and the emergency lane ends them as unwanted.
     """
     ringing = ringing_calls(work.session, references)
     in_vain = [each for each in ringing if not is_wanted(work, each)]
@@ -225,7 +229,7 @@ def fall_silent(work: Work, references: Collection[str]) -> None:
 
 
 def is_wanted(work: Work, row: Delivery) -> bool:
-    """Until somebody takes all that it tells of; what is about no incident always is."""
+    """Return False once all of a page's incidents are acknowledged; True for any other delivery."""
     return row.subject is None or incidents.waits_for(work.session, row.subject, row.recipient)
 
 

@@ -1,4 +1,4 @@
-"""Tell those who reported an emergency that somebody has taken it."""
+"""Notify reporters by SMS that their emergency report has been acknowledged."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ MESSAGE = "report_taken"
 
 
 def tell_reporters(work: Work, utility: str, taken: Sequence[str]) -> None:
-    """Text the reporters of those incidents, as far as the rules for it allow."""
+    """Queue an SMS to each incident's reporter, within the limits of `reporter_texts`."""
     at = contacts.find_utility(work.session, utility)
     if at is None:
         return

@@ -12,13 +12,13 @@ from services.notify.incidents.store import incidents
 from services.notify.settings import weekly_tests
 
 TEST_WAITS = timedelta(hours=1)
-"""A weekly test that could not ring by then is left out."""
+"""How long after its scheduled time a weekly test alarm may still start."""
 
 
 def escalate_incidents(work: Work) -> int:
-    """Ring the next phone for what nobody took in time, and any for what waited for a call.
+    """Page the next phone for incidents that timed out, and send delayed first pages.
 
-    One call to a phone tells of all that are due; returns how many were called about.
+    One call per phone covers all due incidents. Returns the number of incidents paged.
     """
     due = incidents.due(work.session, work.now)
     tests = [incident for incident in due if is_test(incident.reference)]
@@ -27,7 +27,7 @@ def escalate_incidents(work: Work) -> int:
 
 
 def try_the_alarm(work: Work) -> int:
-    """Ring the weekly tests that are due, and close those somebody took; returns how many."""
+    """Start the weekly test alarms that are due and close acknowledged ones; return the total."""
     due = {utility: weekly.latest(work.now) for utility, weekly in weekly_tests().items()}
     begun = sum(
         drills.begin(work, utility, at) for utility, at in due.items() if work.now - at < TEST_WAITS

@@ -1,4 +1,4 @@
-"""What the person on call is told of incidents: the same words from notify and the lifeline."""
+"""The wording of incident pages, shared by notify and the lifeline."""
 
 from __future__ import annotations
 
@@ -11,7 +11,7 @@ LONGEST_DESCRIPTION = 300
 
 
 def page_values(report: EmergencyReport, link: str) -> dict[str, str]:
-    """The values of `incident_page`, in bokmål; `link` leads to the incident in the portal."""
+    """Return the template values of `incident_page`, in bokmål. `link` is the incident's URL."""
     return {
         "severity": word(f"severity.{report.severity}", "nb"),
         "place": _dangers(report) + _water(report) + describe_place(report.place, "nb"),
@@ -23,20 +23,23 @@ def page_values(report: EmergencyReport, link: str) -> dict[str, str]:
 
 
 def headline(report: EmergencyReport, severity: int) -> str:
-    """How grave it is by now, the dangers and where, in bokmål."""
+    """Return a one-line summary in bokmål: current severity, hazards and location."""
     place = describe_place(report.place, "nb")
     return f"{word(f'severity.{severity}', 'nb')}. {_dangers(report)}{place}"
 
 
 def gathered_values(report: EmergencyReport, count: int, link: str) -> dict[str, str]:
-    """The values of `incidents_gathered`, in bokmål: one of them, and how many more there are."""
+    """Return the template values of `incidents_gathered`: one report and the number of others."""
     values = page_values(report, link)
     named = {name: values[name] for name in ("place", "description", "phone", "link")}
     return {**named, "more": word("page.more", "nb", count=count - 1)}
 
 
 def describe_place(place: Place, language: str) -> str:
-    """What the reporter said of where it is, most telling first; a position only without words."""
+    """Describe a location, most specific part first.
+
+    Coordinates are used only if there is no text.
+    """
     parts = [place.address]
     if place.gnr is not None and place.bnr is not None:
         parts.append(word("place.property", language, gnr=place.gnr, bnr=place.bnr))
@@ -52,12 +55,15 @@ def describe_place(place: Place, language: str) -> str:
 
 
 def reporter_name(report: EmergencyReport) -> str:
-    """As given; few leave it out, and somebody has to be rung back all the same."""
+    """Return the reporter's name, or a placeholder if none was given."""
     return report.reporter.name or word("page.nameless", "nb")
 
 
 def written_phone(phone: str) -> str:
-    """As people write it; as it stands when it is no number, for the text is sent all the same."""
+    """Format a phone number for display.
+
+    Invalid input is returned as is, so the page is still sent.
+    """
     try:
         return show_phone(phone)
     except ValueError:
@@ -65,7 +71,7 @@ def written_phone(phone: str) -> str:
 
 
 def _dangers(report: EmergencyReport) -> str:
-    """Before what happened: whoever goes there must know."""
+    """Return the hazard warning, which comes first because the responder must know it."""
     if not report.hazards:
         return ""
     named = ", ".join(word(f"hazard.{each}", "nb") for each in report.hazards)
@@ -79,7 +85,7 @@ def _water(report: EmergencyReport) -> str:
 
 
 def _written(report: EmergencyReport) -> str:
-    """It may look otherwise there by now."""
+    """Return when a delayed report was written, since conditions may have changed."""
     if report.written_at is None:
         return ""
     day, time = show_date(report.written_at, "nb"), show_time(report.written_at, "nb")
@@ -87,14 +93,14 @@ def _written(report: EmergencyReport) -> str:
 
 
 def _reporter(report: EmergencyReport) -> str:
-    """Whose word it is tells how sure it is."""
+    """Return the reporter's name, role and firm, which indicate how reliable the report is."""
     role, name = report.reporter.role, reporter_name(report)
     trade = "" if role == "other" else word(f"reporter.{role}", "nb")
     return ", ".join(filter(None, (name, trade, report.reporter.firm)))
 
 
 def _as_sentence(description: str) -> str:
-    """On one line, shortened, with one mark at its end."""
+    """Collapse a description to one line, truncate it, and end it with punctuation."""
     words = " ".join(description.split()).rstrip(".")
     if len(words) > LONGEST_DESCRIPTION:
         return f"{words[:LONGEST_DESCRIPTION]} ..."

@@ -1,4 +1,4 @@
-"""Work of firms that cannot wait: it rings the duty centre, or follows from an emergency."""
+"""Links between incidents and firms' urgent orders, applications and documentation."""
 
 from __future__ import annotations
 
@@ -26,13 +26,13 @@ from services.notify.incidents.store import incidents
 from services.notify.on_call.store import phones
 
 COUNTED_TOGETHER = timedelta(minutes=10)
-"""A firm's orders are gathered as a source's reports are."""
+"""The window in which a firm's urgent orders are counted for batching, like a source's reports."""
 URGENT_ORDER = 2
-"""Water runs or is gone, and a firm stands there: grave, though nobody has said it is dangerous."""
+"""The severity of an urgent order: serious, but not reported as dangerous."""
 
 
 def link_to_incident(work: Work, event: UrgentOrderRegistered | ApplicationOwed) -> None:
-    """The emergency's page leads to the order, and to the case, that followed from it."""
+    """Link an incident to the order or case that resulted from it, and log that."""
     row = incidents.lock(work.session, event.incident) if event.incident else None
     if row is None or row.utility != work.actor.utility:
         return
@@ -48,7 +48,7 @@ def link_to_incident(work: Work, event: UrgentOrderRegistered | ApplicationOwed)
 
 
 def tell_of_documentation(work: Work, event: DocumentationOwed) -> None:
-    """The firm may not send it in itself: what it has to keep, and for whom."""
+    """Notify a firm that cannot submit the documentation itself of what to retain, and for whom."""
 
     def values(language: Language) -> Words:
         return {
@@ -66,9 +66,9 @@ def tell_of_documentation(work: Work, event: DocumentationOwed) -> None:
 
 
 def ring_for_order(work: Work, event: OrderPlaced) -> None:
-    """What cannot wait does not lie in a calendar: it rings whoever is on call, as an emergency.
+    """Create an incident for an urgent order and page the person on call.
 
-    Raises NotHeardOfYet, and is tried again, until there is a number to ring back.
+    Raises RecipientUnknown, so that the event is retried, until a callback number is known.
     """
     order, contact = event.order, event.order.contact
     utility = contacts.find_utility(work.session, work.actor.utility)
@@ -114,7 +114,7 @@ def ring_for_order(work: Work, event: OrderPlaced) -> None:
 
 
 def _free_reference(work: Work, order: OrderFacts) -> str:
-    """Like that of any emergency, and the same when the order is told again."""
+    """Derive an unused incident reference from the order; stable if the event is redelivered."""
     for attempt in count():
         reference = reference_for(f"{work.actor.utility}:{order.number}:{attempt}")
         known = work.session.get(Incident, reference)
@@ -124,7 +124,7 @@ def _free_reference(work: Work, order: OrderFacts) -> str:
 
 
 def _first_number(*numbers: str | None) -> str | None:
-    """The first that can be rung."""
+    """Return the first valid phone number, or None."""
     for number in numbers:
         try:
             return parse_phone(number or "")

@@ -1,4 +1,4 @@
-"""Incidents as they are shown."""
+"""Convert incidents to their contract views."""
 
 from __future__ import annotations
 
@@ -29,11 +29,11 @@ from services.notify.public_notices import store as public_notices
 from services.notify.public_notices.rules import follow_ups
 
 WATER = ("no", "partly", "yes")
-"""From good to bad."""
+"""The water states, from least to most severe."""
 
 
 def view(incident: Incident, parts: Sequence[Incident] = (), same_source: int = 0) -> IncidentRow:
-    """For the duty centre, with what was joined to it; `same_source` counts those of its source."""
+    """Return an incident's list row, with its merged reports and the count from the same source."""
     report = _report(incident)
     dangers = [hazard for each in (incident, *parts) for hazard in _report(each).hazards]
     return IncidentRow(
@@ -85,7 +85,7 @@ def _joined(part: Incident) -> JoinedReport:
 
 
 def whole_view(session: Session, incident: Incident, *, reader: str, at: datetime) -> IncidentView:
-    """One incident with its log, for somebody of the duty centre."""
+    """Return an incident's full details and log, for a duty officer."""
     report, asked = _report(incident), incident.asked_phone or ""
     parts = incidents.parts_of(session, [incident.reference]).get(incident.reference, [])
     places = [_report(each).place for each in (incident, *parts)]
@@ -133,13 +133,13 @@ def _notices(session: Session, references: Sequence[str], at: datetime) -> list[
 
 
 def version(incident: Incident) -> str:
-    """Of what people write anew."""
+    """Return a version hash of the incident's editable fields."""
     written = ("report", "severity", "facts")
     return version_of({name: getattr(incident, name) for name in written})
 
 
 def _facts(session: Session, incident: Incident) -> IncidentFacts:
-    """With the number its case has by now; a draft has none, and only its firm sees it."""
+    """Return the findings with the linked case's current number, which is empty for a draft."""
     facts = IncidentFacts.model_validate(incident.facts)
     case = contacts.case_party(session, facts.case_id) if facts.case_id else None
     return facts.model_copy(update={"case_number": case.number or ""}) if case else facts
@@ -152,7 +152,7 @@ def _photo(entry: IncidentEntry, kept: Mapping[str, IncidentEntry]) -> IncidentP
 
 
 def logged(session: Session, incident: Incident, parts: Sequence[Incident]) -> LoggedIncident:
-    """One incident of the logbook."""
+    """Return an incident as a logbook entry."""
     return LoggedIncident(
         reference=incident.reference,
         place=_place(_report(incident)),
@@ -163,9 +163,9 @@ def logged(session: Session, incident: Incident, parts: Sequence[Incident]) -> L
 
 
 def _log(session: Session, reports: Sequence[Incident]) -> list[LogEntry]:
-    """What was reported, who was rung and what was written, of all that is one incident.
+    """Build one log from the reports, pages and entries of an incident and its merged reports.
 
-    What was done to several of them in one move stands there once.
+    An action that applied to several of them appears once.
     """
     whole = reports[0]
     about = {each.reference: "" if each is whole else each.reference for each in reports}
@@ -208,7 +208,7 @@ def _log(session: Session, reports: Sequence[Incident]) -> list[LogEntry]:
 
 
 def public_view(incident: Incident) -> IncidentRow:
-    """The same without what only staff may know, for a caller nobody has proven."""
+    """Return an incident's row without staff-only fields, for an unauthenticated caller."""
     report = ("source", "place", "description", "reporter_name", "reporter_phone")
     hidden = dict.fromkeys(report, "")
     by = ("acknowledged_by", "acknowledged_phone", "acknowledged_by_id", "resolved_by")

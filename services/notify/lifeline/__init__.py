@@ -1,5 +1,5 @@
-"""The lifeline: rings the person on call when nothing else has, with its own hands.
+"""The lifeline: a fallback process that pages the person on call when notify has not.
 
-A process of its own. It needs the spool folder and the telephone provider, and neither broker nor
-database nor any other process of the portal.
+It needs only the spool folder and the telephony provider, not the broker, the database or any other
+process. Nothing else in notify imports it.
 """

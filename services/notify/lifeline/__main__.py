@@ -1,4 +1,4 @@
-"""`python -m services.notify.lifeline`: stand watch until told to stop."""
+"""`python -m services.notify.lifeline`: run the lifeline until SIGTERM or SIGINT."""
 
 from __future__ import annotations
 
@@ -20,11 +20,11 @@ from services.notify.settings import twilio_settings
 
 log = logger(__name__)
 RING_TIMEOUT_SECONDS = 4.0
-"""Per request: a provider that hangs must not cost the next try more than this."""
+"""The timeout per provider request, so that a hung provider barely delays the next attempt."""
 
 
 def main() -> None:
-    """The watch in this thread, the others in their own; the spool is the truth."""
+    """Run the spool watcher in this thread, and the listener and fallback writer in their own."""
     set_up("lifeline")
     settings = LifelineSettings()
     messages()

@@ -1,4 +1,4 @@
-"""Files that are whole or absent, and survive a power cut."""
+"""Atomic, durable file writes."""
 
 from __future__ import annotations
 
@@ -7,7 +7,7 @@ from pathlib import Path
 
 
 def write_whole(path: Path, content: str) -> None:
-    """Write beside it, flush to the disk, rename, flush the folder."""
+    """Write a file atomically: temporary file, fsync, rename, and fsync of the folder."""
     beside = path.with_name(f".{path.name}.{os.getpid()}")
     with beside.open("w", encoding="utf-8") as file:
         file.write(content)
@@ -18,7 +18,7 @@ def write_whole(path: Path, content: str) -> None:
 
 
 def flush_folder(folder: Path) -> None:
-    """Make renames in it last."""
+    """Fsync a folder, so that renames in it survive a power cut."""
     descriptor = os.open(folder, os.O_RDONLY)
     try:
         os.fsync(descriptor)

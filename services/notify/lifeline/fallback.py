@@ -73,7 +73,7 @@ def _step(phones: Sequence[str], caller_id: str, folder: str, following: int) ->
 
 
 def _screening() -> str:
-    """Whisper prompt: any key connects the caller, and a voicemail presses none."""
+    """Return the whisper prompt. A key press connects the caller, which screens out voicemail."""
     response = VoiceResponse()
     gather = response.gather(
         num_digits=1, action="connect.xml", method="GET", timeout=SECONDS_TO_ANSWER
@@ -84,7 +84,7 @@ def _screening() -> str:
 
 
 class Fallback:
-    """Keeps each utility's documents in step with the roster. `caller_id` is our Twilio number."""
+    """Writes each utility's fallback TwiML from the roster. `caller_id` is our Twilio number."""
 
     def __init__(self, folder: Path, on_call: OnCallList, secret: str, caller_id: str) -> None:
         self._folder = folder

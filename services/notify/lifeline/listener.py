@@ -1,4 +1,4 @@
-"""Learn from notify when to stand down and who is on call, whenever the broker is there."""
+"""Consume notify's events, when the broker is up, to cancel calls and update the on-call list."""
 
 from __future__ import annotations
 
@@ -29,7 +29,10 @@ LONGEST_PAUSE_SECONDS = 5.0
 
 
 class Listener:
-    """A durable queue keeps what is told while the lifeline is away."""
+    """The lifeline's event consumer.
+
+    Its durable queue retains events while the lifeline is down.
+    """
 
     def __init__(self, uri: str, spool: Spool, on_call: OnCallList) -> None:
         self._uri = uri
@@ -37,7 +40,7 @@ class Listener:
         self._on_call = on_call
 
     def run(self, stopping: threading.Event) -> None:
-        """Until told to stop, through every loss of the broker."""
+        """Consume until `stopping` is set, reconnecting with back-off."""
         pause = 0.2
         while not stopping.is_set() and self._uri:
             try:
@@ -67,7 +70,10 @@ class Listener:
                     return
 
     def _handle(self, channel: BlockingChannel, method: Basic.Deliver, body: bytes) -> None:
-        """Acknowledged only when it stands on the disk; what is no event of notify's is not."""
+        """Acknowledge an event once its effect is on disk.
+
+        Reject anything that is not notify's event.
+        """
         try:
             self.take(Envelope.received(body, method.exchange, method.routing_key))
         except ValueError:
@@ -77,7 +83,10 @@ class Listener:
         channel.basic_ack(method.delivery_tag)
 
     def take(self, envelope: Envelope) -> None:
-        """Stand down, or ring others from now on. Raises ValueError for others' events."""
+        """Cancel pending calls or update the on-call list.
+
+        Raises ValueError for another service's event.
+        """
         if envelope.source != PageAccepted.publisher():
             raise ValueError("another service's event")
         if envelope.type == OnCallChanged.type_name():
@@ -88,7 +97,7 @@ class Listener:
 
 
 def _attended_to(envelope: Envelope) -> list[str]:
-    """Reports that notify rings about, or that somebody took or closed before it had rung."""
+    """Return the references that the event marks as paged, acknowledged or closed."""
     for kind in (PageAccepted, IncidentAcknowledged):
         if envelope.type == kind.type_name():
             told = kind.model_validate(envelope.data)

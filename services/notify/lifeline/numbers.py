@@ -1,4 +1,4 @@
-"""What the lifeline tells Prometheus."""
+"""The lifeline's Prometheus metrics."""
 
 from prometheus_client import Counter, Gauge
 

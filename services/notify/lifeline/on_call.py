@@ -1,4 +1,6 @@
-"""Whom to ring at each utility: kept on disk as heard from notify, else as configured."""
+"""The lifeline's on-call list: a copy on disk of notify's schedule, with configured fallback
+phones.
+"""
 
 from __future__ import annotations
 
@@ -16,7 +18,7 @@ log = logger(__name__)
 
 
 class OnCallList:
-    """Phones by utility and time. An older revision never overwrites a newer."""
+    """On-call phones by utility and time. An older revision never overwrites a newer one."""
 
     def __init__(self, folder: Path, configured: Sequence[str]) -> None:
         self._file = folder / "on_call.json"
@@ -34,7 +36,7 @@ class OnCallList:
             return {}
 
     def update(self, change: OnCallChanged) -> None:
-        """Keep it on disk before it counts."""
+        """Apply a newer schedule, writing it to disk before it takes effect."""
         with self._lock:
             known = self._by_utility.get(change.utility_id)
             if known is not None and known.revision >= change.revision:
@@ -47,16 +49,18 @@ class OnCallList:
 
     @property
     def utilities(self) -> Sequence[str]:
-        """Those notify has told of."""
+        """The utilities whose schedule has been received from notify."""
         return sorted(self._by_utility)
 
     def phones(self, utility: str, now: datetime) -> tuple[str, ...]:
-        """In the order they are rung now; the configured ones when the utility has named none."""
+        """Return the phones to call at `now` in order, or the configured ones if the utility has
+        none.
+        """
         named = self._by_utility.get(utility)
         return (named.phones_at(now) if named else ()) or self._configured
 
     def ensure_known(self) -> None:
-        """Raises LookupError when there is nobody at all to ring."""
+        """Raise LookupError if there is no phone to call at all."""
         named = any(each.phones or each.shifts for each in self._by_utility.values())
         if not self._configured and not named:
             raise LookupError("nobody to ring")

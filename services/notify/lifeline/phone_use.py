@@ -1,6 +1,6 @@
-"""How often the lifeline itself has called and texted a phone lately.
+"""Rate-limit counters for the lifeline's own calls and SMS.
 
-In memory: a restart forgets it, which costs a few calls and lets no report wait.
+They are in memory: a restart resets them, which allows a few extra calls and delays no report.
 """
 
 from __future__ import annotations
@@ -13,7 +13,7 @@ from services.notify.delivery.rules.call_limits import A_MINUTE, free_at, has_ow
 
 
 class PhoneUse:
-    """Asked before each use, by several threads."""
+    """Thread-safe counters of recent calls and SMS per phone."""
 
     def __init__(self) -> None:
         self._calls: defaultdict[str, list[datetime]] = defaultdict(list)
@@ -21,7 +21,7 @@ class PhoneUse:
         self._lock = Lock()
 
     def may_call(self, phone: str, source_count: int, now: datetime) -> bool:
-        """True when the phone may be called about such a report now; then the call is counted."""
+        """Count a call and return True if the rate limit allows it."""
         with self._lock:
             calls = self._calls[phone] = _of_last_minute(self._calls[phone], now)
             if free_at(source_count, calls) is not None:
@@ -30,12 +30,12 @@ class PhoneUse:
             return True
 
     def not_called(self, phone: str, at: datetime) -> None:
-        """The provider did not take the call that was counted then."""
+        """Uncount the call made at `at`, because the provider rejected it."""
         with self._lock:
             self._calls[phone] = [each for each in self._calls[phone] if each != at]
 
     def may_text(self, phone: str, source_count: int, now: datetime) -> bool:
-        """True when such a report is texted in its own words; then the text is counted."""
+        """Count an SMS and return True if the rate limit allows the report its own SMS."""
         with self._lock:
             texts = self._texts[phone] = _of_last_minute(self._texts[phone], now)
             if not has_own_text(source_count, len(texts)):
@@ -45,5 +45,5 @@ class PhoneUse:
 
 
 def _of_last_minute(times: list[datetime], now: datetime) -> list[datetime]:
-    """Those of the last minute; one from the future (a clock that was set back) counts no more."""
+    """Return the times within the rate-limit window. Future times (clock set back) are dropped."""
     return [at for at in times if at <= now < at + A_MINUTE]

@@ -1,4 +1,4 @@
-"""When the lifeline rings for a report nobody has rung for: pure, from its age and the tries."""
+"""Pure rules for when the lifeline calls about a report, based on its age and earlier attempts."""
 
 from __future__ import annotations
 
@@ -8,27 +8,26 @@ from services.notify.contract.types.emergencies import EmergencyReport
 from services.notify.delivery.rules.call_limits import is_gathered
 
 GRACE = timedelta(seconds=3)
-"""How long notify has, from the report, until the provider has accepted its ring."""
+"""How long notify has after a report to get its call accepted before the lifeline calls."""
 GRACE_GATHERED = timedelta(seconds=90)
-"""The same for what a source sent beyond its first few reports: notify tells of many at once."""
+"""The longer grace period for batched reports, which notify pages together."""
 PAUSE_BETWEEN_TRIES = timedelta(seconds=3)
 LATE = timedelta(seconds=60)
 KEEP_MARKERS = timedelta(days=8)
-"""A day longer than the gateway keeps the reports they stand beside."""
+"""Retention of marker files: one day longer than the gateway retains the reports."""
 
 
 def is_late(report: EmergencyReport, now: datetime) -> bool:
-    """Nobody has been rung for it a minute after somebody should have been."""
+    """Return whether an unpaged report is more than a minute past its grace period."""
     return now - report.reported_at > _grace(report.source_count) + LATE
 
 
 def is_due(
     reported_at: datetime, source_count: int, last_try_at: datetime | None, now: datetime
 ) -> bool:
-    """Ring unless notify still has time; try again until it is accepted.
+    """Return whether to call now: the grace period and the pause between attempts are both over.
 
-    A report dated in the future (a clock that was set back) is rung at once: waiting for its
-    time could be for ever.
+    A report dated in the future (clock set back) is due at once, rather than waiting indefinitely.
     """
     if timedelta(0) <= now - reported_at < _grace(source_count):
         return False

@@ -1,4 +1,4 @@
-"""A report as the gateway spooled it, read so that no slip keeps a phone from ringing."""
+"""Read spooled reports leniently, so that a malformed report still causes a call."""
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ GRAVEST = 1
 
 
 def read_report(content: bytes) -> EmergencyReport:
-    """Tolerant of fields a newer gateway may have added. Raises ValueError."""
+    """Parse a spooled report, ignoring fields that a newer gateway added. Raises ValueError."""
     raw = json.loads(content)
     if not isinstance(raw, dict):
         raise ValueError("not a report")
@@ -32,9 +32,9 @@ def _known(raw: dict[str, Any], model: type[BaseModel]) -> dict[str, Any]:
 
 
 def bare_report(file: Path) -> EmergencyReport | None:
-    """What stands in for a report that cannot be read: somebody is rung and looks for themselves.
+    """Return a critical placeholder for an unreadable report, so that a person is paged to check.
 
-    None when the file is gone by now.
+    Returns None if the file no longer exists.
     """
     try:
         written_at = datetime.fromtimestamp(file.stat().st_mtime, UTC)

@@ -1,4 +1,4 @@
-"""One try to reach the person on call: a call about all that is due, and texts with the words."""
+"""One attempt to reach the person on call: a call about all due reports, and SMS with details."""
 
 from __future__ import annotations
 
@@ -24,20 +24,21 @@ TRIES_TO_TEXT = 3
 
 @dataclass
 class Ringer:
-    """Rings for the reports of one utility; remembers which words a phone has had."""
+    """Pages about one utility's reports at a time, and tracks which SMS each phone has received."""
 
     spool: Spool
     on_call: OnCallList
     telephone: Telephone
     use: PhoneUse = field(default_factory=PhoneUse)
     _texted: set[tuple[str, str]] = field(default_factory=set)
-    """Phone and reference, until there was a call."""
+    """The (phone, reference) pairs already sent by SMS; cleared once a call is accepted."""
 
     def ring(self, reports: Sequence[EmergencyReport], tries: int) -> bool | None:
-        """True when the provider has accepted the call; then the markers stand on the disk.
+        """Call about the reports; return True once the call is accepted and the markers are on
+        disk.
 
-        The call begins with the first report. None: the phone was called too often to be called
-        now; what has words of its own is texted meanwhile. `tries` lets the phones take turns.
+        The first report leads the call. Returns None if the phone is rate-limited, in which case
+        only SMS are sent. `tries` rotates through the on-call phones.
         """
         phones = self.on_call.phones(reports[0].utility, clock.now())
         if not phones:
@@ -80,7 +81,10 @@ class Ringer:
         return isinstance(answer, Accepted)
 
     def _text(self, phone: str, reports: Sequence[EmergencyReport], *, called: bool) -> None:
-        """Each in its own words, once; those without, in one text beside the call."""
+        """Send each report its own SMS once.
+
+        Batched reports share one SMS that accompanies the call.
+        """
         gathered = []
         for report in reports:
             if (phone, report.reference) in self._texted:
@@ -98,7 +102,7 @@ class Ringer:
             self._send_text(phone, sms_of("incidents_gathered", "nb", values))
 
     def _send_text(self, phone: str, words: str) -> bool:
-        """A few tries; the call is what counts."""
+        """Send an SMS with a few retries. Failure is tolerated, because the call matters most."""
         for _ in range(TRIES_TO_TEXT):
             answer = self.telephone.text(phone, words, urgent=True)
             TEXTS.labels(type(answer).__name__.lower()).inc()

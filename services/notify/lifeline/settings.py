@@ -12,7 +12,7 @@ from services.chassis.norway import Phone
 
 
 class LifelineSettings(BaseSettings):
-    """Where reports are spooled, where the on-call list is kept, and whom to ring without one."""
+    """The lifeline's settings: the spool folder, its data folder, and the fallback phones."""
 
     model_config = SettingsConfigDict(frozen=True, extra="ignore", hide_input_in_errors=True)
 
@@ -27,7 +27,7 @@ class LifelineSettings(BaseSettings):
     @field_validator("lifeline_phones", mode="before")
     @classmethod
     def _listed(cls, written: object) -> object:
-        """`+47..., +47...` as it stands in the environment."""
+        """Split a comma- or space-separated environment value into phone numbers."""
         if isinstance(written, str):
             return [part for part in written.replace(",", " ").split() if part]
         return written

@@ -1,4 +1,4 @@
-"""The spool folder: reports the gateway wrote, and what became of each, as files beside them."""
+"""The spool folder: reports written by the gateway, and marker files that record their handling."""
 
 from __future__ import annotations
 
@@ -21,19 +21,25 @@ MARKS = (*OURS, "acked")
 
 
 class Spool:
-    """`<ref>.json` is a report; `.rung`, `.stood_down` and `.acked` say that it is dealt with."""
+    """The spool folder.
+
+    `<ref>.json` is a report; `.rung`, `.stood_down` or `.acked` marks it handled.
+    """
 
     def __init__(self, folder: Path) -> None:
         self._folder = folder
         self._open: dict[str, EmergencyReport] = {}
-        """Those without a marker at the last look, by file."""
+        """A cache of the unmarked reports from the last scan, by file name."""
 
     def ensure_readable(self) -> None:
         """Raises OSError when the folder cannot be listed."""
         next(self._folder.iterdir(), None)
 
     def unsettled(self) -> list[EmergencyReport]:
-        """Every report without a marker; each is read once, for there may be thousands."""
+        """Return every report without a marker.
+
+        Each file is parsed once, as there may be thousands.
+        """
         names = {entry.name for entry in self._folder.iterdir()}
         found = {}
         for name in sorted(names):
@@ -49,7 +55,7 @@ class Spool:
         return list(found.values())
 
     def _read(self, name: str) -> EmergencyReport | None:
-        """What stands in for one that cannot be read is said so."""
+        """Read a report. If it is unreadable, log an error and return a placeholder."""
         file = self._folder / name
         try:
             return read_report(file.read_bytes())
@@ -60,16 +66,16 @@ class Spool:
             return bare_report(file)
 
     def note_rung(self, references: Sequence[str], at: datetime, sid: str) -> None:
-        """The provider has accepted our call about them."""
+        """Mark reports as covered by a lifeline call that the provider accepted."""
         self._note("rung", references, {"at": at.isoformat(), "sid": sid})
 
     def note_stood_down(self, references: Sequence[str], at: datetime) -> None:
-        """Notify rings: remembered on disk, whether or not the reports are here yet."""
+        """Mark reports as handled by notify, even if they are not in the spool yet."""
         ours = [reference for reference in references if REFERENCE.fullmatch(reference)]
         self._note("stood_down", ours, {"at": at.isoformat()})
 
     def _note(self, mark: str, references: Sequence[str], facts: dict[str, str]) -> None:
-        """One file, written whole so that a reader never sees half, under a name for each."""
+        """Write one marker file atomically, and hard-link it for each further reference."""
         files = [self._folder / f"{reference}.{mark}" for reference in references]
         if files:
             write_whole(files[0], json.dumps(facts))
@@ -80,13 +86,13 @@ class Spool:
             flush_folder(self._folder)
 
     def is_settled(self, reference: str) -> bool:
-        """Looked at again just before ringing: the markers as they are now."""
+        """Return whether a report has a marker on disk now. Checked just before calling."""
         return any((self._folder / f"{reference}.{mark}").exists() for mark in MARKS)
 
     def forget_strays(self, before: datetime) -> int:
-        """Drop markers the lifeline wrote for reports the gateway has taken away since.
+        """Delete the lifeline's old markers whose report the gateway has removed; return the count.
 
-        The report itself is the gateway's: it stays until notify has all there is to have.
+        Reports are deleted only by the gateway, once notify has received everything.
         """
         dropped = 0
         for mark in OURS:

@@ -1,4 +1,4 @@
-"""The watch: looks at the spool several times a second and rings for what nobody rang for."""
+"""Poll the spool several times a second, and call about reports that notify has not paged."""
 
 from __future__ import annotations
 
@@ -23,7 +23,7 @@ from services.notify.lifeline.spool import Spool
 log = logger(__name__)
 LOOK_EVERY_SECONDS = 0.2
 REST_PER_LOOK = 4
-"""A look at a full folder takes longer; the watch rests so many times as long."""
+"""The pause after a scan as a multiple of its duration, since a full folder takes longer."""
 LONGEST_REST_SECONDS = 1.0
 RING_AT_ONCE = 8
 MOST_IN_A_CALL = 5000
@@ -34,7 +34,7 @@ TIDY_EVERY_SECONDS = 3600.0
 
 @dataclass
 class _Tries:
-    """What this process has tried for a report; forgotten at a restart, which costs one ring."""
+    """This process's call attempts for a report. Lost at a restart, which costs one extra call."""
 
     count: int = 0
     last_at: datetime | None = None
@@ -42,10 +42,10 @@ class _Tries:
 
 
 class Watch:
-    """One thread looks; a few ring, so that a provider that hangs holds up only its own report."""
+    """The spool watcher. Calls run in a thread pool, so a hung provider does not block the scan."""
 
     def __init__(self, spool: Spool, ringer: Ringer, folder: Path) -> None:
-        """`folder`: where it vouches for itself, for those who watch the watch."""
+        """Create a watcher that writes its heartbeat file in `folder`."""
         self._vouched, self._vouched_at = folder / VOUCHED, float("-inf")
         self._spool = spool
         self._ringer = ringer
@@ -55,12 +55,12 @@ class Watch:
         self._tidied_at = float("-inf")
 
     def ensure_awake(self) -> None:
-        """Raises TimeoutError when the watch has not looked lately."""
+        """Raise TimeoutError if the spool has not been scanned recently."""
         if clock.monotonic() - self._looked_at > STALE_SECONDS:
             raise TimeoutError("not looked lately")
 
     def run(self, stopping: threading.Event) -> None:
-        """Until told to stop; whatever fails, look again."""
+        """Scan until `stopping` is set. Errors are logged and do not end the loop."""
         while not stopping.is_set():
             began = clock.monotonic()
             try:
@@ -72,7 +72,7 @@ class Watch:
         self._pool.shutdown(wait=True, cancel_futures=True)
 
     def look(self) -> None:
-        """One look at every report nobody was rung for: one call at each utility about all due."""
+        """Scan the spool once, and start one call per utility about its due reports."""
         now = clock.now()
         waiting = self._spool.unsettled()
         self._tries = {each.reference: self._tries_of(each.reference) for each in waiting}

@@ -1,4 +1,4 @@
-"""What a utility writes in the user manual, and what its readers do not find."""
+"""Tables for a utility's manual chapters and for searches that found nothing."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ from services.notify.directory.base import Base
 
 
 class ManualChapter(Base):
-    """One version of a chapter; a row is never changed, and the newest counts."""
+    """One immutable version of a manual chapter. The highest version is current."""
 
     __tablename__ = "manual_chapter"
 
@@ -26,14 +26,14 @@ class ManualChapter(Base):
     text: Mapped[dict[str, Any]]
     asked_as: Mapped[dict[str, Any]]
     shipped: Mapped[str]
-    """Hash of the portal's own text that it replaced."""
+    """The hash of the built-in text that this version replaced."""
     dropped: Mapped[bool]
     written_at: Mapped[datetime]
     written_by: Mapped[str]
 
 
 class ManualQuestion(Base):
-    """Words somebody searched for in vain, and how often; never who."""
+    """An anonymous count of a manual search that found nothing."""
 
     __tablename__ = "manual_question"
 

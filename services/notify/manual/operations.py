@@ -1,4 +1,4 @@
-"""The user manual, where a utility writes in it itself."""
+"""Operations on a utility's own manual chapters and on searches that found nothing."""
 
 from __future__ import annotations
 
@@ -34,23 +34,23 @@ from services.notify.public_files.pages import files_of, tell_documents
 
 
 def list_manual_chapters(request: ListManualChapters, work: Work) -> ManualChapters:
-    """As readers see them; an editor of the utility has files that are still inspected too."""
+    """List the utility's current chapters. Editors also see files that are not yet accepted."""
     to_editor = is_editor(work.actor, request.utility)
     chapters = store.newest(work.session, request.utility)
     return ManualChapters(items=[_view(each, work, to_editor=to_editor) for each in chapters])
 
 
 def list_manual_versions(request: ListManualVersions, work: Work) -> ManualVersions:
-    """With who wrote them and when. Refuses RoleMissing."""
+    """List a chapter's versions with author and time. Raises RoleMissing."""
     ensure_role(work.actor, "editor")
     found = store.versions(work.session, work.actor.utility, request.slug)
     return ManualVersions(items=[ManualVersion(**_facts(each)) for each in found])
 
 
 def write_manual_chapter(request: WriteManualChapter, work: Work) -> ChapterView:
-    """The next version, which readers have at once.
+    """Store and publish a new version of a chapter.
 
-    Refuses RoleMissing, TextMissing, InvalidRequest for pictures of others, Overtaken.
+    Raises RoleMissing, TextMissing, InvalidRequest for external pictures, Overtaken.
     """
     ensure_role(work.actor, "editor")
     for field in ("title", "text"):
@@ -64,9 +64,9 @@ def write_manual_chapter(request: WriteManualChapter, work: Work) -> ChapterView
 
 
 def drop_manual_chapter(request: DropManualChapter, work: Work) -> Nothing:
-    """Readers have the portal's own text again, or none.
+    """Revert a chapter to the built-in text, or remove it if there is none.
 
-    Refuses RoleMissing and ManualChapterNotFound.
+    Raises RoleMissing and ManualChapterNotFound.
     """
     ensure_role(work.actor, "editor")
     latest = store.lock_newest(work.session, work.actor.utility, request.slug)
@@ -77,7 +77,7 @@ def drop_manual_chapter(request: DropManualChapter, work: Work) -> Nothing:
 
 
 def note_manual_question(request: NoteManualQuestion, work: Work) -> Nothing:
-    """Counted with the same one asked before; what could tell who asked is not kept."""
+    """Count a search that found nothing, unless it could identify a person."""
     words = kept_question(request.words)
     if words:
         store.note_question(work.session, request.utility, request.portal, words, work.now)
@@ -85,7 +85,7 @@ def note_manual_question(request: NoteManualQuestion, work: Work) -> Nothing:
 
 
 def list_manual_questions(request: ListManualQuestions, work: Work) -> ManualQuestions:
-    """For the editor, who can answer with a chapter. Refuses RoleMissing."""
+    """List the searches that found nothing, for an editor. Raises RoleMissing."""
     del request
     ensure_role(work.actor, "editor")
     found = store.questions(work.session, work.actor.utility)
@@ -100,7 +100,7 @@ def list_manual_questions(request: ListManualQuestions, work: Work) -> ManualQue
 
 
 def settle_manual_question(request: SettleManualQuestion, work: Work) -> Nothing:
-    """Answered, or not worth an answer; asked in vain again, it comes back. Refuses RoleMissing."""
+    """Remove a search from the list until it next finds nothing. Raises RoleMissing."""
     ensure_role(work.actor, "editor")
     utility = work.actor.utility
     store.settle_question(work.session, utility, request.portal, request.words)
@@ -130,5 +130,5 @@ def _view(chapter: ManualChapter, work: Work, *, to_editor: bool = True) -> Chap
 
 
 def _page(chapter: ManualChapter) -> str:
-    """Where its files stand."""
+    """Return the chapter's `shown_on` key for public files."""
     return f"manual:{chapter.slug}"

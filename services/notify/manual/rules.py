@@ -1,4 +1,4 @@
-"""What is kept of a question that the manual does not answer."""
+"""Normalise and anonymise manual searches before they are stored."""
 
 from __future__ import annotations
 
@@ -6,11 +6,11 @@ import re
 
 LONGEST_QUESTION = 100
 _NAMES_SOMEBODY = re.compile(r"@|\d[\d\s.-]{5,}")
-"""An e-mail address, a phone number or the number of a case or a person."""
+"""Personal data in a search: an e-mail address, or a phone, case or identity number."""
 
 
 def kept_question(words: str) -> str:
-    """The question as it is counted; empty for what could tell who asked, or is no question."""
+    """Return the normalised search, or an empty string if it has personal data or no letters."""
     asked = " ".join(words.lower().split()).strip(" ?!.,")[:LONGEST_QUESTION]
     says_something = any(sign.isalpha() for sign in asked)
     return asked if says_something and not _NAMES_SOMEBODY.search(asked) else ""

@@ -1,4 +1,4 @@
-"""The user manual: chapters by version, and questions without an answer."""
+"""Queries for manual chapter versions and for searches that found nothing."""
 
 from __future__ import annotations
 
@@ -15,11 +15,11 @@ from services.notify.manual.model import ManualChapter, ManualQuestion
 
 QUESTIONS_KEPT = timedelta(days=180)
 MOST_QUESTIONS = 300
-"""Of one utility. Strangers ask too, and must not be able to fill the database."""
+"""The stored searches per utility, capped so that anonymous clients cannot fill the database."""
 
 
 def newest(session: Session, utility: str) -> Sequence[ManualChapter]:
-    """The version of each chapter that counts, without those that were dropped."""
+    """Return the current version of each chapter, excluding dropped chapters."""
     versions = (
         select(ManualChapter)
         .where(ManualChapter.utility == utility)
@@ -30,7 +30,7 @@ def newest(session: Session, utility: str) -> Sequence[ManualChapter]:
 
 
 def versions(session: Session, utility: str, slug: str) -> Sequence[ManualChapter]:
-    """All of a chapter, newest first."""
+    """Return all versions of a chapter, newest first."""
     of_chapter = (ManualChapter.utility == utility, ManualChapter.slug == slug)
     return session.scalars(
         select(ManualChapter).where(*of_chapter).order_by(ManualChapter.version.desc())
@@ -38,14 +38,14 @@ def versions(session: Session, utility: str, slug: str) -> Sequence[ManualChapte
 
 
 def lock_newest(session: Session, utility: str, slug: str) -> ManualChapter | None:
-    """The last version, dropped or not; whoever else would write the next one waits."""
+    """Take the chapter's advisory lock and return its latest version, even if dropped."""
     key = func.hashtextextended(f"manual {utility} {slug}", 0)
     session.execute(select(func.pg_advisory_xact_lock(key)))
     return next(iter(versions(session, utility, slug)), None)
 
 
 def lock_public_since(session: Session, utility: str, slug: str) -> datetime:
-    """Since when anybody may read the utility's chapter. Raises ManualChapterNotFound."""
+    """Lock a chapter and return when it became public. Raises ManualChapterNotFound."""
     chapter = lock_newest(session, utility, slug)
     if chapter is None or chapter.dropped:
         raise ManualChapterNotFound
@@ -55,7 +55,7 @@ def lock_public_since(session: Session, utility: str, slug: str) -> datetime:
 def note_question(
     session: Session, utility: str, portal: ManualPortal, words: str, at: datetime
 ) -> None:
-    """Once more; the oldest give way when there are too many."""
+    """Increment a search's count, and delete expired searches and the oldest beyond the cap."""
     own = ManualQuestion.utility == utility
     first = {"utility": utility, "portal": portal, "words": words, "times": 1, "asked_at": at}
     session.execute(
@@ -77,7 +77,7 @@ def note_question(
 
 
 def questions(session: Session, utility: str) -> Sequence[ManualQuestion]:
-    """Those most often asked first."""
+    """Return the utility's unanswered searches, most frequent first."""
     return session.scalars(
         select(ManualQuestion)
         .where(ManualQuestion.utility == utility)
@@ -86,7 +86,7 @@ def questions(session: Session, utility: str) -> Sequence[ManualQuestion]:
 
 
 def settle_question(session: Session, utility: str, portal: ManualPortal, words: str) -> None:
-    """Off the list; nothing when it is off already."""
+    """Delete a search from the list, if it is there."""
     asked = (
         ManualQuestion.utility == utility,
         ManualQuestion.portal == portal,

@@ -1,8 +1,7 @@
-"""A post that is public goes by mail to those who have news so, to each once: firms of further
-professions can have it later.
+"""Mail a published news article once to each subscriber and to firms of the chosen professions.
 
-Some addresses at a time, each lot with where it ended: a utility may have more readers than one
-transaction can write to, and whoever waits for an answer is never behind all of them.
+Addresses are processed in batches with a stored cursor, because a utility may have too many for one
+transaction, and so that requests are not blocked behind them.
 """
 
 from __future__ import annotations
@@ -20,13 +19,13 @@ from services.notify.news.model import News, NewsReader
 from services.notify.news.store import subscribers
 
 STAYS_NEW = timedelta(days=2)
-"""One dated longer back, as an imported one is, is no news."""
+"""The maximum age at which an article is mailed; backdated imports are not."""
 AT_ONCE = 100
-"""Addresses written to in one transaction."""
+"""The number of addresses mailed per transaction."""
 
 
 def begin(work: Work, post: News) -> None:
-    """From now on `send_some` writes to subscribers, and to firms of the chosen professions."""
+    """Start mailing an article; `send_some` then works through its recipients."""
     post.mailed_at, post.mailed_upto = work.now, ""
     if post.professions:
         subscribers.add_firms(work.session, post.utility, post.professions)
@@ -34,7 +33,7 @@ def begin(work: Work, post: News) -> None:
 
 
 def send_some(work: Work, post: News) -> int:
-    """To the next of them by address; returns how many were looked at."""
+    """Queue the article for the next batch of addresses; return the batch size."""
     readers = subscribers.next_to_mail(work.session, post, AT_ONCE)
     post.mailed_upto = readers[-1].email if len(readers) == AT_ONCE else None
     tell(
@@ -54,7 +53,7 @@ def send_some(work: Work, post: News) -> int:
 
 
 def count_receivers(work: Work, post: News) -> int:
-    """How many have been written to; more follow until all have."""
+    """Return the number of recipients that the article has been queued for so far."""
     return deliveries.count_told(work.session, f"news_post:{_about(post)}")
 
 

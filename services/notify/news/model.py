@@ -11,7 +11,7 @@ from services.notify.directory.base import Base
 
 
 class News(Base):
-    """A news post (løypemelding); a draft until `published_at`."""
+    """A news article (løypemelding); a draft until `published_at`."""
 
     __tablename__ = "news"
 
@@ -25,31 +25,31 @@ class News(Base):
     created_at: Mapped[datetime]
     updated_at: Mapped[datetime]
     corrections: Mapped[list[Any]]
-    """What was put right after it was read: `Correction`."""
+    """The correction notes added after publication, as serialised `Correction`s."""
     professions: Mapped[list[Any]]
-    """Firms of these have it by mail, beside the subscribers."""
+    """The professions whose firms are mailed the article, in addition to subscribers."""
     mailed_at: Mapped[datetime | None]
-    """When it began to go by mail."""
+    """When the latest mailing started."""
     mailed_upto: Mapped[str | None]
-    """The last address written to; None before it began and when nobody is left."""
+    """The mailing cursor: the last address processed, or None when no mailing is in progress."""
 
 
 class NewsReader(Base):
-    """An address news is mailed to: somebody's who asked for it, or a firm's.
+    """A news recipient: a subscriber's or a firm's e-mail address.
 
-    One that wants no more stays, so that it is not written to again.
+    An unsubscribed address keeps its row, so that it is not mailed again.
     """
 
     __tablename__ = "news_reader"
 
     utility: Mapped[str] = mapped_column(primary_key=True)
     email: Mapped[str] = mapped_column(primary_key=True)
-    """In small letters."""
+    """The e-mail address, in lower case."""
     secret: Mapped[str] = mapped_column(unique=True)
-    """In the links it is sent; good for confirming and ending, and no more."""
+    """The token in the recipient's links; valid only for confirming and unsubscribing."""
     language: Mapped[str]
     asked_at: Mapped[datetime | None]
-    """When a link was last sent there; None for a firm's address that nobody asked for."""
+    """When a confirmation link was last sent; None for a firm that was added automatically."""
     confirmed_at: Mapped[datetime | None]
-    """When a subscriber proved the address."""
+    """When the subscriber confirmed the address."""
     ended_at: Mapped[datetime | None]

@@ -12,15 +12,15 @@ CONFIRMED_WITHIN = timedelta(days=7)
 
 
 def mail_news(work: Work) -> int:
-    """Write to more of the readers of a post that is public; returns to how many."""
+    """Mail one published article to its next batch of recipients; return the batch size."""
     post = articles.lock_to_mail(work.session, work.now, work.now - mail.STAYS_NEW)
     if post is None:
         return 0
-    if post.mailed_at is None:  # it was dated ahead
+    if post.mailed_at is None:  # it was scheduled for later publication
         mail.begin(work, post)
     return mail.send_some(work, post)
 
 
 def forget_unconfirmed_readers(work: Work) -> int:
-    """Drop addresses that nobody has confirmed; returns how many."""
+    """Delete expired unconfirmed subscriptions; return the number deleted."""
     return subscribers.forget_unconfirmed(work.session, work.now - CONFIRMED_WITHIN)

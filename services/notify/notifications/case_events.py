@@ -1,4 +1,4 @@
-"""Whom each event of a case is news to, and the message it causes."""
+"""The notifications that each case event causes, and their recipients."""
 
 from __future__ import annotations
 
@@ -34,32 +34,34 @@ E = TypeVar("E", bound=CaseEvent)
 
 @dataclass(frozen=True)
 class News(Generic[E]):
-    """A message that an event of a case causes."""
+    """A rule that maps a case event to a message and its recipients."""
 
     event: type[E]
     message: str
     to: Callable[[Work, E], Sequence[Recipient]]
     values: Callable[[E, Language], Words] = lambda _event, _language: {}
-    """What it says besides what all messages about cases do."""
+    """Returns the template values beyond those common to all case messages."""
     when: Callable[[E], bool] = lambda _event: True
     while_status: Callable[[E], str] | None = None
-    """Asked again just before sending: a case that has gone on is not nagged about."""
+    """Returns the status that the case must still have at send time, so stale reminders are
+    dropped.
+    """
 
 
 def contact(work: Work, event: CaseEvent) -> Sequence[Recipient]:
-    """Whoever acts for the firm, else the firm."""
+    """Return the case's contact person, or else the firm."""
     contact = event.contact.person_id if event.contact else None
     return enqueue.contact_or_firm(work, contact, event.firm.firm_id)
 
 
 def firm(work: Work, event: CaseEvent) -> Sequence[Recipient]:
-    """Whoever acts for the firm, and the firm's own address."""
+    """Return the case's contact person and the firm's own address."""
     contact = event.contact.person_id if event.contact else None
     return enqueue.contact_and_firm(work, contact, event.firm.firm_id)
 
 
 def caseworker(work: Work, event: CaseEvent) -> Sequence[Recipient]:
-    """Whoever handles it; a case nobody handles stands in the queue, where it is seen."""
+    """Return the case's caseworker. An unassigned case has none and is visible in the queue."""
     return enqueue.active_person(work, event.caseworker.person_id if event.caseworker else None)
 
 
@@ -68,9 +70,7 @@ def _name(person: PersonRef | None) -> str:
 
 
 def _approvers(work: Work, event: decisions.DecisionProposed) -> Sequence[Recipient]:
-    """All who may decide on it, which its author may not, and are there, if anybody is; a utility
-    without any sees it listed.
-    """
+    """Return the approvers other than the proposer, omitting absent ones unless all are absent."""
     if event.proposed_by is None:
         return []
     found = contacts.staff_with(work.session, work.actor.utility, ["approver"])
@@ -79,7 +79,7 @@ def _approvers(work: Work, event: decisions.DecisionProposed) -> Sequence[Recipi
 
 
 def _author(work: Work, event: decisions.ProposalDeclined) -> Sequence[Recipient]:
-    """Who proposed it; who handles the case when that is nobody here any more."""
+    """Return the proposal's author, or the caseworker if the author has left."""
     if event.declined_by is None:
         return []
     author = event.proposed_by.person_id if event.proposed_by else None
@@ -91,32 +91,32 @@ def _former_caseworker(work: Work, event: life.CaseAssigned) -> Sequence[Recipie
 
 
 def _is_taken(event: life.CaseAssigned) -> bool:
-    """From a colleague, who does not know it yet."""
+    """Return whether this single case was taken from a caseworker by someone else."""
     knows = {each.person_id for each in (event.assigned_by, event.caseworker) if each}
     alone = event.assigned_by and not event.with_others
     return bool(alone and event.former and event.former.person_id not in knows)
 
 
 def _is_given(event: life.CaseAssigned) -> bool:
-    """To a colleague, who does not know it yet."""
+    """Return whether this single case was assigned to a new caseworker by someone else."""
     knows = {each.person_id for each in (event.assigned_by, event.former) if each}
     alone = event.assigned_by and not event.with_others
     return bool(alone and event.caseworker and event.caseworker.person_id not in knows)
 
 
 def _firm_post(work: Work, firm_id: str) -> Sequence[Recipient]:
-    """A firm itself: nobody of it acts on the case, or not yet."""
+    """Return the firm's own address, for a firm that has no contact person on the case."""
     return enqueue.known_firm(work, firm_id)
 
 
 def _former_firm(work: Work, event: firms_on_case.FirmChangedOnCase) -> Sequence[Recipient]:
-    """The firm the case was taken from, and whoever acted for it."""
+    """Return the firm that the case was taken from, and its contact person."""
     contact = event.former_contact.person_id if event.former_contact else None
     return enqueue.contact_and_firm(work, contact, event.former.firm_id)
 
 
 STAFF = (caseworker, _former_caseworker, _approvers, _author)
-"""Those who read it in the operator portal."""
+"""The recipient functions for staff, whose links lead to the operator portal."""
 _UNANSWERED = "information_requested"
 NEWS = (
     News(life.CaseReceived, "case_received", contact, case_words.received_and_expected),
@@ -134,7 +134,7 @@ NEWS = (
         lambda event, _language: {"by": event.assigned_by.name if event.assigned_by else ""},
         when=_is_given,
     ),
-    News(  # a draft has no number and was never the utility's: nobody is told
+    News(  # withdrawing a draft, which has no number, notifies no one
         life.CaseWithdrawn, "case_withdrawn", contact, when=lambda event: event.number is not None
     ),
     News(

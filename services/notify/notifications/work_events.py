@@ -1,4 +1,6 @@
-"""What follows an approval, as news: orders, completion, papers on what was built, and duties."""
+"""Notification rules for the work after approval: orders, completion, documentation,
+obligations.
+"""
 
 from __future__ import annotations
 
@@ -23,26 +25,28 @@ def zone(
     | orders.OrderCancelled
     | orders.UrgentOrderRegistered,
 ) -> Sequence[Recipient]:
-    """The zone's own address; the order stands in its calendar in any case."""
+    """Return the zone's e-mail address as a recipient, if it has one."""
     if not event.zone_email:
         return []
     return [Recipient(key=f"zone:{event.order.zone}", language="nb", email=event.zone_email)]
 
 
 def _orderer(work: Work, event: orders.OrderEvent) -> Sequence[Recipient]:
-    """Whoever ordered, who may be of another firm than the applicant's."""
+    """Return the person who placed the order, or else their firm, which may not be the
+    applicant.
+    """
     ordered_by = event.order.contact.person_id if event.order.contact else None
     return enqueue.contact_or_firm(work, ordered_by, event.order.firm.firm_id)
 
 
 def urgent_order(event: orders.OrderEvent, language: Language) -> Words:
-    """What the crew was sent for."""
+    """Return the template values for an order's number and kind."""
     about = event.order
     return {"order": about.number, "kind": in_language(about.kind_title, language)}
 
 
 def order(event: orders.OrderEvent, language: Language) -> Words:
-    """What was ordered, and when somebody comes."""
+    """Return the template values for an order's number, kind and time window."""
     about = event.order
     if about.starts_at and about.ends_at:
         window = _window(about.starts_at, about.ends_at, language)
@@ -57,24 +61,24 @@ def _window(starts_at: datetime, ends_at: datetime, language: Language) -> str:
 
 
 def moved_order(event: orders.OrderPlanned, language: Language) -> Words:
-    """The same, with the time that does not hold any more."""
+    """Return an order's template values, with the reason and the previous time window."""
     before = event.before
     earlier = _window(before.starts_at, before.ends_at, language) if before else ""
     return {**order_with_reason(event, language), "before": earlier}
 
 
 def order_with_reason(event: orders.OrderEvent, language: Language) -> Words:
-    """The same, with why."""
+    """Return an order's template values, with the reason."""
     return {**order(event, language), "reason": event.reason}
 
 
 def cancelled_order(event: orders.OrderCancelled, language: Language) -> Words:
-    """The same, with who ordered, and why they do not need it."""
+    """Return an order's template values, with the ordering firm and the reason for cancelling."""
     return {**order_of_firm(event, language), "reason": event.reason}
 
 
 def order_of_firm(event: orders.OrderEvent, language: Language) -> Words:
-    """The same, with who ordered: it may be another firm than the applicant's."""
+    """Return an order's template values, with the ordering firm, which may not be the applicant."""
     return {**order(event, language), "firm": event.order.firm.name}
 
 
@@ -82,11 +86,11 @@ CALLED_OFF_BECAUSE = {
     "closed": "order.called_off.closed",
     "completion_reported": "order.called_off.done",
 }
-"""What has become of the case, by its status."""
+"""The text keys that explain an automatic cancellation, by case status."""
 
 
 def order_called_off(event: orders.OrderCancelled, language: Language) -> Words:
-    """What was ordered, and what has become of its case."""
+    """Return an order's template values, with why its case caused it to be cancelled."""
     why = CALLED_OFF_BECAUSE.get(event.status, "order.called_off.anew")
     if event.nothing_to_turn_on:
         why = "order.called_off.nothing_to_turn_on"
@@ -94,38 +98,38 @@ def order_called_off(event: orders.OrderCancelled, language: Language) -> Words:
 
 
 def missing_parts(event: completion.DocumentationReminded, language: Language) -> Words:
-    """How much has not come; everything may be there, and not be sent."""
+    """Return how many documentation items are missing, or that all are present but unsent."""
     if not event.missing:
         return {"missing": word("documentation_unsent", language)}
     return {"missing": word("documentation_missing", language, count=event.missing)}
 
 
 def returned_parts(event: completion.DocumentationReturned, language: Language) -> Words:
-    """Each part on a line of its own, with what is wrong."""
+    """Return the returned items with their reasons, one per line, and the deadline."""
     parts = [f"– {in_language(part.label, language)}: {part.reason}" for part in event.parts]
     return {"parts": "\n".join(parts), "due": show_deadline(event.due_at, language)}
 
 
 def returned_part(event: completion.ItemChecked, language: Language) -> Words:
-    """The same of one part."""
+    """Return one returned documentation item with its reason."""
     return {
         "parts": f"– {in_language(event.label or {'nb': event.item}, language)}: {event.reason}"
     }
 
 
 def visited_order(event: orders.OrderProgressed, language: Language) -> Words:
-    """What the crew was sent for, and what it says."""
+    """Return an order's number and kind, with the crew's remark."""
     return {**urgent_order(event, language), "reason": event.reason}
 
 
 def _has_words(event: orders.OrderProgressed) -> bool:
-    """Of an inspection the firm hears in any case."""
+    """Return whether a completed order has a remark. Inspections have their own messages."""
     about = event.order
     return about.status == "done" and about.kind != "inspection" and bool(event.reason)
 
 
 def duty(event: duties.DutyReminded, language: Language) -> Words:
-    """What is to be done, and its last day."""
+    """Return a permit obligation's label and due date."""
     day = show_date(last_day(event.due_at), language)
     return {"duty": in_language(event.label, language), "day": day}
 

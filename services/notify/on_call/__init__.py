@@ -1,1 +1,4 @@
-"""On call."""
+"""On-call rosters, shift swaps, fallback phones and escalation plans.
+
+May import delivery and the features below it.
+"""

@@ -1,4 +1,4 @@
-"""Who is on call, and whom an incident rings."""
+"""Tables for the on-call roster and escalation plans."""
 
 from __future__ import annotations
 
@@ -14,9 +14,9 @@ from services.notify.on_call.rules.roster import Line
 
 
 class OnCallPhones(Base):
-    """Who a utility rings in an emergency when nobody on call takes it, in order.
+    """A utility's fallback phones, called in order if no one on the roster acknowledges.
 
-    `revision` and `told_until` are of what the lifeline was told last.
+    `revision` and `told_until` describe the schedule last published to the lifeline.
     """
 
     __tablename__ = "on_call"
@@ -29,7 +29,7 @@ class OnCallPhones(Base):
 
 
 class DutyRotation(Base):
-    """People who take turns on a line from a day on, until the next rotation of the line begins."""
+    """A rotation: people who take turns on an on-call tier until its next rotation starts."""
 
     __tablename__ = "duty_rotation"
 
@@ -42,7 +42,7 @@ class DutyRotation(Base):
 
 
 class DutyOverride(Base):
-    """Somebody takes a line over for a while; the latest made counts."""
+    """A temporary assignment of an on-call tier. Of overlapping overrides, the newest applies."""
 
     __tablename__ = "duty_override"
     __table_args__ = (Index("ix_duty_override_utility", "utility", "ends_at"),)
@@ -57,7 +57,7 @@ class DutyOverride(Base):
 
 
 class DutySwap(Base):
-    """Somebody asks a colleague to take a shift, perhaps for one of theirs (`return_*`)."""
+    """A request that a colleague take a shift, optionally in exchange for one (`return_*`)."""
 
     __tablename__ = "duty_swap"
     __table_args__ = (Index("ix_duty_swap_utility", "utility", "ends_at"),)
@@ -76,7 +76,7 @@ class DutySwap(Base):
 
 
 class EscalationPlan(Base):
-    """How a utility rings about incidents of a severity, where it has chosen so."""
+    """A utility's custom escalation plan for one severity."""
 
     __tablename__ = "escalation_plan"
 

@@ -1,1 +1,1 @@
-"""Incidents: pure rules."""
+"""Pure incident rules: state transitions and limits on SMS to reporters."""

@@ -1,8 +1,8 @@
-"""Which reporters are texted when somebody takes their report.
+"""Limits on the SMS that confirms an acknowledged report to its reporter.
 
-Anybody may report anything, with anybody's number. So that nobody can have texts sent to strangers,
-they hold none of the reporter's words, and there are few of them: one an hour to a number, three to
-what one source has reported, thirty in all. The reporter's own page tells everybody.
+Anyone can submit a report with any phone number. To prevent abuse, the SMS contains none of the
+reporter's text and is limited per hour: one per number, three per source, thirty per utility. The
+report's status page is always available.
 """
 
 from __future__ import annotations
@@ -18,11 +18,13 @@ from services.notify.delivery.rules.call_limits import is_gathered
 LATELY = timedelta(hours=1)
 MOST_OF_A_SOURCE = 3
 MOST = 30
-"""To the reporters of one utility."""
+"""The maximum number of SMS per hour to the reporters of one utility."""
 
 
 def may_text(report: EmergencyReport, told: Collection[tuple[str, str]]) -> bool:
-    """`told` are the numbers texted within the hour, each with the source of its report."""
+    """Return whether the reporter may be sent an SMS, given the last hour's (number, source)
+    pairs.
+    """
     return (
         not is_gathered(report.source_count)
         and not is_test(report.reference)
@@ -34,7 +36,7 @@ def may_text(report: EmergencyReport, told: Collection[tuple[str, str]]) -> bool
 
 
 def _is_mobile(phone: str) -> bool:
-    """A Norwegian one: texts to some others earn money for whoever owns the number."""
+    """Accept only Norwegian mobile numbers, to prevent toll fraud through foreign ones."""
     try:
         parse_mobile(phone)
     except ValueError:

@@ -1,4 +1,4 @@
-"""The life of an incident: what may be done about it, from where, to where."""
+"""The incident state machine: the handling steps and their source and target states."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ from services.notify.contract.types.incidents import IncidentState, IncidentStep
 
 @dataclass(frozen=True)
 class Step:
-    """One step of the work. `optional`: it does not come by itself when nobody names it."""
+    """A handling step. An `optional` step is never suggested as the next one."""
 
     sources: tuple[IncidentState, ...]
     target: IncidentState
@@ -20,10 +20,10 @@ class Step:
 
 
 BEFORE_THE_CREW: tuple[IncidentState, ...] = ("reported", "acknowledged")
-"""Who takes a step takes the incident."""
+"""The states before a crew is sent. Recording a step also acknowledges the incident."""
 ON_THE_WAY: tuple[IncidentState, ...] = (*BEFORE_THE_CREW, "crew_sent")
 BACK: tuple[IncidentState, ...] = ("water_on", "flushing")
-"""Water is there again; it may have to be closed once more."""
+"""The states in which the water is back on but may have to be shut off again."""
 
 STEPS: Mapping[IncidentStep, Step] = {
     "send_crew": Step(BEFORE_THE_CREW, "crew_sent"),
@@ -33,16 +33,16 @@ STEPS: Mapping[IncidentStep, Step] = {
     "turn_on": Step(("on_site", "water_off", "under_repair"), "water_on"),
     "flush": Step(("water_on",), "flushing", optional=True),
 }
-"""In their usual order. Not every incident needs every step, and none has to wait for another."""
+"""The handling steps in their usual order. Steps may be skipped."""
 
 
 def open_steps(state: IncidentState) -> list[IncidentStep]:
-    """What may be done next, in the usual order."""
+    """Return the steps that are allowed from `state`, in their usual order."""
     return [name for name, step in STEPS.items() if state in step.sources]
 
 
 def next_step(state: IncidentState) -> IncidentStep | None:
-    """What usually comes after the state; None when it is to be closed, or is."""
+    """Return the suggested next step, or None if the incident is closed or ready to be closed."""
     reached = [step.target for step in STEPS.values()]
     done = reached.index(state) + 1 if state in reached else 0
     later = list(STEPS.items())[done:]
@@ -50,14 +50,14 @@ def next_step(state: IncidentState) -> IncidentStep | None:
 
 
 def furthest(one: IncidentState, other: IncidentState) -> IncidentState:
-    """How far the work has come where two reports turn out to be of the same."""
+    """Return the more advanced of two states, for merging incidents."""
     return max(one, other, key=get_args(IncidentState).index)
 
 
 def state_after(state: IncidentState, name: IncidentStep) -> IncidentState:
-    """Where the step leads; to where one is already when it was taken before.
+    """Return the step's target state. Repeating the latest step is allowed.
 
-    Raises IncidentMovedOn.
+    Raises IncidentMovedOn if the step is not allowed from `state`.
     """
     step = STEPS[name]
     if state not in (*step.sources, step.target):

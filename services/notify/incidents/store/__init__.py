@@ -1,1 +1,1 @@
-"""Incidents: database queries."""
+"""Database queries for incidents, their logs and handover notes."""

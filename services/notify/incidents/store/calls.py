@@ -13,9 +13,9 @@ from services.notify.incidents.model.incidents import Incident
 
 
 def ringing_calls(session: Session, references: Collection[str]) -> Sequence[Delivery]:
-    """Calls that tell of these incidents and that nobody has answered, locked.
+    """Lock and return the unanswered calls that cover these incidents.
 
-    One that is being changed is left out: whoever changes it may wait for us.
+    Rows that are already locked are skipped, to avoid a deadlock.
     """
     told_with = select(Incident.called_with).where(Incident.reference == _any_of(references))
     about = {*references, *(lead for lead in session.scalars(told_with) if lead)}
@@ -29,5 +29,5 @@ def ringing_calls(session: Session, references: Collection[str]) -> Sequence[Del
 
 
 def _any_of(references: Collection[str]) -> CollectionAggregate[bool]:
-    """One parameter, however many there are."""
+    """Return `ANY(array)`, which binds one parameter however many references there are."""
     return any_(literal(list(references), ARRAY(Text)))

@@ -1,4 +1,4 @@
-"""The duty centre's list of incidents."""
+"""Queries for the duty centre's incident list."""
 
 from __future__ import annotations
 
@@ -14,10 +14,9 @@ MOST_LISTED = 200
 
 
 def for_utility(session: Session, utility: str, *, open_only: bool) -> Sequence[Incident]:
-    """The utility's, at most 200: open before closed, the gravest first, the untaken before others.
+    """Return up to 200 incidents: open first, then by severity, unacknowledged first, then newest.
 
-    Among equals the newest comes first. Where there are more, gathered ones are left out first, so
-    that a flood hides no other.
+    Batched reports are cut first when there are more, so that a flood hides no other incident.
     """
     is_closed = Incident.state == "resolved"
     found = select(Incident.reference).where(
@@ -40,10 +39,7 @@ def for_utility(session: Session, utility: str, *, open_only: bool) -> Sequence[
 
 
 def count_unresolved(session: Session, utility: str) -> dict[str, int]:
-    """How many of the utility's incidents each known source sent that are not resolved.
-
-    Several reports of one are one.
-    """
+    """Return the number of unresolved incidents per source. Merged reports count as one."""
     counted = select(Incident.source, func.count()).where(
         Incident.utility == utility,
         Incident.source != "",

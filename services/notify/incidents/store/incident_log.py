@@ -1,4 +1,4 @@
-"""What happened to incidents, and whom the portal rang about them."""
+"""Queries for incident logs and for the pages sent about an incident."""
 
 from __future__ import annotations
 
@@ -16,21 +16,21 @@ from services.notify.directory.model import Contact
 from services.notify.incidents.model.incidents import Incident, IncidentEntry
 
 PAGES = ("incident_page", "incidents_gathered", "test_alarm", "test_alarm_untaken")
-"""Messages to whoever is on call; a colleague who is asked to take over stands in the log."""
+"""The message keys of pages to the person on call. Handover requests are logged separately."""
 
 
 @dataclass(frozen=True)
 class Ring:
-    """A call to a phone, the text that went with it, or both."""
+    """One page to a phone: a call, an SMS, or both."""
 
     phone: str
     at: datetime
     answered: bool | None
-    """None while nobody knows."""
+    """Whether the call was answered; None while unknown."""
 
 
 def entries(session: Session, references: Collection[str]) -> Sequence[IncidentEntry]:
-    """The logs of some incidents, oldest first."""
+    """Return the log entries of these incidents, oldest first."""
     return session.scalars(
         select(IncidentEntry)
         .where(IncidentEntry.reference.in_(references))
@@ -39,7 +39,7 @@ def entries(session: Session, references: Collection[str]) -> Sequence[IncidentE
 
 
 def photos(session: Session, references: Collection[str]) -> dict[str, IncidentEntry]:
-    """The entries of photos that were not removed, by the document's id."""
+    """Return the log entries of photos that have not been removed, by document id."""
     kept: dict[str, IncidentEntry] = {}
     for entry in entries(session, references):
         if entry.kind == "photo" and entry.photo:
@@ -50,7 +50,7 @@ def photos(session: Session, references: Collection[str]) -> dict[str, IncidentE
 
 
 def count_refused_photos(session: Session, reference: str, by: str) -> int:
-    """How many of somebody's did not pass inspection."""
+    """Return the number of photos from `by` that failed inspection."""
     refused = select(func.count()).where(
         IncidentEntry.reference == reference,
         IncidentEntry.kind == "photo_refused",
@@ -60,7 +60,7 @@ def count_refused_photos(session: Session, reference: str, by: str) -> int:
 
 
 def is_water_off(session: Session, references: Collection[str]) -> bool:
-    """True when somebody shut it off, and nobody has turned it on since."""
+    """Return whether the latest water step in these incidents' logs is a shut-off."""
     steps = (
         select(IncidentEntry.kind)
         .where(
@@ -72,7 +72,7 @@ def is_water_off(session: Session, references: Collection[str]) -> bool:
 
 
 def rings(session: Session, incident: Incident) -> list[Ring]:
-    """Whom the portal rang or texted about it, oldest first; not what was never sent."""
+    """Return the pages that were actually sent about an incident, oldest first."""
     sent = (
         select(Delivery.recipient, Delivery.created_at, Delivery.channel, Delivery.state)
         .where(
@@ -90,12 +90,12 @@ def rings(session: Session, incident: Incident) -> list[Ring]:
 
 
 def _answered(states: Mapping[str, str]) -> bool | None:
-    """A text that arrived does not say that somebody read it."""
+    """Return whether the call was answered. A delivered SMS does not count, as it may be unread."""
     return {"delivered": True, "failed": False}.get(states.get("call", ""))
 
 
 def names_of(session: Session, utility: str, phones: Collection[str]) -> dict[str, str]:
-    """The names of the utility's staff with those mobiles."""
+    """Return the names of the utility's staff with these mobile numbers, by number."""
     found = select(Contact.mobile, Contact.name).where(
         Contact.mobile.in_(phones), contacts.is_staff(utility)
     )

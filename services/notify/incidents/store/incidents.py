@@ -1,4 +1,4 @@
-"""Incidents, many of which may change at once, and the phones they ring."""
+"""Queries and bulk updates for incidents and their escalation."""
 
 from __future__ import annotations
 
@@ -33,25 +33,25 @@ from services.notify.on_call.rules.escalation import MOST_HURRIED
 MOST_AT_ONCE = 200
 OPEN: IncidentState = "reported"
 IS_GATHERED = Incident.source_count > len(MOST_TEXTS)
-"""The rule of `domain.paging.is_gathered`."""
+"""The SQL equivalent of `call_limits.is_gathered`."""
 IS_TEST = Incident.reference.startswith("T-")
-"""The rule of `contract.references.is_test`."""
+"""The SQL equivalent of `contract.references.is_test` for incidents."""
 
 
 def lock(session: Session, reference: str) -> Incident | None:
-    """One incident, locked until the transaction ends."""
+    """Lock and return an incident, or None if it does not exist."""
     found = select(Incident).where(Incident.reference == reference).with_for_update()
     return session.scalars(found.execution_options(populate_existing=True)).one_or_none()
 
 
 def lock_parts(session: Session, reference: str) -> Sequence[Incident]:
-    """What was joined to it, the first report first, locked until the transaction ends."""
+    """Lock and return the reports merged into an incident, oldest first."""
     parts = select(Incident).where(Incident.part_of == reference).with_for_update()
     return session.scalars(parts.order_by(Incident.reported_at, Incident.reference)).all()
 
 
 def parts_of(session: Session, references: Collection[str]) -> dict[str, list[Incident]]:
-    """What was joined to each of them, the first report first."""
+    """Return the reports merged into each of these incidents, oldest first."""
     found = select(Incident).where(Incident.part_of.in_(references))
     parts: defaultdict[str, list[Incident]] = defaultdict(list)
     for part in session.scalars(found.order_by(Incident.reported_at, Incident.reference)):
@@ -60,7 +60,10 @@ def parts_of(session: Session, references: Collection[str]) -> dict[str, list[In
 
 
 def add(session: Session, incident: Incident) -> bool:
-    """Store it once; False when the reference is known. A concurrent twin waits here."""
+    """Insert an incident; return False if the reference exists.
+
+    A concurrent duplicate blocks here.
+    """
     values = {column.name: getattr(incident, column.name) for column in Incident.__table__.columns}
     added = session.execute(
         insert(Incident).values(values).on_conflict_do_nothing().returning(Incident.reference)
@@ -69,14 +72,14 @@ def add(session: Session, incident: Incident) -> bool:
 
 
 def waits_for(session: Session, reference: str, phone: str) -> bool:
-    """True until it, and all that its call told of, is taken, or taken over by whom one asked."""
+    """Return whether any incident of the call is unacknowledged or awaits a handover to `phone`."""
     waiting = or_(Incident.state == OPEN, Incident.asked_phone == phone)
     found = select(Incident.reference).where(called_with(reference), waiting)
     return session.scalar(found.limit(1)) is not None
 
 
 def due(session: Session, at: datetime) -> Sequence[Incident]:
-    """Open incidents a phone is to be called about now, locked; gathered ones last."""
+    """Lock and return the incidents that are due for paging, batched reports last."""
     return session.scalars(
         select(Incident)
         .where(Incident.escalate_at <= at)
@@ -87,8 +90,9 @@ def due(session: Session, at: datetime) -> Sequence[Incident]:
 
 
 def is_one_late(session: Session, before: datetime) -> bool:
-    """True when a phone was to be rung by then, or nobody has been told of what was reported by
-    then; gathered reports have longer.
+    """Return whether an escalation or a first page was due before `before` and has not happened.
+
+    Batched reports are exempt from the first-page check.
     """
     untold = and_(Incident.paged_at.is_(None), Incident.created_at < before, ~IS_GATHERED)
     waits = select(Incident.reference).where(Incident.escalate_at.is_not(None))
@@ -97,7 +101,7 @@ def is_one_late(session: Session, before: datetime) -> bool:
 
 
 def is_one_open(session: Session, utility: str) -> bool:
-    """True while one of the utility's waits for somebody to take it."""
+    """Return whether the utility has an incident that is still escalating."""
     waits = select(Incident.reference).where(
         Incident.utility == utility, Incident.escalate_at.is_not(None)
     )
@@ -105,7 +109,7 @@ def is_one_open(session: Session, utility: str) -> bool:
 
 
 def taken_tests(session: Session) -> Sequence[Incident]:
-    """Test alarms somebody has taken, locked."""
+    """Lock and return the test incidents that are acknowledged but not closed."""
     taken = Incident.state == "acknowledged"
     found = select(Incident).where(IS_TEST, taken).with_for_update(skip_locked=True)
     return session.scalars(found.limit(MOST_AT_ONCE)).all()
@@ -114,7 +118,7 @@ def taken_tests(session: Session) -> Sequence[Incident]:
 def told_in_own_words(
     session: Session, references: Collection[str], most: int
 ) -> Sequence[Incident]:
-    """Those of them that are not gathered, sources that sent the fewest first."""
+    """Return up to `most` of these incidents that are not batched, least active source first."""
     return session.scalars(
         select(Incident)
         .where(Incident.reference.in_(references), ~IS_GATHERED)
@@ -126,9 +130,9 @@ def told_in_own_words(
 def reporters_told(
     session: Session, utility: str, cause: str, since: datetime
 ) -> list[tuple[str, str]]:
-    """Numbers texted about their own reports since then, and the source of each report.
+    """Return the (phone, source) pairs of the reporters who were sent an SMS after `since`.
 
-    What the texts are caused by begins with `cause` and ends with the report's reference.
+    The deliveries are identified by a cause made of `cause` and the report's reference.
     """
     texted = (
         select(Delivery.recipient, Incident.source)
@@ -140,7 +144,7 @@ def reporters_told(
 
 
 def called_with(reference: str) -> ColumnElement[bool]:
-    """The incident, and all that its latest call told of besides."""
+    """Return an SQL condition for the incident and all others covered by the call that it leads."""
     return or_(Incident.reference == reference, Incident.called_with == reference)
 
 
@@ -151,10 +155,10 @@ def join_call(
     waits: Mapping[int, timedelta],
     at: datetime,
 ) -> int:
-    """Let a call that begins with `lead` tell of all gathered incidents due at the same phone.
+    """Add all batched incidents that are due at the same phone to the call led by `lead`.
 
-    `waits` has the severities that ring it at this step, and how long it then has. Returns how many
-    there are besides the `known` ones.
+    `waits` maps each severity that pages this phone at this step to its timeout. Returns the number
+    of incidents added, excluding those in `known`.
     """
     next_call = {severity: at + wait for severity, wait in waits.items()}
     joined = _change(
@@ -179,7 +183,10 @@ def join_call(
 
 
 def note_paged(session: Session, reference: str, at: datetime, *, by_call: bool) -> list[str]:
-    """The provider has the call, or the text of one that waits for a call; which are told now."""
+    """Set `paged_at` on the incidents that a call or SMS covers; return the newly paged references.
+
+    An SMS counts only for an incident that has had no call yet.
+    """
     waits = [] if by_call else [Incident.called_with.is_(None)]
     chosen = [called_with(reference), Incident.paged_at.is_(None), *waits]
     return _change(session, chosen, {"paged_at": at})
@@ -193,11 +200,10 @@ def hurry(
     text_of: datetime | None = None,
     only_critical: bool = False,
 ) -> None:
-    """Ring the next phone then, if not before, for what the call told of and nobody has taken.
+    """Bring escalation forward to `at` for the unacknowledged incidents of a call.
 
-    `text_of`: when it was texted about instead; nothing changes if there was a call then or since,
-    or another text: that phone has its time.
-    `only_critical` leaves out what is less grave.
+    `text_of` is the creation time of a failed SMS; nothing changes if a call was queued then or
+    later, or a newer SMS exists. `only_critical` restricts the change to severity 1.
     """
     told = Incident.called_with == reference
     if text_of is not None:
@@ -219,13 +225,13 @@ def hurry(
 
 
 def ring_on(session: Session, reference: str, at: datetime) -> list[str]:
-    """Ring the next phone then for all that its latest call told of and nobody has taken; which."""
+    """Escalate a call's unacknowledged incidents at `at`; return their references."""
     chosen = [called_with(reference), Incident.state == OPEN]
     return _change(session, chosen, {"escalate_at": at})
 
 
 def told_to(session: Session, phone: str, since: datetime) -> list[Incident]:
-    """The incidents that the phone was called or texted about since then, the latest first."""
+    """Return the incidents paged to the phone after `since`, most recent first."""
     last = (
         select(Delivery.subject, func.max(Delivery.created_at).label("at"))
         .where(
@@ -244,7 +250,7 @@ def told_to(session: Session, phone: str, since: datetime) -> list[Incident]:
 def acknowledge_call(
     session: Session, reference: str, *, by: str, phone: str, person_id: str | None, at: datetime
 ) -> list[str]:
-    """Somebody takes all that its latest call told of; which of them were still open."""
+    """Acknowledge all open incidents of a call; return their references."""
     taken = {
         "state": "acknowledged",
         "acknowledged_at": at,
@@ -258,7 +264,7 @@ def acknowledge_call(
 
 
 def count_from(session: Session, utility: str, source: str, since: datetime) -> int:
-    """How many the source has sent since then."""
+    """Return the number of incidents from a source after `since`."""
     sent = select(func.count()).where(
         Incident.utility == utility, Incident.source == source, Incident.created_at > since
     )
@@ -276,9 +282,9 @@ def close(
     note: str,
     at: datetime,
 ) -> list[str]:
-    """Close it, with what was joined to it; which were open.
+    """Close an incident and those merged into it; return the references that were open.
 
-    `whole_source`: and all else that its source has sent, or `only` those.
+    With `whole_source`, close all incidents from its source, or just those in `only`.
     """
     chosen = Incident.reference == incident.reference
     if whole_source:
@@ -303,7 +309,7 @@ def close(
 def reopen(
     session: Session, incident: Incident, *, by: str, person_id: str, at: datetime
 ) -> list[str]:
-    """Open again all that was closed in the same move as this one, as it was; which."""
+    """Restore the incidents that were closed together with this one; return their references."""
     chosen = [
         Incident.utility == incident.utility,
         Incident.state == "resolved",
@@ -332,7 +338,7 @@ def _change(
     *,
     skip_locked: bool = False,
 ) -> list[str]:
-    """Locked in one order, so that two such changes wait for each other and never in a circle."""
+    """Update the matching incidents, locking in reference order to avoid deadlocks."""
     found = select(Incident.reference).where(*chosen).order_by(Incident.reference)
     references = list(session.scalars(found.with_for_update(skip_locked=skip_locked)))
     if references:

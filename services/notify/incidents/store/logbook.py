@@ -1,4 +1,4 @@
-"""Incidents of a period: read one by one, and counted."""
+"""Queries for the logbook and statistics of a period."""
 
 from __future__ import annotations
 
@@ -30,7 +30,7 @@ GROUP BY month, severity ORDER BY month DESC, severity
 
 
 def counts(session: Session, utility: str, since: datetime, until: datetime) -> list[IncidentCount]:
-    """By month and severity, reported in `[since, until)`."""
+    """Return statistics by month and severity for incidents reported in `[since, until)`."""
     period = {"utility": utility, "since": since, "until": until}
     return [
         IncidentCount(
@@ -57,7 +57,7 @@ def page(
     until: datetime,
     after: tuple[datetime, str] | None,
 ) -> Sequence[Incident]:
-    """Oldest first, one more than a page; what was joined to another stands with that."""
+    """Return a page of incidents plus one, oldest first, excluding merged reports."""
     chosen = select(Incident).where(
         Incident.utility == utility,
         Incident.part_of.is_(None),

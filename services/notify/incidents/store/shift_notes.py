@@ -1,4 +1,4 @@
-"""What shifts have told the next."""
+"""Queries for shift handover notes."""
 
 from __future__ import annotations
 
@@ -11,6 +11,6 @@ from services.notify.incidents.model.shift_notes import ShiftNote
 
 
 def latest(session: Session, utility: str, limit: int) -> Sequence[ShiftNote]:
-    """The utility's, the latest first."""
+    """Return the utility's latest handover notes, newest first."""
     written = select(ShiftNote).where(ShiftNote.utility == utility)
     return session.scalars(written.order_by(ShiftNote.id.desc()).limit(limit)).all()

@@ -1,1 +1,1 @@
-"""News: RPC operations."""
+"""Request handlers for news articles and subscriptions."""

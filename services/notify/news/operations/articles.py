@@ -1,4 +1,4 @@
-"""News posts (løypemeldinger)."""
+"""Operations on news articles (løypemeldinger)."""
 
 from __future__ import annotations
 
@@ -23,7 +23,7 @@ from services.notify.public_files.pages import files_of, tell_documents
 
 
 def list_news(request: ListNews, work: Work) -> NewsList:
-    """Published ones, newest first; drafts too when an editor of the utility asks for them."""
+    """List published articles, newest first. The utility's editors may include drafts."""
     drafts = request.drafts and is_editor(work.actor, request.utility)
     rows = articles.list_page(
         work.session,
@@ -40,7 +40,7 @@ def list_news(request: ListNews, work: Work) -> NewsList:
 
 
 def get_news(request: GetNews, work: Work) -> NewsView:
-    """Public when published; an editor of the utility sees drafts. Refuses NewsNotFound."""
+    """Return a published article, or a draft to the utility's editors. Raises NewsNotFound."""
     post = articles.get(work.session, request.utility, request.slug)
     if post is None:
         raise NewsNotFound
@@ -51,10 +51,10 @@ def get_news(request: GetNews, work: Work) -> NewsView:
 
 
 def write_news(request: WriteNews, work: Work) -> NewsView:
-    """An editor writes or changes a post; a changed one stays as public as it was.
+    """Create or update an article, without changing whether it is published.
 
-    Refuses RoleMissing, TextMissing without bokmål, InvalidRequest for pictures of others,
-    SlugTaken for a new post, NewsNotFound for a change, Overtaken when a colleague was first.
+    Raises RoleMissing, TextMissing without bokmål, InvalidRequest for external pictures, SlugTaken
+    on create, NewsNotFound on update, and Overtaken after a concurrent edit.
     """
     ensure_role(work.actor, "editor")
     _ensure_bokmal(request)
@@ -78,10 +78,10 @@ def write_news(request: WriteNews, work: Work) -> NewsView:
 
 
 def publish_news(request: PublishNews, work: Work) -> NewsView:
-    """Dated now or as given; a later date is public from then on.
+    """Publish an article now or at the given time, which may be in the future.
 
-    It goes by mail when it is new, and to firms of further professions whenever they are chosen;
-    to nobody twice. Refuses RoleMissing and NewsNotFound.
+    A new article is mailed, and professions added later are mailed too, but no address twice.
+    Raises RoleMissing and NewsNotFound.
     """
     ensure_role(work.actor, "editor")
     post = articles.lock(work.session, work.actor.utility, request.slug)
@@ -90,7 +90,7 @@ def publish_news(request: PublishNews, work: Work) -> NewsView:
     published_at = request.published_at or work.now
     if published_at != post.published_at:
         post.published_at = published_at
-        post.updated_at = min(published_at, work.now)  # "updated" is what is written after it
+        post.updated_at = min(published_at, work.now)  # only later edits count as updates
     further = [each for each in request.professions if each not in post.professions]
     if post.mailed_at is None:
         post.professions = request.professions
@@ -105,9 +105,9 @@ def publish_news(request: PublishNews, work: Work) -> NewsView:
 
 
 def withdraw_news(request: WithdrawNews, work: Work) -> NewsView:
-    """Nobody but editors reads it any more; a draft stays as it is.
+    """Revert an article to a draft; does nothing if it already is one.
 
-    Refuses RoleMissing and NewsNotFound.
+    Raises RoleMissing and NewsNotFound.
     """
     ensure_role(work.actor, "editor")
     post = articles.lock(work.session, work.actor.utility, request.slug)
@@ -177,10 +177,10 @@ def _view(post: News, work: Work, *, to_editor: bool = True) -> NewsView:
 
 
 def _version(post: News) -> str:
-    """Publishing a post, or taking it down, changes none of its texts."""
+    """Return a version hash of the article's texts, unaffected by publishing or withdrawing."""
     return version_of({part: getattr(post, part) for part in ("title", "lead", "body")})
 
 
 def _page(post: News) -> str:
-    """Where its files stand."""
+    """Return the article's `shown_on` key for public files."""
     return f"news:{post.slug}"

@@ -1,4 +1,4 @@
-"""News by mail: who has it, and how one begins and ends."""
+"""Operations on news subscriptions."""
 
 from __future__ import annotations
 
@@ -24,11 +24,11 @@ from services.notify.news.model import NewsReader
 from services.notify.news.store import subscribers as news_readers
 
 ASKED_AGAIN = timedelta(minutes=10)
-"""How soon another link goes to the same address, whoever asks."""
+"""The minimum interval between confirmation links to one address."""
 
 
 def ask_for_news(request: AskForNews, work: Work) -> Nothing:
-    """A link to the address; it is on no list before somebody with that mailbox uses it."""
+    """Send a confirmation link. The address is not subscribed until the link is used."""
     reader = news_readers.lock_or_add(
         work.session, request.utility, request.email, request.language
     )
@@ -47,7 +47,7 @@ def ask_for_news(request: AskForNews, work: Work) -> Nothing:
 
 
 def confirm_news(request: ConfirmNews, work: Work) -> Nothing:
-    """From now on it has every post. Refuses NewsReaderNotFound."""
+    """Confirm a subscription to all news. Raises NewsReaderNotFound."""
     reader = _lock(work, request.secret)
     if reader.confirmed_at is None or reader.ended_at is not None:
         reader.confirmed_at, reader.ended_at = work.now, None
@@ -56,7 +56,7 @@ def confirm_news(request: ConfirmNews, work: Work) -> Nothing:
 
 
 def end_news(request: EndNews, work: Work) -> Nothing:
-    """It has no more; a second press changes nothing. Refuses NewsReaderNotFound."""
+    """Unsubscribe an address; idempotent. Raises NewsReaderNotFound."""
     reader = _lock(work, request.secret)
     if reader.ended_at is None:
         reader.ended_at = work.now
@@ -65,7 +65,7 @@ def end_news(request: EndNews, work: Work) -> Nothing:
 
 
 def count_news_readers(request: CountNewsReaders, work: Work) -> NewsReaders:
-    """As many as would have a post that is published now. Refuses RoleMissing."""
+    """Count the recipients of an article published now. Raises RoleMissing."""
     ensure_role(work.actor, "editor")
     utility, wanted = work.actor.utility, {*request.professions}
     firms = news_readers.professions_of_firms(work.session, utility)
@@ -86,5 +86,5 @@ def _lock(work: Work, secret: str) -> NewsReader:
 
 
 def _unnamed(reader: NewsReader) -> dict[str, Any]:
-    """What the trail, which is never erased, says of an address."""
+    """Return audit log arguments without the address, because the audit log is never erased."""
     return {"chain": f"news_readers:{reader.utility}", "facts": {}, "utility": reader.utility}

@@ -1,1 +1,1 @@
-"""News: database queries."""
+"""Database queries for news articles and subscribers."""

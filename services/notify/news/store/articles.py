@@ -1,4 +1,4 @@
-"""News posts."""
+"""Queries for news articles."""
 
 from __future__ import annotations
 
@@ -13,22 +13,22 @@ from services.notify.news.model import News
 
 
 def get(session: Session, utility: str, slug: str) -> News | None:
-    """One post."""
+    """Return an article, or None."""
     return session.get(News, (utility, slug))
 
 
 def lock(session: Session, utility: str, slug: str) -> News | None:
-    """One post, locked to be changed."""
+    """Lock and return an article, or None."""
     return session.get(News, (utility, slug), with_for_update=True)
 
 
 def slugs(session: Session, utility: str) -> Collection[str]:
-    """The addresses that are taken."""
+    """Return the slugs of the utility's articles."""
     return set(session.scalars(select(News.slug).where(News.utility == utility)))
 
 
 def lock_public_since(session: Session, utility: str, slug: str) -> datetime | None:
-    """Since when anybody may read the locked post; None for a draft. Raises NewsNotFound."""
+    """Lock an article and return its publication time, or None for a draft. Raises NewsNotFound."""
     post = lock(session, utility, slug)
     if post is None:
         raise NewsNotFound
@@ -36,8 +36,8 @@ def lock_public_since(session: Session, utility: str, slug: str) -> datetime | N
 
 
 def lock_to_mail(session: Session, at: datetime, published_after: datetime) -> News | None:
-    """A post that has become public since then, or is on its way, and has readers left; None when
-    there is none.
+    """Lock and return a public article that is new and unmailed, or partly mailed; None if there is
+    none.
     """
     is_new = and_(News.mailed_at.is_(None), News.published_at > published_after)
     is_left = or_(is_new, News.mailed_upto.is_not(None))
@@ -51,16 +51,17 @@ def lock_to_mail(session: Session, at: datetime, published_after: datetime) -> N
 
 
 def is_public(at: datetime) -> ColumnElement[bool]:
-    """The one rule for what anybody may read."""
+    """Return the SQL condition for articles that are public at `at`."""
     return and_(News.published_at.is_not(None), News.published_at <= at)
 
 
 def list_page(
     session: Session, utility: str, *, public_at: datetime | None, cursor: str, limit: int
 ) -> Sequence[News]:
-    """Newest first (drafts by when they were written); only public ones when an instant is given.
+    """List articles newest first (drafts by creation time); only public ones if `public_at` is
+    given.
 
-    `cursor` is the slug of the last post of the page before.
+    `cursor` is the slug of the last article on the previous page.
     """
     dated = func.coalesce(News.published_at, News.created_at)
     query = select(News).where(News.utility == utility)

@@ -1,4 +1,4 @@
-"""Addresses that news is mailed to."""
+"""Queries for news recipients."""
 
 from __future__ import annotations
 
@@ -15,19 +15,19 @@ from services.notify.news.model import News, NewsReader
 
 
 def lock_or_add(session: Session, utility: str, email: str, language: str) -> NewsReader:
-    """The address, locked."""
+    """Lock and return the recipient with this address, creating it if needed."""
     _add(session, utility, [(email.lower(), language)])
     return session.get_one(NewsReader, (utility, email.lower()), with_for_update=True)
 
 
 def lock(session: Session, known_by: str) -> NewsReader | None:
-    """The address whose links have that secret, locked."""
+    """Lock and return the recipient with this link token, or None."""
     found = select(NewsReader).where(NewsReader.secret == known_by).with_for_update()
     return session.scalars(found).one_or_none()
 
 
 def subscribers(session: Session, utility: str) -> set[str]:
-    """Addresses of those who asked for all news, and proved that the address is theirs."""
+    """Return the addresses of confirmed, active subscribers."""
     confirmed = NewsReader.confirmed_at.is_not(None) & NewsReader.ended_at.is_(None)
     return set(
         session.scalars(select(NewsReader.email).where(NewsReader.utility == utility, confirmed))
@@ -35,7 +35,9 @@ def subscribers(session: Session, utility: str) -> set[str]:
 
 
 def add_firms(session: Session, utility: str, professions: Collection[str]) -> None:
-    """Give approved firms of any of the professions a link by which they can say no."""
+    """Add approved firms of these professions as recipients, so that each has an unsubscribe
+    link.
+    """
     address = func.lower(FirmContact.email)
     firms = session.execute(
         select(address, func.min(FirmContact.language))
@@ -47,8 +49,9 @@ def add_firms(session: Session, utility: str, professions: Collection[str]) -> N
 
 
 def next_to_mail(session: Session, post: News, limit: int) -> Sequence[NewsReader]:
-    """Who is written to next of a post: subscribers who proved their address, and firms of its
-    professions; none that has said no.
+    """Return an article's next recipients: confirmed subscribers and firms of its professions.
+
+    Unsubscribed addresses are excluded.
     """
     has_profession = (
         select(FirmContact.firm_id)
@@ -66,7 +69,7 @@ def next_to_mail(session: Session, post: News, limit: int) -> Sequence[NewsReade
 
 
 def professions_of_firms(session: Session, utility: str) -> Sequence[tuple[str, Sequence[str]]]:
-    """Address and professions of every firm that may be written to."""
+    """Return the address and professions of each approved firm that has not unsubscribed."""
     ended = select(NewsReader.email).where(
         NewsReader.utility == utility, NewsReader.ended_at.is_not(None)
     )
@@ -79,14 +82,14 @@ def professions_of_firms(session: Session, utility: str) -> Sequence[tuple[str, 
 
 
 def forget_unconfirmed(session: Session, asked_before: datetime) -> int:
-    """Addresses somebody wrote down, and nobody confirmed; returns how many."""
+    """Delete subscriptions that were never confirmed; return the number deleted."""
     unproven = NewsReader.confirmed_at.is_(None) & NewsReader.ended_at.is_(None)
     gone = delete(NewsReader).where(unproven, NewsReader.asked_at < asked_before)
     return len(session.scalars(gone.returning(NewsReader.email)).all())
 
 
 def _firms(utility: str) -> tuple[ColumnElement[bool], ...]:
-    """Approved there, with an address."""
+    """Return SQL conditions for the utility's approved firms that have an e-mail address."""
     return (
         FirmStanding.utility == utility,
         FirmStanding.status == "approved",
@@ -102,7 +105,7 @@ def _is_any_of(professions: Collection[str]) -> ColumnElement[bool]:
 
 
 def _add(session: Session, utility: str, addresses: Sequence[tuple[str, str]]) -> None:
-    """Those that are not there yet."""
+    """Insert (address, language) pairs as recipients, skipping existing ones."""
     rows = [
         {"utility": utility, "email": email, "language": language, "secret": secret()}
         for email, language in addresses

@@ -1,1 +1,1 @@
-"""Notifications: event handlers."""
+"""Event handlers, grouped by the subject of the events."""

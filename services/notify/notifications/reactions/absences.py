@@ -1,4 +1,4 @@
-"""Approvers who are away: their stand-ins are told."""
+"""Notify the stand-ins of absent approvers."""
 
 from __future__ import annotations
 
@@ -9,7 +9,7 @@ from services.notify.delivery import enqueue, links
 
 
 def on_stand_in_began(event: StandInBegan, work: Work) -> None:
-    """For whom, until when, and how many proposals wait."""
+    """Notify a stand-in of whom they cover, until when, and how many proposals are waiting."""
     enqueue.tell(
         work,
         "stand_in_began",

@@ -1,4 +1,4 @@
-"""Cases: who is on a case is stored, and people are told what happens to it."""
+"""Handle case events: update the case read model and send notifications."""
 
 from __future__ import annotations
 
@@ -47,12 +47,14 @@ UNTOLD = (
     firms_on_case.ContactChanged,
     parties.FirmReplaced,
 )
-"""Nobody is written to about these; later news goes to whoever is on the case by then."""
+"""Case events that only update the read model and cause no notification."""
 EVENTS: tuple[type[CaseEvent], ...] = (*UNTOLD, *_NEWS_OF)
 
 
 def on_case_event(event: CaseEvent, work: Work) -> None:
-    """Store who is on the case and where it stands; write to those its news is for."""
+    """Update the case's parties and status, link urgent work to incidents, and queue
+    notifications.
+    """
     contacts.upsert(
         work.session,
         CaseParty,
@@ -79,12 +81,12 @@ def on_case_event(event: CaseEvent, work: Work) -> None:
 
 
 def on_documentation_owed(event: urgent_work.DocumentationOwed, work: Work) -> None:
-    """There is no case of it yet, and another firm will have it."""
+    """Notify a firm of the documentation to retain for a case that another firm will create."""
     tell_of_documentation(work, event)
 
 
 def on_mail_answer_settled(event: MailAnswerSettled, work: Work) -> None:
-    """Whoever answered a mail hears that it is on the case, or where to write instead."""
+    """Notify the sender of a reply that it was added to the case, or where to write instead."""
     mail = deliveries.lock(work.session, event.delivery_id)
     if mail is None:
         return
@@ -95,7 +97,7 @@ def on_mail_answer_settled(event: MailAnswerSettled, work: Work) -> None:
 
 
 def _about(event: CaseEvent, *, to_staff: bool) -> str:
-    """The page where one does something about it."""
+    """Return the path of the order or case page that the notification links to."""
     applies = isinstance(event, orders.UrgentOrderRegistered) and not to_staff
     if isinstance(event, orders.OrderEvent) and not applies:
         return f"/bestillinger/{event.order.order_id}"
@@ -103,7 +105,7 @@ def _about(event: CaseEvent, *, to_staff: bool) -> str:
 
 
 def _tell(news: News[Any], event: CaseEvent, work: Work) -> None:
-    """Both sides may be told the same, each with a link to its own portal."""
+    """Queue one notification, with a link to the portal that its recipients use."""
     to_staff = news.to in (*STAFF, zone)
     page = links.operator if to_staff else links.contractor
     named = message(news.message).values

@@ -1,5 +1,5 @@
-"""Documents: what a firm got and which files were not taken; photos for the duty centre, and files
-of what the utility publishes.
+"""Handle document events: published, rejected and withdrawn files, incident photos, public
+files.
 """
 
 from __future__ import annotations
@@ -39,9 +39,9 @@ log = logger(__name__)
 
 
 def on_document_published(event: DocumentPublished, work: Work) -> None:
-    """That there is one, never what it is called: it may be shielded before the message is read.
+    """Notify the firm of a new document. The title is omitted, as it may be restricted later.
 
-    Raises NotHeardOfYet, and is tried again, until the case is known.
+    Raises RecipientUnknown, so that the event is retried, until the case is known.
     """
     party = _party(work, event.case_id)
     tell(
@@ -55,11 +55,10 @@ def on_document_published(event: DocumentPublished, work: Work) -> None:
 
 
 def on_document_rejected(event: DocumentRejected, work: Work) -> None:
-    """Why a file did not pass inspection, to whoever chose it: it may never be sent.
+    """Notify the uploader of why a case file failed inspection.
 
-    Raises NotHeardOfYet until the case is known.
-    A firm sees its own papers beside what they prove, and is not written to; nor is it of files
-    the utility sent, which whoever sent them sees on the case.
+    Raises RecipientUnknown until the case is known. No message is sent for a firm's qualification
+    documents or the utility's own files, whose status the portal shows.
     """
     if not is_case(event.case_id) or event.direction != "incoming":
         return
@@ -80,8 +79,9 @@ def on_document_rejected(event: DocumentRejected, work: Work) -> None:
 
 
 def on_document_withdrawn(event: DocumentWithdrawn, work: Work) -> None:
-    """A virus in a file that may be on the computers of those who read it: whoever handles the case
-    is told, and the firm when the utility sent it there. Raises NotHeardOfYet.
+    """Warn the caseworker of a virus in a file, and the firm too if the file was sent to it.
+
+    Raises RecipientUnknown.
     """
     if not is_case(event.case_id):
         return
@@ -111,14 +111,14 @@ def _about_case(party: CaseParty, link: str, language: Language) -> dict[str, st
 
 
 def on_photo_accepted(event: PhotoAccepted, work: Work) -> None:
-    """Into the incident's log, in the name of whoever took it."""
+    """Add an accepted photo to the incident's log, attributed to its photographer."""
     if incident := _photographed(event, work):
         photo = IncidentPhoto(document_id=event.document_id, **event.taken.model_dump())
         incident.note("photo", by=_photographer(event, incident), photo=photo)
 
 
 def on_photo_refused(event: PhotoRefused, work: Work) -> None:
-    """The log says why, and whoever reported the incident hears of their own on their page."""
+    """Log why a photo was rejected. Reporters see their own rejections on their status page."""
     if incident := _photographed(event, work):
         photo, reason = IncidentPhoto(document_id=event.document_id), f"rejection.{event.reason}"
         by = _photographer(event, incident)
@@ -126,7 +126,9 @@ def on_photo_refused(event: PhotoRefused, work: Work) -> None:
 
 
 def _photographed(event: PhotoAccepted | PhotoRefused, work: Work) -> LockedIncident | None:
-    """The gateway takes photos of incidents that are known here: any other is nobody's."""
+    """Lock the photo's incident; log a warning and return None if the utility has no such
+    incident.
+    """
     incident = incidents.lock(work.session, event.reference)
     if incident is None or incident.utility != work.actor.utility:
         log.warning("photo_of_no_incident", reference=event.reference)
@@ -139,7 +141,7 @@ def _photographer(event: PhotoAccepted | PhotoRefused, incident: LockedIncident)
 
 
 def on_public_file_inspected(event: PublicFileInspected, work: Work) -> None:
-    """Its page shows it, or tells the editor why not."""
+    """Store a public file's inspection result, which decides whether its page shows it."""
     facts = {"revision": work.cause.sequence if work.cause else 0, **event.model_dump()}
     contacts.upsert(work.session, InspectedFile, facts)
 

@@ -1,4 +1,4 @@
-"""Firms, as identity tells of them: address and standing are stored, and the firm is told."""
+"""Handle firm events: store the firm's address and approval status, and notify it."""
 
 from __future__ import annotations
 
@@ -29,44 +29,45 @@ _Judged = FirmRegistered | FirmApproved | FirmRejected | FirmSuspended | Suspens
 
 
 def on_firm_registered(event: FirmRegistered, work: Work) -> None:
-    """It waits for approval: nothing more is asked of it now."""
+    """Store the firm as waiting for approval, and confirm its registration."""
     _store(work, event, "waiting")
     _tell(work, event, "firm_registered")
 
 
 def on_firm_approved(event: FirmApproved, work: Work) -> None:
-    """It can begin; with the registrar's note."""
+    """Store the approval and notify the firm, including the registrar's note."""
     _store(work, event, "approved")
     more = {"note": event.note, "link": links.contractor()}
     _tell(work, event, "firm_approved", _who_registered(work, event), **more)
 
 
 def on_firm_rejected(event: FirmRejected, work: Work) -> None:
-    """With the reason."""
+    """Store the rejection and notify the firm of the reason."""
     _store(work, event, "rejected")
     _tell(work, event, "firm_rejected", _who_registered(work, event), reason=event.reason)
 
 
 def on_firm_suspended(event: FirmSuspended, work: Work) -> None:
-    """With the reason."""
+    """Store the suspension and notify the firm of the reason."""
     _store(work, event, "suspended")
     _tell(work, event, "firm_suspended", reason=event.reason)
 
 
 def on_suspension_lifted(event: SuspensionLifted, work: Work) -> None:
-    """It may go on."""
+    """Store the firm as approved again, and notify it."""
     _store(work, event, "approved")
     _tell(work, event, "suspension_lifted", link=links.contractor())
 
 
 def on_firm_changed(event: FirmChanged, work: Work) -> None:
-    """Another name, address or standing; nobody is told."""
+    """Store the firm's new name, address or status, without a notification."""
     _store(work, event, event.status)
 
 
 def on_firm_merged(event: FirmMerged, work: Work) -> None:
-    """The former firm is told of nothing more at the utility; the one that goes on is told, and
-    comes to the seminars both had signed up for."""
+    """Mark the old firm as merged, move its seminar sign-ups to the surviving firm, and notify
+    it.
+    """
     _store_standing(work, event, "merged")
     into = {
         "firm_id": event.into,
@@ -84,14 +85,14 @@ def on_firm_merged(event: FirmMerged, work: Work) -> None:
 
 
 def on_firm_name_decided(event: FirmNameDecided, work: Work) -> None:
-    """With the reason when it keeps its old name."""
+    """Notify the firm of the decision on its name change, with the reason if refused."""
     refused = {"wanted": event.wanted, "reason": event.reason} if event.state == "refused" else {}
     values = {"firm": event.name, **refused}
     tell(work, f"firm_name_{event.state}", [_recipient(event)], lambda _: values)
 
 
 def on_firm_professions_decided(event: FirmProfessionsDecided, work: Work) -> None:
-    """With the reason when it keeps those it has."""
+    """Notify the firm of the decision on its professions, with the reason if refused."""
     refused = {"reason": event.reason} if event.state == "refused" else {}
     tell(
         work,
@@ -107,26 +108,28 @@ def on_firm_professions_decided(event: FirmProfessionsDecided, work: Work) -> No
 def _tell(
     work: Work, event: _Judged, key: str, people: Sequence[Recipient] = (), **more: str
 ) -> None:
-    """The people first; the firm's own address, unless it is one of theirs."""
+    """Notify the given people, and the firm's own address unless one of them has it."""
     values = {"firm": event.name, "orgnr": format_orgnr(event.orgnr), **more}
     firm, told = _recipient(event), {each.email.lower() for each in people}
     tell(work, key, [*people, *([] if firm.email.lower() in told else [firm])], lambda _: values)
 
 
 def _who_registered(work: Work, event: FirmApproved | FirmRejected) -> list[Recipient]:
-    """They were promised an answer, and may not read the firm's post."""
+    """Return the firm's administrators, who expect an answer but may not read its shared
+    mailbox.
+    """
     return [each for who in event.administrators for each in active_person(work, who)]
 
 
 def _recipient(
     event: _Judged | FirmMerged | FirmNameDecided | FirmProfessionsDecided,
 ) -> Recipient:
-    """The firm at the address the event itself carries."""
+    """Return the firm as a recipient at the address in the event."""
     return Recipient(f"firm:{event.firm_id}", event.language, event.emails.post)
 
 
 def _store(work: Work, event: _Judged | FirmChanged, status: str) -> None:
-    """The firm's address, and how it stands with the utility the event belongs to."""
+    """Store the firm's contact details and its status at the event's utility."""
     facts: dict[str, Any] = {
         "firm_id": event.firm_id,
         "revision": event.revision,

@@ -1,4 +1,4 @@
-"""Freeze windows, which cases plans: firms are told of them, and told anew when they change."""
+"""Notify firms when a freeze window is announced, changed or cancelled, and of exemptions."""
 
 from __future__ import annotations
 
@@ -20,9 +20,10 @@ Values = Callable[[Language], Mapping[str, str]]
 
 
 def on_freeze_changed(event: FreezeChanged, work: Work) -> None:
-    """Who was told of a freeze is told when that is no longer true, approved now or not.
+    """Store a freeze window and notify firms.
 
-    Approved firms that were not told before hear of an announced one like everybody.
+    Changes and cancellations go to every firm notified earlier, even if no longer approved. The
+    announcement goes to approved firms that have not had it.
     """
     before = contacts.freeze(work.session, event.freeze_id)
     now = event.starts_at, event.ends_at, event.blocks, event.reason
@@ -43,7 +44,9 @@ def on_freeze_changed(event: FreezeChanged, work: Work) -> None:
 
 
 def on_exemption_granted(event: ExemptionGranted, work: Work) -> None:
-    """A freeze does not stop a firm, or one of its cases: it is told, with reason and end."""
+    """Notify a firm that it, or one of its cases, is exempt from a freeze, with reason and end
+    time.
+    """
     case = event.case
     tell(
         work,
@@ -68,7 +71,7 @@ def _told_before(work: Work, freeze_id: str) -> list[Recipient]:
 
 
 def _everything(event: FreezeChanged) -> Values:
-    """When, what and why."""
+    """Return the template values for a freeze's period, blocked actions and reason."""
     return lambda language: {
         **_period(event)(language),
         "blocks": _list_blocks(event, language),
@@ -77,7 +80,7 @@ def _everything(event: FreezeChanged) -> Values:
 
 
 def _period(event: FreezeChanged) -> Values:
-    """When, and where to look."""
+    """Return the template values for a freeze's period and the portal link."""
     return lambda language: {
         "starts": show_datetime(event.starts_at, language),
         "ends": show_datetime(event.ends_at, language),
@@ -86,7 +89,7 @@ def _period(event: FreezeChanged) -> Values:
 
 
 def _list_blocks(event: FreezeChanged, language: Language) -> str:
-    """`nye saker, ettersendinger og bestillinger`."""
+    """List the blocked actions, as in `nye saker, ettersendinger og bestillinger`."""
     words = [word(f"blocks.{switch}", language) for switch in event.blocks]
     if len(words) < 2:
         return "".join(words)

@@ -1,4 +1,4 @@
-"""Many cases change hands at once: those who get and lose them are told once."""
+"""Send one notification per caseworker when many cases are reassigned at once."""
 
 from __future__ import annotations
 
@@ -8,7 +8,7 @@ from services.notify.delivery import enqueue, links
 
 
 def on_cases_handed_over(event: CasesHandedOver, work: Work) -> None:
-    """Whoever gave them knows already."""
+    """Notify the caseworkers who gained or lost cases, except the one who made the change."""
     knows, receiver = event.given_by.person_id, event.given_to
     if receiver and receiver.person_id != knows:
         _tell(work, event, "cases_given", receiver.person_id, event.count)

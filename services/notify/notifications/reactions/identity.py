@@ -1,4 +1,6 @@
-"""Identity: addresses are stored, secrets are sent, and people are told what happens to them."""
+"""Handle identity events: store contact details, and send codes, links and account
+notifications.
+"""
 
 from __future__ import annotations
 
@@ -40,7 +42,7 @@ Words = Mapping[str, str]
 
 
 class _Addressed(Protocol):
-    """Carries the address it is to be told at."""
+    """An event that carries its recipient's address and language."""
 
     @property
     def email(self) -> str: ...
@@ -69,13 +71,13 @@ def _firm(event: _OfFirm) -> Recipient:
 
 @dataclass(frozen=True)
 class News(Generic[E]):
-    """A message to the owner of an account about what happened to it."""
+    """A rule that maps an account event to a message to the account's owner."""
 
     event: type[E]
     message: str
     to: Callable[[E], Recipient]
     values: Callable[[E, Language], Words] = lambda _event, _language: {}
-    """What it says besides when it happened."""
+    """Returns the template values other than the event's time."""
 
 
 def _standing(event: standing.StandingChanged, language: Language) -> Words:
@@ -96,7 +98,7 @@ NEWS = (
         _person,
         lambda event, _: {"left": str(event.left)},
     ),
-    News(  # a text too: after a reset the mailbox may be in the wrong hands
+    News(  # also by SMS: after a reset the mailbox may be compromised
         factors.PasswordChanged, "password_changed", lambda event: _person(event, event.mobile)
     ),
     News(
@@ -109,7 +111,7 @@ NEWS = (
         },
     ),
     News(secrets.MobileEnrolled, "mobile_enrolled", lambda event: _person(event, event.old_mobile)),
-    News(  # to the phone that is said to be lost as well
+    News(  # also to the phone that is reported lost
         standing.PhoneReleaseAsked,
         "phone_release_asked",
         lambda event: _person(event, event.mobile),
@@ -131,7 +133,7 @@ EVENTS = tuple(_NEWS_OF)
 
 
 def on_account_event(event: Event, work: Work) -> None:
-    """As `NEWS` says, at the address the event carries."""
+    """Send the message that `NOTIFICATIONS` lists for the event, to the address in the event."""
     news = _NEWS_OF[type(event)]
     at = work.cause.at if work.cause else work.now
 
@@ -143,14 +145,14 @@ def on_account_event(event: Event, work: Work) -> None:
 
 
 def on_qualification_decided(event: qualifications.QualificationDecided, work: Work) -> None:
-    """The firm is told, with the reason when it does not hold."""
+    """Notify the firm of the decision on a qualification, with the reason if refused."""
     reason = {"reason": event.reason} if event.state == "refused" else {}
     key = f"qualification_{event.state}"
     tell(work, key, [_firm(event)], lambda language: {**_qualification(event, language), **reason})
 
 
 def on_qualification_ending(event: qualifications.QualificationEnding, work: Work) -> None:
-    """The firm is told in time."""
+    """Notify the firm that a qualification expires soon."""
     tell(
         work,
         "qualification_ending",
@@ -172,12 +174,12 @@ def _qualification(event: qualifications.QualificationEvent, language: Language)
 
 
 def on_api_key_created(event: api_keys.ApiKeyCreated, work: Work) -> None:
-    """To the firm's own address, in case somebody else made it."""
+    """Notify the firm's own address of a new API key, in case it was created without authority."""
     _tell_of_key(event, work, "api_key_created", {"created_by": event.created_by})
 
 
 def on_api_key_expiring(event: api_keys.ApiKeyExpiring, work: Work) -> None:
-    """While there is time to change it."""
+    """Notify the firm that an API key expires soon."""
     _tell_of_key(event, work, "api_key_expiring", {})
 
 
@@ -198,7 +200,7 @@ def _tell_of_key(
 
 
 def on_code_issued(event: secrets.CodeIssued, work: Work) -> None:
-    """By SMS to the number it carries; the code stays sealed until the moment of sending."""
+    """Send a one-time code by SMS. The code stays encrypted until send time."""
     key = f"person:{event.person_id}"
     to = Recipient(key, event.language, mobile=event.mobile, person_id=event.person_id)
     tell(
@@ -212,19 +214,19 @@ def on_code_issued(event: secrets.CodeIssued, work: Work) -> None:
 
 
 def on_link_issued(event: secrets.LinkIssued, work: Work) -> None:
-    """By e-mail to the address it carries."""
+    """E-mail a secret link to the person's address in the event."""
     page = links.operator if event.portal == "operator" else links.contractor
     _send_link(work, f"{event.purpose}_link", _person(event), event, link=page(event.path))
 
 
 def on_firm_link_issued(event: firms.FirmLinkIssued, work: Work) -> None:
-    """To an address of a firm."""
+    """E-mail a secret link to the firm's address in the event."""
     key, link = f"firm_{event.purpose}_link", links.contractor(event.path)
     _send_link(work, key, _firm(event), event, link=link, firm=event.firm_name)
 
 
 def on_invitation_sent(event: invitations.InvitationSent, work: Work) -> None:
-    """To the address a place is offered to; one that did not arrive waits for nobody any more."""
+    """E-mail an invitation, and mark earlier failed invitations to that person as resent."""
     staff = event.portal == "operator"
     key = "staff_invitation" if staff else "firm_invitation"
     utility = work.actor.utility
@@ -243,7 +245,7 @@ def _send_link(
     link: str,
     **more: str,
 ) -> None:
-    """The token in the link stays sealed until the moment of sending."""
+    """Queue a message with a secret link. The token stays encrypted until send time."""
     tell(
         work,
         key,
@@ -259,7 +261,7 @@ def _send_link(
 
 
 def on_person_changed(event: people.PersonChanged, work: Work) -> None:
-    """Store how somebody is reached; where they are on call, others may have to stand in."""
+    """Store a person's contact details, and update the on-call schedules that include them."""
     needed = {column.name for column in Contact.__table__.columns}
     if contacts.upsert(work.session, Contact, event.model_dump(include=needed)):
         phone_schedule.tell_of_person(work, event.person_id)
@@ -267,18 +269,18 @@ def on_person_changed(event: people.PersonChanged, work: Work) -> None:
 
 
 def on_person_erased(event: privacy.PersonErased, work: Work) -> None:
-    """The contact keeps its id and revision, deliveries keep that something was sent."""
+    """Erase a person's data. The contact's id and revision, and anonymised deliveries, remain."""
     personal_data.forget(work.session, event.person_id, event.revision, work.now)
     phone_schedule.tell_of_person(work, event.person_id)
 
 
 def on_session_ended(event: sessions.SessionEnded, work: Work) -> None:
-    """Refuse its service tokens for as long as they live."""
+    """Reject the ended session's service tokens until they expire."""
     ended_sessions.end(work.session, event.session_id, work.now)
 
 
 def on_utility_configured(event: utilities.UtilityConfigured, work: Work) -> None:
-    """Store what messages need; identity's sequence tells older from newer."""
+    """Store a utility's settings, unless an event with a higher sequence is already stored."""
     facts = {
         "utility": event.utility_id,
         "sequence": work.cause.sequence if work.cause else 0,
@@ -293,5 +295,5 @@ def on_utility_configured(event: utilities.UtilityConfigured, work: Work) -> Non
 
 
 def on_practice_erased(event: PracticeErased, work: Work) -> None:
-    """Nothing of it is kept but the trail."""
+    """Delete all of a practice's data except the audit log."""
     practice.erase(work.session, event.utility_id)

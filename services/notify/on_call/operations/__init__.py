@@ -1,1 +1,1 @@
-"""On call: RPC operations."""
+"""Request handlers for rosters, swaps, fallback phones and escalation plans."""

@@ -1,4 +1,4 @@
-"""How incidents ring on until somebody takes them."""
+"""Operations on escalation plans."""
 
 from __future__ import annotations
 
@@ -21,7 +21,7 @@ A_MINUTE = timedelta(minutes=1)
 
 
 def list_escalation_plans(request: ListEscalationPlans, work: Work) -> EscalationPlans:
-    """The utility's own, or the usual one. Refuses RoleMissing."""
+    """List the utility's plan for each severity, custom or default. Raises RoleMissing."""
     del request
     ensure_role(work.actor, *DUTY)
     plans = escalation.plans(work.session, work.actor.utility)
@@ -29,10 +29,10 @@ def list_escalation_plans(request: ListEscalationPlans, work: Work) -> Escalatio
 
 
 def set_escalation_plan(request: SetEscalationPlan, work: Work) -> EscalationPlanView:
-    """Incidents that wait ring by it too, from their next step on.
+    """Set a severity's plan. Incidents that are already escalating use it from their next step.
 
-    Refuses RoleMissing, CriticalIsCalled, Overtaken, and InvalidRequest for a step of a critical
-    plan that waits too long.
+    Raises RoleMissing, CriticalIsCalled, Overtaken, and InvalidRequest if a step of the critical
+    plan waits too long.
     """
     ensure_role(work.actor, *DUTY)
     if request.severity == CRITICAL and not all(step.calls for step in request.steps):

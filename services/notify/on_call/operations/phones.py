@@ -1,4 +1,4 @@
-"""Whose phone rings."""
+"""Operations on who is on call now, the fallback phones, and test calls."""
 
 from __future__ import annotations
 
@@ -21,13 +21,13 @@ from services.notify.on_call.views import duty_officers, watch, with_former
 
 LOOKED_AHEAD = timedelta(weeks=8)
 TEST_CALL_WAITS = timedelta(minutes=5)
-"""Later than that nobody expects it any more."""
+"""The lifetime of a test call, after which it expires unsent."""
 
 
 def set_on_call(request: SetOnCall, work: Work) -> OnCall:
-    """Who is rung from now on when nobody on the roster takes it; the lifeline is told.
+    """Set the utility's fallback phones and publish the new schedule to the lifeline.
 
-    Refuses RoleMissing, Overtaken.
+    Raises RoleMissing, Overtaken.
     """
     if work.actor.audience != "system":
         ensure_role(work.actor, *DUTY)
@@ -41,7 +41,10 @@ def set_on_call(request: SetOnCall, work: Work) -> OnCall:
 
 
 def get_on_call(request: GetOnCall, work: Work) -> OnCallNow:
-    """By line; `next` leaves out a line that stays with whoever has it. Refuses RoleMissing."""
+    """Return each tier's current and next shift; `next` omits unchanging tiers.
+
+    Raises RoleMissing.
+    """
     del request
     ensure_role(work.actor, *DUTY, SCREEN)
     plan = roster.roster(work.session, work.actor.utility, work.now)
@@ -63,9 +66,7 @@ def get_on_call(request: GetOnCall, work: Work) -> OnCallNow:
 
 
 def ask_test_call(request: AskTestCall, work: Work) -> Nothing:
-    """A call and a text that say they are a test, to whoever asks. Refuses RoleMissing,
-    NoMobileKnown.
-    """
+    """Send a test call and SMS to the caller's mobile. Raises RoleMissing, NoMobileKnown."""
     del request
     ensure_role(work.actor, *DUTY)
     actor = work.actor

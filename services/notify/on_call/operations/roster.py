@@ -1,4 +1,4 @@
-"""The roster of the duty centre: who takes turns, and who takes over for a while."""
+"""Operations on the on-call roster: rotations and overrides."""
 
 from __future__ import annotations
 
@@ -36,11 +36,14 @@ from services.notify.on_call.store import phones, roster
 from services.notify.on_call.views import People, duty_officers, swap_view, watch, with_former
 
 FURTHEST = timedelta(days=366)
-"""A rotation begins, and an override ends, no further from today; so no shift is longer."""
+"""How far from today a rotation may start or an override end. Also bounds a shift's length."""
 
 
 def list_rosters(request: ListRosters, work: Work) -> Rosters:
-    """From now on. Refuses RoleMissing."""
+    """Return all rosters from now, with their gaps, conflicts and open swaps.
+
+    Raises RoleMissing.
+    """
     ensure_role(work.actor, *DUTY)
     session, utility, now = work.session, work.actor.utility, work.now
     plan = roster.roster(session, utility, now)
@@ -87,7 +90,7 @@ def list_rosters(request: ListRosters, work: Work) -> Rosters:
 
 
 def list_own_shifts(request: ListOwnShifts, work: Work) -> Watches:
-    """Each whole, also one that is going on; none for who is not on the roster."""
+    """List the caller's shifts that overlap the period, untrimmed. Empty if not on the roster."""
     actor = work.actor
     start, end = request.after - FURTHEST, min(request.before, request.after + FURTHEST)
     plan = roster.roster(work.session, actor.utility, start)
@@ -102,9 +105,9 @@ def list_own_shifts(request: ListOwnShifts, work: Work) -> Watches:
 
 
 def set_rotation(request: SetRotation, work: Work) -> RotationView:
-    """From that hand-over on these people take turns.
+    """Set a tier's rotation from the given date, and notify the people affected.
 
-    Refuses RoleMissing, NotADutyOfficer, Overtaken.
+    Raises RoleMissing, NotADutyOfficer, Overtaken.
     """
     ensure_role(work.actor, *DUTY)
     if abs(request.begins_on - work.now.date()) > FURTHEST:
@@ -120,7 +123,10 @@ def set_rotation(request: SetRotation, work: Work) -> RotationView:
 
 
 def remove_rotation(request: RemoveRotation, work: Work) -> Nothing:
-    """What was planned before it goes on. Refuses RoleMissing, RosterEntryNotFound, Overtaken."""
+    """Remove a rotation, so the previous one continues.
+
+    Raises RoleMissing, RosterEntryNotFound, Overtaken.
+    """
     ensure_role(work.actor, *DUTY)
     before = _lock(request, work)
     row = roster.get_rotation(work.session, work.actor.utility, request.line, request.begins_on)
@@ -134,9 +140,9 @@ def remove_rotation(request: RemoveRotation, work: Work) -> Nothing:
 
 
 def make_override(request: MakeOverride, work: Work) -> OverrideView:
-    """From now at the earliest: who was on call stays true.
+    """Create an override that starts no earlier than now, so that history is unchanged.
 
-    Refuses RoleMissing, BadInterval, NotADutyOfficer.
+    Raises RoleMissing, BadInterval, NotADutyOfficer.
     """
     ensure_role(work.actor, *DUTY)
     starts_at = max(request.starts_at, work.now)
@@ -161,7 +167,10 @@ def make_override(request: MakeOverride, work: Work) -> OverrideView:
 
 
 def remove_override(request: RemoveOverride, work: Work) -> Nothing:
-    """Whose turn it is has the line again from now on. Refuses RoleMissing, RosterEntryNotFound."""
+    """End an override now, or delete it if it has not started.
+
+    Raises RoleMissing, RosterEntryNotFound.
+    """
     ensure_role(work.actor, *DUTY)
     row = work.session.get(DutyOverride, request.override_id)
     if row is None or row.utility != work.actor.utility or row.ends_at <= work.now:
@@ -180,7 +189,7 @@ def remove_override(request: RemoveOverride, work: Work) -> Nothing:
 
 
 def _lock(request: SetRotation | RemoveRotation, work: Work) -> Roster:
-    """The plan as it stands, and as whoever changes it saw it. Raises Overtaken."""
+    """Lock and return the roster. Raises Overtaken if it changed since the caller read it."""
     roster.lock(work.session, work.actor.utility)
     request.ensure_newest(roster.rotations_version(work.session, work.actor.utility))
     return roster.roster(work.session, work.actor.utility, work.now)
@@ -200,7 +209,7 @@ def _tell(work: Work) -> None:
 
 
 def _duty_officers(work: Work, wanted: Iterable[str]) -> People:
-    """Everybody who may be on call, `wanted` among them. Refuses NotADutyOfficer."""
+    """Return all duty officers. Raises NotADutyOfficer if anyone in `wanted` is not among them."""
     known = duty_officers(work.session, work.actor.utility)
     if not known.keys() >= set(wanted):
         raise NotADutyOfficer

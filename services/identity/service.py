@@ -1,4 +1,4 @@
-"""Identity: utilities, firms, people, factors, sessions."""
+"""Entrypoints of the identity service."""
 
 from __future__ import annotations
 
@@ -44,7 +44,9 @@ from services.identity.utilities import operations as utilities
 
 
 class IdentityService:
-    """Table of contents."""
+    """The nameko service class, which lists identity's RPC operations, periodic tasks and event
+    handlers.
+    """
 
     name = "identity"
     unit_of_work = UnitOfWork()

@@ -1,8 +1,7 @@
-"""`python -m services.identity.set_up --help`: make or change a utility, and let in its first
-administrator.
+"""Create or update a utility and invite its first administrator.
 
-It runs where identity runs, with its settings. What is not named stays as it is, so it may be run
-again.
+Run `python -m services.identity.set_up --help` with the identity service's settings. Omitted
+options are left unchanged, so the command can be repeated.
 """
 
 from __future__ import annotations
@@ -35,11 +34,11 @@ ADDRESSES = ("contractor_url", "operator_url")
 
 
 class CannotSetUp(Exception):
-    """Why not, in one sentence for whoever typed the command."""
+    """A setup failure, with a one-sentence message for the operator."""
 
 
 def arguments() -> argparse.ArgumentParser:
-    """What may be said of a utility; its administrators set the rest in the portal."""
+    """Build the command-line parser. Administrators configure everything else in the portal."""
     own = identity_settings()
     parser = argparse.ArgumentParser(
         prog="python -m services.identity.set_up",
@@ -70,7 +69,7 @@ def arguments() -> argparse.ArgumentParser:
 
 
 def set_up(asked: argparse.Namespace) -> list[str]:
-    """Do it, all or nothing; returns what to tell. Raises CannotSetUp."""
+    """Apply the arguments in one transaction and return the lines to print. Raises CannotSetUp."""
     if not CODE.fullmatch(asked.utility):
         raise CannotSetUp("--utility is 2 to 30 letters and digits, a-z first.")
     with begin(Actor.system("Entreprenørportalen", asked.utility)) as work:
@@ -85,7 +84,7 @@ def set_up(asked: argparse.Namespace) -> list[str]:
 
 
 def _wanted(work: Work, asked: argparse.Namespace) -> UtilityView:
-    """What holds already, with what is said now."""
+    """Merge the arguments into the utility's current configuration and validate the result."""
     found = utilities.find(work.session, asked.utility, lock=True)
     known = configured_view(found).model_dump() if found else _new(asked.utility)
     said = {name: value for name, value in vars(asked).items() if value is not None}
@@ -107,7 +106,10 @@ def _wanted(work: Work, asked: argparse.Namespace) -> UtilityView:
 
 
 def _new(utility: str) -> dict[str, Any]:
-    """The installation's own addresses are the first utility's."""
+    """Return the defaults for a new utility.
+
+    Only the primary one gets the installation's portal URLs.
+    """
     own = identity_settings()
     if utility != own.utility:
         return {}
@@ -115,7 +117,7 @@ def _new(utility: str) -> dict[str, Any]:
 
 
 def _ensure_own_addresses(work: Work, view: UtilityView) -> None:
-    """Raises CannotSetUp: a host name leads to one portal of one utility."""
+    """Raise CannotSetUp unless each host name belongs to exactly one portal of one utility."""
     own = [urlsplit(getattr(view, name)).netloc.lower() for name in ADDRESSES]
     others = {
         urlsplit(getattr(each, name)).netloc.lower(): each.name
@@ -131,7 +133,7 @@ def _ensure_own_addresses(work: Work, view: UtilityView) -> None:
 
 
 def _invite_administrator(work: Work, email: str, view: UtilityView) -> list[str]:
-    """The link is shown, as mail may not be working yet."""
+    """Invite the administrator and return the link to print, since email may not work yet."""
     if staff.is_staff(work.session, email, view.utility):
         return [f"{email} works there already: no link was made."]
     try:
@@ -149,7 +151,7 @@ def _option(name: str) -> str:
 
 
 def main(typed: Sequence[str] | None = None) -> int:
-    """One command; a refusal is one sentence."""
+    """Run the command, printing any error as one sentence; return the exit status."""
     try:
         told = set_up(arguments().parse_args(typed))
     except CannotSetUp as obstacle:

@@ -1,4 +1,7 @@
-"""Settings of identity, read once from the environment; the defaults are the binding numbers."""
+"""Settings of the identity service, read once from the environment.
+
+The defaults are the required limits.
+"""
 
 from __future__ import annotations
 
@@ -71,18 +74,18 @@ class IdentitySettings(BaseSettings):
         return tuple(filter(None, given.split(","))) if isinstance(given, str) else given
 
     def url_of(self, portal: Portal) -> str:
-        """The portal's origin: what browsers state, without a slash at the end."""
+        """Return the portal's origin as browsers send it, without a trailing slash."""
         return (self.public_url if portal == "contractor" else self.operator_url).rstrip("/")
 
 
 @lru_cache(maxsize=1)
 def identity_settings() -> IdentitySettings:
-    """The settings of this process."""
+    """Return this process's cached settings."""
     return IdentitySettings()
 
 
 def usual_inactivity() -> InactivityTimes:
-    """When unused accounts are deactivated and erased, where a utility has not said otherwise."""
+    """Return the default account inactivity periods, for utilities that have not set their own."""
     found = identity_settings()
     return InactivityTimes(
         warn_days=found.inactive_warn_days,

@@ -1,7 +1,7 @@
-"""Passkeys (WebAuthn Level 2): what is asked of an authenticator, and whether its answer holds.
+"""Passkey registration and authentication (WebAuthn Level 2).
 
-The relying party is the portal's own host, so a passkey of one portal is none at the other, and one
-made for a look-alike host is none at all.
+The relying party is the portal's host name, so a passkey is not valid at the other portal or at a
+look-alike host.
 """
 
 from __future__ import annotations
@@ -41,15 +41,15 @@ from services.identity.model.people import Person
 from services.identity.settings import identity_settings
 
 NOT_AN_ANSWER = (WebAuthnException, ValueError, TypeError, KeyError, AttributeError, LookupError)
-"""How the library and its parsers fail on what no authenticator sends."""
+"""Exceptions that the WebAuthn library and its parsers raise for a malformed response."""
 TIMEOUT_MS = int(PASSKEY_CHALLENGE.total_seconds() * 1000)
 LONGEST_CREDENTIAL_ID = 1023
-"""Bytes (WebAuthn Level 3, 7.1)."""
+"""Maximum length of a credential id in bytes (WebAuthn Level 3, 7.1)."""
 
 
 @dataclass(frozen=True)
 class PasskeyExchange:
-    """One challenge and its answer, bound to a login or a session at one portal."""
+    """A WebAuthn challenge and response, bound to a login attempt or session at one portal."""
 
     work: Work
     person: Person
@@ -58,7 +58,10 @@ class PasskeyExchange:
     bound_to: str
 
     def options_for_use(self) -> PasskeyOptions:
-        """A fresh challenge for the person's passkeys here. Raises PasskeyRefused for none."""
+        """Create an authentication challenge.
+
+        Raises PasskeyRefused if the user has no passkey at this portal.
+        """
         keys = self._keys()
         if not keys:
             raise PasskeyRefused
@@ -97,7 +100,7 @@ class PasskeyExchange:
         passkeys.record_use(self.work.session, key, verified.new_sign_count, self.work.now)
 
     def options_for_adding(self) -> PasskeyOptions:
-        """A fresh challenge for a new passkey; those one has are not offered again."""
+        """Create a registration challenge that excludes the user's existing passkeys."""
         return self._ask(
             webauthn.generate_registration_options(
                 rp_id=self._host,
@@ -115,7 +118,10 @@ class PasskeyExchange:
         )
 
     def add(self, name: str, answer: str) -> Passkey:
-        """The new passkey. Raises PasskeyRefused, also for one that somebody has registered."""
+        """Verify and store a new passkey.
+
+        Raises PasskeyRefused, also if it is already registered.
+        """
         challenge = self._take_challenge()
         try:
             credential = parse_registration_credential_json(answer)

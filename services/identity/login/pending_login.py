@@ -1,4 +1,4 @@
-"""A login between the first factor and the session."""
+"""A login in progress, from the first factor until the session is opened."""
 
 from __future__ import annotations
 
@@ -36,22 +36,22 @@ LONGEST_DEVICE = 200
 
 @dataclass(frozen=True)
 class LoginContext:
-    """Where somebody logs in: the portal, at which utility, and the firm they chose before."""
+    """The portal, utility and preselected firm of a login."""
 
     portal: Portal
     utility: str
     firm_id: str = ""
     vouched_by: str = ""
-    """The utility whose own login was the first factor."""
+    """The utility whose SSO provider supplied the first factor; empty for a password login."""
     link: ProviderLink | None = None
-    """What the second factor links; whose account it is, the first one has not shown."""
+    """The SSO account to link once the second factor proves ownership of the portal account."""
     secret: str = field(default="", repr=False)
-    """What the login is to be known by; made here when it is empty."""
+    """Secret that identifies the login attempt; generated if empty."""
 
 
 @dataclass(frozen=True)
 class PendingLogin:
-    """The first factor was right; the right second one opens a session."""
+    """A login whose first factor is verified and whose second factor will open a session."""
 
     work: Work
     attempt: LoginAttempt
@@ -59,7 +59,7 @@ class PendingLogin:
 
     @classmethod
     def begin(cls, work: Work, person: Person, context: LoginContext) -> LoginStep:
-        """Ask for the second factor: an SMS code, or the link to enrol a mobile, goes out.
+        """Start the second step of a login by sending an SMS code or a mobile enrolment link.
 
         Raises TooManySends.
         """
@@ -83,7 +83,7 @@ class PendingLogin:
     def start(
         cls, work: Work, person: Person, context: LoginContext, stage: LoginStage = "factor"
     ) -> tuple[str, Self]:
-        """The secret for the cookie, and the login it stands for."""
+        """Store a new login attempt; return its cookie secret and the pending login."""
         secret = context.secret or ids.secret()
         attempt = LoginAttempt(
             attempt_id=ids.new_id(),
@@ -103,27 +103,27 @@ class PendingLogin:
 
     @classmethod
     def resume(cls, work: Work, secret: str, stage: LoginStage | None = None) -> Self:
-        """The living login of a cookie, at this stage if one is named, locked.
+        """Lock and load the active login for a cookie secret, optionally requiring a stage.
 
-        Raises LoginExpired, and TooManyTries while another call is at the same login.
+        Raises LoginExpired, and TooManyTries if a concurrent request is using the same login.
         """
         attempt = attempts.lock(work.session, secret, work.now, next=stage)
         return cls(work, attempt, people.get(work.session, attempt.person_id))
 
     @property
     def challenge(self) -> FactorChallenge:
-        """What the second factor must answer."""
+        """The second-factor challenge of this login."""
         return FactorChallenge.of_login(self.work, self.attempt, self.person)
 
     def proves_address(self, token: str) -> bool:
-        """Whether the token is the one e-mailed at this very login."""
+        """Return whether `token` is the enrolment token emailed during this login."""
         given = attempts.proof_hash(self.attempt.attempt_id, token)
         return self.attempt.proof_hash is not None and same(self.attempt.proof_hash, given)
 
     def open_session(self, caller: Caller, method: Proof) -> OpenedSession:
-        """Both factors were right: the attempt is spent and a fresh secret takes its place.
+        """Complete the login attempt and open a session with a new secret.
 
-        Raises LoginExpired when the person has lost their standing at the portal meanwhile.
+        Raises LoginExpired if the user has lost access to the portal meanwhile.
         """
         work, attempt, person = self.work, self.attempt, self.person
         if attempt.link:
@@ -177,9 +177,9 @@ class PendingLogin:
         return first_acting(firms, attempt.utility, attempt.firm_id)
 
     def _recognise_device(self, session: LoginSession, known_as: str) -> str:
-        """The name the browser goes by from now on, in a cookie (decision 0010).
+        """Return the device id to store in the browser's cookie (decision 0010).
 
-        The owner is told of one they have not logged in with before, but for the first ever.
+        Notifies the owner of a new browser, unless it is the account's first.
         """
         work, person_id = self.work, self.person.person_id
         if known_as and devices.touch(work.session, person_id, known_as, work.now):
@@ -198,7 +198,7 @@ class PendingLogin:
         return name
 
     def _send_first_code(self, *, alone: bool) -> None:
-        """At once, as everybody is used to. With another way in, a limit on SMS stops nobody."""
+        """Send the SMS code unprompted. A rate limit is ignored if the user has another factor."""
         try:
             self.challenge.phone_code.send()
         except TooManySends:
@@ -206,7 +206,9 @@ class PendingLogin:
                 raise
 
     def _send_enrolment_link(self) -> None:
-        """A password alone enrols nothing: the proof goes to the address known from before."""
+        """Email the enrolment token to the account's address, so that a password alone cannot enrol
+        a mobile.
+        """
         attempt, person, token = self.attempt, self.person, ids.secret()
         attempt.proof_hash = attempts.proof_hash(attempt.attempt_id, token)
         sends.claim_mail(self.work, person.email, "stranger" if attempt.link else "owner")

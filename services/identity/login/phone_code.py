@@ -1,4 +1,4 @@
-"""A one-time code by SMS: the one way to send it, to send another, and to check it."""
+"""Sending, resending and verification of one-time SMS codes."""
 
 from __future__ import annotations
 
@@ -18,14 +18,16 @@ from services.identity.store import guards, sends
 
 @dataclass(frozen=True)
 class PhoneCode:
-    """A code for one phone, bound to what it was asked for and worth nothing anywhere else."""
+    """An SMS code challenge for one mobile number, valid only for its purpose and `bound_to`."""
 
     work: Work
     purpose: CodePurpose
     bound_to: str
-    """The id of the login, session, registration, invitation or change it is for."""
+    """Id of the login attempt, session, registration, invitation or mobile change that the code is
+    for.
+    """
     counts_against: str
-    """What wrong guesses are counted against, whichever code or attempt they were made with."""
+    """Throttling key for wrong guesses, shared across codes and attempts."""
     person_id: str
     mobile: str
     language: Language
@@ -33,9 +35,9 @@ class PhoneCode:
     cause: sends.Cause
 
     def send(self) -> None:
-        """A new code; an earlier one is void. What was counted stays counted.
+        """Send a new code, invalidating the previous one. Failed attempts are not reset.
 
-        Raises TooManySends, and InvalidRequest for a number abroad.
+        Raises TooManySends, and InvalidRequest for a foreign number.
         """
         if not self.mobile.startswith(identity_settings().sms_prefixes):
             raise InvalidRequest(errors=[FieldError(field="mobile", code="mobile_invalid")])
@@ -55,19 +57,24 @@ class PhoneCode:
         )
 
     def resend(self) -> None:
-        """The same, when somebody did not get the first."""
+        """Send a new code if the resend interval has passed. Raises TooManySends."""
         self.ensure_resend_is_due()
         self.send()
 
     def ensure_resend_is_due(self) -> None:
-        """A minute between a code and the next. Raises TooManySends."""
+        """Raise TooManySends if the previous code was sent within the resend interval (a minute by
+        default).
+        """
         issued_at = codes.issued_at(self.work.session, self.purpose, self.bound_to)
         if issued_at is not None:
             pause = timedelta(seconds=identity_settings().resend_seconds)
             sends.ensure_due(self.work, issued_at + pause)
 
     def check(self, code: str) -> None:
-        """Passes when the code is right. Raises TooManyTries, CodeExpired, WrongCode, all kept."""
+        """Verify and consume the code.
+
+        Raises TooManyTries, CodeExpired or WrongCode, each of which commits the failure count.
+        """
         session, now = self.work.session, self.work.now
         with guards.counted_try(session, self.counts_against, now):
             codes.check(session, self.purpose, self.bound_to, code, now)

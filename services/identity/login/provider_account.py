@@ -1,4 +1,4 @@
-"""Staff as their utility's own login knows them: let in, kept up to date, let out."""
+"""Provisioning of staff from a utility's SSO provider: create, link, update and remove."""
 
 from __future__ import annotations
 
@@ -23,7 +23,7 @@ LONGEST_NAME = 120
 
 
 class ProviderLink(Message):
-    """Somebody at a login provider, with what its claims give them."""
+    """An identity at an SSO provider, with the roles derived from its claims."""
 
     issuer: str
     subject: str
@@ -34,7 +34,7 @@ class ProviderLink(Message):
 
 
 def get_provider(utility: str) -> LoginProvider:
-    """The utility's own login. Raises NoLoginProvider."""
+    """Return the utility's SSO provider. Raises NoLoginProvider."""
     for provider in identity_settings().oidc_providers:
         if provider.utility == utility and utility in identity_settings().oidc_client_secrets:
             return provider
@@ -44,11 +44,11 @@ def get_provider(utility: str) -> LoginProvider:
 def let_in(
     work: Work, provider: LoginProvider, vouched: Vouched
 ) -> tuple[Person, ProviderLink | None]:
-    """Who it is here, with the roles the claims give now. Raises ProviderDenied.
+    """Find or create the person for an SSO login and apply the roles in the claims.
 
-    One who came before is known by the provider's `sub`. An address it states for the first time
-    may be anybody's: an account that has it is linked when its owner gives a factor of their own,
-    until when the link waits in the login and nothing is given.
+    A returning user is matched by `sub`. If a new subject's email address belongs to an existing
+    account, nothing is granted yet: the link is returned, to be applied once the owner gives a
+    second factor. Raises ProviderDenied.
     """
     account = provider_logins.lock_account(
         work.session, provider.issuer, str(vouched.claims["sub"]), provider.utility
@@ -70,7 +70,7 @@ def let_in(
 
 
 def link_account(work: Work, person: Person, link: ProviderLink) -> None:
-    """The account there is this person's from now on, and the post is as its claims say."""
+    """Link the SSO identity to the person and set their staff roles from its claims."""
     _update(work, person, link)
     vouched = ProviderVouched(
         person_id=person.person_id,
@@ -111,12 +111,15 @@ def let_out(work: Work, account: ProviderAccount, why: Literal["no_role", "gone"
 
 
 def token_owner(issuer: str, subject: str) -> str:
-    """Whose a refresh token is, so that it is worth nothing in another row."""
+    """Return the owner string that binds an encrypted refresh token to its row."""
     return f"provider:{issuer}:{subject}"
 
 
 def _end_sessions(work: Work, account: ProviderAccount, why: EndReason) -> None:
-    """Require a new login. The position is untouched, so a duty officer is still called."""
+    """End the person's sessions at the utility.
+
+    The position remains, so a duty officer is still paged.
+    """
     account.sealed_token, account.checked_at = "", work.now
     for session in sessions.of_person(work.session, account.person_id, work.now):
         if session.portal == "operator" and session.utility == account.utility:
@@ -144,7 +147,7 @@ def _ensure_roles_listed(
     is_staff = account is not None and any(
         post.utility == account.utility for post in people.posts_of(work.session, account.person_id)
     )
-    # Any employee without a role may try to log in, and that is no fault.
+    # Any employee without a role may try to log in; that is not a configuration fault.
     if overage or is_staff:
         problem = "groups overage" if overage else "the claim is missing"
         person = account.person_id if account else "a new user"
@@ -177,9 +180,9 @@ def _read_claims(
 
 
 def _update(work: Work, person: Person, link: ProviderLink) -> None:
-    """That the provider vouches for them, what to ask it again with, and the post it gives.
+    """Store the SSO link and refresh token, and update the staff roles.
 
-    Others hear of the post only when something is new.
+    Publishes an event only if the roles changed.
     """
     work.session.merge(
         ProviderAccount(

@@ -1,4 +1,4 @@
-"""Periodic tasks of login."""
+"""Periodic tasks for login."""
 
 from __future__ import annotations
 
@@ -31,10 +31,10 @@ log = logger(__name__)
 
 
 def send_reset_links(work: Work) -> int:
-    """Mail links for forgotten passwords; how many requests were taken.
+    """Email links for queued password reset requests; return the number of requests processed.
 
-    An address nobody has, or with too many mails today, gets none. Who asks again within a minute
-    gets no second mail: it would void the link of the first, which is on its way.
+    Skips unknown and rate-limited addresses. A repeat within a minute is also skipped, since it
+    would invalidate the link that was just sent.
     """
     requests = resets.take_requests(work.session)
     for request in requests:
@@ -67,7 +67,7 @@ def _send_reset_link(work: Work, request: ResetRequest, person: Person) -> None:
 
 
 def expire_sessions(work: Work) -> int:
-    """End sessions idle too long or too old, and tell the other services; how many."""
+    """End timed-out and expired sessions and publish an event for each; return the count."""
     overdue = sessions.lock_overdue(work.session, work.now)
     for session in overdue:
         end_session(work, session, "expired")
@@ -75,9 +75,9 @@ def expire_sessions(work: Work) -> int:
 
 
 def recheck_provider_accounts() -> int:
-    """Recheck one logged-in staff member at the login provider, outside any transaction.
+    """Recheck one logged-in staff member at the SSO provider, outside any transaction.
 
-    An outage or a fault of our client changes nothing. Returns the number of accounts checked.
+    An outage or a client misconfiguration changes nothing. Returns the number of accounts checked.
     """
     with begin(SYSTEM) as work:
         account = provider_logins.next_due(work.session, work.now - CHECKED_EVERY, work.now)
@@ -93,13 +93,13 @@ def recheck_provider_accounts() -> int:
         return 0
     with begin(SYSTEM) as work:
         account = provider_logins.lock_account(work.session, issuer, subject, utility)
-        if account is not None and account.sealed_token == sealed:  # else a newer login decides
+        if account is not None and account.sealed_token == sealed:  # skip after a newer login
             apply_recheck(work, account, result)
     return 1
 
 
 def _refresh(issuer: str, utility: str, token: str) -> oidc_client.Recheck:
-    """A token counts as expired when its issuer is no longer configured."""
+    """Redeem a refresh token, treating it as expired if its issuer is no longer configured."""
     try:
         provider = get_provider(utility)
     except NoLoginProvider:

@@ -1,1 +1,1 @@
-"""Model."""
+"""Database tables shared by identity's features."""

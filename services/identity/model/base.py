@@ -1,4 +1,4 @@
-"""What identity's own tables share."""
+"""Declarative base and column types of identity's tables."""
 
 from __future__ import annotations
 
@@ -16,9 +16,9 @@ from services.identity.contract.types.firm_profile import AddressPurpose
 from services.identity.contract.types.qualifications import QualificationState
 
 LoginStage = Literal["factor", "enrol_mobile", "practice"]
-"""What a login waits for; a way into a practice waits for its ticket alone."""
+"""The next step of a login attempt. `practice` needs only the sandbox ticket."""
 ChallengePurpose = Literal["login", "step_up", "adding"]
-"""What a passkey signs a challenge for."""
+"""The operation that a passkey challenge was issued for."""
 ENUMS = (
     AddressPurpose,
     ChallengePurpose,
@@ -29,7 +29,7 @@ ENUMS = (
     Portal,
     QualificationState,
 )
-"""Columns of text that hold one of a few words; the requests validate them."""
+"""Literal types stored as text columns. Their values are validated in the requests."""
 LISTS = (
     list[ApiScope],
     list[FirmRole],
@@ -42,7 +42,7 @@ LISTS = (
 
 
 class Base(DeclarativeBase):
-    """The base of identity's own tables."""
+    """Declarative base of identity's tables."""
 
     metadata = new_metadata()
     type_annotation_map: ClassVar[dict[Any, Any]] = {

@@ -1,4 +1,4 @@
-"""Utilities and firms: what the register and each utility know of a firm, its proofs and keys."""
+"""Tables for utilities, firms, qualifications, API keys and cached Enhetsregisteret lookups."""
 
 from __future__ import annotations
 
@@ -37,18 +37,21 @@ class Utility(Base):
     centre: Mapped[dict[str, Any] | None]
     coordinate_system: Mapped[int]
     professions: Mapped[list[Any]] = mapped_column(default=list)
-    """Those firms may state; empty: all."""
+    """Professions that firms may select; empty means all."""
     logo_picture: Mapped[str | None]
-    """In base64, as it was uploaded."""
+    """The uploaded logo, base64-encoded."""
     chosen_duty_phone: Mapped[str | None]
-    """Set in the portal; it counts before what a file configures. So do the following."""
+    """Duty phone set in the portal.
+
+    Like the other `chosen_` columns, it overrides the configured value.
+    """
     chosen_two_factor: Mapped[dict[str, Any] | None]
     chosen_inactivity: Mapped[dict[str, Any] | None]
-    """Empty: the times of the settings."""
+    """Inactivity periods set in the portal; None means the defaults from the settings."""
 
 
 class Firm(Base):
-    """A firm, once for the whole installation; what a utility knows of it stands beside."""
+    """A firm's installation-wide identity. Data specific to a utility is in `FirmAtUtility`."""
 
     __tablename__ = "firm"
     __table_args__ = (
@@ -61,15 +64,17 @@ class Firm(Base):
     main_orgnr: Mapped[str | None]
     """The main unit's number, when this is a sub-unit (underenhet)."""
     address: Mapped[str]
-    """As the register writes it; empty until it has answered."""
+    """The address in Enhetsregisteret; empty until the first lookup."""
     checked_at: Mapped[datetime | None]
-    """When the register's answer was last taken over."""
+    """When Enhetsregisteret data was last applied to the firm."""
     revision: Mapped[int]
-    """Grows with each published change at any utility."""
+    """Incremented on each published change, at any utility."""
 
 
 class FirmAtUtility(Base):
-    """A firm as one utility knows it: profile, status, and who decided. Nobody sees across."""
+    """A firm's profile, status and approval decision at one utility, invisible to other
+    utilities.
+    """
 
     __tablename__ = "firm_at_utility"
     __table_args__ = (
@@ -91,7 +96,7 @@ class FirmAtUtility(Base):
     status: Mapped[FirmStatus]
     name: Mapped[str]
     wanted_name: Mapped[str | None]
-    """What a firm that is in wants to be called; it waits for the registrar."""
+    """An admitted firm's requested name, awaiting the registrar's approval."""
     municipality: Mapped[str]
     phone: Mapped[str]
     email_post: Mapped[str]
@@ -99,26 +104,26 @@ class FirmAtUtility(Base):
     email_contact: Mapped[str | None]
     professions: Mapped[list[str]]
     wanted_professions: Mapped[list[str] | None] = mapped_column(JSONB(none_as_null=True))
-    """All that a firm that is in wants to have, a new one among them; they wait as a name does."""
+    """An admitted firm's full requested list of professions, awaiting the registrar's approval."""
     language: Mapped[Language]
     language_chosen: Mapped[bool]
-    """By the firm itself; otherwise it follows the register's."""
+    """Whether the firm chose its language; otherwise it follows Enhetsregisteret's målform."""
     asked_at: Mapped[datetime]
-    """When the firm asked to be let in, or was imported."""
+    """When the firm applied or was imported."""
     decided_at: Mapped[datetime | None]
     decided_by: Mapped[str | None]
     reason: Mapped[str]
     merged_into: Mapped[str | None] = mapped_column(ForeignKey("firm.firm_id"))
-    """The firm that took over its people, rights and running cases here."""
+    """The firm that this one was merged into at this utility."""
     confirmed_at: Mapped[datetime | None]
-    """When the firm last said that its profile is right."""
+    """When the firm last confirmed that its profile is correct."""
     reminded_at: Mapped[datetime | None]
     confirm_hash: Mapped[str | None]
-    """Of the token in the last reminder."""
+    """Hash of the token in the latest confirmation reminder."""
 
 
 class RegistryEntry(Base):
-    """What Enhetsregisteret last said of a number."""
+    """The cached Enhetsregisteret lookup for an organisation number."""
 
     __tablename__ = "registry_entry"
     __table_args__ = (Index("ix_registry_entry_asked_at", "asked_at"),)
@@ -129,7 +134,7 @@ class RegistryEntry(Base):
 
 
 class AddressChange(Base):
-    """A new address that waits for its proof; the old one is used until then."""
+    """A firm's new email address awaiting verification. The old address is used until then."""
 
     __tablename__ = "address_change"
     __table_args__ = (
@@ -149,7 +154,7 @@ class AddressChange(Base):
 
 
 class AddressBounce(Base):
-    """An address in use that mail does not reach."""
+    """A firm's current email address to which mail has bounced."""
 
     __tablename__ = "address_bounce"
     __table_args__ = (
@@ -166,7 +171,7 @@ class AddressBounce(Base):
 
 
 class Qualification(Base):
-    """A certificate as the firm states it, and what the utility's registrar found."""
+    """A qualification submitted by a firm, with the registrar's decision."""
 
     __tablename__ = "qualification"
     __table_args__ = (
@@ -189,7 +194,7 @@ class Qualification(Base):
     holder: Mapped[str]
     issued_on: Mapped[date] = mapped_column(Date)
     expires_on: Mapped[date | None] = mapped_column(Date)
-    """The last day it is valid."""
+    """The last day on which the qualification is valid."""
     document_id: Mapped[str | None]
     state: Mapped[QualificationState]
     reason: Mapped[str]
@@ -197,11 +202,11 @@ class Qualification(Base):
     decided_at: Mapped[datetime | None]
     decided_by: Mapped[str | None]
     reminded: Mapped[int | None]
-    """Days before the end at which the firm was last reminded."""
+    """The latest expiry reminder sent, in days before expiry."""
 
 
 class ApiKey(Base):
-    """A key bound to a firm at a utility. The secret is kept as a hash only."""
+    """An API key of a firm at one utility. Only the secret's hash is stored."""
 
     __tablename__ = "api_key"
     __table_args__ = (
@@ -219,11 +224,11 @@ class ApiKey(Base):
     scopes: Mapped[list[ApiScope]]
     created_at: Mapped[datetime]
     created_by: Mapped[str]
-    """The name of who made it, as it was; the trail holds the person."""
+    """The creator's name at the time of creation. The audit log has their id."""
     expires_at: Mapped[datetime]
     warned_at: Mapped[datetime | None]
     ended_at: Mapped[datetime | None]
     last_used_at: Mapped[datetime | None]
     last_address: Mapped[str]
     told_at: Mapped[datetime | None]
-    """When its use last entered the trail."""
+    """When the key's use was last recorded in the audit log."""

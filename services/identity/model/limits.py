@@ -11,7 +11,7 @@ from services.identity.model.base import Base
 
 
 class Guard(Base):
-    """Failures counted against one factor of one account; a new code never resets them."""
+    """Failure counters for one factor of one account. Issuing a new code never resets them."""
 
     __tablename__ = "guard"
     __table_args__ = (Index("ix_guard_touched_at", "touched_at"),)
@@ -25,7 +25,7 @@ class Guard(Base):
 
 
 class Send(Base):
-    """A message that was asked for, against the limits; subjects are keyed hashes."""
+    """One outgoing message, recorded for rate limiting. Recipients appear only as keyed hashes."""
 
     __tablename__ = "send"
     __table_args__ = (Index("ix_send_subject_at", "subject", "at"), Index("ix_send_at", "at"))

@@ -1,4 +1,4 @@
-"""People: where they stand, how they are known, and where they are invited."""
+"""Tables for people, memberships, devices, calendar feeds, invitations and registrations."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ from services.identity.model.base import Base
 
 
 class Person(Base):
-    """Somebody who can log in. The e-mail address is unique whatever its case."""
+    """A user account. The email address is unique, ignoring case."""
 
     __tablename__ = "person"
     __table_args__ = (
@@ -34,9 +34,9 @@ class Person(Base):
     mobile: Mapped[str | None]
     mobile_changed_at: Mapped[datetime | None]
     held_until: Mapped[datetime | None]
-    """Sensitive actions wait until then after a new mobile."""
+    """End of the block on sensitive operations that follows a mobile number change."""
     password: Mapped[str | None]
-    """Argon2id in PHC form; none until one is set."""
+    """Argon2id password hash in PHC format; None until a password is set."""
     language: Mapped[Language]
     active: Mapped[bool]
     revision: Mapped[int]
@@ -44,12 +44,12 @@ class Person(Base):
     seen_at: Mapped[datetime | None]
     """Last login."""
     warned_at: Mapped[datetime | None]
-    """Told that the account will be deactivated for want of use."""
+    """When the owner was warned that the account will be deactivated for inactivity."""
     deactivated_at: Mapped[datetime | None] = mapped_column("rested_at")
-    """For want of use; an administrator opens it again."""
+    """When the account was deactivated for inactivity. An administrator can reactivate it."""
     erased_at: Mapped[datetime | None]
     introduced: Mapped[list[Portal]]
-    """Portals whose introduction they have been through, or passed over."""
+    """Portals whose introductory tour the user has completed or skipped."""
 
 
 class Membership(Base):
@@ -63,7 +63,7 @@ class Membership(Base):
     utility: Mapped[str] = mapped_column(ForeignKey("utility.utility"), primary_key=True)
     roles: Mapped[list[FirmRole]]
     locked_at: Mapped[datetime | None]
-    """Nothing is done on the firm's behalf while it stands."""
+    """When the user was locked out of the firm; None if they are not locked."""
 
 
 class Staff(Base):
@@ -78,7 +78,9 @@ class Staff(Base):
 
 
 class KnownDevice(Base):
-    """A person's browser, by the keyed hash of a random cookie; nothing is measured of it."""
+    """A person's known browser, identified by the keyed hash of a random cookie, without
+    fingerprinting.
+    """
 
     __tablename__ = "known_device"
     __table_args__ = (Index("ix_known_device_seen_at", "seen_at"),)
@@ -90,7 +92,10 @@ class KnownDevice(Base):
 
 
 class CalendarAddress(Base):
-    """An address at which a calendar program reads what its owner sees; a hash of its secret."""
+    """A secret URL from which a calendar app reads a user's calendar.
+
+    Only the secret's hash is stored.
+    """
 
     __tablename__ = "calendar_address"
     __table_args__ = (
@@ -104,19 +109,19 @@ class CalendarAddress(Base):
     portal: Mapped[Portal]
     utility: Mapped[str]
     firm_id: Mapped[str]
-    """Empty for staff."""
+    """The firm whose calendar the feed shows; empty for staff."""
     zone: Mapped[str]
-    """As cases calls it; empty for a firm, and for all zones."""
+    """Zone code in the cases service; empty for all zones and for a firm's calendar."""
     made_at: Mapped[datetime]
     fetched_at: Mapped[datetime | None]
 
     @property
     def session_id(self) -> str:
-        """What its readings go by, as those of a session do."""
+        """The feed's id, used in place of a session id in service tokens."""
         return self.address_id
 
     def view(self) -> CalendarAddressView:
-        """Without its secret, which nobody here knows."""
+        """Build the view of the calendar feed URL, which omits the secret."""
         return CalendarAddressView(
             address_id=self.address_id,
             zone=self.zone,
@@ -126,7 +131,7 @@ class CalendarAddress(Base):
 
 
 class PhoneRelease(Base):
-    """Somebody of the staff lost their phone; `checked` says how their identity was checked."""
+    """A request to remove a staff member's lost phone. `checked` describes the identity check."""
 
     __tablename__ = "phone_release"
     __table_args__ = (Index("ix_phone_release_open", "utility", "expires_at"),)
@@ -144,10 +149,11 @@ class PhoneRelease(Base):
 
 
 class Invitation(Base):
-    """A place offered to an e-mail address; the token is in the mail, its hash is here.
+    """An emailed invitation to a firm or to a utility's staff. Only its token's hash is stored.
 
-    `person_id` is the account that had the address when it was sent, or the id a new one will get.
-    Name, mobile and password are those of somebody new who has not yet proven the mobile.
+    `person_id` is the account that had the address when the invitation was sent, or the id reserved
+    for a new account. `name`, `mobile` and `password` hold a new invitee's details until the mobile
+    is verified.
     """
 
     __tablename__ = "invitation"
@@ -161,7 +167,7 @@ class Invitation(Base):
     invitation_id: Mapped[SortedId] = mapped_column(primary_key=True)
     utility: Mapped[str] = mapped_column(ForeignKey("utility.utility"))
     firm_id: Mapped[str | None] = mapped_column(ForeignKey("firm.firm_id"))
-    """None for staff."""
+    """The inviting firm; None for a staff invitation."""
     email: Mapped[str]
     roles: Mapped[list[FirmRole | StaffRole]]
     language: Mapped[Language]
@@ -172,7 +178,7 @@ class Invitation(Base):
     sent_at: Mapped[datetime]
     expires_at: Mapped[datetime]
     undelivered_at: Mapped[datetime | None]
-    """When a mail server gave the address up for good, until a new link is sent."""
+    """When the invitation email bounced permanently; cleared when a new link is sent."""
     withdrawn_at: Mapped[datetime | None]
     accepted_at: Mapped[datetime | None]
     person_id: Mapped[str]
@@ -182,10 +188,10 @@ class Invitation(Base):
 
 
 class Registration(Base):
-    """A firm's request to get in, until both the mobile and the e-mail address are proven.
+    """A firm's registration, pending until its mobile number and email address are verified.
 
-    `person_id` is the account that already has the address, or the id a new one will get. Erased
-    when it is over.
+    `person_id` is the account that already has the address, or the id reserved for a new account.
+    The row is deleted when it expires.
     """
 
     __tablename__ = "registration"

@@ -1,1 +1,6 @@
-"""People."""
+"""Account logic shared by the other features: account and membership changes, actors, step-up
+checks.
+
+May import the shared packages. Since account changes revoke sessions and factors, it may also use
+the tables, queries and rules of `login`, but not its operations.
+"""

@@ -1,4 +1,4 @@
-"""Somebody's place in a firm, or post at a utility, changed by those who administer it."""
+"""Administrative changes to a person's firm membership or staff position."""
 
 from __future__ import annotations
 
@@ -21,7 +21,10 @@ P = TypeVar("P", Place, Post)
 
 
 class Standing(Generic[P]):
-    """A place or a post, locked for a change; the person is notified, and every service updated."""
+    """A firm membership or staff position, locked for editing.
+
+    Changes notify the person and all services.
+    """
 
     def __init__(self, work: Work, place: P) -> None:
         self.work = work
@@ -31,7 +34,8 @@ class Standing(Generic[P]):
         self.row: Membership | Staff = place.membership if isinstance(place, Place) else place.staff
 
     def set_roles(self, roles: Iterable[Any]) -> None:
-        """From the next check of their sessions on; nothing is published when nothing changes.
+        """Replace the roles, effective from the next session check. Does nothing if they are
+        unchanged.
 
         Raises LastAdministrator.
         """
@@ -45,9 +49,9 @@ class Standing(Generic[P]):
         self.publish("roles")
 
     def lock(self, *, may_be_last: bool = False) -> None:
-        """At once and everywhere: sessions end, logins under way get no further.
+        """Lock the membership and immediately end all the person's sessions and login attempts.
 
-        Raises LastAdministrator.
+        Raises LastAdministrator unless `may_be_last` is set.
         """
         if self.row.locked_at is not None:
             return
@@ -59,7 +63,9 @@ class Standing(Generic[P]):
         self.publish("locked")
 
     def unlock(self) -> None:
-        """An account that was deactivated for want of use is opened too."""
+        """Unlock the membership, and reactivate the account if it was deactivated for
+        inactivity.
+        """
         person = self.person
         if self.row.locked_at is None and person.deactivated_at is None:
             return
@@ -70,13 +76,19 @@ class Standing(Generic[P]):
         self.publish("unlocked")
 
     def end(self, how: Literal["removed", "left"]) -> None:
-        """The place is gone and the person's sessions end. Raises LastAdministrator."""
+        """Delete the membership, end the person's sessions and notify them.
+
+        Raises LastAdministrator.
+        """
         self.delete()
         self._shut_out()
         self.publish(how)
 
     def delete(self) -> None:
-        """The same without a word to anybody: the account is about to be erased."""
+        """Delete the membership and its calendar feeds without notifications.
+
+        Raises LastAdministrator.
+        """
         before = list(self.row.roles) if self.row.locked_at is None else []
         firm_id = self.firm.firm_id if self.firm else ""
         calendars.end_at(self.work.session, self.person.person_id, self.row.utility, firm_id)
@@ -84,7 +96,7 @@ class Standing(Generic[P]):
         self._ensure_administered(before)
 
     def publish(self, what: StandingChange) -> None:
-        """Notify the person concerned, and tell every service who they now are."""
+        """Notify the person of the change and publish their updated memberships."""
         account, utility = Account(self.work, self.person), self.row.utility
         account.tell_owner(
             StandingChanged,
@@ -99,7 +111,10 @@ class Standing(Generic[P]):
         return ("firm_admin" if self.firm else "administrator") in roles
 
     def _ensure_administered(self, before: list[Any]) -> None:
-        """Somebody is left who can; `before` are the roles the person had."""
+        """Raise LastAdministrator if the change left no administrator.
+
+        `before` holds the previous roles.
+        """
         session = self.work.session
         session.flush()
         if not self._administers(before):
@@ -122,10 +137,10 @@ class Standing(Generic[P]):
 
 
 def place_to_change(work: Work, person_id: str, firm_id: str) -> Standing[Place]:
-    """Somebody's place in one's own firm, or in any at the utility for its administrators.
+    """Lock a user's firm membership for editing by a firm or utility administrator.
 
-    One change at a time in a firm, and the caller is asked anew: an administrator who was removed
-    a moment ago removes nobody. Raises RoleMissing, UserNotFound.
+    Changes within a firm are serialised and the caller's role is rechecked under the lock, so an
+    administrator who was just removed cannot remove anyone. Raises RoleMissing, UserNotFound.
     """
     actor = work.actor
     ensure_may_administer_users(actor)
@@ -140,7 +155,10 @@ def place_to_change(work: Work, person_id: str, firm_id: str) -> Standing[Place]
 
 
 def post_to_change(work: Work, person_id: str) -> Standing[Post]:
-    """Somebody's post at one's own utility, in the same way. Raises RoleMissing, UserNotFound."""
+    """Lock a staff position at the caller's utility for editing.
+
+    Raises RoleMissing, UserNotFound.
+    """
     actor = work.actor
     users.take_turn(work.session, actor.utility)
     if actor.user_id not in staff.administrators(work.session, actor.utility):
@@ -149,9 +167,9 @@ def post_to_change(work: Work, person_id: str) -> Standing[Post]:
 
 
 def leave_every_place(work: Work, person_id: str) -> None:
-    """In a steady order of turns, so that two who leave wait for each other and never in a ring.
+    """Delete all of a person's firm memberships and staff positions. Raises LastAdministrator.
 
-    Raises LastAdministrator.
+    Locks are taken in a fixed order to prevent deadlocks.
     """
     for firm_id, utility in users.places_of(work.session, person_id):
         users.take_turn(work.session, f"{firm_id}@{utility}")

@@ -1,4 +1,4 @@
-"""A person's account that is being changed: who is notified, and what ends with it."""
+"""Changes to a user account, with the resulting notifications and session revocations."""
 
 from __future__ import annotations
 
@@ -30,7 +30,10 @@ EndReason = Literal["logged_out", "ended_elsewhere", "expired", "credentials_cha
 
 
 class Account:
-    """What happens to an account is published, and its owner told at the address known before."""
+    """A user account being changed.
+
+    Changes are published, and the owner's existing contacts are notified.
+    """
 
     def __init__(self, work: Work, person: Person) -> None:
         self.work = work
@@ -38,11 +41,13 @@ class Account:
 
     @classmethod
     def lock(cls, work: Work, person_id: str) -> Self:
-        """The account, read afresh and locked for a change."""
+        """Reload and lock a person's account."""
         return cls(work, people.lock(work.session, person_id))
 
     def tell_owner(self, event: type[E], *, utility: str | None = None, **facts: Any) -> None:
-        """Publish what the owner is to hear of, with where they read it and in which language."""
+        """Publish an event addressed to the account owner, with their email address and
+        language.
+        """
         person = self.person
         self.work.emit(
             event(
@@ -52,7 +57,7 @@ class Account:
         )
 
     def publish(self, utility: str) -> None:
-        """Who the person is now and how to reach them; the revision only grows."""
+        """Increment the person's revision and publish their current details as `PersonChanged`."""
         session = self.work.session
         session.flush()
         person = people.lock(session, self.person.person_id)
@@ -83,30 +88,34 @@ class Account:
         self.work.emit(changed, utility=utility)
 
     def end_sessions(self, why: EndReason, *, keep: str = "") -> None:
-        """Every session on both portals but the one to keep."""
+        """End the person's sessions on both portals, except the one whose id is `keep`."""
         session = self.work.session
         for open_session in sessions.of_person(session, self.person.person_id, self.work.now):
             if open_session.session_id != keep:
                 end_session(self.work, open_session, why)
 
     def withdraw_invitations(self, utility: str, firm_id: str | None = None) -> None:
-        """Whoever may not invite to the firm, or to a post, any more leaves none open behind."""
+        """Withdraw the person's open invitations to a firm or to the staff, once they may no longer
+        invite.
+        """
         work, person_id = self.work, self.person.person_id
         for each in invitations.withdraw_by(work.session, person_id, firm_id, utility, work.now):
             work.emit(InvitationWithdrawn(invitation_id=each), utility=utility)
 
     def shut_out(self, why: EndReason) -> None:
-        """Every session ends, and no login under way gets further."""
+        """End all the person's sessions and login attempts in progress."""
         attempts.void_all(self.work.session, self.person.person_id, self.work.now)
         self.end_sessions(why)
 
     def change_factor(self, change: FactorChange, name: str = "") -> None:
-        """The owner changed a way in: other sessions end, and an e-mail says what was done."""
+        """Handle a changed second factor: end the other sessions and email the owner."""
         self.end_sessions("credentials_changed", keep=self.work.actor.session_id)
         self.tell_owner(FactorChanged, change=change, name=name)
 
     def set_mobile(self, mobile: str, utility: str) -> None:
-        """Codes go there from now on. The old number is told; sensitive actions wait a day."""
+        """Set a new mobile number, notify the old one and block sensitive operations for 24
+        hours.
+        """
         person, old = self.person, self.person.mobile
         person.mobile, person.mobile_changed_at = mobile, self.work.now
         person.held_until = self.work.now + HOLD
@@ -114,10 +123,10 @@ class Account:
         self.publish(utility)
 
     def release_mobile(self, checked: str) -> None:
-        """A lost phone counts no longer, nor the app and passkeys on it; sessions end.
+        """Remove a lost phone's number and all other second factors, and end all sessions.
 
-        Whoever has the lost phone and the password gets no further: the proof of a new mobile is
-        e-mailed at the login that registers it. Nothing is enrolled here.
+        The owner enrols a new mobile with a token emailed at the next login, so the lost phone and
+        the password together no longer give access.
         """
         person, old = self.person, self.person.mobile
         if old is None:
@@ -131,9 +140,9 @@ class Account:
     def set_password(
         self, password: str, *, how: Literal["changed", "reset"], utility: str, keep: str = ""
     ) -> None:
-        """Every reset link and every session but the one to keep ends; both contacts are told.
+        """Set a new password, invalidate reset links and end all sessions except `keep`.
 
-        Raises WeakPassword.
+        Notifies the owner's email address and mobile. Raises WeakPassword.
         """
         person = self.person
         ensure_good(password, personal=(person.name, person.email), common=is_common)
@@ -143,15 +152,18 @@ class Account:
         self.tell_owner(PasswordChanged, utility=utility, how=how, mobile=person.mobile)
 
     def deactivate(self, utility: str) -> None:
-        """For want of use: it logs nobody in until an administrator opens it again."""
+        """Deactivate an inactive account, which blocks login until an administrator reactivates
+        it.
+        """
         self.person.active, self.person.deactivated_at = False, self.work.now
         self.shut_out("locked")
         self.publish(utility)
 
     def erase(self, utility: str) -> None:
-        """What is left is an id nobody can be recognised by, and every service is told to forget.
+        """Anonymise the account and publish `PersonErased`, so that all services delete its
+        personal data.
 
-        The audit trail keeps the id, and the names of actors as they were.
+        The audit log retains the id and the actor names recorded at the time.
         """
         work, person = self.work, self.person
         self.shut_out("locked")
@@ -168,7 +180,7 @@ class Account:
 
 
 def end_session(work: Work, session: LoginSession, why: EndReason) -> None:
-    """Its secret and its tokens are refused from now on; the other services hear it."""
+    """End a session, revoke its service tokens and publish `SessionEnded`."""
     session.ended_at = work.now
     ended_sessions.end(work.session, session.session_id, work.now)
     work.emit(

@@ -1,4 +1,4 @@
-"""The proven caller, as services are told: signed, and never more than it is now."""
+"""Construction and signing of the `Actor` that represents a caller to other services."""
 
 from __future__ import annotations
 
@@ -20,17 +20,22 @@ from services.identity.store import qualifications
 from services.identity.store.people import FirmMembership, roles_at
 
 Acts = LoginSession | CalendarAddress
-"""What somebody acts through: at which utility, and for which firm."""
+"""A session or calendar feed, which determines the utility and firm that an actor acts for."""
 
 
 @lru_cache(maxsize=1)
 def signer() -> TokenSigner:
-    """The one of this process; it reads its key file at each signature, so keys may change."""
+    """Return the process-wide token signer.
+
+    It rereads the key file on each use, so keys can be rotated.
+    """
     return TokenSigner(identity_settings().token_private_keys)
 
 
 def contractor(work: Work, person: Person, firms: Sequence[FirmMembership], session: Acts) -> Actor:
-    """The caller of the contractor portal: the firm acted for, with what it has proven."""
+    """Build the actor for a contractor portal user, with the current firm's roles and
+    qualifications.
+    """
     acting_for = (session.firm_id, session.utility)
     place = next((p for p in firms if (p.firm.firm_id, p.firm.utility) == acting_for), None)
     standing: dict[str, Any] = {}
@@ -43,13 +48,17 @@ def contractor(work: Work, person: Person, firms: Sequence[FirmMembership], sess
 
 
 def operator(person: Person, posts: Sequence[Staff], session: Acts) -> Actor:
-    """The caller of the operator portal: the roles of the post they act in."""
+    """Build the actor for an operator portal user, with their staff roles at the current
+    utility.
+    """
     roles = frozenset(roles_at(posts, session.utility))
     return Actor(audience="operator", **_person(person, session), roles=roles)
 
 
 def machine(work: Work, key: ApiKey, firm: Firm, known: FirmAtUtility) -> Actor:
-    """A firm's own software: acts as its key, by the key's name, never more than an applicant."""
+    """Build the actor for an API key, using the key's id and name and at most the applicant
+    role.
+    """
     return Actor(
         audience="contractor",
         user_id=key.key_id,
@@ -62,7 +71,7 @@ def machine(work: Work, key: ApiKey, firm: Firm, known: FirmAtUtility) -> Actor:
 
 
 def firms_to_choose(firms: Sequence[FirmMembership]) -> list[ActingChoice]:
-    """The firms one may act for, when there are several."""
+    """Return the firms that the user can switch between; empty if there are fewer than two."""
     if len(firms) < 2:
         return []
     return [
@@ -72,7 +81,9 @@ def firms_to_choose(firms: Sequence[FirmMembership]) -> list[ActingChoice]:
 
 
 def utilities_to_choose(posts: Sequence[Staff]) -> list[ActingChoice]:
-    """The utilities one works at, when there are several."""
+    """Return the utilities that a staff member can switch between; empty if there are fewer than
+    two.
+    """
     if len(posts) < 2:
         return []
     return [ActingChoice(firm_id="", utility=post.utility, name="") for post in posts]
@@ -89,7 +100,9 @@ def _person(person: Person, session: Acts) -> dict[str, Any]:
 
 
 def _firm(work: Work, known: FirmAtUtility, orgnr: str) -> dict[str, Any]:
-    """With the codes that are verified at the utility and valid today."""
+    """Return the actor's firm fields, including the qualifications that are verified and valid
+    today.
+    """
     codes = qualifications.valid_codes(work.session, known.firm_id, known.utility, clock.today())
     return {
         "firm_id": known.firm_id,

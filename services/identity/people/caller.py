@@ -1,11 +1,13 @@
-"""What the caller has proven in their session: a factor lately, and a mobile that is not brand new.
+"""Checks on the caller's session: recent step-up, account ownership and the hold after a mobile
+change.
 
-An operation that adds or removes a way in, moves a number, gives somebody a role or makes a key
-calls `ensure_stepped_up(work)`, and `ensure_not_on_hold(work)` where a thief with a fresh mobile
-could do lasting harm. The portals lead a person through the step-up and back by themselves.
+An operation that adds or removes a login factor, changes a mobile number, grants a role or creates
+a key calls `ensure_stepped_up(work)`. It also calls `ensure_not_on_hold(work)` if an attacker who
+has just enrolled a mobile could do lasting harm. The portals handle the step-up redirect
+automatically.
 
-What a utility's own login proves counts at that utility alone: an account may be used at others.
-So what is the person's own calls `ensure_owner(work)`, and a way in is changed after
+An SSO login is trusted only at its own utility, while the account may be used at others. Operations
+on the account itself therefore call `ensure_owner(work)`, and changes to login factors call
 `ensure_stepped_up(work, as_owner=True)`.
 """
 
@@ -20,16 +22,17 @@ from services.identity.store import people
 
 
 def own_session(work: Work) -> LoginSession:
-    """The caller's session, locked. Raises SessionEnded."""
+    """Lock and return the caller's session. Raises SessionEnded."""
     actor = work.actor
     return sessions.lock(work.session, actor.user_id, actor.session_id, work.now)
 
 
 def ensure_stepped_up(work: Work, *, as_owner: bool = False) -> None:
-    """The caller gave a second factor in this session within ten minutes. Raises StepUpNeeded.
+    """Raise StepUpNeeded unless the caller gave a second factor in this session in the last ten
+    minutes.
 
-    `as_owner`: one of their own, not at a utility's login. A machine's key has no session, so it
-    never passes.
+    With `as_owner`, it must be one of the account's own factors rather than the SSO provider's. An
+    API key has no session, so it never passes.
     """
     session = _find_session(work)
     if (
@@ -41,9 +44,9 @@ def ensure_stepped_up(work: Work, *, as_owner: bool = False) -> None:
 
 
 def ensure_owner(work: Work) -> None:
-    """Not a utility's login alone says that the caller owns the account. Raises StepUpNeeded.
+    """Raise StepUpNeeded if only an SSO login shows that the caller owns the account.
 
-    An account without any factor of its own was made by that login, and nobody else has used it.
+    An account with no factors of its own passes, since it was created by SSO and has no other user.
     """
     session = _find_session(work)
     if (
@@ -55,16 +58,16 @@ def ensure_owner(work: Work) -> None:
 
 
 def vouching_utility(work: Work) -> str:
-    """The utility whose login alone proves the caller, who sees and ends only what came by it.
+    """Return the utility whose SSO login alone authenticated the caller, or an empty string.
 
-    Empty for everybody else.
+    Such a caller can see and end only the sessions opened through that provider.
     """
     session = _find_session(work)
     return session.vouched_by if session and _only_vouched_for(session) else ""
 
 
 def ensure_not_on_hold(work: Work) -> None:
-    """The caller's mobile has been theirs for a day. Raises OnHold with `until`."""
+    """Raise OnHold, with `until`, if the caller's mobile number changed in the last 24 hours."""
     until = people.get(work.session, work.actor.user_id).held_until
     if until is not None and work.now < until:
         raise OnHold(until=until.isoformat())

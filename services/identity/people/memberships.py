@@ -1,4 +1,4 @@
-"""Where a person has a place, and where a session may act: asked wherever one comes in or moves."""
+"""Lookup of the firm memberships and staff positions that a session may use."""
 
 from __future__ import annotations
 
@@ -19,14 +19,17 @@ from services.identity.store import invitations, people
 
 @dataclass(frozen=True)
 class Places:
-    """A person's firms, and the posts a session may act in."""
+    """The firm memberships and staff positions available to a session."""
 
     firms: Sequence[people.FirmMembership]
     posts: Sequence[Staff]
 
 
 def open_posts(work: Work, person_id: str, vouched_by: str) -> list[Staff]:
-    """The posts open to a session of a utility's own login, or of a password when it is empty."""
+    """Return the staff positions that a session may use.
+
+    `vouched_by` is its SSO utility, or empty.
+    """
     given = provider_logins.utilities_of(work.session, person_id)
     return [
         post
@@ -36,15 +39,15 @@ def open_posts(work: Work, person_id: str, vouched_by: str) -> list[Staff]:
 
 
 def open_places(work: Work, person_id: str, vouched_by: str) -> Places:
-    """The same with the firms, which are no utility's to see by its login."""
+    """Return the memberships that a session may use. An SSO session gets no firms."""
     firms = [] if vouched_by else people.firms_of(work.session, person_id)
     return Places(firms, open_posts(work, person_id, vouched_by))
 
 
 def may_use_portal(work: Work, person: Person, portal: Portal, *, vouched_by: str = "") -> bool:
-    """Firms' people use the contractor portal, staff the operator portal; so do those invited.
+    """Return whether an active person has a membership or open invitation for this portal.
 
-    `vouched_by` is the utility whose own login was used, empty for a password.
+    `vouched_by` is the utility whose SSO was used, or empty for a password login.
     """
     if not person.active:
         return False
@@ -59,7 +62,7 @@ def may_use_portal(work: Work, person: Person, portal: Portal, *, vouched_by: st
 
 
 def person_view(person: Person, places: Places, acting: Acting) -> PersonView:
-    """A person for that person: all their firms, and the roles of the post they act in."""
+    """Build a user's own profile, with their firms and their staff roles at the current utility."""
     return PersonView(
         person_id=person.person_id,
         name=person.name,
@@ -86,7 +89,7 @@ def person_view(person: Person, places: Places, acting: Acting) -> PersonView:
 def opened_session(
     work: Work, session: LoginSession, person: Person, secret: str, *, known_as: str = ""
 ) -> OpenedSession:
-    """The session as the gateway is told, once, with its secret."""
+    """Build the response that gives the gateway a session and its new secret."""
     places = open_places(work, person.person_id, session.vouched_by)
     return OpenedSession(
         secret=secret,

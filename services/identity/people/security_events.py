@@ -1,4 +1,4 @@
-"""From an entry of the audit trail to a tag its owner can make sense of."""
+"""Conversion of audit log entries to the security events shown to an account's owner."""
 
 from __future__ import annotations
 
@@ -29,7 +29,7 @@ _TAGS: dict[type[Event], str] = {
     MobileEnrolled: "mobile_changed",
     RecoveryCodeUsed: "recovery_code_used",
 }
-"""Events that are one tag."""
+"""Event types that always map to the same security tag."""
 _BY_FACT: dict[type[Event], tuple[str, dict[str, str]]] = {
     SessionEnded: (
         "why",
@@ -56,15 +56,18 @@ _BY_FACT: dict[type[Event], tuple[str, dict[str, str]]] = {
         },
     ),
 }
-"""Events whose tag follows from a fact; other facts of them are not shown (an idle logout)."""
+"""Event types whose tag depends on a field.
+
+Unlisted values, such as an idle logout, are not shown.
+"""
 _ONE = {event.type_name(): tag for event, tag in _TAGS.items()}
 _SEVERAL = {event.type_name(): rule for event, rule in _BY_FACT.items()}
 AUDITED = frozenset({*_ONE, *_SEVERAL})
-"""The audit tags to read."""
+"""The audit log tags that can yield a security event."""
 
 
 def security_event(entry: Audit) -> SecurityEvent | None:
-    """The entry as its owner reads it; None for what is not for showing."""
+    """Convert an audit log entry to a security event, or return None if it is not shown."""
     tag = _ONE.get(entry.tag) or _told_by_fact(entry)
     if tag is None:
         return None

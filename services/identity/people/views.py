@@ -1,4 +1,4 @@
-"""What several operations show and publish of people, utilities and qualifications."""
+"""Shared builders of views and events for people, utilities and qualifications."""
 
 from __future__ import annotations
 
@@ -25,7 +25,7 @@ Q = TypeVar("Q", bound=QualificationEvent)
 
 
 def user_row(place: Place) -> UserRow:
-    """Somebody in a firm."""
+    """Build a firm user's row for the administration list."""
     person = place.person
     return UserRow(
         person_id=person.person_id,
@@ -43,7 +43,7 @@ def user_row(place: Place) -> UserRow:
 
 
 def staff_row(post: Post) -> StaffRow:
-    """Somebody of the staff."""
+    """Build a staff member's row for the administration list."""
     person = post.person
     return StaffRow(
         person_id=person.person_id,
@@ -59,7 +59,7 @@ def staff_row(post: Post) -> StaffRow:
 
 
 def next_cursor(found: Sequence[Place | Post], shown: Sequence[Place | Post]) -> str | None:
-    """After the last row shown, when more were found."""
+    """Return the cursor for the next page, or None if this is the last page."""
     if len(found) == len(shown):
         return None
     last = shown[-1]
@@ -68,7 +68,9 @@ def next_cursor(found: Sequence[Place | Post], shown: Sequence[Place | Post]) ->
 
 
 def warnings_of(email: str, *, mobile_shared: bool = False) -> list[AccountWarning]:
-    """What whoever invites, or registers, should look at once more."""
+    """Return the warnings to show when inviting or registering: shared mailbox, mobile already in
+    use.
+    """
     warnings: list[AccountWarning] = []
     if is_shared(email):
         warnings.append("shared_mailbox")
@@ -78,17 +80,21 @@ def warnings_of(email: str, *, mobile_shared: bool = False) -> list[AccountWarni
 
 
 def configured_view(utility: Utility) -> UtilityView:
-    """The utility as a file says."""
+    """Build the view of a utility as configured, without the overrides set in the portal."""
     return UtilityView.model_validate(utility, from_attributes=True)
 
 
 def configured_columns(view: UtilityView) -> dict[str, Any]:
-    """What the table has of it: a logo is set in the portal, and the version is no fact."""
+    """Return a utility view's column values, omitting the logo (set in the portal) and the derived
+    version.
+    """
     return view.model_dump(mode="json", exclude={"logo", "version"})
 
 
 def utility_view(utility: Utility) -> UtilityView:
-    """As everybody reads it: what was chosen in the portal counts before the file."""
+    """Build the effective view of a utility, where values set in the portal override configured
+    ones.
+    """
     view = configured_view(utility).model_copy(update={"logo": name_of(utility.logo_picture)})
     if utility.chosen_duty_phone is not None:
         view = view.model_copy(update={"duty_phone": utility.chosen_duty_phone})
@@ -99,7 +105,7 @@ def utility_view(utility: Utility) -> UtilityView:
 
 
 def utility_configured(utility: Utility) -> UtilityConfigured:
-    """What other services are told of it."""
+    """Build the `UtilityConfigured` event from a utility's effective configuration."""
     view = utility_view(utility)
     return UtilityConfigured(
         utility_id=view.utility,
@@ -119,7 +125,7 @@ def _state(person: Person, locked_at: datetime | None) -> UserState:
 
 
 def qualification_event(event: type[Q], row: Qualification, firm: FirmAtUtility, **facts: Any) -> Q:
-    """Which qualification, whose, and where the firm reads its mail."""
+    """Build a qualification event with the firm's name, email address and language."""
     return event(
         firm_id=row.firm_id,
         firm_name=firm.name,

@@ -1,4 +1,4 @@
-"""Practices: utilities in which one person plays both sides."""
+"""Database table for practice sandboxes."""
 
 from __future__ import annotations
 
@@ -11,8 +11,10 @@ from services.identity.model.base import Base
 
 
 class Practice(Base):
-    """Somebody's practice. Its people and firms are made up, and have nothing of their owner's
-    account: no address, number, password or place.
+    """A user's practice sandbox.
+
+    Its people and firms are fictional and share no address, number, password or membership with the
+    owner's account.
     """
 
     __tablename__ = "practice"
@@ -29,12 +31,12 @@ class Practice(Base):
     utility: Mapped[str] = mapped_column(ForeignKey("utility.utility"), primary_key=True)
     owner_id: Mapped[str] = mapped_column(ForeignKey("person.person_id"))
     came_from: Mapped[str]
-    """The utility its owner acted at, whose administrators may end it."""
+    """The utility that the owner came from, whose administrators may end the sandbox."""
     firm_name: Mapped[str]
-    """What the firm is called that they play for."""
+    """Name of the fictional firm that the owner acts for."""
     player_id: Mapped[str] = mapped_column(ForeignKey("person.person_id"))
-    """Its owner, as they are there."""
+    """The fictional account that the owner uses inside the sandbox."""
     colleague_id: Mapped[str] = mapped_column(ForeignKey("person.person_id"))
     began_at: Mapped[datetime]
     ended_at: Mapped[datetime | None]
-    """Nobody enters it any more; an hour later it is erased."""
+    """When the sandbox was closed. It is erased an hour later."""

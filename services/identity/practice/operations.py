@@ -1,4 +1,4 @@
-"""Practising both sides of a case."""
+"""RPC operations for practice sandboxes."""
 
 from __future__ import annotations
 
@@ -21,9 +21,10 @@ from services.identity.store import people, utilities
 
 
 def open_practice(request: OpenPractice, work: Work) -> PracticeDoor:
-    """The way into the caller's practice, from a utility or from the other side of it.
+    """Return a login ticket for the caller's practice sandbox, creating the sandbox if needed.
 
-    It begins when there is none. Raises NoTraining, TooManyPractices; then the old one goes on.
+    Also called from inside the sandbox to switch sides. Raises NoTraining and TooManyPractices,
+    which leave the existing sandbox running.
     """
     actor, session = work.actor, work.session
     inside = is_practice(actor.utility)
@@ -48,20 +49,23 @@ def open_practice(request: OpenPractice, work: Work) -> PracticeDoor:
 
 
 def enter_practice(request: EnterPractice, work: Work) -> OpenedSession:
-    """A session of somebody made up, at their practice alone. Raises LoginExpired."""
+    """Exchange a ticket for a session as a fictional user of the sandbox. Raises LoginExpired."""
     login = PendingLogin.resume(work, request.ticket, "practice")
     return login.open_session(request.caller, "practice")
 
 
 def count_practices(request: CountPractices, work: Work) -> PracticeCount:
-    """Of those who came from the utility. Raises RoleMissing."""
+    """Count the active practice sandboxes of this utility's users. Raises RoleMissing."""
     del request
     ensure_administrator(work.actor)
     return PracticeCount(count=store.count(work.session, work.actor.utility))
 
 
 def end_practices(request: EndPractices, work: Work) -> PracticeCount:
-    """All of those who came from the utility; they are erased soon. Raises RoleMissing."""
+    """End all practice sandboxes of this utility's users; they are erased later.
+
+    Raises RoleMissing.
+    """
     del request
     ensure_administrator(work.actor)
     ended = store.lock_going_on(work.session, came_from=work.actor.utility)

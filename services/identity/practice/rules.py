@@ -1,4 +1,4 @@
-"""Who is who in a practice, and how long it lasts."""
+"""Fictional people and firms, limits and lifetimes of practice sandboxes."""
 
 from __future__ import annotations
 
@@ -9,29 +9,30 @@ from services.identity.contract.types.enums import StaffRole
 
 TICKET = timedelta(minutes=1)
 ERASED_AFTER = timedelta(hours=1)
-"""By then all that was under way in it has come to rest."""
+"""Delay between ending and erasing a sandbox, so that in-flight events can finish."""
 ENDS_AT_HOUR = 3
 MOST_BEGUN, WITHIN = 10, timedelta(hours=1)
-"""By one person. Each is some twenty cases that others wait behind; what ended stays known for as
-long as it counts (`ERASED_AFTER`).
+"""Rate limit on new sandboxes per user, since each queues about twenty sample cases.
+
+Ended sandboxes are retained for the whole window (`ERASED_AFTER`), so they still count.
 """
 PLAYER_POST: tuple[StaffRole, ...] = ("approver", "caseworker", "duty_officer", "zone_operator")
 COLLEAGUE_POST: tuple[StaffRole, ...] = ("approver", "caseworker", "zone_operator")
 COLLEAGUE = "Siri Saksbehandler"
 OWN_FIRM = "Øvingsrør AS"
-"""Whom somebody without a firm plays for."""
+"""Name of the sandbox firm for a user who has no real firm."""
 NEIGHBOURS_FIRM, NEIGHBOUR = "Nabo Rør og Grøft AS", "Nils Nabo"
 TOWN = "Øvingsby"
 PROFESSIONS = ("entreprenor", "konsulent", "rorlegger")
-"""Every firm has them there, so that all case types can be tried."""
+"""Professions of every sandbox firm, so that all case types can be tried."""
 NOBODYS_SERIES = "+4742"
-"""No mobile number that begins so has been given to anybody: pages show them as links to ring."""
+"""Prefix of unassigned mobile numbers, used because pages show numbers as clickable links."""
 MARK = "ØVELSE"
-"""Begins the name of a practice's utility, which stands on each of its letters and messages."""
+"""Prefix of a sandbox utility's name, which appears on all its letters and messages."""
 
 
 def last_night(now: datetime) -> datetime:
-    """When practices ended last: each lasts until the night."""
+    """Return the most recent nightly cutoff (03:00 in Oslo), at which sandboxes end."""
     local = now.astimezone(OSLO)
     ended = local.replace(hour=ENDS_AT_HOUR, minute=0, second=0, microsecond=0)
     return ended if ended <= local else ended - timedelta(days=1)

@@ -1,7 +1,7 @@
-"""A practice: a utility of its own with made-up people, where one person plays both sides.
+"""Creation and closing of practice sandboxes: separate utilities with fictional people and firms.
 
-Its people are accounts like others, but lead nowhere: they have no password, and nothing that is
-done as them touches the account of whoever practises.
+The fictional accounts have no password, and nothing done with them affects the owner's real
+account.
 """
 
 from __future__ import annotations
@@ -34,7 +34,7 @@ from services.identity.store import firms, people, utilities
 def begin(
     work: Work, owner: Person, came_from: str, firm_name: str
 ) -> tuple[Practice, PracticeCast]:
-    """A new one for somebody who has none. Raises NoTraining, TooManyPractices."""
+    """Create a sandbox for a user who has none. Raises NoTraining, TooManyPractices."""
     _ensure_not_too_many(work, owner)
     code = practice_code(utilities.get_training(work.session).utility, new_id())
     there = replace(work, actor=Actor.system("identity", code))
@@ -72,7 +72,7 @@ def _ensure_not_too_many(work: Work, owner: Person) -> None:
 
 
 def end(work: Work, practice: Practice) -> None:
-    """Nobody is in it any more, and nobody comes back."""
+    """Close a sandbox and end all its sessions."""
     practice.ended_at = work.now
     there = replace(work, actor=Actor.system("identity", practice.utility))
     for person in store.people_in(work.session, practice):
@@ -80,7 +80,9 @@ def end(work: Work, practice: Practice) -> None:
 
 
 def _make_utility(work: Work, code: str) -> None:
-    """As the one for training is, under a name that says on every letter what it is."""
+    """Create the sandbox's utility as a copy of the training utility, with a name marked as
+    practice.
+    """
     training = configured_view(utilities.get_training(work.session))
     said = configured_columns(training)
     said |= {"utility": code, "name": f"{rules.MARK} {training.name}"}
@@ -91,7 +93,7 @@ def _make_utility(work: Work, code: str) -> None:
 
 
 def _take_in(work: Work, name: str) -> FirmRecord:
-    """An approved firm under a number that no register knows."""
+    """Create an approved fictional firm with a test organisation number."""
     profile: dict[str, Any] = {
         "name": name,
         "municipality": rules.TOWN,
@@ -104,7 +106,9 @@ def _take_in(work: Work, name: str) -> FirmRecord:
 
 
 def _free_orgnr(work: Work) -> str:
-    """In the register's range for tests, which begins with a 3; nobody has it yet."""
+    """Generate an unused organisation number in Enhetsregisteret's test range, which starts with
+    3.
+    """
     while True:
         digits = f"3{secrets.randbelow(10**8):08d}"
         try:
@@ -122,7 +126,9 @@ def _make_person(
     post: Sequence[StaffRole],
     language: Language = "nb",
 ) -> Person:
-    """Somebody without a password, at an address and a number that reach nobody."""
+    """Create a fictional person with no password and an unreachable email address and mobile
+    number.
+    """
     utility, session = work.actor.utility, work.session
     person = people.create(
         session,

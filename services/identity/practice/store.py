@@ -1,4 +1,4 @@
-"""Practices, and all that is in them."""
+"""Queries for practice sandboxes and their contents."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ MOST_AT_ONCE = 10
 
 
 def lock_of(session: Session, owner_id: str) -> Practice | None:
-    """The one somebody has now."""
+    """Lock and return a user's active sandbox, or None."""
     return session.scalars(
         select(Practice)
         .where(Practice.owner_id == owner_id, Practice.ended_at.is_(None))
@@ -27,12 +27,14 @@ def lock_of(session: Session, owner_id: str) -> Practice | None:
 
 
 def owner_of(session: Session, utility: str) -> str:
-    """Whose practice it is."""
+    """Return the id of the user who owns the sandbox utility."""
     return session.get_one(Practice, utility).owner_id
 
 
 def list_begun(session: Session, owner_id: str, *, since: datetime) -> Sequence[datetime]:
-    """When somebody began theirs, those that have ended too; the earliest first."""
+    """Return the start times of a user's sandboxes after `since`, including ended ones, earliest
+    first.
+    """
     begun = select(Practice.began_at).where(
         Practice.owner_id == owner_id, Practice.began_at > since
     )
@@ -40,7 +42,7 @@ def list_begun(session: Session, owner_id: str, *, since: datetime) -> Sequence[
 
 
 def count(session: Session, came_from: str) -> int:
-    """How many go on, of those who came from the utility."""
+    """Count the active sandboxes of users from the utility `came_from`."""
     going_on = Practice.came_from == came_from, Practice.ended_at.is_(None)
     return session.scalar(select(func.count()).select_from(Practice).where(*going_on)) or 0
 
@@ -48,7 +50,9 @@ def count(session: Session, came_from: str) -> int:
 def lock_going_on(
     session: Session, *, came_from: str = "", begun_before: datetime | None = None
 ) -> Sequence[Practice]:
-    """Those that go on: all who came from a utility, or a handful of those that began earlier."""
+    """Lock and return active sandboxes: all from one utility, or a batch started before
+    `begun_before`.
+    """
     query = select(Practice).where(Practice.ended_at.is_(None)).with_for_update(skip_locked=True)
     if came_from:
         query = query.where(Practice.came_from == came_from)
@@ -58,7 +62,7 @@ def lock_going_on(
 
 
 def lock_ended(session: Session, before: datetime) -> Practice | None:
-    """One that ended before the instant."""
+    """Lock and return the oldest sandbox that ended before `before`, or None."""
     return session.scalars(
         select(Practice)
         .where(Practice.ended_at < before)
@@ -69,7 +73,7 @@ def lock_ended(session: Session, before: datetime) -> Practice | None:
 
 
 def people_in(session: Session, practice: Practice) -> list[Person]:
-    """Everybody made up for it."""
+    """Return the fictional people of a sandbox."""
     places = (
         select(table.person_id).where(table.utility == practice.utility)
         for table in (Membership, Staff)
@@ -78,6 +82,6 @@ def people_in(session: Session, practice: Practice) -> list[Person]:
 
 
 def erase(session: Session, utility: str, people: Sequence[str]) -> None:
-    """The utility with its firms and its people."""
+    """Delete a sandbox's utility with its firms and people."""
     firms = session.scalars(select(FirmAtUtility.firm_id).where(FirmAtUtility.utility == utility))
     erase_practice(session, Base.metadata, utility, firm_id=firms.all(), person_id=people)

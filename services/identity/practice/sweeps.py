@@ -1,4 +1,4 @@
-"""Periodic tasks of practice sessions."""
+"""Periodic tasks for practice sandboxes."""
 
 from __future__ import annotations
 
@@ -10,7 +10,7 @@ from services.identity.practice.rules import ERASED_AFTER, last_night
 
 
 def end_yesterdays_practices(work: Work) -> int:
-    """Each lasts until the night; how many ended."""
+    """End sandboxes started before last night's cutoff; return the count."""
     left = store.lock_going_on(work.session, begun_before=last_night(work.now))
     for each in left:
         sandbox.end(work, each)
@@ -18,7 +18,9 @@ def end_yesterdays_practices(work: Work) -> int:
 
 
 def erase_ended_practices(work: Work) -> int:
-    """One that ended a while ago, here and in every service; returns 1 when there was one."""
+    """Erase one sandbox that ended over an hour ago, in all services; return 1, or 0 if none is
+    due.
+    """
     ended = store.lock_ended(work.session, work.now - ERASED_AFTER)
     if ended is None:
         return 0

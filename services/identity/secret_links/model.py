@@ -1,4 +1,4 @@
-"""Screens that show the duty centre's board."""
+"""Database table for wall displays, which show the duty centre's board."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ from services.identity.model.base import Base
 
 
 class Screen(Base):
-    """One on a wall, that nobody logs in on; a hash of the secret in its address."""
+    """A wall display that authenticates with a secret URL. Only the secret's hash is stored."""
 
     __tablename__ = "screen"
     __table_args__ = (
@@ -28,7 +28,7 @@ class Screen(Base):
     seen_at: Mapped[datetime | None]
 
     def view(self) -> ScreenView:
-        """Without its secret, which nobody here knows."""
+        """Build the view of the wall display, which omits the secret."""
         return ScreenView(
             screen_id=self.screen_id, name=self.name, made_at=self.made_at, seen_at=self.seen_at
         )

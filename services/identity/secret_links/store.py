@@ -1,4 +1,4 @@
-"""Screens that show the duty centre's board."""
+"""Queries for wall displays."""
 
 from __future__ import annotations
 
@@ -13,18 +13,18 @@ from services.identity.secret_links.model import Screen
 
 
 def secret_hash(secret: str) -> str:
-    """What is kept of an address."""
+    """Return the hash under which a wall display's secret is stored."""
     return keyed_hash("screen", secret)
 
 
 def list_of(session: Session, utility: str) -> Sequence[Screen]:
-    """A utility's, by name."""
+    """Return a utility's wall displays, ordered by name."""
     found = select(Screen).where(Screen.utility == utility)
     return session.scalars(found.order_by(Screen.name, Screen.screen_id)).all()
 
 
 def get_by_secret(session: Session, secret: str, utility: str) -> Screen:
-    """Raises ScreenNotFound, also for another utility's."""
+    """Return the utility's wall display with this secret. Raises ScreenNotFound."""
     known = select(Screen).where(Screen.secret_hash == secret_hash(secret))
     screen = session.scalars(known.where(Screen.utility == utility)).one_or_none()
     if screen is None:

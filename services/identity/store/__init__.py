@@ -1,1 +1,1 @@
-"""What identity keeps, table by table, and its two windows to the outside: hashes and register."""
+"""Database queries shared by identity's features, with rate limiting and password hashing."""

@@ -1,4 +1,4 @@
-"""Addresses at which calendar programs read what waits."""
+"""Queries for secret calendar feed URLs."""
 
 from __future__ import annotations
 
@@ -16,12 +16,12 @@ from services.identity.model.people import CalendarAddress, Person
 
 
 def secret_hash(secret: str) -> str:
-    """What is kept of an address."""
+    """Return the hash under which a calendar feed's secret is stored."""
     return keyed_hash("calendar", secret)
 
 
 def list_own(work: Work) -> Sequence[CalendarAddress]:
-    """The caller's, where they act now; by zone."""
+    """Return the caller's calendar feed URLs for the current firm or utility, ordered by zone."""
     actor = work.actor
     return work.session.scalars(
         select(CalendarAddress)
@@ -36,7 +36,7 @@ def list_own(work: Work) -> Sequence[CalendarAddress]:
 
 
 def replace(work: Work, *, zone: str, secret: str) -> CalendarAddress:
-    """The caller's address for a calendar: the only one they have for it from now on."""
+    """Create the caller's feed URL for a calendar, replacing any existing one."""
     actor = work.actor
     for former in list_own(work):
         if former.zone == zone:
@@ -57,7 +57,10 @@ def replace(work: Work, *, zone: str, secret: str) -> CalendarAddress:
 
 
 def get_by_secret(session: Session, secret: str, portal: Portal) -> tuple[CalendarAddress, Person]:
-    """The address and whose it is, on that portal. Raises CalendarAddressNotFound."""
+    """Return the portal's calendar feed with this secret, and its owner.
+
+    Raises CalendarAddressNotFound.
+    """
     row = session.execute(
         select(CalendarAddress, Person)
         .join(Person, Person.person_id == CalendarAddress.person_id)
@@ -73,7 +76,7 @@ def get_by_secret(session: Session, secret: str, portal: Portal) -> tuple[Calend
 
 
 def end_at(session: Session, person_id: str, utility: str, firm_id: str) -> None:
-    """Somebody has left the firm, or the utility when none is named."""
+    """Delete a person's calendar feeds for a firm, or their staff feeds if `firm_id` is empty."""
     session.execute(
         delete(CalendarAddress).where(
             CalendarAddress.person_id == person_id,

@@ -1,4 +1,4 @@
-"""Firms, and what each utility knows of them."""
+"""Queries for firms and their per-utility records."""
 
 from __future__ import annotations
 
@@ -34,13 +34,15 @@ REMINDED_EVERY = timedelta(days=30)
 REMINDER_GOOD = timedelta(days=60)
 MOST_REMINDED = 50
 MOVED_TABLES = (ApiKey, Invitation, Qualification)
-"""What a firm has besides people; each row has `firm_id` and `utility`."""
+"""Tables whose rows move to the surviving firm in a merge. Each has `firm_id` and `utility`."""
 ENDED_TABLES = (AddressChange, AddressBounce)
-"""What belongs to addresses that are no longer used."""
+"""Tables whose rows are deleted in a merge, since the merged firm's addresses are no longer
+used.
+"""
 
 
 def lock_by_orgnr(session: Session, orgnr: str) -> Firm:
-    """The firm of that number, made when it is new; locked, so that one request at a time wins."""
+    """Lock and return the firm with this organisation number, creating it if necessary."""
     session.execute(
         insert(Firm)
         .values(firm_id=new_id(), orgnr=orgnr, revision=0, address="")
@@ -55,17 +57,17 @@ def lock_by_orgnr(session: Session, orgnr: str) -> Firm:
 
 
 def find(session: Session, firm_id: str, utility: str) -> FirmAtUtility | None:
-    """What the utility knows of the firm."""
+    """Return the firm's record at the utility, or None."""
     return session.get(FirmAtUtility, (firm_id, utility))
 
 
 def find_by_orgnr(session: Session, orgnr: str) -> Firm | None:
-    """The firm of that number, at whichever utility."""
+    """Return the firm with this organisation number at any utility, or None."""
     return session.scalar(select(Firm).where(Firm.orgnr == orgnr))
 
 
 def id_of(session: Session, orgnr: str, utility: str) -> str | None:
-    """The firm known at the utility by that number."""
+    """Return the id of the utility's firm with this organisation number, or None."""
     return session.scalar(
         select(FirmAtUtility.firm_id)
         .join(Firm, Firm.firm_id == FirmAtUtility.firm_id)
@@ -74,7 +76,7 @@ def id_of(session: Session, orgnr: str, utility: str) -> str | None:
 
 
 def status_of(session: Session, orgnr: str, utility: str) -> FirmStatus | None:
-    """The firm's status at the utility, by its number."""
+    """Return the status at the utility of the firm with this organisation number, or None."""
     return session.scalar(
         select(FirmAtUtility.status)
         .join(Firm, Firm.firm_id == FirmAtUtility.firm_id)
@@ -83,7 +85,7 @@ def status_of(session: Session, orgnr: str, utility: str) -> FirmStatus | None:
 
 
 def get(session: Session, firm_id: str, utility: str, *, lock: bool = False) -> Row:
-    """The firm at this utility. Raises FirmNotFound."""
+    """Return a firm and its record at the utility, optionally locked. Raises FirmNotFound."""
     query = (
         select(Firm, FirmAtUtility)
         .join(FirmAtUtility, FirmAtUtility.firm_id == Firm.firm_id)
@@ -98,7 +100,7 @@ def get(session: Session, firm_id: str, utility: str, *, lock: bool = False) -> 
 
 
 def at_every_utility(session: Session, firm_id: str, *, lock: bool = False) -> list[FirmAtUtility]:
-    """What each utility knows of the firm."""
+    """Return the firm's records at all utilities, optionally locked."""
     query = (
         select(FirmAtUtility)
         .where(FirmAtUtility.firm_id == firm_id)
@@ -111,7 +113,7 @@ def at_every_utility(session: Session, firm_id: str, *, lock: bool = False) -> l
 
 @dataclass(frozen=True)
 class Wanted:
-    """What the registrar's list is narrowed to."""
+    """Filters for the registrar's list of firms."""
 
     status: str | None = None
     q: str = ""
@@ -126,7 +128,9 @@ def page(
     after: tuple[datetime, str] | None,
     limit: int,
 ) -> list[Row]:
-    """The utility's firms, who asked first comes first; `after` is the key of the last one seen."""
+    """Return a page of the utility's firms, oldest application first, after the sort key
+    `after`.
+    """
     query = (
         select(Firm, FirmAtUtility)
         .join(FirmAtUtility, FirmAtUtility.firm_id == Firm.firm_id)
@@ -157,10 +161,11 @@ def page(
 
 
 def next_unchecked(session: Session, at: datetime, *, skip: list[str]) -> str | None:
-    """A firm to ask the register about: those never asked about first, then the oldest.
+    """Return the next organisation number to look up in Enhetsregisteret: unchecked first, then
+    oldest.
 
-    One that waits is checked daily, one that is in before its answer is forgotten. Of the firms of
-    practices no register knows.
+    Pending firms are rechecked daily, and admitted firms before their cached lookup is deleted.
+    Firms in practice sandboxes are skipped.
     """
     waits = FirmAtUtility.status == "waiting"
     lives = FirmAtUtility.status.in_(("waiting", "approved", "suspended"))
@@ -181,7 +186,9 @@ def next_unchecked(session: Session, at: datetime, *, skip: list[str]) -> str | 
 
 
 def lock_unconfirmed(session: Session, at: datetime) -> list[Row]:
-    """Firms that have not looked at their profile for a year, nor been asked to lately."""
+    """Lock and return approved firms that have not confirmed their profile for a year and are due a
+    reminder.
+    """
     rows = session.execute(
         select(Firm, FirmAtUtility)
         .join(FirmAtUtility, FirmAtUtility.firm_id == Firm.firm_id)
@@ -198,7 +205,9 @@ def lock_unconfirmed(session: Session, at: datetime) -> list[Row]:
 
 
 def hand_over(session: Session, gone: FirmAtUtility, into: FirmAtUtility) -> list[str]:
-    """Everything moves, open sessions too; whose people they were is answered, in order."""
+    """Move users, sessions and related rows from one firm to another; return the moved users'
+    sorted ids.
+    """
     moved = _move_people(session, gone, into)
     here = {"firm_id": gone.firm_id, "utility": gone.utility}
     for table in MOVED_TABLES:
@@ -215,7 +224,10 @@ def hand_over(session: Session, gone: FirmAtUtility, into: FirmAtUtility) -> lis
 
 
 def _move_people(session: Session, gone: FirmAtUtility, into: FirmAtUtility) -> list[str]:
-    """Somebody of both has the roles of both; a lock in either stays."""
+    """Move memberships to the surviving firm.
+
+    A member of both gets both sets of roles and any lock.
+    """
     places = session.scalars(
         select(Membership)
         .filter_by(firm_id=gone.firm_id, utility=gone.utility)

@@ -1,4 +1,6 @@
-"""Failures of an account's factor, counted before the try by one conditional UPDATE."""
+"""Throttling of failed attempts per account and factor, counted up front by one conditional
+UPDATE.
+"""
 
 from __future__ import annotations
 
@@ -18,17 +20,19 @@ from services.identity.model.limits import Guard
 
 FORGOTTEN_AFTER = timedelta(days=90)
 PasswordGiven = Literal["password", "known-password", "own-password"]
-"""Where a password was given: in a browser that is new to the account, in one it knows, or by one
-who is logged in. Each is counted apart, so that strangers' guesses hold back strangers alone."""
+"""Where a password was entered: in a new browser, in a known browser, or in a logged-in session.
+
+Each has its own counter, so that an attacker's guesses do not lock out the owner.
+"""
 _TRY = text("SELECT pg_try_advisory_xact_lock(hashtextextended(:key, 0))")
 
 
 def claim(session: Session, subject: str, at: datetime, *, disables: bool = True) -> int | None:
-    """Count a try as failed until it is known better; None when it may not be made now.
+    """Count an attempt as failed in advance; return the consecutive failures, or None if throttled.
 
-    Answers how many have failed in a row, this one included. The row stays locked until the
-    transaction ends, so tries at one account go one by one. Without `disables` too many in a row
-    make the waits long and never stop the factor.
+    The count includes this attempt. The row stays locked until the transaction ends, which
+    serialises attempts on one account. If `disables` is false, repeated failures lengthen the delay
+    but never disable the factor.
     """
     most = waits.MOST_IN_ROW if disables else waits.MOST_IN_ROW - 1
     session.execute(
@@ -56,7 +60,7 @@ def claim(session: Session, subject: str, at: datetime, *, disables: bool = True
 
 
 def is_open(session: Session, subject: str, at: datetime) -> bool:
-    """Whether `claim` would let one try now; counts and locks nothing."""
+    """Return whether `claim` would allow an attempt now, without counting or locking."""
     closed = exists().where(Guard.subject == subject, ~_may_try(at))
     return not session.scalar(select(closed))
 
@@ -75,9 +79,9 @@ def _may_try(at: datetime) -> ColumnElement[bool]:
 
 @contextmanager
 def counted_try(session: Session, subject: str, at: datetime) -> Iterator[None]:
-    """Count a try as failed before it is made, and clear the count when it was right.
+    """Count the enclosed attempt as failed, and reset the count if it succeeds.
 
-    What was too old to be compared is no try. Raises TooManyTries.
+    An attempt with an expired code is not counted. Raises TooManyTries.
     """
     if claim(session, subject, at) is None:
         raise TooManyTries(retry_after=seconds_left(session, subject, at))
@@ -90,25 +94,27 @@ def counted_try(session: Session, subject: str, at: datetime) -> Iterator[None]:
 
 
 def password_subject(email: str, given: PasswordGiven = "password") -> str:
-    """What failed passwords count against: the address, known or not."""
+    """Return the throttling key for password attempts on an email address, whether or not it has an
+    account.
+    """
     return f"{given}:{keyed_hash('login-address', email.lower())}"
 
 
 def codes_of(person_id: str) -> str:
-    """What failed codes of an account count against, whether from SMS, an app or paper.
+    """Return the throttling key for an account's SMS, TOTP and recovery codes.
 
-    One count for all, so that a guesser does not get more tries by changing the method.
+    The methods share one counter, so switching method gives an attacker no extra attempts.
     """
     return f"code:{person_id}"
 
 
 def record_success(session: Session, subject: str, at: datetime) -> None:
-    """The try was right: nothing has failed in a row any more."""
+    """Reset the failure counters after a successful attempt."""
     _set(session, subject, in_row=0, in_window=0, not_before=func.least(Guard.not_before, at))
 
 
 def discard_try(session: Session, subject: str, at: datetime) -> None:
-    """Nothing was compared, so nothing failed."""
+    """Undo the count for an attempt in which nothing was compared."""
     _set(
         session,
         subject,
@@ -119,7 +125,9 @@ def discard_try(session: Session, subject: str, at: datetime) -> None:
 
 
 def seconds_left(session: Session, subject: str, at: datetime) -> int:
-    """How long until a try may be made; a day when the factor is disabled."""
+    """Return the seconds until the next attempt is allowed, or one day if the factor is
+    disabled.
+    """
     guard = session.scalars(select(Guard).where(Guard.subject == subject)).one()
     if guard.in_row >= waits.MOST_IN_ROW:
         return 24 * 3600
@@ -130,7 +138,7 @@ def seconds_left(session: Session, subject: str, at: datetime) -> int:
 
 
 def forget_quiet(session: Session, at: datetime) -> int:
-    """Erase counts nothing was added to for 90 days, unless they disable a factor."""
+    """Delete failure counters unused for 90 days, except those that disable a factor."""
     gone = (
         delete(Guard)
         .where(Guard.touched_at < at - FORGOTTEN_AFTER, Guard.in_row < waits.MOST_IN_ROW)
@@ -144,10 +152,10 @@ def _set(session: Session, subject: str, **values: object) -> None:
 
 
 def take_turn(session: Session, key: str) -> None:
-    """One at a time at a secret; who comes at the same moment is told so instead of waiting.
+    """Take an advisory lock on `key` until the transaction ends. Raises TooManyTries if it is
+    already held.
 
-    Guesses that queued for a row lock would hold the workers that log everybody else in. Held until
-    the transaction ends. Raises TooManyTries when another has the turn.
+    It does not wait, because guesses queued on a lock would tie up the workers that handle logins.
     """
     if not session.execute(_TRY, {"key": key}).scalar_one():
         raise TooManyTries(retry_after=1)

@@ -1,4 +1,4 @@
-"""Argon2id at m=46 MiB, t=1, p=1 (OWASP), outside the event loop, two at a time."""
+"""Password hashing with Argon2id (OWASP: m=46 MiB, t=1, p=1), off the event loop, two at a time."""
 
 from __future__ import annotations
 
@@ -10,16 +10,19 @@ from services.chassis.offload import outside
 
 _HASHER = PasswordHasher(memory_cost=47104, time_cost=1, parallelism=1)
 _NOBODY = _HASHER.hash(ids.secret())
-"""Compared with when there is no account, so that the work is the same."""
+"""Dummy hash that is verified when there is no account, so that timing is the same."""
 
 
 def hash_password(password: str) -> str:
-    """In PHC form. Raises Busy when too many wait."""
+    """Hash a password in PHC format. Raises Busy if the hashing queue is full."""
     return outside(_HASHER.hash, password)
 
 
 def matches(kept: str | None, password: str) -> bool:
-    """Whether it is the password; the same work when nothing is kept. Raises Busy."""
+    """Return whether the password matches the hash, taking the same time if there is none.
+
+    Raises Busy.
+    """
     right = outside(_verify, kept or _NOBODY, password)
     return right and kept is not None
 

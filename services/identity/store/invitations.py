@@ -1,4 +1,4 @@
-"""Invitations: found by the token in the mail, or by those who sent them."""
+"""Queries for invitations."""
 
 from __future__ import annotations
 
@@ -13,16 +13,16 @@ from services.identity.model.people import Invitation
 from services.identity.store import guards
 
 KEPT = timedelta(days=90)
-"""After it ended: so long it shows who was invited by whom."""
+"""Retention of expired invitations, as a record of who invited whom."""
 
 
 def token_hash(token: str) -> str:
-    """What is kept of the token in the link."""
+    """Return the hash under which an invitation token is stored."""
     return keyed_hash("invitation", token)
 
 
 def get_open(session: Session, token: str, at: datetime, *, lock: bool = True) -> Invitation:
-    """The open invitation of a link. Raises LinkExpired; with a lock also TooManyTries."""
+    """Return the open invitation for a token. Raises LinkExpired and, if locking, TooManyTries."""
     if lock:
         guards.take_turn(session, f"invitation:{token_hash(token)}")
     query = select(Invitation).where(Invitation.token_hash == token_hash(token), *_living(at))
@@ -37,7 +37,7 @@ def get_open(session: Session, token: str, at: datetime, *, lock: bool = True) -
 def lock(
     session: Session, invitation_id: str, utility: str, *, firm_id: str | None = None
 ) -> Invitation:
-    """One of the utility's, or of the firm's when one is named, locked.
+    """Lock and return an invitation at the utility, restricted to `firm_id` if given.
 
     Raises InvitationNotFound.
     """
@@ -57,7 +57,9 @@ def lock(
 def page(
     session: Session, utility: str, firm_id: str | None, *, before: str, limit: int
 ) -> list[Invitation]:
-    """Those to a firm, or to the staff, newest first; `before` is the id of the last one seen."""
+    """Return a page of a firm's or the staff's invitations, newest first, older than the id
+    `before`.
+    """
     place = Invitation.firm_id == firm_id if firm_id else Invitation.firm_id.is_(None)
     query = select(Invitation).where(Invitation.utility == utility, place)
     if before:
@@ -68,7 +70,7 @@ def page(
 def withdraw_to(
     session: Session, email: str, firm_id: str | None, utility: str, at: datetime
 ) -> list[str]:
-    """Withdraw what is open to the address for that place; which, is answered."""
+    """Withdraw open invitations of an address to a firm or to the staff; return their ids."""
     place = Invitation.firm_id == firm_id if firm_id else Invitation.firm_id.is_(None)
     to = func.lower(Invitation.email) == email.lower()
     return _withdraw(session, at, Invitation.utility == utility, place, to)
@@ -77,7 +79,9 @@ def withdraw_to(
 def withdraw_by(
     session: Session, person_id: str, firm_id: str | None, utility: str, at: datetime
 ) -> list[str]:
-    """Withdraw what is open from somebody who may not invite there any more."""
+    """Withdraw a person's open invitations to a firm or to the staff, as their sender; return the
+    ids.
+    """
     place = Invitation.firm_id == firm_id if firm_id else Invitation.firm_id.is_(None)
     return _withdraw(
         session, at, Invitation.utility == utility, place, Invitation.invited_by == person_id
@@ -85,27 +89,29 @@ def withdraw_by(
 
 
 def waits_for(session: Session, email: str, at: datetime, *, staff: bool) -> bool:
-    """Whether the address has an open invitation to a firm, or to a post."""
+    """Return whether the address has an open staff invitation or, if `staff` is false, firm
+    invitation.
+    """
     place = Invitation.firm_id.is_(None) if staff else Invitation.firm_id.is_not(None)
     to = func.lower(Invitation.email) == email.lower()
     return bool(session.scalar(select(exists().where(to, place, *_living(at)))))
 
 
 def mark_undelivered(session: Session, email: str, utility: str, at: datetime) -> None:
-    """No link that was sent to the address by then has arrived."""
+    """Mark open invitations that were sent to the address by `at` as bounced."""
     to = func.lower(Invitation.email) == email.lower()
     sent = Invitation.utility == utility, Invitation.sent_at <= at
     session.execute(update(Invitation).where(to, *sent, *_living(at)).values(undelivered_at=at))
 
 
 def forget_over(session: Session, at: datetime) -> int:
-    """Erase those long over."""
+    """Delete invitations that expired over 90 days ago."""
     gone = delete(Invitation).where(Invitation.expires_at < at - KEPT)
     return len(session.execute(gone.returning(Invitation.invitation_id)).all())
 
 
 def forget_half_joined(session: Session, at: datetime) -> int:
-    """Erase what somebody told of themselves who never proved their mobile."""
+    """Clear the unverified name, mobile and password from expired invitations."""
     half = (
         update(Invitation)
         .where(Invitation.expires_at < at, Invitation.name.is_not(None))

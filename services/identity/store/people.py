@@ -1,4 +1,4 @@
-"""People, their firms and their posts."""
+"""Queries for people, their firm memberships and their staff positions."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ from services.identity.model.people import Membership, Person, Staff
 
 @dataclass(frozen=True)
 class FirmMembership:
-    """A person's place in a firm at a utility."""
+    """A person's membership together with the firm's record and organisation number."""
 
     membership: Membership
     firm: FirmAtUtility
@@ -26,19 +26,19 @@ class FirmMembership:
 
 
 def find_by_email(session: Session, email: str) -> Person | None:
-    """Whose address it is, whatever its case."""
+    """Return the person with this email address, ignoring case, or None."""
     return session.scalars(
         select(Person).where(func.lower(Person.email) == email.lower())
     ).one_or_none()
 
 
 def get(session: Session, person_id: str) -> Person:
-    """A person known to exist."""
+    """Return a person who is known to exist."""
     return session.scalars(select(Person).where(Person.person_id == person_id)).one()
 
 
 def lock(session: Session, person_id: str) -> Person:
-    """The same, locked for a change and read afresh."""
+    """Reload and lock a person who is known to exist."""
     return session.scalars(
         select(Person)
         .where(Person.person_id == person_id)
@@ -58,7 +58,7 @@ def create(
     mobile: str | None = None,
     password: str | None = None,
 ) -> Person:
-    """A new account. A mobile given here has just been proven; `password` is its hash."""
+    """Create an account. `mobile` must already be verified, and `password` is a hash."""
     person = Person(
         person_id=person_id or new_id(),
         name=name,
@@ -78,7 +78,7 @@ def create(
 
 
 def firms_of(session: Session, person_id: str) -> list[FirmMembership]:
-    """Every firm at every utility where the person is not locked, in a steady order."""
+    """Return the person's unlocked firm memberships at all utilities, in a stable order."""
     rows = session.execute(
         select(Membership, FirmAtUtility, Firm.orgnr)
         .join(
@@ -94,13 +94,13 @@ def firms_of(session: Session, person_id: str) -> list[FirmMembership]:
 
 
 def is_blocked_in_firm(session: Session, person_id: str) -> bool:
-    """Whether some firm has locked the person out."""
+    """Return whether any firm has locked the person out."""
     blocked = exists().where(Membership.person_id == person_id, Membership.locked_at.is_not(None))
     return bool(session.scalar(select(blocked)))
 
 
 def posts_of(session: Session, person_id: str) -> Sequence[Staff]:
-    """Every post as staff where the person is not locked, by utility."""
+    """Return the person's unlocked staff positions, ordered by utility."""
     return session.scalars(
         select(Staff)
         .where(Staff.person_id == person_id, Staff.locked_at.is_(None))
@@ -109,14 +109,14 @@ def posts_of(session: Session, person_id: str) -> Sequence[Staff]:
 
 
 def roles_at(posts: Sequence[Staff], utility: str) -> list[str]:
-    """What somebody with these posts may do there."""
+    """Return the roles that these staff positions give at the utility."""
     return [role for post in posts if post.utility == utility for role in post.roles]
 
 
 def join_firm(
     session: Session, person_id: str, firm_id: str, utility: str, roles: Sequence[str]
 ) -> None:
-    """Give the person these roles in the firm at the utility, instead of what they had."""
+    """Create a firm membership with these roles, or replace the roles of an existing one."""
     session.execute(
         insert(Membership)
         .values(person_id=person_id, firm_id=firm_id, utility=utility, roles=list(roles))
@@ -127,7 +127,7 @@ def join_firm(
 
 
 def take_post(session: Session, person_id: str, utility: str, roles: Sequence[str]) -> None:
-    """Give the person these roles as staff of the utility, instead of what they had."""
+    """Create a staff position with these roles, or replace the roles of an existing one."""
     session.execute(
         insert(Staff)
         .values(person_id=person_id, utility=utility, roles=list(roles))
@@ -136,12 +136,12 @@ def take_post(session: Session, person_id: str, utility: str, roles: Sequence[st
 
 
 def leave_post(session: Session, person_id: str, utility: str) -> None:
-    """The person is no longer staff of the utility."""
+    """Delete the person's staff position at the utility."""
     session.execute(delete(Staff).where(Staff.person_id == person_id, Staff.utility == utility))
 
 
 def members(session: Session, firm_id: str, utility: str) -> list[tuple[Person, list[str]]]:
-    """The people of a firm at a utility, by name."""
+    """Return a firm's users at a utility with their roles, ordered by name."""
     rows = session.execute(
         select(Person, Membership.roles)
         .join(Membership, Membership.person_id == Person.person_id)
@@ -152,7 +152,7 @@ def members(session: Session, firm_id: str, utility: str) -> list[tuple[Person, 
 
 
 def dismiss_all(session: Session, firm_id: str, utility: str) -> list[str]:
-    """Take everybody out of a firm at a utility; whom, is answered."""
+    """Delete all of a firm's memberships at a utility; return the ids of the people removed."""
     return list(
         session.scalars(
             delete(Membership)

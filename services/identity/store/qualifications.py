@@ -1,4 +1,4 @@
-"""What firms have proven, by utility."""
+"""Queries for firms' qualifications."""
 
 from __future__ import annotations
 
@@ -17,19 +17,19 @@ MOST = 100
 
 
 def for_firm(session: Session, firm_id: str, utility: str) -> list[Row]:
-    """The firm's at the utility, newest first."""
+    """Return a firm's qualifications at the utility, newest first."""
     query = _with_firm().where(Qualification.firm_id == firm_id, Qualification.utility == utility)
     return _rows(session, query.order_by(Qualification.qualification_id.desc()))
 
 
 def waiting(session: Session, utility: str) -> list[Row]:
-    """What nobody has looked at yet, oldest first, at most a hundred."""
+    """Return up to 100 qualifications awaiting review, oldest first."""
     query = _with_firm().where(Qualification.utility == utility, Qualification.state == "waiting")
     return _rows(session, query.order_by(Qualification.qualification_id).limit(MOST))
 
 
 def lock(session: Session, qualification_id: str, utility: str, firm_id: str = "") -> Row:
-    """One of them, for a change. Raises QualificationNotFound."""
+    """Lock and return a qualification with its firm. Raises QualificationNotFound."""
     query = _with_firm().where(
         Qualification.qualification_id == qualification_id, Qualification.utility == utility
     )
@@ -42,7 +42,7 @@ def lock(session: Session, qualification_id: str, utility: str, firm_id: str = "
 
 
 def valid_codes(session: Session, firm_id: str, utility: str, today: date) -> frozenset[str]:
-    """What the firm holds at the utility today."""
+    """Return the types of the firm's verified, unexpired qualifications at the utility."""
     codes = session.scalars(
         select(Qualification.type).where(
             Qualification.firm_id == firm_id,
@@ -55,7 +55,9 @@ def valid_codes(session: Session, firm_id: str, utility: str, today: date) -> fr
 
 
 def lock_ending(session: Session, today: date) -> list[Row]:
-    """Verified ones that run out within the longest reminder and may not have had the shortest."""
+    """Lock and return verified qualifications that expire soon and have not had their final
+    reminder.
+    """
     query = _with_firm().where(
         Qualification.state == "verified",
         Qualification.expires_on.between(today, today + timedelta(days=max(REMINDERS))),

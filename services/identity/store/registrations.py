@@ -1,4 +1,4 @@
-"""Requests to get in that are not yet proven."""
+"""Queries for pending firm registrations."""
 
 from __future__ import annotations
 
@@ -14,9 +14,9 @@ from services.identity.store import guards
 
 
 def lock(session: Session, registration_id: str, at: datetime) -> Registration:
-    """The open request, locked. Raises RegistrationNotFound, also when it is too old.
+    """Lock and return an unexpired registration. Raises RegistrationNotFound.
 
-    Raises TooManyTries while another call is at the same registration.
+    Raises TooManyTries if a concurrent request is using the same registration.
     """
     guards.take_turn(session, f"registration:{registration_id}")
     found = session.scalars(
@@ -31,7 +31,7 @@ def lock(session: Session, registration_id: str, at: datetime) -> Registration:
 
 
 def get(session: Session, registration_id: str, at: datetime) -> Registration:
-    """The open request, to be looked at. Raises RegistrationNotFound."""
+    """Return an unexpired registration without locking it. Raises RegistrationNotFound."""
     found = session.get(Registration, registration_id)
     if found is None or found.expires_at <= at:
         raise RegistrationNotFound
@@ -39,11 +39,11 @@ def get(session: Session, registration_id: str, at: datetime) -> Registration:
 
 
 def link_hash(registration_id: str, token: str) -> str:
-    """What is kept of the e-mailed token."""
+    """Return the hash under which a registration's emailed token is stored."""
     return keyed_hash("registration-link", f"{registration_id}:{token}")
 
 
 def forget_over(session: Session, at: datetime) -> int:
-    """Erase requests a day old, whether they became firms or were never proven."""
+    """Delete registrations older than a day, completed or not."""
     gone = delete(Registration).where(Registration.expires_at < at)
     return len(session.execute(gone.returning(Registration.registration_id)).all())

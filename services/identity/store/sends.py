@@ -1,4 +1,4 @@
-"""Limits on messages, counted per receiver, network address and day; they fail closed."""
+"""Rate limits on outgoing messages per recipient, IP address and day. The limits fail closed."""
 
 from __future__ import annotations
 
@@ -21,25 +21,31 @@ KEPT = timedelta(days=1)
 log = logger(__name__)
 DAY = timedelta(days=1)
 Cause = Literal["stranger", "named", "owner"]
-"""Who causes a message: somebody without a right password, one with it to a receiver they only
-name, or one with it to themselves. Each has limits of its own, so that none uses up another's."""
+"""Who triggered a message: an anonymous client (`stranger`), an authenticated user writing to an
+unverified recipient (`named`), or one writing to themselves (`owner`). Each has separate limits, so
+that none can exhaust another's.
+"""
 
 
 @dataclass(frozen=True)
 class Limit:
-    """At most so many within a time."""
+    """A rate limit of `most` messages per `within`."""
 
     most: int
     within: timedelta
 
 
 def subject(kind: str, value: str) -> str:
-    """What is counted against; numbers and addresses are not kept readable."""
+    """Return the rate limit key for a value, hashed so that numbers and addresses are not
+    stored.
+    """
     return f"{kind}:{keyed_hash(f'send:{kind}', value)[:32]}"
 
 
 def claim(session: Session, counted: str, limits: list[Limit], at: datetime) -> None:
-    """Count a send. Raises TooManySends with when to come back; then nothing was counted."""
+    """Count one message against the limits, or raise TooManySends with `retry_after` and count
+    nothing.
+    """
     session.execute(
         text("SELECT pg_advisory_xact_lock(hashtextextended(:subject, 0))"), {"subject": counted}
     )
@@ -58,13 +64,13 @@ def claim(session: Session, counted: str, limits: list[Limit], at: datetime) -> 
 
 
 def forget_old(session: Session, at: datetime) -> int:
-    """Erase what no limit looks at any more."""
+    """Delete records older than the longest rate limit window."""
     gone = delete(Send).where(Send.at < at - KEPT).returning(Send.send_id)
     return len(session.execute(gone).all())
 
 
 def claim_sms(work: Work, mobile: str, cause: Cause) -> None:
-    """Count an SMS against the day's budget and its number. Raises TooManySends."""
+    """Count an SMS against the daily budget and the recipient's limits. Raises TooManySends."""
     try:
         claim(work.session, f"budget:{cause}", [Limit(_budget(cause), DAY)], work.now)
     except TooManySends:
@@ -74,31 +80,37 @@ def claim_sms(work: Work, mobile: str, cause: Cause) -> None:
 
 
 def claim_new_number(work: Work, person_id: str) -> None:
-    """Count the numbers one account names, so that it cannot pump many. Raises TooManySends."""
+    """Count a new mobile number entered by an account, to prevent SMS pumping.
+
+    Raises TooManySends.
+    """
     counted = subject("named-by", person_id)
     claim(work.session, counted, _per_receiver(), work.now)
 
 
 def claim_mail(work: Work, email: str, cause: Cause) -> None:
-    """Count an e-mail against its address, in any spelling. Raises TooManySends."""
+    """Count an email against the recipient's limits, ignoring case. Raises TooManySends."""
     counted = subject(f"mail:{cause}", email.lower())
     claim(work.session, counted, _per_receiver(), work.now)
 
 
 def claim_before_password(work: Work, address: str) -> None:
-    """Count what a stranger's network address causes to be sent. Raises TooManySends."""
+    """Count a message triggered by an anonymous client against its IP address.
+
+    Raises TooManySends.
+    """
     hourly = Limit(identity_settings().sends_per_address_hour, timedelta(hours=1))
     claim(work.session, subject("address", address), [hourly], work.now)
 
 
 def claim_invitation(work: Work, place: str) -> None:
-    """Count an invitation against those its place may send in a day. Raises TooManySends."""
+    """Count an invitation against the daily limit of its firm or utility. Raises TooManySends."""
     daily = Limit(identity_settings().invitations_day, DAY)
     claim(work.session, subject("invitations", place), [daily], work.now)
 
 
 def ensure_due(work: Work, free_at: datetime) -> None:
-    """Raises TooManySends with the seconds left."""
+    """Raise TooManySends, with the seconds remaining, if `free_at` has not been reached."""
     if work.now < free_at:
         raise TooManySends(retry_after=int((free_at - work.now).total_seconds()) + 1)
 

@@ -1,4 +1,4 @@
-"""The staff of a utility: listed, found for a change, and their lost phones."""
+"""Queries for a utility's staff and their lost-phone requests."""
 
 from __future__ import annotations
 
@@ -17,7 +17,9 @@ from services.identity.store.users import contains_text, shares_mobile
 
 @dataclass(frozen=True)
 class Post:
-    """Somebody of the staff."""
+    """A staff member: the person, their staff row, and whether another account has the same
+    mobile.
+    """
 
     person: Person
     staff: Staff
@@ -26,7 +28,7 @@ class Post:
 
 @dataclass(frozen=True)
 class Wanted:
-    """What a list of staff is narrowed to."""
+    """Filters for the staff list."""
 
     q: str = ""
     person_id: str = ""
@@ -37,7 +39,7 @@ class Wanted:
 def page(
     session: Session, utility: str, wanted: Wanted, *, after: list[str] | None, limit: int
 ) -> list[Post]:
-    """By name, then id; `after` is that key of the last one seen."""
+    """Return a page of staff ordered by name and id, after the sort key `after`."""
     query = _posts(utility).order_by(Person.name, Person.person_id)
     if wanted.q:
         query = query.where(contains_text(wanted.q, Person.name, Person.email))
@@ -55,7 +57,7 @@ def page(
 
 
 def lock_post(session: Session, person_id: str, utility: str) -> Post:
-    """Somebody's post, locked for a change. Raises UserNotFound."""
+    """Lock and return a person's staff position. Raises UserNotFound."""
     row = session.execute(
         _posts(utility)
         .where(Staff.person_id == person_id)
@@ -69,7 +71,7 @@ def lock_post(session: Session, person_id: str, utility: str) -> Post:
 
 
 def is_staff(session: Session, email: str, utility: str) -> bool:
-    """Whether the address belongs to somebody of the staff, locked or not."""
+    """Return whether the address belongs to one of the utility's staff, locked or not."""
     return bool(
         session.scalar(
             select(
@@ -84,7 +86,7 @@ def is_staff(session: Session, email: str, utility: str) -> bool:
 
 
 def utilities_of(session: Session, person_id: str) -> list[str]:
-    """Every utility where a person has a post, locked there or not."""
+    """Return the utilities where a person is staff, locked or not."""
     return list(
         session.scalars(
             select(Staff.utility).where(Staff.person_id == person_id).order_by(Staff.utility)
@@ -93,12 +95,12 @@ def utilities_of(session: Session, person_id: str) -> list[str]:
 
 
 def has_post(session: Session, person_id: str) -> bool:
-    """Whether somebody is staff of any utility, locked or not."""
+    """Return whether a person is staff at any utility, locked or not."""
     return bool(session.scalar(select(exists().where(Staff.person_id == person_id))))
 
 
 def administrators(session: Session, utility: str) -> set[str]:
-    """Those who can log in and administer the utility."""
+    """Return the ids of the utility's active, unlocked administrators."""
     found = session.scalars(
         select(Staff.person_id)
         .join(Person, Person.person_id == Staff.person_id)
@@ -123,7 +125,7 @@ def _posts(utility: str) -> Select[Person, Staff, bool]:
 def waiting_phone_releases(
     session: Session, utility: str, at: datetime
 ) -> list[tuple[PhoneRelease, str]]:
-    """Those of the utility, oldest first, each with the person's name."""
+    """Return the utility's pending lost-phone requests with the owners' names, oldest first."""
     rows = session.execute(
         select(PhoneRelease, Person.name)
         .join(Person, Person.person_id == PhoneRelease.person_id)
@@ -140,7 +142,7 @@ def waiting_phone_releases(
 def lock_phone_release(
     session: Session, release_id: str, utility: str, at: datetime
 ) -> PhoneRelease:
-    """One that waits, locked. Raises ReleaseNotFound."""
+    """Lock and return a pending lost-phone request. Raises ReleaseNotFound."""
     found = session.scalars(
         select(PhoneRelease)
         .where(
@@ -158,6 +160,6 @@ def lock_phone_release(
 
 
 def forget_phone_releases(session: Session, at: datetime) -> int:
-    """Erase those that are over; the audit trail keeps what was done."""
+    """Delete expired lost-phone requests. Their audit log entries remain."""
     gone = delete(PhoneRelease).where(PhoneRelease.expires_at < at)
     return len(session.execute(gone.returning(PhoneRelease.release_id)).all())

@@ -1,4 +1,4 @@
-"""People in firms: listed, searched, and found for a change."""
+"""Queries for listing, searching and locking firm users."""
 
 from __future__ import annotations
 
@@ -28,18 +28,18 @@ _ESCAPE = "\\"
 
 @dataclass(frozen=True)
 class Place:
-    """Somebody in a firm at a utility."""
+    """A firm's user at a utility: the person, their membership and the firm."""
 
     person: Person
     membership: Membership
     firm: FirmAtUtility
     mobile_shared: bool
-    """Another account has the same mobile."""
+    """Whether another account has the same mobile number."""
 
 
 @dataclass(frozen=True)
 class Wanted:
-    """What a list of people is narrowed to."""
+    """Filters for the list of firm users."""
 
     q: str = ""
     firm_id: str = ""
@@ -49,13 +49,13 @@ class Wanted:
 
 
 def shares_mobile() -> ColumnElement[bool]:
-    """Another account that is not erased has the same mobile."""
+    """Build the SQL condition that another account has the person's mobile number."""
     other = aliased(Person)
     return exists().where(other.mobile == Person.mobile, other.person_id != Person.person_id)
 
 
 def contains_text(q: str, *columns: SQLColumnExpression[str]) -> ColumnElement[bool]:
-    """One of the columns holds the text, whatever its case and accents."""
+    """Build the SQL condition that any of the columns contains `q`, ignoring case and accents."""
     for special in (_ESCAPE, "%", "_"):
         q = q.replace(special, _ESCAPE + special)
     pattern = func.concat("%", func.folded(q), "%")
@@ -65,7 +65,7 @@ def contains_text(q: str, *columns: SQLColumnExpression[str]) -> ColumnElement[b
 def page(
     session: Session, utility: str, wanted: Wanted, *, after: list[str] | None, limit: int
 ) -> list[Place]:
-    """By name, then id, then firm; `after` is that key of the last one seen."""
+    """Return a page of firm users ordered by name, id and firm, after the sort key `after`."""
     query = _places(utility).order_by(Person.name, Person.person_id, Membership.firm_id)
     if wanted.q:
         columns = (Person.name, Person.email, FirmAtUtility.name)
@@ -87,7 +87,7 @@ def page(
 
 
 def lock_place(session: Session, person_id: str, firm_id: str, utility: str) -> Place:
-    """Somebody's place, locked for a change. Raises UserNotFound."""
+    """Lock and return a person's membership of a firm. Raises UserNotFound."""
     row = session.execute(
         _places(utility)
         .where(Membership.person_id == person_id, Membership.firm_id == firm_id)
@@ -101,7 +101,7 @@ def lock_place(session: Session, person_id: str, firm_id: str, utility: str) -> 
 
 
 def is_member(session: Session, email: str, firm_id: str, utility: str) -> bool:
-    """Whether the address belongs to somebody of the firm, locked or not."""
+    """Return whether the address belongs to one of the firm's users, locked or not."""
     return bool(
         session.scalar(
             select(
@@ -117,7 +117,7 @@ def is_member(session: Session, email: str, firm_id: str, utility: str) -> bool:
 
 
 def administrators(session: Session, firm_id: str, utility: str) -> set[str]:
-    """Those who can log in and administer the firm."""
+    """Return the ids of the firm's active, unlocked administrators."""
     found = session.scalars(
         select(Membership.person_id)
         .join(Person, Person.person_id == Membership.person_id)
@@ -133,7 +133,9 @@ def administrators(session: Session, firm_id: str, utility: str) -> set[str]:
 
 
 def places_of(session: Session, person_id: str) -> list[tuple[str, str]]:
-    """Every firm and utility of a person, locked there or not, in a steady order."""
+    """Return the (firm id, utility) of each of a person's memberships, locked or not, in a stable
+    order.
+    """
     rows = session.execute(
         select(Membership.firm_id, Membership.utility)
         .where(Membership.person_id == person_id)
@@ -143,7 +145,7 @@ def places_of(session: Session, person_id: str) -> list[tuple[str, str]]:
 
 
 def take_turn(session: Session, place: str) -> None:
-    """One change of administrators at a time in a firm or at a utility; waits for its turn."""
+    """Wait for the advisory lock that serialises administrator changes in one firm or utility."""
     session.execute(
         text("SELECT pg_advisory_xact_lock(hashtextextended(:key, 0))"),
         {"key": f"administrators:{place}"},
@@ -151,7 +153,7 @@ def take_turn(session: Session, place: str) -> None:
 
 
 def mobile_in_use(session: Session, mobile: str, *, but: str = "") -> bool:
-    """Whether an account other than this one has the mobile."""
+    """Return whether any account other than `but` has this mobile number."""
     return bool(
         session.scalar(select(exists().where(Person.mobile == mobile, Person.person_id != but)))
     )

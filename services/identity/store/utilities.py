@@ -1,4 +1,4 @@
-"""The utilities of the installation."""
+"""Queries for the installation's utilities."""
 
 from __future__ import annotations
 
@@ -12,18 +12,20 @@ from services.identity.model.firms import Utility
 
 
 def list_all(session: Session) -> Sequence[Utility]:
-    """All of them; training comes last. Practices are nobody else's to know."""
+    """Return all utilities by name, with the training utility last and practice sandboxes
+    excluded.
+    """
     known = select(Utility).where(is_no_practice(Utility.utility))
     return session.scalars(known.order_by(Utility.training, Utility.name)).all()
 
 
 def is_no_practice(utility: InstrumentedAttribute[str]) -> ColumnElement[bool]:
-    """Only the codes of practices have a hyphen (`is_practice`)."""
+    """Build the SQL condition that a utility is not a practice sandbox, whose code has a hyphen."""
     return ~utility.contains("-")
 
 
 def get_training(session: Session) -> Utility:
-    """The one for training, whose portals practices are at. Raises NoTraining."""
+    """Return the training utility, whose portals host the practice sandboxes. Raises NoTraining."""
     training = next((each for each in list_all(session) if each.training), None)
     if training is None:
         raise NoTraining
@@ -31,12 +33,12 @@ def get_training(session: Session) -> Utility:
 
 
 def find(session: Session, utility: str, *, lock: bool = False) -> Utility | None:
-    """The utility, locked when it is to be changed, or None."""
+    """Return the utility, optionally locked, or None."""
     return session.get(Utility, utility, with_for_update=lock or None)
 
 
 def get(session: Session, utility: str, *, lock: bool = False) -> Utility:
-    """The same. Raises UnknownUtility."""
+    """Return the utility, optionally locked. Raises UnknownUtility."""
     found = find(session, utility, lock=lock)
     if found is None:
         raise UnknownUtility

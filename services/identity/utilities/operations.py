@@ -1,4 +1,4 @@
-"""The utilities this installation serves, and what each of them has chosen."""
+"""RPC operations for listing and configuring utilities."""
 
 from __future__ import annotations
 
@@ -39,16 +39,16 @@ from services.identity.store import utilities
 
 
 def list_utilities(request: ListUtilities, work: Work) -> Utilities:
-    """By name; training comes last."""
+    """List utilities by name, with the training utility last."""
     del request
     return Utilities(items=[utility_view(row) for row in utilities.list_all(work.session)])
 
 
 def configure_utility(request: ConfigureUtility, work: Work) -> UtilityView:
-    """Create or change it as the view says; nothing is published when nothing changed.
+    """Create or update a utility and return its effective configuration.
 
-    What was chosen in the portal stays; the answer is the utility as everybody reads it. Raises
-    InvalidRequest for a profession that is none.
+    Overrides set in the portal are preserved, and no event is published if nothing changed. Raises
+    InvalidRequest for an unknown profession.
     """
     wanted = request.view
     ensure_professions(wanted.professions)
@@ -61,10 +61,10 @@ def configure_utility(request: ConfigureUtility, work: Work) -> UtilityView:
 
 
 def describe_utility(request: DescribeUtility, work: Work) -> UtilityView:
-    """What is named changes at once on every page; what it was stands in the trail.
+    """Update the given fields of the utility, recording the old values in the audit log.
 
-    Nothing is published when nothing changes. Raises RoleMissing, Overtaken, and InvalidRequest for
-    a profession that is none.
+    Publishes no event if nothing changed. Raises RoleMissing, Overtaken, and InvalidRequest for an
+    unknown profession.
     """
     ensure_professions(request.professions or [])
     utility = _lock(request, work)
@@ -80,7 +80,7 @@ def describe_utility(request: DescribeUtility, work: Work) -> UtilityView:
 
 
 def set_logo(request: SetLogo, work: Work) -> UtilityView:
-    """On every page from now on. Raises RoleMissing, NotAPicture, Overtaken."""
+    """Set or remove the utility's logo. Raises RoleMissing, NotAPicture, Overtaken."""
     picture = request.picture or None
     if picture is not None and media_type_of(picture) is None:
         raise NotAPicture
@@ -93,7 +93,7 @@ def set_logo(request: SetLogo, work: Work) -> UtilityView:
 
 
 def get_logo(request: GetLogo, work: Work) -> Logo:
-    """The one that is shown now. Raises NoSuchLogo."""
+    """Return the utility's current logo. Raises NoSuchLogo if it has none with this name."""
     utility = utilities.find(work.session, request.utility)
     picture = utility.logo_picture if utility else None
     if picture is None or name_of(picture) != request.name:
@@ -102,10 +102,10 @@ def get_logo(request: GetLogo, work: Work) -> Logo:
 
 
 def set_two_factor_policy(request: SetTwoFactorPolicy, work: Work) -> TwoFactorPolicy:
-    """From when, and why, everybody logs in with two factors: shown on the pages, whatever a file
-    says. What it was stands in the trail.
+    """Set the announced start date and explanation of two-factor login, overriding the configured
+    ones.
 
-    Raises RoleMissing, ExplanationMissing, Overtaken.
+    Records the old values in the audit log. Raises RoleMissing, ExplanationMissing, Overtaken.
     """
     if request.why and "nb" not in request.why:
         raise ExplanationMissing
@@ -123,13 +123,16 @@ def set_two_factor_policy(request: SetTwoFactorPolicy, work: Work) -> TwoFactorP
 
 
 def get_inactivity_times(request: GetInactivityTimes, work: Work) -> InactivityView:
-    """When unused accounts are deactivated and erased: the utility's own times, or the usual."""
+    """Return the utility's account inactivity periods, or the defaults if it has set none."""
     del request
     return _inactivity_view(utilities.get(work.session, work.actor.utility))
 
 
 def set_inactivity_times(request: SetInactivityTimes, work: Work) -> InactivityView:
-    """From now on; what it was stands in the trail. Raises RoleMissing, Overtaken."""
+    """Set the utility's account inactivity periods, recording the old ones in the audit log.
+
+    Raises RoleMissing, Overtaken.
+    """
     ensure_administrator(work.actor)
     utility = utilities.get(work.session, work.actor.utility, lock=True)
     request.ensure_newest(_inactivity_view(utility).version)
@@ -149,7 +152,10 @@ def _inactivity_view(utility: Utility) -> InactivityView:
 
 
 def _lock(request: Edit[Any], work: Work) -> Utility:
-    """The administrator's own utility, as they saw it. Raises RoleMissing, Overtaken."""
+    """Lock the administrator's utility and check for a concurrent edit.
+
+    Raises RoleMissing, Overtaken.
+    """
     ensure_administrator(work.actor)
     utility = utilities.get(work.session, work.actor.utility, lock=True)
     request.ensure_newest(utility_view(utility).version)

@@ -1,4 +1,7 @@
-"""The factors one has. After each change other sessions end, and the owner is told."""
+"""RPC operations on the caller's second factors.
+
+A change ends other sessions and notifies the owner.
+"""
 
 from __future__ import annotations
 
@@ -40,7 +43,9 @@ from services.identity.store import guards, people
 
 
 def get_factors(request: GetFactors, work: Work) -> FactorsView:
-    """Methods of this portal, passkeys of both, how many recovery codes are left."""
+    """Return the caller's methods for this portal, all passkeys and the number of unused recovery
+    codes.
+    """
     del request
     session = own_session(work)
     person = people.get(work.session, session.person_id)
@@ -59,8 +64,10 @@ def get_factors(request: GetFactors, work: Work) -> FactorsView:
 
 
 def begin_totp(request: BeginTotp, work: Work) -> NewTotp:
-    """A new key; the same one again while it is being set up, so that a reload does not void a
-    scanned code. Raises StepUpNeeded, OnHold, and FactorExists when an app is in use.
+    """Generate a TOTP key, or return the one being set up so that a page reload keeps the QR code
+    valid.
+
+    Raises StepUpNeeded, OnHold, and FactorExists if an authenticator app is already active.
     """
     del request
     ensure_stepped_up(work, as_owner=True)
@@ -79,9 +86,9 @@ def begin_totp(request: BeginTotp, work: Work) -> NewTotp:
 
 
 def confirm_totp(request: ConfirmTotp, work: Work) -> Nothing:
-    """The app's first code makes it a factor.
+    """Activate the authenticator app by verifying its first code.
 
-    Raises StepUpNeeded, OnHold, FactorNotFound when none is being set up, WrongCode, TooManyTries.
+    Raises StepUpNeeded, OnHold, FactorNotFound if none is being set up, WrongCode, TooManyTries.
     """
     ensure_stepped_up(work, as_owner=True)
     ensure_not_on_hold(work)
@@ -93,7 +100,10 @@ def confirm_totp(request: ConfirmTotp, work: Work) -> Nothing:
 
 
 def remove_totp(request: RemoveTotp, work: Work) -> Nothing:
-    """Its codes open nothing any more. Raises StepUpNeeded, OnHold, FactorNotFound, LastFactor."""
+    """Remove the caller's authenticator app.
+
+    Raises StepUpNeeded, OnHold, FactorNotFound, LastFactor.
+    """
     del request
     ensure_stepped_up(work, as_owner=True)
     ensure_not_on_hold(work)
@@ -104,14 +114,17 @@ def remove_totp(request: RemoveTotp, work: Work) -> Nothing:
 
 
 def list_passkeys(request: ListPasskeys, work: Work) -> PasskeyRows:
-    """Those of both portals, newest first."""
+    """List the caller's passkeys for both portals, newest first."""
     del request
     keys = passkeys.of_person(work.session, work.actor.user_id)
     return PasskeyRows(items=[_row(key) for key in keys])
 
 
 def begin_passkey(request: BeginPasskey, work: Work) -> PasskeyOptions:
-    """A challenge for this portal, bound to this session. Raises StepUpNeeded, OnHold."""
+    """Create a passkey registration challenge bound to this session.
+
+    Raises StepUpNeeded, OnHold.
+    """
     del request
     ensure_stepped_up(work, as_owner=True)
     ensure_not_on_hold(work)
@@ -119,7 +132,7 @@ def begin_passkey(request: BeginPasskey, work: Work) -> PasskeyOptions:
 
 
 def add_passkey(request: AddPasskey, work: Work) -> PasskeyRow:
-    """The authenticator has answered: the passkey opens this portal from now on.
+    """Verify the authenticator's response and register the passkey for this portal.
 
     Raises StepUpNeeded, OnHold, PasskeyRefused, TooManyPasskeys.
     """
@@ -134,14 +147,17 @@ def add_passkey(request: AddPasskey, work: Work) -> PasskeyRow:
 
 
 def rename_passkey(request: RenamePasskey, work: Work) -> PasskeyRow:
-    """Only the name changes. Raises FactorNotFound, for anybody else's too."""
+    """Rename one of the caller's passkeys. Raises FactorNotFound."""
     key = passkeys.get(work.session, work.actor.user_id, request.passkey_id)
     key.name = request.name
     return _row(key)
 
 
 def remove_passkey(request: RemovePasskey, work: Work) -> Nothing:
-    """It opens nothing any more. Raises StepUpNeeded, OnHold, FactorNotFound, LastFactor."""
+    """Remove one of the caller's passkeys.
+
+    Raises StepUpNeeded, OnHold, FactorNotFound, LastFactor.
+    """
     ensure_stepped_up(work, as_owner=True)
     ensure_not_on_hold(work)
     key = passkeys.get(work.session, work.actor.user_id, request.passkey_id)
@@ -152,7 +168,7 @@ def remove_passkey(request: RemovePasskey, work: Work) -> Nothing:
 
 
 def make_recovery_codes(request: MakeRecoveryCodes, work: Work) -> NewRecoveryCodes:
-    """Ten codes to keep on paper, told this once; the earlier ones are void.
+    """Generate ten recovery codes, replacing any earlier ones. They are returned only once.
 
     Raises StepUpNeeded, OnHold.
     """
@@ -176,7 +192,7 @@ def _new_passkey(work: Work) -> PasskeyExchange:
 
 
 def _ensure_one_is_left(work: Work) -> None:
-    """After a removal the person can still get in. Raises LastFactor."""
+    """Raise LastFactor if the caller has no second factor left other than recovery codes."""
     work.session.flush()
     portal = own_session(work).portal
     if not factors.available_factors(work.session, work.actor.user_id, portal) & EVERYDAY:

@@ -1,4 +1,4 @@
-"""Logging in with two factors."""
+"""RPC operations for two-factor login."""
 
 from __future__ import annotations
 
@@ -33,12 +33,12 @@ from services.identity.store.guards import password_subject
 
 
 def begin_login(request: BeginLogin, work: Work) -> LoginStep:
-    """A right password opens an attempt and sends an SMS code, or the link to enrol a mobile.
+    """Verify the password, start a login attempt and send an SMS code or a mobile enrolment link.
 
-    Failures in a browser the account knows are counted apart, and never disable the password.
-    Unknown, wrong and without standing at the portal: the same work, the same WrongLogin. While an
-    address has to wait, known or not, the password is not compared: hashing costs 80 ms.
-    Raises TooManySends and BlockedByFirm after a right password, and only then.
+    An unknown address, a wrong password and lack of access to the portal all do the same work and
+    raise WrongLogin. Failures from a known browser are counted separately and never disable the
+    password. While an address is throttled the password is not compared, because hashing costs 80
+    ms. Raises TooManySends and BlockedByFirm only after a correct password.
     """
     utilities.get(work.session, request.utility)
     person = people.find_by_email(work.session, request.email)
@@ -59,9 +59,9 @@ def begin_login(request: BeginLogin, work: Work) -> LoginStep:
 
 
 def resend_code(request: ResendCode, work: Work) -> Nothing:
-    """Void the old code and send a new one, to the mobile the login is about.
+    """Replace the login attempt's SMS code with a new one.
 
-    What was counted stays counted. Raises LoginExpired and TooManySends.
+    Failed attempts are not reset. Raises LoginExpired, TooManySends.
     """
     challenge = PendingLogin.resume(work, request.attempt).challenge
     if challenge.mobile is None:
@@ -71,15 +71,18 @@ def resend_code(request: ResendCode, work: Work) -> Nothing:
 
 
 def ask_login_passkey(request: AskLoginPasskey, work: Work) -> PasskeyOptions:
-    """A challenge for this login. Raises LoginExpired, and PasskeyRefused without a passkey."""
+    """Create a passkey challenge for a login.
+
+    Raises LoginExpired, and PasskeyRefused without a passkey.
+    """
     return PendingLogin.resume(work, request.attempt, "factor").challenge.passkey.options_for_use()
 
 
 def complete_factor(request: CompleteFactor, work: Work) -> OpenedSession:
-    """The right second factor opens a session with a fresh secret.
+    """Verify the second factor and open a session with a new secret.
 
-    Raises WrongCode, CodeExpired, PasskeyRefused, TooManyTries, LoginExpired; a method the person
-    has not set up is refused as the field `method`.
+    Raises WrongCode, CodeExpired, PasskeyRefused, TooManyTries, LoginExpired, and InvalidRequest
+    for a method that is not set up.
     """
     login = PendingLogin.resume(work, request.attempt, "factor")
     login.challenge.verify(request.method, request.code)
@@ -87,10 +90,10 @@ def complete_factor(request: CompleteFactor, work: Work) -> OpenedSession:
 
 
 def begin_mobile_enrolment(request: BeginMobileEnrolment, work: Work) -> Nothing:
-    """With the proof e-mailed at this very login, send a code to the new mobile.
+    """Verify the token emailed during this login and send a code to the new mobile number.
 
-    A password alone, or a proof from another login, enrols nothing: LinkExpired. Another number
-    may be named until one is confirmed. Raises LoginExpired and TooManySends.
+    A wrong token, or one from another login, raises LinkExpired. The number can be changed until it
+    is confirmed. Also raises LoginExpired, TooManySends.
     """
     login = PendingLogin.resume(work, request.attempt, "enrol_mobile")
     if not login.proves_address(request.proof):
@@ -104,10 +107,10 @@ def begin_mobile_enrolment(request: BeginMobileEnrolment, work: Work) -> Nothing
 
 
 def confirm_mobile_enrolment(request: ConfirmMobileEnrolment, work: Work) -> OpenedSession:
-    """The mobile is registered, the e-mail address is told, and the session opens.
+    """Verify the code, enrol the mobile number, notify the owner by email and open a session.
 
-    Raises WrongCode, CodeExpired, TooManyTries, LoginExpired (also when the person got a mobile in
-    another way meanwhile).
+    Raises WrongCode, CodeExpired, TooManyTries, and LoginExpired, also if another number was
+    enrolled meanwhile.
     """
     login = PendingLogin.resume(work, request.attempt, "enrol_mobile")
     login.challenge.verify_new_mobile(request.code)
@@ -126,7 +129,7 @@ def _is_known_browser(request: BeginLogin, work: Work, person: Person | None) ->
 
 
 def _is_blocked_by_firm(request: BeginLogin, work: Work, person: Person | None) -> bool:
-    """Asked of one who proved the password and has no open place: it costs a guesser no query."""
+    """Return whether a firm has locked the user out. Called only after a correct password."""
     if person is None or not person.active or request.portal != "contractor":
         return False
     return people.is_blocked_in_firm(work.session, person.person_id)
@@ -135,7 +138,9 @@ def _is_blocked_by_firm(request: BeginLogin, work: Work, person: Person | None) 
 def _record_refusal(
     request: BeginLogin, work: Work, person: Person | None, why: Literal["password", "locked"]
 ) -> None:
-    """The failed try goes into the trail, for unknown addresses too: the same work."""
+    """Record a failed login in the audit log, also for unknown addresses so that timing is the
+    same.
+    """
     if person is None:
         address = password_subject(request.email).removeprefix("password:")[:32]
         work.record(

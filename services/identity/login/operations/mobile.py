@@ -1,4 +1,4 @@
-"""A new number, for somebody who is logged in."""
+"""RPC operations for changing a logged-in user's mobile number."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ from services.identity.store import guards, people, sends
 
 
 def begin_mobile_change(request: BeginMobileChange, work: Work) -> Nothing:
-    """Send a code to the new number; nothing changes before it has come back.
+    """Send a verification code to the new mobile number, without changing the account yet.
 
     Raises StepUpNeeded, OnHold, TooManySends.
     """
@@ -28,9 +28,10 @@ def begin_mobile_change(request: BeginMobileChange, work: Work) -> Nothing:
 
 
 def confirm_mobile_change(request: ConfirmMobileChange, work: Work) -> Nothing:
-    """Codes go to the new number; the old one and the mailbox are told, other sessions end.
+    """Verify the code, switch to the new number, notify the owner and end other sessions.
 
-    Raises StepUpNeeded, CodeExpired, WrongCode, TooManyTries.
+    The notice goes to the old number and by email. Raises StepUpNeeded, CodeExpired, WrongCode,
+    TooManyTries.
     """
     ensure_stepped_up(work, as_owner=True)
     person_id = work.actor.user_id

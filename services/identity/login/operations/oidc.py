@@ -1,4 +1,4 @@
-"""Staff log in by their utility's own login (OpenID Connect)."""
+"""RPC operations for staff login through the utility's SSO provider (OpenID Connect)."""
 
 from __future__ import annotations
 
@@ -24,7 +24,7 @@ from services.identity.store import utilities
 
 
 def get_staff_login(request: GetStaffLogin, _work: Work) -> StaffLogin:
-    """The name of the utility's own login, or nothing."""
+    """Return the name of the utility's SSO provider, which is empty if there is none."""
     try:
         return StaffLogin(provider=get_provider(request.utility).name)
     except NoLoginProvider:
@@ -32,9 +32,10 @@ def get_staff_login(request: GetStaffLogin, _work: Work) -> StaffLogin:
 
 
 def begin_provider_login(request: BeginProviderLogin, work: Work) -> SentToProvider:
-    """The address to go to; state, nonce and PKCE verifier follow from the attempt's secret.
+    """Start an SSO login and return the authorization URL.
 
-    Raises UnknownUtility, NoLoginProvider, ProviderUnavailable.
+    State, nonce and PKCE verifier are derived from the attempt's secret. Raises UnknownUtility,
+    NoLoginProvider, ProviderUnavailable.
     """
     utilities.get(work.session, request.utility)
     provider = get_provider(request.utility)
@@ -44,11 +45,11 @@ def begin_provider_login(request: BeginProviderLogin, work: Work) -> SentToProvi
 
 
 def complete_provider_login(request: CompleteProviderLogin, work: Work) -> BackFromProvider:
-    """A second factor trusted there opens the session; else ours is asked for, as at any login.
+    """Handle the SSO callback: open a session, or ask for the portal's second factor.
 
-    So it is when an address is stated that has an account here: only its owner links the two.
-    Whatever comes of it, nobody comes back twice. Raises LoginExpired, NoLoginProvider,
-    ProviderDenied, ProviderUnavailable.
+    The portal's factor is required unless the provider reports a trusted one, and always before
+    linking to an existing account with the same email address. A callback works only once. Raises
+    LoginExpired, NoLoginProvider, ProviderDenied, ProviderUnavailable.
     """
     sent = provider_logins.finish(work.session, request.attempt, work.now)
     provider = get_provider(sent.utility)

@@ -1,4 +1,4 @@
-"""Passwords: changed by one who knows it, set anew by one who can read the mail."""
+"""RPC operations for changing and resetting passwords."""
 
 from __future__ import annotations
 
@@ -22,10 +22,11 @@ from services.identity.store.guards import PasswordGiven, password_subject
 
 
 def change_password(request: ChangePassword, work: Work) -> Nothing:
-    """The present one proves it; failures count as at a login. Other sessions end.
+    """Verify the current password, set a new one and end other sessions.
 
-    Not held after a new mobile: an owner who fears for the account must be able to. Raises
-    StepUpNeeded, TooManyTries, WrongPassword, WeakPassword.
+    Failures are throttled as at login. Allowed during the hold after a mobile change, so that an
+    owner can always secure the account. Raises StepUpNeeded, TooManyTries, WrongPassword,
+    WeakPassword.
     """
     ensure_stepped_up(work, as_owner=True)
     person = people.get(work.session, work.actor.user_id)
@@ -40,10 +41,10 @@ def change_password(request: ChangePassword, work: Work) -> Nothing:
 
 
 def ask_password_reset(request: AskPasswordReset, work: Work) -> Nothing:
-    """Only note the request: nobody looks whether the address is known before it is answered, so
-    the answer and its time say nothing. A sweep sends the link.
+    """Queue a password reset request, for which a periodic task sends the link.
 
-    Raises TooManySends for the network address alone, and UnknownUtility.
+    The address is not looked up here, so neither the response nor its timing reveals whether it has
+    an account. Raises TooManySends, based only on the IP address, and UnknownUtility.
     """
     utilities.get(work.session, request.utility)
     sends.claim_before_password(work, request.caller.address)
@@ -53,10 +54,10 @@ def ask_password_reset(request: AskPasswordReset, work: Work) -> Nothing:
 
 
 def reset_password(request: ResetPassword, work: Work) -> Nothing:
-    """Set the password with a link from one's mail, and nothing else: no session opens, the second
-    factor stays, and what was counted against its codes too.
+    """Set a new password with an emailed reset token.
 
-    Raises LinkExpired, WeakPassword (the link still works then).
+    Opens no session, and leaves the second factors and their failure counts unchanged. Raises
+    LinkExpired, and WeakPassword, after which the link remains valid.
     """
     link = resets.use(work.session, request.token, work.now)
     account = Account.lock(work, link.person_id)

@@ -1,4 +1,4 @@
-"""Sessions, what one acts for in them, and what has happened to one's account."""
+"""RPC operations for sessions, switching firm or utility, and the account's security history."""
 
 from __future__ import annotations
 
@@ -38,9 +38,9 @@ from services.identity.store import people
 
 
 def check_session(request: CheckSession, work: Work) -> CheckedSession:
-    """Who it is, with names, roles and approval as they are now; moves the idle limit.
+    """Validate a session secret, extend the idle timeout and return a new service token.
 
-    The gateway asks for a fresh service token; the secret is the proof. Raises SessionEnded, also
+    The token carries the user's current name, roles and firm approval. Raises SessionEnded, also
     for a session of the other portal.
     """
     session, person = sessions.get_by_secret(work.session, request.secret, request.portal, work.now)
@@ -69,9 +69,9 @@ def check_session(request: CheckSession, work: Work) -> CheckedSession:
 
 
 def end_session(request: EndSession, work: Work) -> Nothing:
-    """End the current session, or another of one's own.
+    """End the current session or another of the caller's sessions.
 
-    Raises SessionNotFound for any other: the caller's own goes on.
+    Raises SessionNotFound for any other id, leaving the current session open.
     """
     session_id = request.session_id or work.actor.session_id
     current = session_id == work.actor.session_id
@@ -88,9 +88,9 @@ def end_session(request: EndSession, work: Work) -> Nothing:
 
 
 def end_every_session(request: EndEverySession, work: Work) -> Nothing:
-    """One's sessions at both portals are over, the one this was asked in too.
+    """End all the caller's sessions on both portals, including the current one.
 
-    Only those it opened, for one whom only a utility's own login has vouched for.
+    From an SSO session, ends only sessions opened by the same provider.
     """
     del request
     for session in _own(work):
@@ -100,9 +100,9 @@ def end_every_session(request: EndEverySession, work: Work) -> Nothing:
 
 
 def list_sessions(request: ListSessions, work: Work) -> SessionRows:
-    """One's own living sessions on both portals, newest first.
+    """List the caller's active sessions on both portals, newest first.
 
-    Only those it opened, for one whom only a utility's own login has vouched for.
+    From an SSO session, lists only sessions opened by the same provider.
     """
     del request
     return SessionRows(
@@ -121,11 +121,10 @@ def list_sessions(request: ListSessions, work: Work) -> SessionRows:
 
 
 def act_for(request: ActFor, work: Work) -> PersonView:
-    """Choose a firm at a utility, from the next check of the session on. Staff choose a utility
-    where they have a post, and no firm.
+    """Switch the session to another firm or, for staff, utility, from the next session check.
 
-    Raises FirmNotFound for a firm one is not in at that utility, and UnknownUtility for staff who
-    have no post there, or none that this login opens.
+    Raises FirmNotFound if the user is not in that firm at that utility, and UnknownUtility if a
+    staff member has no position there that this session may use.
     """
     session = own_session(work)
     places = open_places(work, session.person_id, session.vouched_by)
@@ -140,7 +139,7 @@ def act_for(request: ActFor, work: Work) -> PersonView:
 
 
 def list_security_events(request: ListSecurityEvents, work: Work) -> SecurityEvents:
-    """From one's own audit trail, newest first; only what a person can make sense of."""
+    """List the security events in the caller's audit log, newest first."""
     after = cursors.read_time(request.cursor)
     entries = audit_log.of_person(
         work.session,

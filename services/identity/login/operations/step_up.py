@@ -1,4 +1,6 @@
-"""Proving oneself again inside a session, before something sensitive."""
+"""RPC operations for step-up authentication: repeating the second factor before a sensitive
+action.
+"""
 
 from __future__ import annotations
 
@@ -17,8 +19,9 @@ from services.identity.store import guards
 
 
 def send_step_up_code(request: SendStepUpCode, work: Work) -> Nothing:
-    """To the registered mobile, bound to this session. Raises TooManySends; a person without a
-    mobile is refused as the field `method`.
+    """Send a step-up code, bound to this session, to the registered mobile number.
+
+    Raises TooManySends, and InvalidRequest if the user has no mobile number.
     """
     del request
     challenge = FactorChallenge.of_caller(work)
@@ -29,16 +32,19 @@ def send_step_up_code(request: SendStepUpCode, work: Work) -> Nothing:
 
 
 def ask_step_up_passkey(request: AskStepUpPasskey, work: Work) -> PasskeyOptions:
-    """A challenge bound to this session. Raises PasskeyRefused without a passkey here."""
+    """Create a step-up passkey challenge.
+
+    Raises PasskeyRefused if there is no passkey for this portal.
+    """
     del request
     return FactorChallenge.of_caller(work).passkey.options_for_use()
 
 
 def step_up(request: StepUp, work: Work) -> OpenedSession:
-    """Any registered factor; the session goes on under a fresh secret.
+    """Verify any registered second factor and rotate the session secret.
 
-    Raises WrongCode, CodeExpired, PasskeyRefused, TooManyTries; a method that is not set up is
-    refused as the field `method`.
+    Raises WrongCode, CodeExpired, PasskeyRefused, TooManyTries, and InvalidRequest for a method
+    that is not set up.
     """
     guards.take_turn(work.session, f"step-up:{work.actor.session_id}")
     challenge = FactorChallenge.of_caller(work)

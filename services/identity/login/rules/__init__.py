@@ -1,1 +1,1 @@
-"""Login: pure rules."""
+"""Pure rules for login."""

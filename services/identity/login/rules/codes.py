@@ -1,4 +1,4 @@
-"""One-time codes by SMS (NIST SP 800-63B, ASVS 6.6), and recovery codes kept on paper."""
+"""Generation and normalisation of SMS codes (NIST SP 800-63B, ASVS 6.6) and recovery codes."""
 
 from __future__ import annotations
 
@@ -9,7 +9,7 @@ DIGITS = 6
 LIFETIME = timedelta(minutes=5)
 MOST_CHECKS = 5
 RECOVERY_CODES = 10
-"""So many at once, 80 bits each, without letters and digits that look alike."""
+"""Number of recovery codes per set. Each has 80 bits and no look-alike characters."""
 LENGTH = 16
 GROUP = 4
 ALPHABET = "0123456789abcdefghjkmnpqrstvwxyz"
@@ -18,26 +18,30 @@ MISREAD = str.maketrans("ilo", "110")
 
 
 def new_code() -> str:
-    """Six digits, each equally likely, leading noughts included."""
+    """Generate a uniformly random six-digit code, with leading zeros."""
     return f"{secrets.randbelow(10**DIGITS):0{DIGITS}d}"
 
 
 def code_as_typed(code: str) -> str:
-    """The code as people type it: spaces do not matter."""
+    """Normalise a typed code by removing whitespace."""
     return "".join(code.split())
 
 
 def bound(bound_to: str, code: str) -> str:
-    """What is hashed: a code is worth nothing at another attempt."""
+    """Return the string to hash, which binds a code to one attempt."""
     return f"{bound_to}:{code}"
 
 
 def new_recovery_code() -> str:
-    """`k3mp-x7rt-...`: four groups of four from 32 characters."""
+    """Generate a recovery code of four groups of four base-32 characters, such as
+    `k3mp-x7rt-...`.
+    """
     drawn = "".join(secrets.choice(ALPHABET) for _ in range(LENGTH))
     return "-".join(drawn[at : at + GROUP] for at in range(0, LENGTH, GROUP))
 
 
 def recovery_code_as_typed(code: str) -> str:
-    """The code as people type it: case, spaces and dashes do not matter, nor 1 for l or 0 for o."""
+    """Normalise a typed recovery code: lower-case it, drop separators, and read i and l as 1 and o
+    as 0.
+    """
     return "".join(c for c in code.lower() if c.isalnum()).translate(MISREAD)

@@ -10,14 +10,16 @@ PREFERRED: dict[Portal, tuple[FactorMethod, ...]] = {
     "contractor": ("sms", "passkey", "totp", "recovery"),
     "operator": ("passkey", "totp", "sms", "recovery"),
 }
-"""Staff are asked for what cannot be phished first (NIST SP 800-63B-4, AAL2)."""
+"""Factor order per portal. Staff get phishing-resistant factors first (NIST SP 800-63B-4, AAL2)."""
 MOST_PASSKEYS = 10
 EVERYDAY: frozenset[FactorMethod] = frozenset({"sms", "totp", "passkey"})
-"""A recovery code stands in for one of these and is no way in by itself."""
+"""Regular second factors. Recovery codes are a fallback and do not suffice on their own."""
 
 
 def methods_to_offer(portal: Portal, ways: Set[FactorMethod]) -> list[FactorMethod]:
-    """The ways, the best first; a person without an everyday one must enrol a mobile."""
+    """Return the available factors in preferred order; empty if the user must enrol a mobile
+    first.
+    """
     if not ways & EVERYDAY:
         return []
     return [method for method in PREFERRED[portal] if method in ways]

@@ -1,4 +1,6 @@
-"""A utility's own login (OpenID Connect): what it is trusted with, and the roles it gives."""
+"""Configuration of a utility's SSO provider (OpenID Connect), and the mapping of claims to
+roles.
+"""
 
 from __future__ import annotations
 
@@ -12,15 +14,15 @@ from services.identity.contract.errors import ProviderDenied
 from services.identity.contract.types.enums import StaffRole
 
 ATTEMPT = timedelta(minutes=10)
-"""From being sent to the provider until one is back."""
+"""Time allowed between the redirect to the SSO provider and its callback."""
 CHECKED_EVERY = timedelta(minutes=5)
-"""While a session lives, the provider is asked again whether the person is still there."""
+"""Interval at which the provider is asked whether a logged-in user still has access."""
 OFFLINE = "offline_access"
 """The scope that requests a refresh token (OpenID Connect Core, 11)."""
 
 
 class LoginProvider(BaseModel):
-    """A provider as configuration. Its client secret is kept apart."""
+    """Configuration of an SSO provider. The client secret is a separate setting."""
 
     model_config = ConfigDict(frozen=True, extra="forbid")
 
@@ -66,20 +68,22 @@ class LoginProvider(BaseModel):
         return [scope for scope in self.scopes.split() if scope != OFFLINE or OFFLINE in offered]
 
     def lists_roles(self, claims: Mapping[str, Any]) -> bool:
-        """Return whether the roles claim is readable.
+        """Return whether the roles claim is present as a list.
 
-        An absent claim proves nothing: providers omit it for a user without roles, but also when
-        a mapper or scope is missing, and Entra ID does so above 200 groups.
+        An absent claim proves nothing: providers omit it for a user without roles, but also when a
+        mapper or scope is missing, and Entra ID does so above 200 groups.
         """
         return isinstance(claims.get(self.roles_claim), list)
 
     def has_overage(self, claims: Mapping[str, Any]) -> bool:
-        """Return whether the provider replaced the roles claim with a link, as too long."""
+        """Return whether the provider replaced an oversized roles claim with a link (groups
+        overage).
+        """
         names = claims.get("_claim_names")
         return isinstance(names, dict) and self.roles_claim in names
 
     def roles_of(self, claims: Mapping[str, Any]) -> list[StaffRole]:
-        """The roles the claims give, sorted. Raises ProviderDenied when they give none."""
+        """Map the claims to sorted staff roles. Raises ProviderDenied if they grant none."""
         held = claims.get(self.roles_claim)
         texts = (
             {text for text in held if isinstance(text, str)} if isinstance(held, list) else set()
@@ -100,7 +104,9 @@ class LoginProvider(BaseModel):
         return email
 
     def proved_twice(self, claims: Mapping[str, Any]) -> bool:
-        """The person gave a second factor there, and it counts here."""
+        """Return whether the claims show a second factor that the portal trusts (`amr` or
+        `acr`).
+        """
         return (
             bool(_texts(claims.get("amr")) & self.trusted_amr)
             or claims.get("acr") in self.trusted_acr
@@ -108,6 +114,6 @@ class LoginProvider(BaseModel):
 
 
 def _texts(claim: Any) -> frozenset[str]:
-    """The texts of a list; none of anything else."""
+    """Return the strings in a list claim, or an empty set if the claim is not a list."""
     held = claim if isinstance(claim, list) else ()
     return frozenset(text for text in held if isinstance(text, str))

@@ -1,7 +1,7 @@
-"""Classify the errors of a login provider's token endpoint (RFC 6749, 5.2).
+"""Classify the errors of an SSO provider's token endpoint (RFC 6749, 5.2).
 
-`invalid_grant` does not say that a person was removed: Keycloak and Entra ID also return it when
-their own session has ended. Only Entra ID's `error_codes` tell the two apart. Microsoft may change
+`invalid_grant` does not imply that a person was removed: Keycloak and Entra ID also return it when
+their own session has ended. Only Entra ID's `error_codes` distinguish the two. Microsoft may change
 these numbers, so an unknown one counts as an expired sign-on, which never removes a role.
 """
 
@@ -49,6 +49,6 @@ class TokenError(Exception):
 
     @property
     def cause(self) -> Cause:
-        """Return what the error means for the portal."""
+        """The cause of the error, from Entra ID's error numbers or else the OAuth error code."""
         known = (_BY_NUMBER[number] for number in self.numbers if number in _BY_NUMBER)
         return next(known, _BY_ERROR.get(self.error, "outage"))

@@ -1,4 +1,4 @@
-"""What a password must not be (NIST SP 800-63B-4, 3.1.1.2: length and a blocklist, no recipes)."""
+"""Password policy: length and a blocklist, no composition rules (NIST SP 800-63B-4, 3.1.1.2)."""
 
 from __future__ import annotations
 
@@ -14,9 +14,10 @@ _WORDS = re.compile(r"[^\W\d_]+")
 
 
 def ensure_good(password: str, *, personal: Iterable[str], common: Callable[[str], bool]) -> None:
-    """Refuse a weak one as WeakPassword; facts: `why` is short, long, common or personal.
+    """Raise WeakPassword, with `why` set to short, long, common or personal, if the policy is not
+    met.
 
-    `personal` are the person's own name and address, `common` says what everybody uses.
+    `personal` holds the user's name and email address. `common` tests against the blocklist.
     """
     if len(password) < SHORTEST_PASSWORD:
         raise WeakPassword(why="short", least=SHORTEST_PASSWORD)
@@ -39,5 +40,5 @@ def _contains(password: str, personal: Iterable[str]) -> bool:
 
 
 def _parts(text: str) -> list[str]:
-    """The words of a name; of an address what stands before the @."""
+    """Split a name, or the local part of an email address, into words."""
     return _WORDS.findall(text.partition("@")[0].casefold())

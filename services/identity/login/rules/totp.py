@@ -1,4 +1,4 @@
-"""Codes of an authenticator app (RFC 6238): 160-bit key, 30 seconds, six digits, SHA-1."""
+"""TOTP codes for authenticator apps (RFC 6238): 160-bit key, 30 seconds, six digits, SHA-1."""
 
 from __future__ import annotations
 
@@ -9,27 +9,29 @@ import pyotp
 
 STEP_SECONDS = 30
 KEY_CHARACTERS = 32
-"""160 bits in base32."""
+"""Length of a 160-bit TOTP key in base32."""
 STEPS_BACK = 1
 
 
 def new_key() -> str:
-    """A random key as apps are given it."""
+    """Generate a random TOTP key in base32."""
     return pyotp.random_base32(KEY_CHARACTERS)
 
 
 def address(key: str, *, account: str, issuer: str) -> str:
-    """The `otpauth:` address a QR code holds."""
+    """Return the `otpauth:` URI for the setup QR code."""
     return pyotp.TOTP(key).provisioning_uri(name=account, issuer_name=issuer)
 
 
 def step_at(at: datetime) -> int:
-    """The 30-second step of an instant."""
+    """Return the number of the 30-second TOTP time step that contains `at`."""
     return int(at.timestamp()) // STEP_SECONDS
 
 
 def step_of(key: str, code: str, at: datetime) -> int | None:
-    """The step the code belongs to, when it is the present one or the one before; else None."""
+    """Return the time step that the code matches, if it is the current or previous one; otherwise
+    None.
+    """
     typed = "".join(code.split()).encode()
     app, now = pyotp.TOTP(key), step_at(at)
     found = None

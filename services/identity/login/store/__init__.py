@@ -1,1 +1,1 @@
-"""Login: database queries."""
+"""Database queries for login, and the OpenID Connect client."""

@@ -1,4 +1,4 @@
-"""Keys that must be read again are encrypted with a key that is not in the database."""
+"""Encryption at rest for secrets that must be read back, with keys stored outside the database."""
 
 from __future__ import annotations
 
@@ -10,17 +10,19 @@ from services.identity.settings import identity_settings
 
 
 class NotOurs(Exception):
-    """The text was sealed with a key that is not among ours, or for another owner."""
+    """The ciphertext was encrypted with an unknown key or for another owner."""
 
 
 def encrypt(owner: str, secret: str) -> str:
-    """Encrypted with the first key; worth nothing in another owner's row."""
+    """Encrypt a secret with the first configured key, bound to `owner` so it cannot be reused in
+    another row.
+    """
     box = SecretBox(bytes.fromhex(identity_settings().factor_keys[0]))
     return box.encrypt(f"{owner}\0{secret}".encode(), encoder=Base64Encoder).decode()
 
 
 def decrypt(owner: str, sealed_text: str) -> str:
-    """With whichever of our keys sealed it. Raises NotOurs."""
+    """Decrypt a secret with any configured key. Raises DecryptionError."""
     for key in identity_settings().factor_keys:
         try:
             plain = SecretBox(bytes.fromhex(key)).decrypt(

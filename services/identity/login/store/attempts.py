@@ -1,4 +1,4 @@
-"""Login attempts: between the right password and the second factor."""
+"""Queries for login attempts that await their second factor."""
 
 from __future__ import annotations
 
@@ -15,21 +15,21 @@ from services.identity.store import guards
 
 
 def secret_hash(secret: str) -> str:
-    """What is kept of the pre-session cookie."""
+    """Return the hash under which a pre-session cookie's secret is stored."""
     return keyed_hash("login-attempt", secret)
 
 
 def proof_hash(attempt_id: str, token: str) -> str:
-    """What is kept of the enrolment token; worth nothing at another attempt."""
+    """Return the stored hash of a mobile enrolment token, bound to one login attempt."""
     return keyed_hash("enrolment-proof", f"{attempt_id}:{token}")
 
 
 def lock(
     session: Session, secret: str, at: datetime, *, next: LoginStage | None = None
 ) -> LoginAttempt:
-    """The living attempt, at this step if one is named, locked.
+    """Lock and return the active login attempt, optionally requiring the stage `next`.
 
-    Raises LoginExpired, and TooManyTries while another call is at the same attempt.
+    Raises LoginExpired, and TooManyTries if a concurrent request is using the same attempt.
     """
     guards.take_turn(session, f"attempt:{secret_hash(secret)}")
     found = session.scalars(
@@ -48,7 +48,7 @@ def lock(
 
 
 def void_all(session: Session, person_id: str, at: datetime) -> None:
-    """Nobody who is in the middle of a login as this person gets further."""
+    """Invalidate all of a person's login attempts in progress."""
     session.execute(
         update(LoginAttempt)
         .where(LoginAttempt.person_id == person_id, LoginAttempt.done_at.is_(None))
@@ -57,6 +57,6 @@ def void_all(session: Session, person_id: str, at: datetime) -> None:
 
 
 def forget_over(session: Session, at: datetime) -> int:
-    """Erase attempts that are over."""
+    """Delete expired login attempts."""
     gone = delete(LoginAttempt).where(LoginAttempt.expires_at < at)
     return len(session.execute(gone.returning(LoginAttempt.attempt_id)).all())

@@ -1,4 +1,4 @@
-"""One-time codes: kept as keyed hashes, compared only by a check that was counted first."""
+"""Storage of one-time codes as keyed hashes. Each guess is counted before it is compared."""
 
 from __future__ import annotations
 
@@ -19,7 +19,7 @@ COMPARED = Counter("identity_codes_compared", "One-time codes compared with a gu
 
 
 def keep(session: Session, purpose: CodePurpose, bound_to: str, code: str, at: datetime) -> None:
-    """The one living code of an attempt; an earlier one is void from now on."""
+    """Store a code's hash, replacing any earlier code for the same purpose and `bound_to`."""
     fresh = {
         "hash": keyed_hash(f"code:{purpose}", codes.bound(bound_to, code)),
         "checks": 0,
@@ -35,10 +35,11 @@ def keep(session: Session, purpose: CodePurpose, bound_to: str, code: str, at: d
 
 
 def check(session: Session, purpose: CodePurpose, bound_to: str, code: str, at: datetime) -> None:
-    """Count a check, then compare. Raises CodeExpired without comparing, or WrongCode.
+    """Count a guess, then compare it with the code. Raises CodeExpired without comparing, or
+    WrongCode.
 
-    The count is one conditional UPDATE: of any number of guesses at once, five get through to the
-    comparison. Its row lock lasts until the transaction ends, so a right code is used once.
+    The count is one conditional UPDATE, so at most five guesses are compared even if concurrent.
+    Its row lock lasts until the transaction ends, so a correct code works only once.
     """
     counted = session.execute(
         update(OneTimeCode)
@@ -66,13 +67,13 @@ def check(session: Session, purpose: CodePurpose, bound_to: str, code: str, at: 
 
 
 def forget_expired(session: Session, at: datetime) -> int:
-    """Erase codes that can no longer be used."""
+    """Delete expired codes."""
     gone = delete(OneTimeCode).where(OneTimeCode.expires_at < at).returning(OneTimeCode.purpose)
     return len(session.execute(gone).all())
 
 
 def issued_at(session: Session, purpose: CodePurpose, bound_to: str) -> datetime | None:
-    """When the living code was sent."""
+    """Return when the current code was issued, or None if there is none."""
     return session.scalar(
         select(OneTimeCode.issued_at).where(
             OneTimeCode.purpose == purpose, OneTimeCode.bound_to == bound_to

@@ -1,4 +1,4 @@
-"""Browsers a person is known to log in with, by a random name kept in a cookie."""
+"""Queries for a person's known browsers, identified by a random device id in a cookie."""
 
 from __future__ import annotations
 
@@ -13,20 +13,23 @@ from services.identity.model.people import KnownDevice
 
 
 def any_known(session: Session, person_id: str) -> bool:
-    """Whether the person has logged in with any before."""
+    """Return whether the person has any known browser."""
     return bool(
         session.execute(select(exists().where(KnownDevice.person_id == person_id))).scalar_one()
     )
 
 
 def is_known(session: Session, person_id: str, name: str) -> bool:
-    """Whether the person has logged in with this one before; nobody's id takes as long to ask."""
+    """Return whether the person has used this browser before.
+
+    An unknown person takes the same time.
+    """
     known = exists().where(KnownDevice.person_id == person_id, KnownDevice.hash == _hash(name))
     return bool(session.scalar(select(known)))
 
 
 def touch(session: Session, person_id: str, name: str, at: datetime) -> bool:
-    """Note that a known one was used; False for one that is not known."""
+    """Update a known browser's last-seen time; return False if the browser is unknown."""
     found = session.execute(
         update(KnownDevice)
         .where(KnownDevice.person_id == person_id, KnownDevice.hash == _hash(name))
@@ -37,12 +40,12 @@ def touch(session: Session, person_id: str, name: str, at: datetime) -> bool:
 
 
 def remember(session: Session, person_id: str, name: str, at: datetime) -> None:
-    """It is known from now on."""
+    """Add a browser to the person's known devices."""
     session.add(KnownDevice(person_id=person_id, hash=_hash(name), first_seen_at=at, seen_at=at))
 
 
 def forget_unseen(session: Session, at: datetime) -> int:
-    """Erase those whose cookie has run out."""
+    """Delete known devices whose cookie has expired."""
     gone = delete(KnownDevice).where(KnownDevice.seen_at < at - KNOWN_DEVICE)
     return len(session.execute(gone.returning(KnownDevice.hash)).all())
 

@@ -1,4 +1,4 @@
-"""Which second factors a person has, and the codes they keep on paper."""
+"""Queries for a person's second factors and recovery codes."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ from services.identity.model.people import Person
 
 
 def available_factors(session: Session, person_id: str, portal: Portal) -> frozenset[FactorMethod]:
-    """Those that are confirmed and usable at this portal, in one look."""
+    """Return the person's confirmed factors that are usable at this portal, in one query."""
     has: dict[FactorMethod, bool] = dict(
         zip(
             ("sms", "totp", "passkey", "recovery"),
@@ -39,7 +39,9 @@ def available_factors(session: Session, person_id: str, portal: Portal) -> froze
 
 
 def remove_all(session: Session, person_id: str) -> None:
-    """App, passkeys, recovery codes and a number on its way; they tend to be on the one phone."""
+    """Delete the TOTP key, passkeys, recovery codes and pending mobile change, which often share a
+    phone.
+    """
     for table in (Totp, Passkey, RecoveryCode, MobileChange):
         session.execute(delete(table).where(table.person_id == person_id))
 
@@ -47,7 +49,7 @@ def remove_all(session: Session, person_id: str) -> None:
 def keep_recovery_codes(
     session: Session, person_id: str, made: Iterable[str], at: datetime
 ) -> None:
-    """These instead of the earlier ones; only their hashes."""
+    """Replace the person's recovery codes, storing only hashes."""
     session.execute(delete(RecoveryCode).where(RecoveryCode.person_id == person_id))
     session.add_all(
         RecoveryCode(person_id=person_id, hash=_hash(person_id, code), made_at=at) for code in made
@@ -56,7 +58,7 @@ def keep_recovery_codes(
 
 
 def use_recovery_code(session: Session, person_id: str, code: str, at: datetime) -> None:
-    """Use it up. Raises WrongCode for a wrong or used one."""
+    """Consume a recovery code. Raises WrongCode if it is wrong or already used."""
     COMPARED.labels("recovery").inc()
     taken = session.execute(
         update(RecoveryCode)
@@ -73,7 +75,7 @@ def use_recovery_code(session: Session, person_id: str, code: str, at: datetime)
 
 
 def recovery_codes_left(session: Session, person_id: str) -> int:
-    """How many are unused."""
+    """Return the number of the person's unused recovery codes."""
     unused = select(func.count()).where(
         RecoveryCode.person_id == person_id, RecoveryCode.used_at.is_(None)
     )

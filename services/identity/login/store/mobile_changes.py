@@ -1,4 +1,4 @@
-"""New numbers on their way, one per person."""
+"""Queries for pending mobile number changes, at most one per person."""
 
 from __future__ import annotations
 
@@ -15,7 +15,9 @@ from services.identity.login.model.factors import MobileChange
 
 
 def begin(session: Session, person_id: str, mobile: str, at: datetime) -> str:
-    """Keep the number; an earlier one is void. What its code is bound to."""
+    """Store a pending mobile number, replacing any earlier one; return the id that its code is
+    bound to.
+    """
     fresh = {"change_id": new_id(), "mobile": mobile, "expires_at": at + MOBILE_CHANGE}
     session.execute(
         insert(MobileChange)
@@ -26,7 +28,7 @@ def begin(session: Session, person_id: str, mobile: str, at: datetime) -> str:
 
 
 def under_way(session: Session, person_id: str, at: datetime) -> MobileChange:
-    """The number that waits for its code. Raises CodeExpired when there is none."""
+    """Return the person's pending mobile change. Raises CodeExpired if there is none."""
     found = session.scalars(
         select(MobileChange)
         .where(MobileChange.person_id == person_id, MobileChange.expires_at > at)
@@ -38,11 +40,11 @@ def under_way(session: Session, person_id: str, at: datetime) -> MobileChange:
 
 
 def end(session: Session, person_id: str) -> None:
-    """It has become the number."""
+    """Delete the person's pending mobile change."""
     session.execute(delete(MobileChange).where(MobileChange.person_id == person_id))
 
 
 def forget_over(session: Session, at: datetime) -> int:
-    """Erase those nobody confirmed."""
+    """Delete expired mobile changes."""
     gone = delete(MobileChange).where(MobileChange.expires_at < at)
     return len(session.execute(gone.returning(MobileChange.person_id)).all())

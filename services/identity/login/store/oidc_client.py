@@ -29,12 +29,12 @@ from services.identity.login.store.provider_logins import Proofs
 log = logger(__name__)
 AT_ONCE = 3
 PAUSE_SECONDS = 10.0
-"""After a failure the provider is left alone, and so are its keys after an unknown one."""
+"""Backoff after a provider failure, and minimum interval between fetches of its signing keys."""
 DESCRIPTION_SECONDS = 3600.0
 ALGORITHMS = ["RS256", "PS256", "ES256"]
 SKEW_SECONDS = 30
 OLDEST_SECONDS = 600
-"""An id token is made at the moment it is fetched."""
+"""Maximum age of an ID token, which should have been issued just before it is received."""
 FAULT = Gauge(
     "login_provider_fault_timestamp_seconds",
     "When a login or recheck last failed because of a setting",
@@ -77,7 +77,7 @@ Recheck = Vouched | Renewed | Literal["expired", "removed"]
 
 @dataclass
 class _Known:
-    """What is remembered of one provider."""
+    """Cached discovery document, signing keys and backoff deadline of one provider."""
 
     description: dict[str, Any] = field(default_factory=dict)
     described_at: float = float("-inf")
@@ -148,7 +148,7 @@ def ask_again(provider: LoginProvider, refresh_token: str) -> Recheck:
             )
     except TokenError as problem:
         return "removed" if problem.cause == "removed" else "expired"
-    # The old token may be spent now, so the new one is returned whatever fails next.
+    # The old token may now be spent, so return the new one even if a later step fails.
     refresh_token = str(answer.get("refresh_token") or refresh_token)
     if "id_token" in answer:  # optional here: OpenID Connect Core, 12.2
         with suppress(ProviderDenied, ProviderUnavailable), _asking(provider):
@@ -290,7 +290,10 @@ def _is_fresh(claims: dict[str, Any]) -> bool:
 
 
 def _matches_access_token(claims: dict[str, Any], access_token: str | None) -> bool:
-    """`at_hash` is the left half of the token's hash; all of `ALGORITHMS` use SHA-256."""
+    """Check `at_hash`, the left half of the access token's hash.
+
+    All of `ALGORITHMS` use SHA-256.
+    """
     if not access_token or "at_hash" not in claims:
         return True
     return bool(
@@ -299,7 +302,10 @@ def _matches_access_token(claims: dict[str, Any], access_token: str | None) -> b
 
 
 def _key_for(provider: LoginProvider, kid: str) -> dict[str, Any]:
-    """The signing key from the provider's own set, which is seldom reread for an unknown `kid`."""
+    """Return the provider's signing key for `kid`.
+
+    An unknown `kid` triggers a rate-limited refetch.
+    """
     known = _known[provider.issuer]
     if kid not in known.keys and clock.monotonic() - known.keys_at > PAUSE_SECONDS:
         known.keys_at = clock.monotonic()

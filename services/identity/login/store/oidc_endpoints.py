@@ -12,9 +12,9 @@ from services.identity.login.rules.oidc_errors import TokenError
 from services.identity.settings import identity_settings
 
 TIMEOUT = (1.0, 2.0)
-"""Seconds to connect, and between two bytes: a slow provider must not hold our workers."""
+"""Connect and read timeouts in seconds, so that a slow provider cannot tie up workers."""
 FAILURES = (requests.RequestException, ValueError, KeyError, TypeError)
-"""What a request raises when the provider is down or its response is malformed."""
+"""Exceptions that a request raises when the provider is down or its response is malformed."""
 _CALLBACK = "/logg-inn/tilbyder/svar"
 _ENDPOINTS = ("authorization_endpoint", "token_endpoint", "jwks_uri")
 

@@ -1,4 +1,4 @@
-"""Passkeys of people, each at one portal, and the challenges they sign."""
+"""Queries for passkeys and their WebAuthn challenges."""
 
 from __future__ import annotations
 
@@ -19,19 +19,19 @@ Purpose = Literal["login", "step_up", "adding"]
 
 
 def of_person(session: Session, person_id: str) -> Sequence[Passkey]:
-    """All of them, newest first."""
+    """Return all of a person's passkeys, newest first."""
     return session.scalars(
         select(Passkey).where(Passkey.person_id == person_id).order_by(Passkey.passkey_id.desc())
     ).all()
 
 
 def at_portal(session: Session, person_id: str, portal: Portal) -> list[Passkey]:
-    """Those that open this portal."""
+    """Return a person's passkeys for one portal."""
     return [key for key in of_person(session, person_id) if key.portal == portal]
 
 
 def get(session: Session, person_id: str, passkey_id: str) -> Passkey:
-    """One of a person's own. Raises FactorNotFound for any other."""
+    """Return one of a person's passkeys. Raises FactorNotFound."""
     found = session.scalars(
         select(Passkey).where(Passkey.passkey_id == passkey_id, Passkey.person_id == person_id)
     ).one_or_none()
@@ -41,7 +41,7 @@ def get(session: Session, person_id: str, passkey_id: str) -> Passkey:
 
 
 def is_known(session: Session, portal: Portal, credential_id: str) -> bool:
-    """Whether somebody has registered it already."""
+    """Return whether any account has registered this credential at the portal."""
     known = select(Passkey.passkey_id).where(
         Passkey.portal == portal, Passkey.credential_id == credential_id
     )
@@ -49,7 +49,10 @@ def is_known(session: Session, portal: Portal, credential_id: str) -> bool:
 
 
 def record_use(session: Session, key: Passkey, sign_count: int, at: datetime) -> None:
-    """Note a use; the count moves only from what was compared. Raises PasskeyRefused."""
+    """Update a passkey's counter and last-used time.
+
+    Raises PasskeyRefused on a concurrent update.
+    """
     moved = session.execute(
         update(Passkey)
         .where(Passkey.passkey_id == key.passkey_id, Passkey.sign_count == key.sign_count)
@@ -62,14 +65,14 @@ def record_use(session: Session, key: Passkey, sign_count: int, at: datetime) ->
 
 
 def remove(session: Session, key: Passkey) -> None:
-    """It opens nothing any more."""
+    """Delete a passkey."""
     session.execute(delete(Passkey).where(Passkey.passkey_id == key.passkey_id))
 
 
 def keep_challenge(
     session: Session, purpose: Purpose, bound_to: str, challenge: str, at: datetime
 ) -> None:
-    """The one living challenge; an earlier one is void from now on."""
+    """Store a challenge, replacing any earlier one for the same purpose and `bound_to`."""
     fresh = {"challenge": challenge, "expires_at": at + PASSKEY_CHALLENGE}
     session.execute(
         insert(PasskeyChallenge)
@@ -79,7 +82,10 @@ def keep_challenge(
 
 
 def take_challenge(session: Session, purpose: Purpose, bound_to: str, at: datetime) -> str:
-    """Take it, so that no second answer meets it. Raises PasskeyRefused when there is none."""
+    """Delete and return the challenge, so that it works only once.
+
+    Raises PasskeyRefused if there is none.
+    """
     challenge = session.execute(
         delete(PasskeyChallenge)
         .where(
@@ -95,6 +101,6 @@ def take_challenge(session: Session, purpose: Purpose, bound_to: str, at: dateti
 
 
 def forget_challenges(session: Session, at: datetime) -> int:
-    """Erase those nobody answered."""
+    """Delete expired passkey challenges."""
     gone = delete(PasskeyChallenge).where(PasskeyChallenge.expires_at < at)
     return len(session.execute(gone.returning(PasskeyChallenge.bound_to)).all())

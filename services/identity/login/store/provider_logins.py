@@ -1,4 +1,4 @@
-"""Who was sent to a login provider, and who a provider's subjects are."""
+"""Queries for SSO logins in progress and for linked SSO accounts."""
 
 from __future__ import annotations
 
@@ -18,7 +18,9 @@ from services.identity.store import guards
 
 @dataclass(frozen=True)
 class Proofs:
-    """What binds the answer to the browser that was sent: all of it follows from one secret."""
+    """The state, nonce and PKCE verifier that bind an SSO callback to the browser that started
+    it.
+    """
 
     state: str
     nonce: str
@@ -26,12 +28,14 @@ class Proofs:
 
     @classmethod
     def of(cls, secret: str) -> Proofs:
-        """64 hex digits each, which RFC 7636 takes as a verifier."""
+        """Derive the three values from the cookie secret, as 64 hex digits each (valid under RFC
+        7636).
+        """
         return cls(*(keyed_hash(f"provider-{part}", secret) for part in ("s", "n", "v")))
 
 
 def begin(session: Session, utility: str, until: datetime) -> str:
-    """Remember that somebody is sent; the secret for their cookie."""
+    """Store a new SSO login and return the secret for its cookie."""
     secret = ids.secret()
     session.add(
         ProviderLogin(
@@ -45,7 +49,7 @@ def begin(session: Session, utility: str, until: datetime) -> str:
 
 
 def finish(session: Session, secret: str, at: datetime) -> ProviderLogin:
-    """The login under way, spent from now on. Raises LoginExpired."""
+    """Mark the pending SSO login as used and return it. Raises LoginExpired."""
     guards.take_turn(session, f"provider:{_hash(secret)}")
     found = session.scalars(
         select(ProviderLogin)
@@ -65,20 +69,22 @@ def finish(session: Session, secret: str, at: datetime) -> ProviderLogin:
 def lock_account(
     session: Session, issuer: str, subject: str, utility: str
 ) -> ProviderAccount | None:
-    """Who the subject is, if they were here before."""
+    """Lock and return the account linked to an SSO subject, or None on its first login."""
     return session.get(
         ProviderAccount, (issuer, subject, utility), with_for_update=True, populate_existing=True
     )
 
 
 def utilities_of(session: Session, person_id: str) -> frozenset[str]:
-    """Where the person's post is a provider's to give and take."""
+    """Return the utilities where an SSO provider controls the person's staff position."""
     found = select(ProviderAccount.utility).where(ProviderAccount.person_id == person_id)
     return frozenset(session.scalars(found))
 
 
 def next_due(session: Session, before: datetime, at: datetime) -> ProviderAccount | None:
-    """Somebody with a living session whom the provider was not asked about since."""
+    """Lock and return one SSO account that has an active session and was last checked by
+    `before`.
+    """
     return session.scalars(
         select(ProviderAccount)
         .join(
@@ -99,7 +105,7 @@ def next_due(session: Session, before: datetime, at: datetime) -> ProviderAccoun
 
 
 def forget_over(session: Session, at: datetime) -> int:
-    """Erase logins nobody came back from, an hour after."""
+    """Delete SSO logins that expired over an hour ago."""
     gone = delete(ProviderLogin).where(ProviderLogin.expires_at < at - timedelta(hours=1))
     return len(session.execute(gone.returning(ProviderLogin.login_id)).all())
 

@@ -1,4 +1,4 @@
-"""Forgotten passwords: requests that wait for a look, and links that work once."""
+"""Queries for queued password reset requests and single-use reset links."""
 
 from __future__ import annotations
 
@@ -20,14 +20,14 @@ MOST_AT_ONCE = 20
 
 
 def ask(session: Session, email: str, portal: Portal, utility: str, at: datetime) -> None:
-    """Keep the request; the same work for every address."""
+    """Queue a reset request, doing the same work for known and unknown addresses."""
     session.add(
         ResetRequest(request_id=new_id(), email=email, portal=portal, utility=utility, asked_at=at)
     )
 
 
 def take_requests(session: Session) -> Sequence[ResetRequest]:
-    """The oldest requests, taken out of the queue."""
+    """Remove the oldest reset requests from the queue and return them."""
     waiting = session.scalars(
         select(ResetRequest)
         .order_by(ResetRequest.request_id)
@@ -40,7 +40,9 @@ def take_requests(session: Session) -> Sequence[ResetRequest]:
 
 
 def has_new_link(session: Session, person_id: str, at: datetime) -> bool:
-    """True when a living link was sent so lately that its mail may still be on its way."""
+    """Return whether a valid reset link was sent so recently that the email may still be in
+    transit.
+    """
     made_after = at - timedelta(seconds=identity_settings().resend_seconds)
     living = exists().where(
         PasswordReset.person_id == person_id,
@@ -53,7 +55,7 @@ def has_new_link(session: Session, person_id: str, at: datetime) -> bool:
 def create_link(
     session: Session, person_id: str, utility: str, token: str, at: datetime
 ) -> datetime:
-    """The one living link of a person; when it runs out. An earlier one is void."""
+    """Store a reset link, invalidating the person's earlier ones; return its expiry time."""
     void(session, person_id, at)
     expires_at = at + PASSWORD_RESET
     session.add(
@@ -65,7 +67,7 @@ def create_link(
 
 
 def use(session: Session, token: str, at: datetime) -> PasswordReset:
-    """Use the link up, in one UPDATE. Raises LinkExpired."""
+    """Consume a reset link atomically and return it. Raises LinkExpired."""
     found = session.execute(
         update(PasswordReset)
         .where(
@@ -82,7 +84,7 @@ def use(session: Session, token: str, at: datetime) -> PasswordReset:
 
 
 def void(session: Session, person_id: str, at: datetime) -> None:
-    """No link of this person works any more."""
+    """Invalidate all of a person's reset links."""
     session.execute(
         update(PasswordReset)
         .where(PasswordReset.person_id == person_id, PasswordReset.used_at.is_(None))
@@ -91,7 +93,7 @@ def void(session: Session, person_id: str, at: datetime) -> None:
 
 
 def forget_over(session: Session, at: datetime) -> int:
-    """Erase links that can no longer be used."""
+    """Delete expired reset links."""
     gone = delete(PasswordReset).where(PasswordReset.expires_at < at)
     return len(session.execute(gone.returning(PasswordReset.token_hash)).all())
 

@@ -1,4 +1,4 @@
-"""Sessions that passed both factors."""
+"""Queries for login sessions."""
 
 from __future__ import annotations
 
@@ -19,12 +19,12 @@ MOST_AT_ONCE = 200
 
 
 def secret_hash(secret: str) -> str:
-    """What is kept of the session cookie."""
+    """Return the hash under which a session cookie's secret is stored."""
     return keyed_hash("session", secret)
 
 
 def alive(at: datetime) -> ColumnElement[bool]:
-    """Not ended, not idle too long, not too old."""
+    """Build the SQL condition that a session has not ended, timed out or expired."""
     return (
         LoginSession.ended_at.is_(None)
         & (LoginSession.idle_until > at)
@@ -35,7 +35,7 @@ def alive(at: datetime) -> ColumnElement[bool]:
 def get_by_secret(
     session: Session, secret: str, portal: Portal, at: datetime
 ) -> tuple[LoginSession, Person]:
-    """The living session of a portal and whose it is. Raises SessionEnded."""
+    """Return the portal's active session with this secret, and its user. Raises SessionEnded."""
     row = session.execute(
         select(LoginSession, Person)
         .join(Person, Person.person_id == LoginSession.person_id)
@@ -54,7 +54,9 @@ def get_by_secret(
 def of_person(
     session: Session, person_id: str, at: datetime, *, vouched_by: str = ""
 ) -> Sequence[LoginSession]:
-    """A person's living sessions, newest first; only those a utility's login opened, if named."""
+    """Return a person's active sessions, newest first, optionally only those from one utility's
+    SSO.
+    """
     living = select(LoginSession).where(LoginSession.person_id == person_id, alive(at))
     if vouched_by:
         living = living.where(LoginSession.vouched_by == vouched_by)
@@ -64,7 +66,9 @@ def of_person(
 
 
 def find(session: Session, person_id: str, session_id: str, at: datetime) -> LoginSession | None:
-    """The caller's own living session; none for a machine, the system, or one that is over."""
+    """Return the person's active session with this id; None if it has ended or is not a user
+    session.
+    """
     return session.scalars(
         select(LoginSession).where(
             LoginSession.session_id == session_id, LoginSession.person_id == person_id, alive(at)
@@ -73,7 +77,7 @@ def find(session: Session, person_id: str, session_id: str, at: datetime) -> Log
 
 
 def lock(session: Session, person_id: str, session_id: str, at: datetime) -> LoginSession:
-    """One of a person's living sessions, locked. Raises SessionEnded for any other."""
+    """Lock and return one of a person's active sessions. Raises SessionEnded."""
     found = session.scalars(
         select(LoginSession)
         .where(
@@ -88,7 +92,7 @@ def lock(session: Session, person_id: str, session_id: str, at: datetime) -> Log
 
 
 def lock_overdue(session: Session, at: datetime) -> Sequence[LoginSession]:
-    """Sessions that ended by themselves, and whose end is not published yet."""
+    """Lock and return expired sessions whose end has not been published yet."""
     return session.scalars(
         select(LoginSession)
         .where(
@@ -102,7 +106,7 @@ def lock_overdue(session: Session, at: datetime) -> Sequence[LoginSession]:
 
 
 def forget_old(session: Session, at: datetime) -> int:
-    """Erase sessions 30 days after they must have ended."""
+    """Delete ended sessions 30 days after their absolute expiry time."""
     gone = delete(LoginSession).where(
         LoginSession.ends_at < at - REMEMBERED, LoginSession.ended_at.is_not(None)
     )

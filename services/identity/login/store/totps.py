@@ -1,4 +1,4 @@
-"""Authenticator apps; a code moves the last used step forwards, or it is refused."""
+"""Queries for authenticator apps (TOTP), with replay protection."""
 
 from __future__ import annotations
 
@@ -16,14 +16,14 @@ from services.identity.login.store.codes import COMPARED
 
 
 def of_person(session: Session, person_id: str) -> Totp | None:
-    """The app, confirmed or being set up."""
+    """Return the person's TOTP record, confirmed or not, or None."""
     return session.scalars(
         select(Totp).where(Totp.person_id == person_id).execution_options(populate_existing=True)
     ).one_or_none()
 
 
 def begin(session: Session, person_id: str, key: str, at: datetime) -> None:
-    """Keep the key until its first code; never over a confirmed one."""
+    """Store an unconfirmed TOTP key. A confirmed key is never overwritten."""
     fresh = {
         "sealed_key": at_rest.encrypt(person_id, key),
         "last_step": 0,
@@ -40,11 +40,11 @@ def begin(session: Session, person_id: str, key: str, at: datetime) -> None:
 
 
 def use(session: Session, person_id: str, code: str, at: datetime, *, first: bool = False) -> None:
-    """Use a code, once. Raises WrongCode for a wrong or used one, FactorNotFound without an app.
+    """Verify and consume a TOTP code. With `first`, confirm an app that is being set up.
 
-    The last used step is moved by one conditional UPDATE and only grows, so of any number of uses
-    at once one goes through, and a code older than one that was used is refused too. `first`
-    confirms an app that is being set up.
+    One conditional UPDATE advances the last used time step, so only one of several concurrent uses
+    succeeds and older codes are rejected. Raises WrongCode for a wrong or used code, and
+    FactorNotFound if there is no app.
     """
     found = of_person(session, person_id)
     if found is None or (found.confirmed_at is None) is not first:
@@ -68,7 +68,7 @@ def use(session: Session, person_id: str, code: str, at: datetime, *, first: boo
 
 
 def remove(session: Session, person_id: str) -> None:
-    """Raises FactorNotFound when no confirmed app is there."""
+    """Delete the person's confirmed authenticator app. Raises FactorNotFound if there is none."""
     gone = delete(Totp).where(Totp.person_id == person_id, Totp.confirmed_at.is_not(None))
     if session.execute(gone.returning(Totp.person_id)).scalar_one_or_none() is None:
         raise FactorNotFound

@@ -1,1 +1,1 @@
-"""People: database queries."""
+"""Database queries for a person's audit log and personal data."""

@@ -1,4 +1,4 @@
-"""The audit trail of a person, and what its chains are called."""
+"""Audit log queries: a person's entries, and display names for audit chains."""
 
 from __future__ import annotations
 
@@ -22,9 +22,9 @@ def of_person(
     before: int | None,
     limit: int,
 ) -> Sequence[Audit]:
-    """Entries under these tags, newest first, from before a position.
+    """Return a person's audit log entries with these tags, newest first, before position `before`.
 
-    With `staff_of` only those of the person as staff of that utility.
+    `staff_of` limits the result to the operator portal of that utility.
     """
     entries = select(Audit).where(Audit.chain == f"person:{person_id}", Audit.tag.in_(tags))
     if staff_of:
@@ -36,7 +36,10 @@ def of_person(
 
 
 def chain_names(session: Session, utility: str, chains: Sequence[str]) -> Mapping[str, str]:
-    """People, firms and keys by their names now; who was erased is a dash."""
+    """Map audit chains of people, firms and API keys to current names.
+
+    An erased person is a dash.
+    """
     people, firms, keys = (ids_of(chains, kind) for kind in ("person", "firm", "api_key"))
     asked = (
         select(Person.person_id, Person.name).where(Person.person_id.in_(people.values())),

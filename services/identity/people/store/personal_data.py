@@ -1,4 +1,4 @@
-"""Everything kept of one person: collected for them, and forgotten."""
+"""Collection and deletion of all data stored about one person."""
 
 from __future__ import annotations
 
@@ -41,10 +41,10 @@ MOST_AT_ONCE = 100
 
 @dataclass(frozen=True)
 class PersonalData:
-    """As it stands in the tables."""
+    """The database rows that hold a person's data."""
 
     memberships: list[tuple[Membership, str, str]]
-    """With the firm's name and number."""
+    """Each firm membership with the firm's name and organisation number."""
     posts: Sequence[Staff]
     sessions: Sequence[LoginSession]
     invitations: Sequence[Invitation]
@@ -54,7 +54,7 @@ class PersonalData:
 
 
 def collect(session: Session, person: Person) -> PersonalData:
-    """What there is now."""
+    """Load all data stored about a person, for export."""
     own = person.person_id
     invited = or_(
         func.lower(Invitation.email) == person.email.lower(), Invitation.invited_by == own
@@ -105,7 +105,9 @@ def _memberships(session: Session, person_id: str) -> list[tuple[Membership, str
 
 
 def forget(session: Session, person: Person) -> None:
-    """Places, ways in, devices, invitations to the address and from the person."""
+    """Delete a person's memberships, factors, devices and invitations, and anonymise related
+    rows.
+    """
     person_id, email = person.person_id, person.email.lower()
     factors.remove_all(session, person_id)
     for table in (
@@ -130,7 +132,7 @@ def forget(session: Session, person: Person) -> None:
 
 
 def forget_told(session: Session, person_id: str, email: str) -> None:
-    """Empty events about the person, or to the address, once they are published."""
+    """Clear the payload of published outbox events about the person or addressed to `email`."""
     address = func.lower(Outbox.data["email"].astext) == email.lower()
     session.execute(
         update(Outbox)
@@ -140,7 +142,9 @@ def forget_told(session: Session, person_id: str, email: str) -> None:
 
 
 def forget_told_late(session: Session, at: datetime) -> int:
-    """The same for what was not yet published when the person was erased; how much it was."""
+    """Clear outbox events about erased people that were published after the erasure; return the
+    count.
+    """
     lately = select(Person.person_id).where(Person.erased_at > at - KEEP_EVENTS)
     late = Outbox.aggregate.in_(lately), Outbox.published_at.is_not(None), Outbox.data != {}
     emptied = session.execute(update(Outbox).where(*late).values(data={}).returning(Outbox.id))
@@ -148,7 +152,7 @@ def forget_told_late(session: Session, at: datetime) -> int:
 
 
 def utility_of(session: Session, person_id: str) -> str:
-    """A utility where the person has a place; empty when there is none."""
+    """Return any utility where the person has a membership, or an empty string."""
     for table in (Membership, Staff):
         found = session.scalar(
             select(table.utility).where(table.person_id == person_id).order_by(table.utility)
@@ -159,7 +163,7 @@ def utility_of(session: Session, person_id: str) -> str:
 
 
 def lock_people(session: Session, *which: SQLColumnExpression[bool]) -> list[Person]:
-    """A handful of those not erased, locked to be changed."""
+    """Lock and return a batch of non-erased people who match the conditions."""
     query = select(Person).where(Person.erased_at.is_(None), *which).order_by(Person.person_id)
     query = query.limit(MOST_AT_ONCE).with_for_update(skip_locked=True)
     return list(session.scalars(query.execution_options(populate_existing=True)))

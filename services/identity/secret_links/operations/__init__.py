@@ -1,1 +1,1 @@
-"""Secret links: RPC operations."""
+"""RPC operations for calendar feeds and wall displays."""

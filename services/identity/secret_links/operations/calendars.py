@@ -1,4 +1,4 @@
-"""Addresses at which calendar programs read what waits, for whom they belong to."""
+"""RPC operations for secret calendar feed URLs."""
 
 from __future__ import annotations
 
@@ -24,13 +24,13 @@ from services.identity.people.caller import ensure_stepped_up
 from services.identity.store import calendars, people
 
 FETCHED_EVERY = timedelta(hours=1)
-"""The last reading is noted at most so often."""
+"""Minimum interval between updates of a feed's last-fetched time."""
 
 
 def make_calendar_address(request: MakeCalendarAddress, work: Work) -> NewCalendarAddress:
-    """The secret is answered once, and a hash of it is kept.
+    """Create a calendar feed URL. The secret is returned once; only its hash is stored.
 
-    Raises StepUpNeeded, and RoleMissing for one who acts for nobody.
+    Raises StepUpNeeded, and RoleMissing if the caller has no role.
     """
     ensure_stepped_up(work)
     if not work.actor.roles:
@@ -43,13 +43,13 @@ def make_calendar_address(request: MakeCalendarAddress, work: Work) -> NewCalend
 
 
 def list_calendar_addresses(request: ListCalendarAddresses, work: Work) -> CalendarAddresses:
-    """One's own, at the firm or utility one acts for."""
+    """List the caller's calendar feed URLs for the current firm or utility."""
     del request
     return CalendarAddresses(items=[each.view() for each in calendars.list_own(work)])
 
 
 def drop_calendar_address(request: DropCalendarAddress, work: Work) -> Nothing:
-    """Whoever has the address reads nothing more. Raises CalendarAddressNotFound."""
+    """Revoke one of the caller's calendar feed URLs. Raises CalendarAddressNotFound."""
     own = (each for each in calendars.list_own(work) if each.address_id == request.address_id)
     address = next(own, None)
     if address is None:
@@ -60,10 +60,10 @@ def drop_calendar_address(request: DropCalendarAddress, work: Work) -> Nothing:
 
 
 def check_calendar_address(request: CheckCalendarAddress, work: Work) -> CalendarReader:
-    """Its owner as they are now: who has no place there any more, reads nothing.
+    """Authenticate a calendar feed URL and return a token with its owner's current roles.
 
-    Reading is no use of the account, so one that nobody logs in to ends all the same. Raises
-    CalendarAddressNotFound.
+    Fetching a feed does not count as account activity, so it does not prevent deactivation. Raises
+    CalendarAddressNotFound, also if the owner has lost access.
     """
     address, person = calendars.get_by_secret(work.session, request.secret, request.portal)
     if address.portal == "contractor":

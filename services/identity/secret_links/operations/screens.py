@@ -1,4 +1,6 @@
-"""Screens on a wall: each has a secret address, reads the board alone, and outlives every watch."""
+"""RPC operations for wall displays, which read the duty centre's board through a permanent secret
+URL.
+"""
 
 from __future__ import annotations
 
@@ -22,13 +24,13 @@ from services.identity.secret_links.model import Screen
 
 KEEPERS = ("duty_officer", "administrator")
 BOARD = "screen"
-"""The only role a screen has: notify lets it read what is open, and no service lets it do more."""
+"""The only role of a wall display. It can read open incidents in notify and nothing else."""
 SEEN_EVERY = timedelta(hours=1)
-"""That it fetched the board is noted at most so often."""
+"""Minimum interval between updates of a display's last-seen time."""
 
 
 def make_screen(request: MakeScreen, work: Work) -> NewScreen:
-    """The secret is answered once, and a hash of it is kept.
+    """Create a wall display. The secret is returned once; only its hash is stored.
 
     Raises RoleMissing, StepUpNeeded.
     """
@@ -48,7 +50,7 @@ def make_screen(request: MakeScreen, work: Work) -> NewScreen:
 
 
 def list_screens(request: ListScreens, work: Work) -> Screens:
-    """Raises RoleMissing."""
+    """List the utility's wall displays. Raises RoleMissing."""
     del request
     _ensure_keeper(work)
     found = store.list_of(work.session, work.actor.utility)
@@ -56,7 +58,7 @@ def list_screens(request: ListScreens, work: Work) -> Screens:
 
 
 def end_screen(request: EndScreen, work: Work) -> Nothing:
-    """Raises RoleMissing, ScreenNotFound."""
+    """Revoke a wall display. Raises RoleMissing, ScreenNotFound."""
     _ensure_keeper(work)
     screen = work.session.get(Screen, request.screen_id)
     if screen is None or screen.utility != work.actor.utility:
@@ -67,7 +69,7 @@ def end_screen(request: EndScreen, work: Work) -> Nothing:
 
 
 def check_screen(request: CheckScreen, work: Work) -> ScreenReader:
-    """Raises ScreenNotFound."""
+    """Authenticate a wall display and return its service token. Raises ScreenNotFound."""
     screen = store.get_by_secret(work.session, request.secret, request.utility)
     if screen.seen_at is None or work.now - screen.seen_at >= SEEN_EVERY:
         screen.seen_at = work.now

@@ -47,7 +47,7 @@ class Observe:
             try:
                 await self._app(scope, receive, send_noted)
             except ClientDisconnect:
-                log.info("client_left", route=_route(scope))
+                log.info("client_disconnected", route=_route(scope))
             except Exception:
                 log.exception("request_failed", method=scope["method"], route=_route(scope))
                 if not status:

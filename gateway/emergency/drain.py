@@ -137,7 +137,7 @@ class Drain:
                 await self._forward_recordings(reference)
         except CallFailed as problem:
             if reference not in self._late:
-                log.warning("report_waits", reference=reference, problem=str(problem))
+                log.warning("report_forwarding_delayed", reference=reference, problem=str(problem))
             self._late.add(reference)
             return False
         self._late.discard(reference)

@@ -76,7 +76,7 @@ class EmergencyLane:
         try:
             report = await asyncio.to_thread(self._store, {**facts, **sent}, key)
         except OSError:
-            log.exception("report_not_kept")
+            log.exception("report_not_stored")
             raise ReportNotKept from None
         EMERGENCIES.inc()
         self.drain.add(report)

@@ -157,7 +157,7 @@ async def _spool_call(
     try:
         report = await gateway.part(EmergencyLane).take_call(facts, call, caller, answered_by)
     except OSError as problem:
-        log.error("call_not_kept", call=call, problem=type(problem).__name__)
+        log.error("call_not_stored", call=call, problem=type(problem).__name__)
         return ""
     return report.reference
 

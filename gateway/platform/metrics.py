@@ -2,16 +2,18 @@
 
 from prometheus_client import Counter, Gauge, Histogram
 
-HTTP_REQUESTS = Counter("http_requests", "Requests answered", ["method", "route", "status"])
+HTTP_REQUESTS = Counter("http_requests", "HTTP requests handled", ["method", "route", "status"])
 HTTP_SECONDS = Histogram(
     "http_seconds",
-    "Time from first byte to last, event streams apart",
+    "Request duration, excluding event streams and delayed refusals",
     ["route"],
     buckets=(0.005, 0.01, 0.02, 0.04, 0.06, 0.1, 0.25, 0.5, 1, 2.5, 5, 10, 30),
 )
 EVENT_STREAMS = Gauge("event_streams", "Open event streams", ["portal"])
-SPOOL_WAITING = Gauge("spool_waiting", "Emergency reports that notify does not have yet")
-SPOOL_OLDEST_SECONDS = Gauge("spool_oldest_seconds", "Age of the oldest of them")
-EMERGENCIES = Counter("emergencies", "Emergency reports taken in")
-HEARTBEATS = Counter("heartbeats", "Signs of life to the outside watcher", ["outcome"])
-WEBHOOKS_REFUSED = Counter("webhooks_refused", "Webhooks with a wrong signature")
+SPOOL_WAITING = Gauge("spool_waiting", "Emergency reports not yet forwarded to notify")
+SPOOL_OLDEST_SECONDS = Gauge(
+    "spool_oldest_seconds", "Age of the oldest unforwarded emergency report"
+)
+EMERGENCIES = Counter("emergencies", "Emergency reports received")
+HEARTBEATS = Counter("heartbeats", "Heartbeats to the external monitor", ["outcome"])
+WEBHOOKS_REFUSED = Counter("webhooks_refused", "Webhooks with an invalid signature")

@@ -95,4 +95,4 @@ class PortalAddresses:
             draft.write_bytes(_FILE.dump_json(self._urls))
             draft.replace(self._file)
         except OSError as problem:
-            log.warning("portal_addresses_not_kept", problem=type(problem).__name__)
+            log.warning("portal_addresses_not_stored", problem=type(problem).__name__)

@@ -1,6 +1,6 @@
-# How people ask the manual, in all three languages.
+# Word lists for searching the manual, in all three languages.
 
-# Words that questions are made of, and that say nothing of what is asked about.
+# Stop words: common in questions, and ignored by the search.
 aside: >
   hvordan hva hvor når hvem hvilken hvilket hvilke hvorfor jeg du vi dere man meg deg oss min mitt mine vår vårt våre
   er var blir være har hadde kan kunne skal må får få gjør gjøre vil trenger det den de en et ei i på til for fra med
@@ -9,6 +9,6 @@ aside: >
   how what where when who which why do does did we you my our your is are can could must should the a an in on to
   with of and or it not get
 
-# What Norwegian and English words end with when they are bent.
+# Norwegian and English inflectional endings, for stemming.
 endings: >
   ingene ingane ingen ingar inger inga ing ning elsen elser else ene ane ende ande en et er ar ed es e a s

@@ -1,9 +1,11 @@
-# What a new practice begins with: cases in every state somebody may meet, each brought there by the moves a
-# firm and the utility make. All of it is made up, and the telephone numbers are of a series nobody has been given.
+# Seed data for a new practice utility: cases in every state, each reached through ordinary case actions. All data is
+# fictional, and the phone numbers are from an unassigned series.
 #
-# forms: answers to a case type; `today+14` is a day. files: the kind of each attachment, all of them ledningskart.pdf.
-# practised: the form of the case that the tasks follow.
-# cases: `neighbour` for those of another firm, else the own one's. moves: names of MOVES in moves.py.
+# forms: answers to a case type; `today+14` is a relative date.
+# files: the kind of each attachment; the content is always ledningskart.pdf.
+# practised: the form of the case that the exercises follow.
+# cases: `neighbour` marks another firm's case; the rest belong to the user's firm.
+# moves: names from MOVES in moves.py.
 practised: notice
 forms:
   notice:

@@ -31,7 +31,9 @@ class AddressQuery(Message):
         numbers = (self.kommunenr, self.gnr, self.bnr)
         if self.q.strip(" *,") or None not in numbers or None not in (self.lat, self.lon):
             return self
-        raise PydanticCustomError("address_query_incomplete", "Words, a number or a point")
+        raise PydanticCustomError(
+            "address_query_incomplete", "Give text, a cadastral number or a point"
+        )
 
 
 class AddressHit(Message):

@@ -23,16 +23,16 @@ _SECURITY: dict[str, Any] = {
         "type": "http",
         "scheme": "bearer",
         "bearerFormat": f"{API_KEY_BEGINS}...",
-        "description": "A key of the firm's own software, made by its administrator at "
-        "`/firm/api-keys`. It reaches only operations that name a scope in `x-key-scope`, and is "
-        "limited in how often it may ask (429 with Retry-After).",
+        "description": "An API key for a firm's own software, created by its administrator at "
+        "`/firm/api-keys`. It can call only operations with a scope in `x-key-scope`, and is "
+        "rate limited (429 with Retry-After).",
     },
 }
 _KEY = {
     "name": "Idempotency-Key",
     "in": "header",
     "required": False,
-    "description": "Repeating a request with the same key and body has its effect once",
+    "description": "Requests with the same key and body take effect only once",
     "schema": {"type": "string", "pattern": "^[!-~]{1,100}$"},
 }
 _NO_MODEL: dict[str, Any] = {"application/json": {"schema": {}}}

@@ -23,7 +23,7 @@ PHOTO_FORM: dict[str, Any] = {
                         "lon": {"type": "number"},
                         "accuracy": {
                             "type": "number",
-                            "description": "Metres the place may be off",
+                            "description": "Accuracy of the position, in metres",
                         },
                     },
                 }

@@ -19,7 +19,7 @@ class ProblemType(Message):
     title: str
 
 
-@router.get("/problems/{code}", summary="What a problem means")
+@router.get("/problems/{code}", summary="Explain a problem code")
 async def get_problem_type(caller: Public, code: PathId) -> ProblemType:
     key = f"refusal.{code}"
     if not texts().has(key, caller.language):

@@ -35,17 +35,17 @@ class ProblemDocument(BaseModel):
     errors: list[ProblemField] | None = None
 
 
-_MEANINGS = {
-    400: "The request cannot be read",
-    401: "No living session for this portal",
-    403: "The role, or the proof against forged requests, is missing",
-    404: "Unknown, foreign, or not served on this portal",
-    409: "It does not fit what is there now, or the Idempotency-Key was used for something else",
-    413: "Too large",
-    422: "Fields or values are refused",
-    429: "Too many tries; wait as long as Retry-After says",
-    503: "A part of the portal is away; nothing was changed; repeat after Retry-After",
-    504: "No answer in time; it may have happened; repeat with the same Idempotency-Key",
+_DESCRIPTIONS = {
+    400: "The request is malformed",
+    401: "No valid session for this portal",
+    403: "A required role or the CSRF token is missing",
+    404: "Not found, not visible to the caller, or not served on this portal",
+    409: "Conflict with the current state, or the Idempotency-Key was used for another request",
+    413: "The request is too large",
+    422: "Validation failed",
+    429: "Rate limit exceeded; retry after Retry-After",
+    503: "A backend service is unavailable; nothing was changed; retry after Retry-After",
+    504: "Timed out; the operation may have succeeded; retry with the same Idempotency-Key",
 }
 
 
@@ -53,7 +53,7 @@ def problems(*statuses: int) -> dict[int | str, dict[str, Any]]:
     """Return the OpenAPI `responses` entries for the given error statuses."""
     return {
         status: {
-            "description": _MEANINGS[status],
+            "description": _DESCRIPTIONS[status],
             "content": {MEDIA_TYPE: {"schema": {"$ref": "#/components/schemas/ProblemDocument"}}},
         }
         for status in statuses

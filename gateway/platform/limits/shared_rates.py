@@ -53,7 +53,7 @@ class SharedRates:
         try:
             spent = _SPENT.validate_json(body)
         except ValidationError:
-            log.warning("peer_not_understood")
+            log.warning("peer_message_invalid")
             return
         for name, callers in spent.items():
             if name in self._rates:

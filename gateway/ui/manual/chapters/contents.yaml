@@ -1,5 +1,5 @@
-# The chapters of each portal, grouped by who does what and in the order they are read. Each is a text of that
-# name in every language. `roles`: whose work a group is about; without them it is for everybody.
+# The chapters of each portal, grouped by task and in reading order. Each name is a Markdown file in every
+# language. `roles` lists the roles that a group is meant for; without it the group is for all users.
 contractor:
   begin:
     title: {nb: Kom i gang, nn: Kom i gang, en: Getting started}

@@ -1,5 +1,5 @@
-# Which place in the manual explains each screen, by its route: a chapter, and a heading in it. The heading is named as in
-# the address, after its words in bokmål. tests/unit/gateway/features/manual/test_manual.py finds a screen that has none.
+# The manual section that explains each page, by route: a chapter and a heading. The heading is given as its URL
+# fragment, derived from the bokmål text. tests/unit/gateway/features/manual/test_manual.py fails on a page without one.
 contractor:
   /: kom-i-gang
   /akutt: akutt

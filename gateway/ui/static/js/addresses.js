@@ -2,7 +2,7 @@
 import "./place.js";
 
 const PARTS = ["kommunenr", "gnr", "bnr"];
-const NEAR = 300; // search radius in metres
+const SEARCH_RADIUS = 300; // search radius in metres
 
 function inputOf(row, part) {
   return row.querySelector(`input[name$=".${part}"]`);
@@ -19,10 +19,10 @@ function query(row) {
   const numbers = PARTS.map((part) => [part, inputOf(row, part).value.trim()]);
   if (numbers.every(([, value]) => value)) return new URLSearchParams(numbers);
   const [lat, lon] = inputOf(row, "position").value.split(", ");
-  return lon ? new URLSearchParams({ lat, lon, radius: NEAR }) : null;
+  return lon ? new URLSearchParams({ lat, lon, radius: SEARCH_RADIUS }) : null;
 }
 
-async function ask(parameters) {
+async function search(parameters) {
   try {
     const answer = await fetch(`/api/v1/addresses?${parameters}`, { headers: { Accept: "application/json" }, credentials: "same-origin" });
     if (answer.status === 422) return { source: "kartverket", items: [], total: 0 };
@@ -55,30 +55,30 @@ function markFound(row) {
   inputOf(row, "point").value = position && numbers ? `${position.replace(", ", ",")}@${numbers}` : "";
 }
 
-function wordsOf(row, part) {
+function normalisedValue(row, part) {
   return inputOf(row, part).value.toLowerCase().split(/\s+/).filter(Boolean).join(" ");
 }
 
 // Clear the cadastral number and coordinates if the address no longer matches the one that was looked up.
-function emptyOther(row) {
-  const [found, written] = [wordsOf(row, "found"), wordsOf(row, "address")];
+function clearIfAddressChanged(row) {
+  const [found, written] = [normalisedValue(row, "found"), normalisedValue(row, "address")];
   if (!found || !written || written === found) return;
   for (const part of [...PARTS, "fnr", "snr", "position", "point", "found"]) inputOf(row, part).value = "";
   const box = row.querySelector("[data-addresses]");
   box.querySelector("[data-said]").textContent = box.dataset.emptied;
 }
 
-function keepTogether(row, changed) {
+function syncLookupFields(row, changed) {
   const found = inputOf(row, "point").value;
   if (PARTS.some((part) => changed === inputOf(row, part))) inputOf(row, "found").value = ""; // edited manually
-  if (changed === inputOf(row, "address")) emptyOther(row);
+  if (changed === inputOf(row, "address")) clearIfAddressChanged(row);
   else if (changed === inputOf(row, "position")) markFound(row);
   else if (found && !found.endsWith(`@${numbersOf(row)}`)) inputOf(row, "position").value = inputOf(row, "point").value = "";
 }
 
 function show(row, box, answer) {
   const list = box.querySelector("[data-hits]");
-  const said = box.querySelector("[data-said]");
+  const status = box.querySelector("[data-said]");
   const hits = answer.items ?? [];
   list.replaceChildren(...hits.map((hit) => {
     const line = box.querySelector("[data-hit]").content.cloneNode(true);
@@ -90,9 +90,9 @@ function show(row, box, answer) {
     return line;
   }));
   list.hidden = hits.length === 0;
-  if (answer.source === "unavailable") said.textContent = box.dataset.away;
-  else if (!hits.length) said.textContent = box.dataset.none;
-  else said.textContent = answer.total > hits.length ? `${box.dataset.found} ${box.dataset.more}` : box.dataset.found;
+  if (answer.source === "unavailable") status.textContent = box.dataset.away;
+  else if (!hits.length) status.textContent = box.dataset.none;
+  else status.textContent = answer.total > hits.length ? `${box.dataset.found} ${box.dataset.more}` : box.dataset.found;
 }
 
 async function lookUp(row) {
@@ -100,7 +100,7 @@ async function lookUp(row) {
   const parameters = query(row);
   if (!parameters) { show(row, box, { items: [], total: 0 }); box.querySelector("[data-said]").textContent = box.dataset.nothing; return; }
   box.querySelector("[data-said]").textContent = box.dataset.asking;
-  show(row, box, await ask(parameters));
+  show(row, box, await search(parameters));
 }
 
 document.addEventListener("click", (event) => {
@@ -111,7 +111,7 @@ document.addEventListener("click", (event) => {
 });
 document.addEventListener("change", (event) => {
   const row = event.target.closest?.("[data-spot]");
-  if (row && event.target !== row) keepTogether(row, event.target);
+  if (row && event.target !== row) syncLookupFields(row, event.target);
 }, { capture: true });
 document.addEventListener("located", (event) => {
   if (!inputOf(event.target, "address").value && !numbersOf(event.target)) lookUp(event.target);

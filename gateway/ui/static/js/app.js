@@ -5,27 +5,27 @@ import { countCharacters, watchLimits } from "./counter.js";
 import { listen } from "./events.js";
 import { watchIdle } from "./idle.js";
 import { watchForm } from "./autosave.js";
-import { showFittingFields } from "./conditions.js";
+import { showConditionalFields } from "./conditions.js";
 import { repeatGroups } from "./repeat.js";
 import { takeFiles } from "./upload.js";
 import { lookUpFirm } from "./lookup.js";
-import { forgetTaken } from "./device.js";
-import { keepTyped, putBackFromOtherTabs, showWhatHasNoForm } from "./putback.js";
-import { sendSafely, watchLine } from "./send.js";
+import { purgeAccepted } from "./device.js";
+import { saveInputOnChange, restoreFromOtherTabs, showOrphanedInput } from "./putback.js";
+import { sendSafely, watchConnection } from "./send.js";
 import { sendUrgently, watchUnsent } from "./urgent.js";
-import { keepPages } from "./kept-pages.js";
+import { cachePages } from "./kept-pages.js";
 import { offerPasskeys } from "./passkeys.js";
 import { focusProblem, returnToPage } from "./refused.js";
 import { planWeek } from "./week.js";
-import { dropUnseen } from "./documents.js";
+import { removeHiddenDocuments } from "./documents.js";
 import { rememberList } from "./back.js";
 import { takePhotos, watchPhotos } from "./photos.js";
 import { showChosenPictures } from "./preview.js";
-import { seeDocuments } from "./viewer.js";
+import { setUpViewer } from "./viewer.js";
 
-function enliven(root) {
+function enhance(root) {
   countDown(root);
-  showFittingFields(root);
+  showConditionalFields(root);
   repeatGroups(root);
   takeFiles(root);
   watchForm(root);
@@ -33,7 +33,7 @@ function enliven(root) {
   offerPasskeys(root);
   sendUrgently(root); // must come first: later submit handlers skip events that it has handled
   sendSafely(root);
-  keepTyped(root);
+  saveInputOnChange(root);
   planWeek(root);
   takePhotos(root);
   showChosenPictures(root);
@@ -43,21 +43,21 @@ function enliven(root) {
 openMenuWhenWide();
 rememberList();
 returnToPage();
-forgetTaken();
+purgeAccepted();
 watchLimits();
-enliven(document);
-showWhatHasNoForm();
-putBackFromOtherTabs();
-watchLine();
+enhance(document);
+showOrphanedInput();
+restoreFromOtherTabs();
+watchConnection();
 document.querySelector("form[data-send-now]")?.requestSubmit();
 focusProblem();
-dropUnseen();
+removeHiddenDocuments();
 listen();
 watchIdle();
 watchPhotos();
-seeDocuments();
+setUpViewer();
 watchUnsent();
-keepPages();
+cachePages();
 document.body.addEventListener("htmx:load", (event) => {
-  if (event.detail.elt !== document.body) enliven(event.detail.elt);
+  if (event.detail.elt !== document.body) enhance(event.detail.elt);
 });

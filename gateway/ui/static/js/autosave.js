@@ -1,9 +1,9 @@
 // Autosave for drafts: shortly after the last change, and when the user leaves the page.
 // The form is posted to its normal URL, so the server needs only one parser.
-import { forget, keep, markSent } from "./typed.js";
+import { discardInput, saveInput, markSent } from "./typed.js";
 
-const PAUSE = 600;
-const AGAIN = 5000;
+const DEBOUNCE_MS = 600;
+const RETRY_MS = 5000;
 
 function contentOf(form, move = "autosave") {
   const content = new FormData(form);
@@ -20,7 +20,7 @@ class Saver {
     this.running = null;
   }
 
-  soon(delay = PAUSE) {
+  soon(delay = DEBOUNCE_MS) {
     clearTimeout(this.timer);
     this.timer = setTimeout(() => this.save(), delay);
   }
@@ -41,14 +41,14 @@ class Saver {
       });
       const result = await answer.json();
       if (result.version) this.form.elements.version.value = result.version;
-      if (answer.ok && !this.timer) forget(this.form);
-      else keep(this.form); // store the input with the new version number
+      if (answer.ok && !this.timer) discardInput(this.form);
+      else saveInput(this.form); // store the input with the new version number
       this.behind(Boolean(result.behind));
       this.tell(answer.ok ? "saved" : "failed", result.words ?? this.said.dataset.failed);
-      if (answer.status >= 500) this.soon(AGAIN);
+      if (answer.status >= 500) this.soon(RETRY_MS);
     } catch {
       this.tell("failed", this.said.dataset.failed);
-      this.soon(AGAIN);
+      this.soon(RETRY_MS);
     }
   }
 
@@ -73,7 +73,7 @@ class Saver {
 
   gone() {
     if (!this.timer) return;
-    keep(this.form);
+    saveInput(this.form);
     markSent(this.form, "left");
     navigator.sendBeacon(this.form.action || location.href, contentOf(this.form, "left"));
   }

@@ -7,21 +7,21 @@ function answersOf(form) {
   return answers;
 }
 
-function holds(condition, answers) {
+function conditionHolds(condition, answers) {
   return Object.entries(condition).every(([name, wanted]) => (answers[name] ?? []).some((value) => wanted.includes(value)));
 }
 
-export function showFittingFields(root) {
+export function showConditionalFields(root) {
   for (const form of root.querySelectorAll("form[data-conditions]")) {
     const fit = () => {
       for (const field of form.querySelectorAll("[data-shown-when]")) {
-        const shown = holds(JSON.parse(field.dataset.shownWhen), answersOf(form));
+        const shown = conditionHolds(JSON.parse(field.dataset.shownWhen), answersOf(form));
         delete field.dataset.hidden;
         field.hidden = !shown;
         for (const input of field.querySelectorAll("input, select, textarea")) input.disabled = !shown;
       }
       for (const field of form.querySelectorAll("[data-required-when]")) {
-        const needed = holds(JSON.parse(field.dataset.requiredWhen), answersOf(form));
+        const needed = conditionHolds(JSON.parse(field.dataset.requiredWhen), answersOf(form));
         const mark = field.querySelector(".optional");
         if (mark) mark.hidden = needed;
       }

@@ -7,7 +7,7 @@ const LABELS = {
   en: { d: ["day", "days"], h: ["hour", "hours"], m: ["minute", "minutes"] },
 }[language];
 
-function words(milliseconds) {
+function formatDuration(milliseconds) {
   const minutes = Math.max(0, Math.ceil(milliseconds / 60000));
   const parts = [
     [Math.floor(minutes / 1440), LABELS.d],
@@ -23,7 +23,7 @@ export function countDown(root) {
     const end = Date.parse(place.dataset.countdown);
     const show = () => {
       if (!place.isConnected) return;
-      place.textContent = place.dataset.words.replace("@", words(end - Date.now()));
+      place.textContent = place.dataset.words.replace("@", formatDuration(end - Date.now()));
       setTimeout(show, 15000);
     };
     show();

@@ -9,7 +9,7 @@ const numbers = new Intl.NumberFormat(document.documentElement.lang === "en" ? "
 let timer = 0;
 
 // The server counts the code points of the normalised text, and never normalises a password.
-function left(field) {
+function charactersLeft(field) {
   const clean = field.tagName === "TEXTAREA" ? cleanText : cleanLine;
   return Number(field.dataset.limit) - [...(field.type === "password" ? field.value : clean(field.value))].length;
 }
@@ -26,7 +26,7 @@ function counterOf(field) {
 
 // Update a field's counter. Returns the text for screen readers, which is empty until the limit is near.
 function update(field) {
-  const count = left(field);
+  const count = charactersLeft(field);
   const isUrgent = count < 0 || (count <= NEAR && Number(field.dataset.limit) >= SHORT_LIMIT);
   const isShown = isUrgent || field.tagName === "TEXTAREA";
   if (!isShown && !document.getElementById(`${field.id}-count`)) return "";
@@ -46,9 +46,9 @@ function onInput({ target }) {
 
 // Block a submit with overlong text: a server rejection would drop the chosen files, and may come hours later if the
 // phone is offline. Drafts are exempt, since they may hold unfinished answers.
-function holdBackTooLong(event) {
+function blockIfTooLong(event) {
   if (event.target.matches("[data-autosave]")) return;
-  const field = [...event.target.querySelectorAll("[data-limit]")].find((each) => each.offsetParent && left(each) < 0);
+  const field = [...event.target.querySelectorAll("[data-limit]")].find((each) => each.offsetParent && charactersLeft(each) < 0);
   if (!field) return;
   event.preventDefault();
   event.stopImmediatePropagation();
@@ -64,5 +64,5 @@ export function countCharacters(root) {
 export function watchLimits() {
   document.addEventListener("input", onInput);
   document.addEventListener("change", ({ target }) => countCharacters(target)); // a script filled in the form
-  document.addEventListener("submit", holdBackTooLong, true);
+  document.addEventListener("submit", blockIfTooLong, true);
 }

@@ -18,7 +18,7 @@ function parse(text) {
 }
 
 // Return a form's storage key. A form without an `action` is identified by its page's path.
-export function nameOf(form) {
+export function storageKeyOf(form) {
   return `${PREFIX}${person}:${form.getAttribute("action") ?? location.pathname}#${form.dataset.draft ?? ""}@${tab}`;
 }
 
@@ -64,8 +64,8 @@ export async function takeOver(isWanted) {
 
 // Delete entries that the server has accepted or that have expired. Text typed after the submit is retained, as is an
 // entry sent on leaving a page that is reopened at once: that page may have been rendered before the save arrived.
-export function forgetTaken() {
-  const here = [...document.querySelectorAll("form[data-autosave]")].map(nameOf);
+export function purgeAccepted() {
+  const here = [...document.querySelectorAll("form[data-autosave]")].map(storageKeyOf);
   const taken = document.cookie.match(/(?:^|; )__Host-taken=([^;]*)/)?.[1].split(".") ?? [];
   for (const store of stores) {
     for (const name of names(store, PREFIX)) {
@@ -78,6 +78,6 @@ export function forgetTaken() {
 }
 
 // On logout, delete all of the user's entries, for every firm.
-export function forgetPerson() {
+export function purgeUserEntries() {
   if (own) names(own, PREFIX + person.split(".")[0]).forEach(remove);
 }

@@ -5,7 +5,7 @@ import {
 } from "./openlayers.js";
 import { colourOf, drawMap, fitTo, marked } from "./map.js";
 
-const REACH = 12; // click tolerance around a vertex, in pixels
+const HIT_TOLERANCE = 12; // click tolerance around a vertex, in pixels
 const CORNER = /^(-?\d+(?:[.,]\d+)?)\s*(?:[;,]\s*|\s)(-?\d+(?:[.,]\d+)?)$/;
 const UTM = "EPSG:32632", MAP = "EPSG:3857"; // UTM 32 in WGS 84 and in EUREF89 agree to the centimetre
 const SYSTEMS = {
@@ -28,7 +28,7 @@ function geometryOf(kind, corners) {
   return kind === "area" ? new Polygon([[...corners, corners[0]]]) : new LineString(corners);
 }
 
-function leastOf(kind) {
+function minVertices(kind) {
   return kind === "area" ? 3 : 2;
 }
 
@@ -37,7 +37,7 @@ function shapesOf({ text, shape: kind, system }) {
   const written = text.split(/\n\s*\n/).map((part) => part.split("\n").map((line) => line.trim()).filter(Boolean));
   return written.flatMap((lines) => {
     const corners = lines.map((line) => CORNER.exec(line)?.slice(1).map((part) => Number(part.replace(",", "."))));
-    if (corners.length < leastOf(kind) || !corners.every(Boolean)) return [];
+    if (corners.length < minVertices(kind) || !corners.every(Boolean)) return [];
     return [new Feature({ geometry: geometryOf(kind, corners.map(SYSTEMS[system].read)), written: lines.join("\n") })];
   });
 }
@@ -78,12 +78,12 @@ export function drawingMap(box, field, settings, others, tools) {
   });
   map.on("click", ({ pixel }) => {
     if (tool !== "cut") return;
-    const [shape] = map.getFeaturesAtPixel(pixel, { hitTolerance: REACH, layerFilter: (layer) => layer === mine });
+    const [shape] = map.getFeaturesAtPixel(pixel, { hitTolerance: HIT_TOLERANCE, layerFilter: (layer) => layer === mine });
     if (!shape) return;
-    const isFar = (corner) => Math.hypot(...map.getPixelFromCoordinate(corner).map((at, axis) => at - pixel[axis])) > REACH;
+    const isFar = (corner) => Math.hypot(...map.getPixelFromCoordinate(corner).map((at, axis) => at - pixel[axis])) > HIT_TOLERANCE;
     const corners = cornersOf(shape);
     const rest = corners.filter(isFar);
-    if (rest.length === corners.length || rest.length < leastOf(kind)) shapes.removeFeature(shape);
+    if (rest.length === corners.length || rest.length < minVertices(kind)) shapes.removeFeature(shape);
     else shape.setGeometry(geometryOf(kind, rest));
     shape.unset("written");
     changed();

@@ -5,7 +5,7 @@ import {
   MarkdownIt, MarkdownParser, MarkdownSerializer, redo, Schema, setBlockType, splitListItem, toggleMark, undo, wrapInList,
 } from "./prosemirror.js";
 
-const WORDS = document.querySelector("[data-editor]")?.dataset ?? {};
+const LABELS = document.querySelector("[data-editor]")?.dataset ?? {};
 const FREEZE = "{{freeze}}";
 const PICTURE = /^!\[([^\]]*)\]\(bilde:([\w-]+)\)$/;
 const BULLET = /^\s*[•·▪◦‣\uf0b7]\s*/gm; // bullet characters in lists pasted from Word
@@ -28,7 +28,7 @@ const picture = {
 const freeze = {
   group: "block", atom: true,
   parseDOM: [{ tag: "div[data-marks-freeze]" }],
-  toDOM: () => ["div", { ...WHOLE, class: "marks-freeze", "data-marks-freeze": "" }, WORDS.freeze],
+  toDOM: () => ["div", { ...WHOLE, class: "marks-freeze", "data-marks-freeze": "" }, LABELS.freeze],
 };
 const schema = new Schema({
   nodes: markdown.spec.nodes.remove("image").update("heading", heading).append({ picture, freeze }),
@@ -37,7 +37,7 @@ const schema = new Schema({
 const { bullet_list: bullets, list_item: point, ordered_list: numbers, paragraph } = schema.nodes;
 
 // Markdown block rule for images and freeze placeholders, each of which must be on its own line.
-function apart(state, line, _last, silent) {
+function standaloneBlockRule(state, line, _last, silent) {
   const written = state.src.slice(state.bMarks[line] + state.tShift[line], state.eMarks[line]).trim();
   const [, alt, id] = written.match(PICTURE) ?? [];
   if (!id && written !== FREEZE) return false;
@@ -50,7 +50,7 @@ function apart(state, line, _last, silent) {
 
 // Tables are parsed only so that loading fails: the editor has no table support, and leaves such texts alone.
 const reader = new MarkdownIt("commonmark", { html: false }).enable("table");
-reader.block.ruler.before("paragraph", "apart", apart, { alt: ["paragraph"] });
+reader.block.ruler.before("paragraph", "apart", standaloneBlockRule, { alt: ["paragraph"] });
 const { image: _image, ...tokens } = defaultMarkdownParser.tokens;
 const parser = new MarkdownParser(schema, reader, {
   ...tokens,
@@ -74,7 +74,7 @@ const marked = (state, mark) => {
 };
 const put = (node) => (state, dispatch) => { dispatch?.(state.tr.replaceSelectionWith(node).scrollIntoView()); return true; };
 // Insert a block after the current paragraph or list, never inside it. An empty paragraph is replaced.
-const putApart = (node) => (state, dispatch) => {
+const insertBlock = (node) => (state, dispatch) => {
   const { $from, to } = state.selection;
   const end = $from.depth ? $from.after(1) : to;
   const start = $from.depth === 1 && !$from.parent.content.size ? $from.before(1) : end;
@@ -92,7 +92,7 @@ const list = (type) => ({
 const mark = (type) => ({ is: (state) => marked(state, type), run: toggleMark(type) });
 const TOOLS = {
   heading: block(1), subheading: block(2), strong: mark(schema.marks.strong), em: mark(schema.marks.em),
-  bullets: list(bullets), numbers: list(numbers), freeze: { run: putApart(schema.nodes.freeze.create()) }, undo: { run: undo }, redo: { run: redo },
+  bullets: list(bullets), numbers: list(numbers), freeze: { run: insertBlock(schema.nodes.freeze.create()) }, undo: { run: undo }, redo: { run: redo },
 };
 const KEYS = {
   "Mod-b": TOOLS.strong.run, "Mod-i": TOOLS.em.run, "Mod-z": undo, "Mod-y": redo, "Shift-Mod-z": redo,
@@ -117,7 +117,7 @@ function withoutTables(pasted) {
 }
 
 // Make the toolbar one tab stop, with arrow keys between the buttons (ARIA Authoring Practices, toolbar).
-function moveAlong(bar) {
+function addToolbarKeys(bar) {
   const buttons = [...bar.querySelectorAll("button")];
   const choose = (chosen) => { for (const button of buttons) button.tabIndex = button === chosen ? 0 : -1; };
   choose(buttons[0]);
@@ -163,7 +163,7 @@ function addPictures(box, view) {
   for (const button of pictures.querySelectorAll("button")) {
     button.addEventListener("click", () => {
       const { picture: id, alt } = button.dataset;
-      putApart(schema.nodes.picture.create({ id, alt }))(view.state, view.dispatch);
+      insertBlock(schema.nodes.picture.create({ id, alt }))(view.state, view.dispatch);
       pictures.hidden = true;
       view.focus();
     });
@@ -202,7 +202,7 @@ function edit(box) {
     tool.run(view.state, view.dispatch, view);
     view.focus();
   });
-  moveAlong(bar);
+  addToolbarKeys(bar);
   addLinks(box, view);
   addPictures(box, view);
   // Reload the editor when saved input is restored into the textarea.

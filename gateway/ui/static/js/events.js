@@ -7,9 +7,9 @@ const NAMES = ["case", "notices", "news", "public_notice", "incident", "firm", "
 const PAUSE = 5000;
 const build = document.querySelector('meta[name="build"]')?.content;
 const session = document.querySelector('meta[name="csrf"]')?.content;
-let over = false;
+let hasSessionEnded = false;
 
-function act(name, body) {
+function handleEvent(name, body) {
   if (name === "version" && body.build !== build) {
     const prompt = document.getElementById("newer");
     if (prompt) prompt.hidden = false;
@@ -26,12 +26,12 @@ function act(name, body) {
 
 // Show the signed-out notice. After a logout the content is hidden; after a timeout it stays, so no input is lost.
 function showSignedOut(left) {
-  over = true;
+  hasSessionEnded = true;
   document.getElementById("signed-out").hidden = false;
   if (left) document.querySelector("main").hidden = true;
 }
 
-export function tellLoggedOut() {
+export function broadcastLogout() {
   new BroadcastChannel(CHANNEL).postMessage({ name: "signed_out", body: { session, left: true } });
 }
 
@@ -39,26 +39,26 @@ export function listen() {
   watchAnswers(); // also without a session: the wall board refreshes on a timer
   if (!document.body.hasAttribute("data-signed-in") || !window.EventSource) return;
   const channel = new BroadcastChannel(CHANNEL);
-  channel.onmessage = ({ data }) => act(data.name, data.body);
-  const tell = (name, body) => {
+  channel.onmessage = ({ data }) => handleEvent(data.name, data.body);
+  const broadcast = (name, body) => {
     channel.postMessage({ name, body });
-    act(name, body);
+    handleEvent(name, body);
   };
   if (!navigator.locks) {
-    hold(tell);
+    runStream(broadcast);
     return;
   }
   navigator.locks.request(CHANNEL, { ifAvailable: true }, (lock) => {
-    if (lock) return hold(tell);
-    act("resync", {});
+    if (lock) return runStream(broadcast);
+    handleEvent("resync", {});
     return undefined;
-  }).then(() => takeTurns(tell));
+  }).then(() => takeTurns(broadcast));
 }
 
 // Compete for the stream's lock. A tab releases it when its stream ends, as another tab may have a new session.
-async function takeTurns(tell) {
-  while (!over) {
-    await navigator.locks.request(CHANNEL, () => (over ? undefined : hold(tell)));
+async function takeTurns(broadcast) {
+  while (!hasSessionEnded) {
+    await navigator.locks.request(CHANNEL, () => (hasSessionEnded ? undefined : runStream(broadcast)));
     await new Promise((done) => setTimeout(done, PAUSE));
   }
 }
@@ -70,17 +70,17 @@ async function isSignedOut() {
 }
 
 // Open the event stream. The promise resolves when the stream ends for good, not on reconnections.
-function hold(tell) {
-  return new Promise((letGo) => {
+function runStream(broadcast) {
+  return new Promise((release) => {
     const source = new EventSource("/api/v1/events");
     const end = (signedOut) => {
       source.close();
-      if (signedOut) tell("signed_out", { session });
-      letGo();
+      if (signedOut) broadcast("signed_out", { session });
+      release();
     };
     source.addEventListener("open", () => {
       // Resync on every connect, to catch changes missed while disconnected or since the page was rendered.
-      act("resync", {});
+      handleEvent("resync", {});
       document.documentElement.dataset.live = "on";
     });
     source.addEventListener("error", async () => {
@@ -90,7 +90,7 @@ function hold(tell) {
     for (const name of NAMES) {
       source.addEventListener(name, (event) => {
         const body = JSON.parse(event.data);
-        tell(name, body);
+        broadcast(name, body);
         if (name === "end" && ["signed_out", "replaced"].includes(body.why)) end(body.why === "signed_out");
       });
     }

@@ -1,8 +1,8 @@
 // Idle timeout handling, shared by all tabs. Activity on the page extends the session. An idle user is warned a minute
 // before it ends, and can extend it without leaving the page.
-const WARNED = 60_000;
-const LOOK = 5_000;
-const USE = ["pointerdown", "keydown", "scroll"];
+const WARNING_MS = 60_000;
+const CHECK_MS = 5_000;
+const ACTIVITY_EVENTS = ["pointerdown", "keydown", "scroll"];
 
 export function watchIdle() {
   const bar = document.getElementById("idle");
@@ -13,9 +13,9 @@ export function watchIdle() {
   let inUse = false;
   const extendTo = (moment) => {
     endsAt = Math.max(endsAt, moment);
-    bar.hidden = endsAt - Date.now() > WARNED;
+    bar.hidden = endsAt - Date.now() > WARNING_MS;
   };
-  const goOn = async () => {
+  const extendSession = async () => {
     inUse = false;
     const answer = await fetch("/api/v1/me", { cache: "no-store" }).catch(() => null);
     if (!answer?.ok) return;
@@ -25,14 +25,14 @@ export function watchIdle() {
   tabs.onmessage = ({ data }) => extendTo(data);
   extendTo(Date.now() + limit);
   tabs.postMessage(endsAt);
-  for (const name of USE) {
+  for (const name of ACTIVITY_EVENTS) {
     window.addEventListener(name, () => { inUse = true; }, { capture: true, passive: true });
   }
-  bar.querySelector("button").addEventListener("click", goOn);
+  bar.querySelector("button").addEventListener("click", extendSession);
   setInterval(() => {
     const left = endsAt - Date.now();
     if (left <= 0) bar.hidden = true; // the signed-out notice takes over
-    else if (inUse && left < limit / 2) goOn();
-    else bar.hidden = left > WARNED;
-  }, LOOK);
+    else if (inUse && left < limit / 2) extendSession();
+    else bar.hidden = left > WARNING_MS;
+  }, CHECK_MS);
 }

@@ -2,7 +2,7 @@
 const LENGTH = 9;
 const PRIVATE = 11;
 
-async function ask(digits) {
+async function fetchFirm(digits) {
   try {
     const answer = await fetch(`/api/v1/registry/${digits}`, { headers: { Accept: "application/json" } });
     if (answer.status === 422) return { source: "wrong" };
@@ -12,21 +12,21 @@ async function ask(digits) {
   }
 }
 
-function words(found, said) {
-  if (found.source === "wrong") return said.wrongNumber;
-  if (found.source === "unavailable") return said.away;
-  if (!found.found) return said.none;
-  const who = `${said.found} ${found.name}${found.address ? `, ${found.address}` : ""}`;
+function words(found, status) {
+  if (found.source === "wrong") return status.wrongNumber;
+  if (found.source === "unavailable") return status.away;
+  if (!found.found) return status.none;
+  const who = `${status.found} ${found.name}${found.address ? `, ${found.address}` : ""}`;
   if (!found.warnings.length) return who;
-  const worries = found.warnings.map((each) => said[each.replace(/_(.)/g, (_, letter) => letter.toUpperCase())]);
-  return `${who}. ${said.warnings} ${worries.join(", ")}. ${said.decides}`;
+  const warningTexts = found.warnings.map((each) => status[each.replace(/_(.)/g, (_, letter) => letter.toUpperCase())]);
+  return `${who}. ${status.warnings} ${warningTexts.join(", ")}. ${status.decides}`;
 }
 
 export function lookUpFirm(root) {
   const number = root.querySelector("[data-lookup]");
   if (!number || number.dataset.ready) return;
   number.dataset.ready = "1";
-  const said = document.getElementById("oppslag");
+  const status = document.getElementById("oppslag");
   // Letters and decisions use this name, so the register's replaces what is there; the user can edit it afterwards.
   const fill = (id, value) => {
     const input = document.getElementById(id);
@@ -37,12 +37,12 @@ export function lookUpFirm(root) {
   };
   number.addEventListener("change", async () => {
     const digits = number.value.replace(/\D/g, "");
-    if (digits.length === PRIVATE) said.textContent = said.dataset.private;
-    else if (digits.length !== LENGTH) said.textContent = number.value.trim() ? said.dataset.wrongNumber : "";
+    if (digits.length === PRIVATE) status.textContent = status.dataset.private;
+    else if (digits.length !== LENGTH) status.textContent = number.value.trim() ? status.dataset.wrongNumber : "";
     else {
-      said.textContent = said.dataset.asking;
-      const found = await ask(digits);
-      said.textContent = words(found, said.dataset);
+      status.textContent = status.dataset.asking;
+      const found = await fetchFirm(digits);
+      status.textContent = words(found, status.dataset);
       fill("f-firm-name", found.found ? found.name : "");
       fill("f-firm-municipality", found.found ? found.municipality : "");
     }

@@ -25,7 +25,7 @@ function shapesOf(line, px) {
 export function measure(box) {
   const panel = box.querySelector("[data-measure]"), sheet = box.querySelector(".sheet");
   if (!panel || !sheet) return;
-  const layer = sheet.querySelector("[data-lines]"), known = panel.querySelector("input"), told = panel.querySelector("output");
+  const layer = sheet.querySelector("[data-lines]"), known = panel.querySelector("input"), output = panel.querySelector("output");
   const { document: file, page } = sheet.querySelector("svg").dataset;
   if (plan.of !== `${file} ${page}`) plan = { of: `${file} ${page}`, lines: [], begun: null, known: "", open: plan.open };
   known.value = plan.known;
@@ -35,7 +35,7 @@ export function measure(box) {
     const px = pixel(layer), shapes = plan.lines.flatMap((line) => shapesOf(line, px));
     if (plan.begun) shapes.push(shape("circle", { cx: plan.begun.x, cy: plan.begun.y, r: 4 * px }));
     layer.replaceChildren(...(panel.open ? shapes : []));
-    told.textContent = plan.lines.length ? inMetres(plan.lines.at(-1)) : "";
+    output.textContent = plan.lines.length ? inMetres(plan.lines.at(-1)) : "";
   }
 
   panel.addEventListener("toggle", () => { plan.open = panel.open; draw(); });

@@ -5,11 +5,11 @@ const decode = (text) =>
   Uint8Array.from(atob(text.replaceAll("-", "+").replaceAll("_", "/")), (c) => c.charCodeAt(0));
 const encode = (bytes) =>
   btoa(String.fromCharCode(...new Uint8Array(bytes))).replaceAll("+", "-").replaceAll("/", "_").replaceAll("=", "");
-const named = (keys) => (keys ?? []).map((key) => ({ ...key, id: decode(key.id) }));
+const decodeIds = (keys) => (keys ?? []).map((key) => ({ ...key, id: decode(key.id) }));
 
-async function used(options) {
+async function getAssertion(options) {
   const { response, rawId } = await navigator.credentials.get({
-    publicKey: { ...options, challenge: decode(options.challenge), allowCredentials: named(options.allowCredentials) },
+    publicKey: { ...options, challenge: decode(options.challenge), allowCredentials: decodeIds(options.allowCredentials) },
   });
   return answer(rawId, {
     clientDataJSON: encode(response.clientDataJSON),
@@ -19,13 +19,13 @@ async function used(options) {
   });
 }
 
-async function made(options) {
+async function createCredential(options) {
   const { response, rawId } = await navigator.credentials.create({
     publicKey: {
       ...options,
       challenge: decode(options.challenge),
       user: { ...options.user, id: decode(options.user.id) },
-      excludeCredentials: named(options.excludeCredentials),
+      excludeCredentials: decodeIds(options.excludeCredentials),
     },
   });
   return answer(rawId, {
@@ -39,7 +39,7 @@ function answer(rawId, response) {
   return JSON.stringify({ id: encode(rawId), rawId: encode(rawId), type: "public-key", response });
 }
 
-function ask(form, path, authenticator) {
+function attachPasskey(form, path, authenticator) {
   form.hidden = false;
   form.addEventListener("submit", async (event) => {
     event.preventDefault();
@@ -58,9 +58,9 @@ function ask(form, path, authenticator) {
 
 export function offerPasskeys(root) {
   if (!window.PublicKeyCredential) return;
-  for (const form of root.querySelectorAll("form[data-passkey]")) ask(form, form.dataset.passkey, used);
+  for (const form of root.querySelectorAll("form[data-passkey]")) attachPasskey(form, form.dataset.passkey, getAssertion);
   for (const form of root.querySelectorAll("form[data-passkey-new]")) {
-    ask(form, "/me/passkeys/options", made);
+    attachPasskey(form, "/me/passkeys/options", createCredential);
     document.querySelector("[data-passkey-missing]")?.remove();
   }
 }

@@ -6,14 +6,14 @@ import { sendFile } from "./upload.js";
 import { refresh } from "./refreshing.js";
 import { smaller } from "./smaller.js";
 
-const AGAIN = 10_000;
-const TO_READ = 3000;
+const RETRY_MS = 10_000;
+const CONFIRMATION_MS = 3000;
 const DAY = 86_400_000;
-const TO_LOCATE = { enableHighAccuracy: true, maximumAge: 60_000, timeout: 10_000 };
+const POSITION_OPTIONS = { enableHighAccuracy: true, maximumAge: 60_000, timeout: 10_000 };
 const { put: putPhoto, get: getPhoto, change: changePhoto, remove: removePhoto, all: allPhotos } = shelf("photos");
 const person = document.body.dataset.signedIn ?? "";
 // The cached offline page is shared by all users, so it cannot know whose photos are waiting.
-const mayBeAnybodys = !person && document.body.hasAttribute("data-from-device");
+const isOwnerUnknown = !person && document.body.hasAttribute("data-from-device");
 const locating = new Set();
 const refused = new Set();
 let timer = 0;
@@ -44,7 +44,7 @@ function showIn(box, photo, state, words) {
   row.dataset.state = state;
   row.querySelector("[data-said]").textContent = words ?? box.dataset[state];
   row.querySelector("[data-drop]").hidden = ["sending", "delivered"].includes(state);
-  if (state === "delivered" && photo.person) setTimeout(() => row.remove(), TO_READ); // an anonymous reporter has no other list
+  if (state === "delivered" && photo.person) setTimeout(() => row.remove(), CONFIRMATION_MS); // an anonymous reporter has no other list
 }
 
 const show = (photo, state, words) => boxesOf(photo).forEach((box) => showIn(box, photo, state, words));
@@ -54,7 +54,7 @@ const isOutOfSight = (photo) => photo.person || !boxesOf(photo).length;
 
 async function showCount() {
   const photos = (await allPhotos()).filter((photo) => hasReport(photo) && isOutOfSight(photo));
-  const own = mayBeAnybodys ? photos.length : photos.filter(isOwn).length;
+  const own = isOwnerUnknown ? photos.length : photos.filter(isOwn).length;
   const bar = document.getElementById("photos");
   for (const [whose, count] of [["own", own], ["others", person ? 0 : photos.length - own]]) {
     const line = bar.querySelector(`[data-${whose}]`);
@@ -106,7 +106,7 @@ async function sendAll() {
       if (isOutdated(problem)) await renew(photo);
       if (isOutdated(problem) || !(problem instanceof Refused && isFinal(problem.status))) {
         show(photo, "kept");
-        timer = setTimeout(sendPhotos, AGAIN);
+        timer = setTimeout(sendPhotos, RETRY_MS);
         return;
       }
       refused.add(photo.key); // retried on the next page load
@@ -136,7 +136,7 @@ export async function sendWithReport(receipt) {
 }
 
 // Delete photos whose report was not sent within a day, for example because the user phoned instead.
-async function forgetUnsent() {
+async function purgeUnsent() {
   for (const photo of await allPhotos()) {
     if (!hasReport(photo) && Date.now() - photo.keptAt > DAY) await removePhoto(photo.key);
   }
@@ -147,7 +147,7 @@ function locate() {
     navigator.geolocation.getCurrentPosition(
       ({ coords }) => done({ lat: coords.latitude, lon: coords.longitude, accuracy: coords.accuracy }),
       () => done(undefined),
-      TO_LOCATE,
+      POSITION_OPTIONS,
     );
   });
 }
@@ -202,7 +202,7 @@ export async function takePhotos(root) {
 }
 
 export async function watchPhotos() {
-  await forgetUnsent();
+  await purgeUnsent();
   window.addEventListener("online", sendPhotos);
   showCount();
   sendPhotos();

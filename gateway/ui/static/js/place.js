@@ -14,7 +14,7 @@ function pointOf(spot) {
   return found && found.slice(1).map((part) => Number(part.replace(",", ".")));
 }
 
-function say(spot, words) {
+function showStatus(spot, words) {
   spot.querySelector("[data-placed]").textContent = words;
 }
 
@@ -22,7 +22,7 @@ function put(spot, lat, lon, words) {
   const field = fieldOf(spot);
   field.value = `${lat.toFixed(DIGITS)}, ${lon.toFixed(DIGITS)}`;
   field.dispatchEvent(new Event("change", { bubbles: true }));
-  say(spot, words);
+  showStatus(spot, words);
 }
 
 async function openMap(spot) {
@@ -39,7 +39,7 @@ async function openMap(spot) {
   } catch {
     show(false);
     button.hidden = false;
-    say(spot, box.dataset.away);
+    showStatus(spot, box.dataset.away);
   }
 }
 
@@ -49,14 +49,14 @@ function follow(spot) {
   drawn.get(spot)?.(point);
 }
 
-function useMine(spot, said) {
-  say(spot, said.asking);
+function useDevicePosition(spot, labels) {
+  showStatus(spot, labels.asking);
   navigator.geolocation.getCurrentPosition(
     ({ coords }) => {
-      put(spot, coords.latitude, coords.longitude, said.found.replace("@", Math.ceil(coords.accuracy)));
+      put(spot, coords.latitude, coords.longitude, labels.found.replace("@", Math.ceil(coords.accuracy)));
       spot.dispatchEvent(new Event("located", { bubbles: true }));
     },
-    () => say(spot, said.refused),
+    () => showStatus(spot, labels.refused),
     POSITION_OPTIONS,
   );
 }
@@ -65,7 +65,7 @@ document.addEventListener("click", (event) => {
   const button = event.target.closest("[data-here], [data-show-map]");
   const spot = button?.closest("[data-spot]");
   if (!spot) return;
-  if ("here" in button.dataset) useMine(spot, button.dataset);
+  if ("here" in button.dataset) useDevicePosition(spot, button.dataset);
   else openMap(spot).then(() => spot.querySelector("[data-map]").focus());
 });
 document.addEventListener("change", (event) => {

@@ -1,17 +1,17 @@
 // Restores saved form input after a reload, a crash, a login or an edit conflict. Input whose field no longer exists is
 // shown as text.
-import { hold, nameOf, ownEntries, read, remove, takeOver, write } from "./device.js";
+import { hold, storageKeyOf, ownEntries, read, remove, takeOver, write } from "./device.js";
 import { refresh } from "./refreshing.js";
 import { addRow } from "./repeat.js";
-import { SKIPPED, TICKED, answersOf, isFromHere, keep, same } from "./typed.js";
+import { SKIPPED, TICKED, answersOf, isFromHere, saveInput, same } from "./typed.js";
 
-const MOST_ROWS = 30;
+const MAX_ROWS = 30;
 
 function addMissingRows(form, names) {
   for (const name of names) {
     const anyRow = `[name="${CSS.escape(name.replace(/\.\d+\./, ".__."))}"]`;
     const group = [...form.querySelectorAll("[data-repeat]")].find((each) => each.querySelector(":scope > template")?.content.querySelector(anyRow));
-    for (let more = MOST_ROWS; group && more && !form.elements[name]; more -= 1) addRow(group);
+    for (let more = MAX_ROWS; group && more && !form.elements[name]; more -= 1) addRow(group);
   }
 }
 
@@ -26,7 +26,7 @@ export function fill(form, name, values) {
 }
 
 // Restore a form's uploaded files, then refresh their state from the server, which drops deleted ones.
-function putBackFiles(form, files) {
+function restoreFiles(form, files) {
   const missing = files.filter((file) => !document.getElementById(`fil-${file.id}`));
   for (const file of missing) {
     const list = form.querySelector(`[data-field="${CSS.escape(file.field)}"] [data-kept]`);
@@ -50,14 +50,14 @@ function noteOf(template, name, texts = []) {
   return note;
 }
 
-function putBack(form) {
-  const name = nameOf(form);
+function restore(form) {
+  const name = storageKeyOf(form);
   const entry = read(name);
   if (!entry) return;
   const compared = "autosave" in form.dataset; // the server merges autosaved forms with others' changes
   addMissingRows(form, Object.keys(entry.answers));
   const there = answersOf(form);
-  let changed = putBackFiles(form, entry.files);
+  let changed = restoreFiles(form, entry.files);
   for (const [field, { now, before, text }] of Object.entries(entry.answers)) {
     if (there[field] && same(there[field].now, now)) continue;
     const othersWrote = text && !compared && there[field]?.now.some(Boolean) && !same(there[field].now, before);
@@ -87,28 +87,28 @@ function putBack(form) {
   if (changed && !compared) form.prepend(noteOf("typed-back", name));
 }
 
-export function keepTyped(root) {
+export function saveInputOnChange(root) {
   for (const form of root.querySelectorAll("form[method=post]:not([data-unkept])")) {
     if (form.dataset.typed) continue;
     form.dataset.typed = "1";
-    for (const kind of ["input", "change", "save-now"]) form.addEventListener(kind, () => keep(form));
-    hold(nameOf(form));
-    putBack(form);
+    for (const kind of ["input", "change", "save-now"]) form.addEventListener(kind, () => saveInput(form));
+    hold(storageKeyOf(form));
+    restore(form);
   }
 }
 
-const formsHere = () => new Map([...document.querySelectorAll("form[data-typed]")].map((form) => [nameOf(form), form]));
+const formsHere = () => new Map([...document.querySelectorAll("form[data-typed]")].map((form) => [storageKeyOf(form), form]));
 
 // Restore input for this page's forms that was left by a tab that has closed or navigated away.
-export async function putBackFromOtherTabs() {
+export async function restoreFromOtherTabs() {
   const here = formsHere();
   const taken = await takeOver((name, entry) => here.has(name) || isFromHere(entry));
-  for (const name of taken) if (here.has(name)) putBack(here.get(name));
-  showWhatHasNoForm(taken);
+  for (const name of taken) if (here.has(name)) restore(here.get(name));
+  showOrphanedInput(taken);
 }
 
 // Show saved input as text when its form is gone, for example because a colleague acted first.
-export function showWhatHasNoForm(only) {
+export function showOrphanedInput(only) {
   const here = formsHere(), refused = document.body.hasAttribute("data-refused");
   const above = document.querySelector("[data-focus]") ?? document.querySelector("main .crumbs");
   for (const [name, entry] of ownEntries()) {

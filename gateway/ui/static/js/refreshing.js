@@ -4,7 +4,7 @@ const LONGEST_PAUSE = 30_000;
 const HELD_PAUSE = 3000;
 // Marks background requests, so that they do not extend the session.
 const headers = { "X-Unattended": "1" };
-const asking = new Set();
+const inFlight = new Set();
 const again = new Set();
 const held = new Set();
 const failures = new Map();
@@ -12,25 +12,25 @@ const failures = new Map();
 const nameOf = (part) => part.id || part.getAttribute("hx-get");
 const isLive = (part) => part.matches?.("[data-case], [data-live]") && part.hasAttribute("hx-get");
 
-function ask(part) {
+function fetchPart(part) {
   const name = nameOf(part);
-  if (asking.has(name)) {
+  if (inFlight.has(name)) {
     again.add(name);
     return;
   }
-  asking.add(name);
+  inFlight.add(name);
   // Call htmx directly: an element that was just swapped in does not have its triggers attached yet.
   window.htmx?.ajax("GET", part.getAttribute("hx-get"), { source: part, headers }).catch(() => {});
 }
 
-function now(part) {
+function currentElement(part) {
   return part.isConnected ? part : document.getElementById(part.id);
 }
 
-function askAgain(part, pause) {
+function fetchLater(part, pause) {
   setTimeout(() => {
-    const there = now(part);
-    if (there && isLive(there)) ask(there);
+    const there = currentElement(part);
+    if (there && isLive(there)) fetchPart(there);
   }, pause);
 }
 
@@ -49,37 +49,37 @@ function answered({ detail }) {
 }
 
 function finished(part, name, detail) {
-  asking.delete(name);
+  inFlight.delete(name);
   const status = detail.xhr?.status ?? 0;
   if (status === 0 || status === 429 || status >= 500) {
     const before = failures.get(name) ?? 0;
     failures.set(name, before + 1);
-    askAgain(part, Math.min(1000 * 2 ** before, LONGEST_PAUSE));
+    fetchLater(part, Math.min(1000 * 2 ** before, LONGEST_PAUSE));
     return;
   }
   failures.delete(name);
   if (held.delete(name)) {
-    askAgain(part, HELD_PAUSE);
+    fetchLater(part, HELD_PAUSE);
     return;
   }
-  if (again.delete(name)) askAgain(part, 0);
+  if (again.delete(name)) fetchLater(part, 0);
 }
 
 export function refresh(selector) {
-  for (const part of document.querySelectorAll(selector)) if (isLive(part)) ask(part);
+  for (const part of document.querySelectorAll(selector)) if (isLive(part)) fetchPart(part);
 }
 
 // Whether the part holds input from a rejected form. It counts as unsaved, although the server rendered it.
-function wasGivenBack(part) {
+function hasRejectedInput(part) {
   if (part.querySelector(".wrong, [aria-invalid='true'], :is([data-kept], [data-going]) .file")) return true;
   if (!document.querySelector("main [role='alert']")) return false;
   return [...part.querySelectorAll("textarea")].some((field) => field.value !== "");
 }
 
 // Whether the part holds unsaved input, in which case it must not be replaced.
-function isBeingWritten(part) {
+function hasUnsavedInput(part) {
   if (part.matches("[data-kept], [data-kept] .file")) return false; // the server has the current state of files
-  if (wasGivenBack(part)) return true;
+  if (hasRejectedInput(part)) return true;
   const hasForms = part.matches("#arbeid, #handlinger, #hendelsesliste, #hendelse-skjema");
   if (hasForms && part.querySelector("details[open]")) return true;
   return [...part.querySelectorAll("textarea, input:not([type=hidden])")].some(
@@ -95,11 +95,11 @@ function isAnotherPage({ xhr, pathInfo }) {
 }
 
 // Reopen expanded `details` elements after a swap, matching them by title.
-function keepUnfolded(part) {
+function preserveExpanded(part) {
   const titleOf = (details) => details.querySelector("summary")?.textContent;
   const unfolded = [...part.querySelectorAll("details.more[open]")].map(titleOf);
   const unfold = () => {
-    const all = [...(now(part)?.querySelectorAll("details.more") ?? [])];
+    const all = [...(currentElement(part)?.querySelectorAll("details.more") ?? [])];
     for (const title of unfolded) {
       const found = all.filter((details) => titleOf(details) === title);
       if (found.length === 1) found[0].open = true;
@@ -110,18 +110,18 @@ function keepUnfolded(part) {
 
 export function watchAnswers() {
   document.body.addEventListener("htmx:oobBeforeSwap", ({ detail }) => {
-    if (isBeingWritten(detail.target)) detail.shouldSwap = false;
+    if (hasUnsavedInput(detail.target)) detail.shouldSwap = false;
   });
   document.body.addEventListener("htmx:beforeSwap", ({ detail }) => {
     const part = detail.target;
     if (detail.requestConfig?.elt !== part || !isLive(part)) return;
     if (isAnotherPage(detail)) {
       detail.shouldSwap = false;
-    } else if (isBeingWritten(part) || isPlaying(part)) {
+    } else if (hasUnsavedInput(part) || isPlaying(part)) {
       detail.shouldSwap = false;
       held.add(nameOf(part));
     } else {
-      keepUnfolded(part);
+      preserveExpanded(part);
     }
   });
   document.body.addEventListener("htmx:afterRequest", answered);

@@ -1,14 +1,14 @@
 // Form submission that prevents double submits and waits while offline. A waiting form is sent when the connection
 // returns, unless the user edits it first. A later submit replaces the waiting one, except in `data-queued` forms,
 // where every submit is sent, in order.
-import { forgetPerson } from "./device.js";
-import { tellLoggedOut } from "./events.js";
+import { purgeUserEntries } from "./device.js";
+import { broadcastLogout } from "./events.js";
 import { focusProblem } from "./refused.js";
 import { csrf, isFinal } from "./requests.js";
-import { forget, isKept, markSent, nameUntouched } from "./typed.js";
+import { discardInput, hasSavedInput, markSent, listUntouched } from "./typed.js";
 
 const TIMEOUT_MS = 4000;
-const AGAIN = 5000;
+const RETRY_MS = 5000;
 const STUCK = 8000;
 const WRITTEN = "form[data-typed] :is(textarea, input:not([type=hidden]))";
 let waiting = []; // pending submissions, oldest first
@@ -17,7 +17,7 @@ let isTrying = false;
 let timer = 0;
 let passing = false; // true while a checked form is being submitted natively
 
-export async function hasLine() {
+export async function isOnline() {
   const icon = document.querySelector("link[rel=icon]").href;
   try {
     await fetch(icon, { method: "HEAD", cache: "no-store", signal: AbortSignal.timeout(TIMEOUT_MS) });
@@ -55,7 +55,7 @@ async function postInBackground({ form, fields }) {
   if (hasEnded || !(answer.ok || isFinal(answer.status))) throw new Error(answer.statusText);
   if (answer.ok) {
     form.reset();
-    forget(form);
+    discardInput(form);
   } else {
     refusal ||= await answer.text();
   }
@@ -91,24 +91,24 @@ async function tryToSend() {
   if (isTrying || !waiting.length) return;
   clearTimeout(timer);
   isTrying = true;
-  if (await hasLine()) await sendInOrder().catch(() => {});
+  if (await isOnline()) await sendInOrder().catch(() => {});
   isTrying = false;
   for (const { form } of waiting) delete form.dataset.sending;
-  if (waiting.length) timer = setTimeout(tryToSend, AGAIN);
+  if (waiting.length) timer = setTimeout(tryToSend, RETRY_MS);
   showBar();
 }
 
-function renewProof(form) {
+function refreshCsrf(form) {
   if (form.elements.csrf) form.elements.csrf.value = csrf() || form.elements.csrf.value;
 }
 
 function leave(form) {
-  renewProof(form);
-  nameUntouched(form);
+  refreshCsrf(form);
+  listUntouched(form);
   markSent(form);
   if (form.hasAttribute("data-logs-out")) {
-    forgetPerson();
-    tellLoggedOut();
+    purgeUserEntries();
+    broadcastLogout();
   }
   form.dataset.sending = "1";
   setTimeout(() => { delete form.dataset.sending; }, STUCK);
@@ -117,8 +117,8 @@ function leave(form) {
 function send(event) {
   const { target: form, submitter: button } = event;
   if (event.defaultPrevented) return;
-  if (button?.formTarget) { renewProof(form); return; } // opens in another window; this form stays
-  const atOnce = navigator.onLine && !isKept(form) && !isQueued(form) && !waiting.length;
+  if (button?.formTarget) { refreshCsrf(form); return; } // opens in another window; this form stays
+  const atOnce = navigator.onLine && !hasSavedInput(form) && !isQueued(form) && !waiting.length;
   if (passing || (atOnce && !form.dataset.sending)) { leave(form); return; }
   event.preventDefault();
   if (form.dataset.sending) return;
@@ -140,7 +140,7 @@ export function sendSafely(root) {
   }
 }
 
-export function watchLine() {
+export function watchConnection() {
   window.addEventListener("offline", showBar);
   window.addEventListener("online", () => { showBar(); tryToSend(); });
   window.addEventListener("pageshow", ({ persisted }) => {

@@ -1,5 +1,5 @@
 // Reads a form's input and saves it in browser storage on every change.
-import { nameOf, read, remove, write } from "./device.js";
+import { storageKeyOf, read, remove, write } from "./device.js";
 
 export const SKIPPED = "button, fieldset, object, output, [type=submit], [type=hidden], [type=file], [type=password], [autocomplete=one-time-code]";
 export const TICKED = "[type=checkbox], [type=radio]";
@@ -41,8 +41,8 @@ function homeOf(form) {
 export const isFromHere = ({ from }) => [location.pathname, location.pathname + location.search].includes(from);
 
 // Save a form's input if it has text or files. Choices alone are quick to redo, and are not saved.
-export function keep(form) {
-  const name = nameOf(form);
+export function saveInput(form) {
+  const name = storageKeyOf(form);
   const entry = read(name) ?? {};
   const answers = {};
   for (const [field, answer] of Object.entries(answersOf(form))) {
@@ -62,20 +62,20 @@ export function keep(form) {
 
 // List the unchanged fields in `untouched`, so that after an edit conflict the server fills them with the other user's
 // values. A redisplayed form carries the earlier list, which can only shrink.
-export function nameUntouched(form) {
+export function listUntouched(form) {
   if (!form.elements.seen) return;
   const known = form.elements.untouched ?? Object.assign(document.createElement("input"), { type: "hidden", name: "untouched" });
-  const told = known.isConnected ? known.value.split(" ") : null;
+  const previous = known.isConnected ? known.value.split(" ") : null;
   const asBefore = Object.entries(answersOf(form)).filter(([, { now, before }]) => same(now, before)).map(([name]) => name);
-  known.value = asBefore.filter((name) => !told || told.includes(name)).join(" ");
+  known.value = asBefore.filter((name) => !previous || previous.includes(name)).join(" ");
   form.append(known);
 }
 
-export const isKept = (form) => read(nameOf(form)) !== null;
-export const forget = (form) => remove(nameOf(form));
+export const hasSavedInput = (form) => read(storageKeyOf(form)) !== null;
+export const discardInput = (form) => remove(storageKeyOf(form));
 
 // Mark saved input as sent (`pressed`, or `left` on leaving the page). The next page checks if it was accepted.
 export function markSent(form, sent = "pressed") {
-  const entry = read(nameOf(form));
-  if (entry) write(nameOf(form), { ...entry, key: form.elements.key?.value, sent });
+  const entry = read(storageKeyOf(form));
+  if (entry) write(storageKeyOf(form), { ...entry, key: form.elements.key?.value, sent });
 }

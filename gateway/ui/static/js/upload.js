@@ -5,7 +5,7 @@ const TRIES = 8;
 const pause = (milliseconds) => new Promise((done) => setTimeout(done, milliseconds));
 
 // Retry a step with backoff, up to TRIES times. While the device is offline, wait for a connection.
-async function persist(step) {
+async function withRetry(step) {
   for (let attempt = 1; ; attempt += 1) {
     try {
       return await step();
@@ -39,8 +39,8 @@ export async function sendFile(file, { caseId, kind, answers }, onSent, key) {
   if (answers) wanted.answers = answers;
   const own = key ?? newKey();
   const start = () => call("POST", `/cases/${caseId}/uploads`, wanted, `${own}-start`);
-  const { upload_id: id } = key ? await start() : await persist(start);
-  await persist(async () => {
+  const { upload_id: id } = key ? await start() : await withRetry(start);
+  await withRetry(async () => {
     const upload = await call("GET", `/uploads/${id}`);
     let sent = file.size - upload.parts.reduce((sum, part) => sum + part.size, 0);
     for (const part of upload.parts) {
@@ -49,7 +49,7 @@ export async function sendFile(file, { caseId, kind, answers }, onSent, key) {
       sent += part.size;
     }
   });
-  return persist(() => call("POST", `/uploads/${id}/complete`, {}, `${own}-complete`));
+  return withRetry(() => call("POST", `/uploads/${id}/complete`, {}, `${own}-complete`));
 }
 
 function row(box, file) {
@@ -66,9 +66,9 @@ function refuse(made, words) {
 }
 
 // Add a row for each file, and reject files beyond the field's limit before any upload starts.
-function line(box, files) {
+function enqueueFiles(box, files) {
   return files.map((file) => {
-    const taken = box.querySelectorAll(`[data-kept] .file, ${GOING}`).length;
+    const taken = box.querySelectorAll(`[data-kept] .file, ${UPLOADING}`).length;
     const made = row(box, file);
     if (taken >= Number(box.dataset.most)) refuse(made, box.dataset.full);
     return { file, made };
@@ -76,20 +76,20 @@ function line(box, files) {
 }
 
 // A submit during uploads is held until they finish. If a file was rejected, it is shown instead.
-const GOING = "[data-going] .file:not([data-state=rejected])";
+const UPLOADING = "[data-going] .file:not([data-state=rejected])";
 const pressed = new Map();
 
 function hold(event) {
   const form = event.currentTarget;
-  if (!form.querySelector(GOING)) return;
+  if (!form.querySelector(UPLOADING)) return;
   event.preventDefault();
   event.stopImmediatePropagation();
   event.submitter?.setAttribute("aria-busy", "true");
   pressed.set(form, event.submitter);
 }
 
-function sendOn(form) {
-  if (!pressed.has(form) || form.querySelector(GOING)) return;
+function resumeSubmit(form) {
+  if (!pressed.has(form) || form.querySelector(UPLOADING)) return;
   const button = pressed.get(form);
   pressed.delete(form);
   button?.removeAttribute("aria-busy");
@@ -152,8 +152,8 @@ export function takeFiles(root) {
     const form = box.closest("form");
     form.addEventListener("submit", hold, true);
     const takeAll = async (files) => {
-      for (const each of line(box, files)) await take(box, each);
-      sendOn(form);
+      for (const each of enqueueFiles(box, files)) await take(box, each);
+      resumeSubmit(form);
     };
     const takeChosen = () => {
       const chosen = [...input.files];

@@ -6,14 +6,14 @@ import { fill } from "./putback.js";
 import { focusProblem } from "./refused.js";
 import { csrf, isFinal, newKey } from "./requests.js";
 import { shelf } from "./shelf.js";
-import { forget, markSent } from "./typed.js";
+import { discardInput, markSent } from "./typed.js";
 
 const TIMEOUT_MS = 10_000;
-const AGAIN = 5000;
+const RETRY_MS = 5000;
 const HOUR = 3_600_000;
 const person = document.body.dataset.signedIn ?? "";
-const kept = shelf("reports");
-const unkept = new Map(); // in-memory fallback if storage is blocked or full
+const stored = shelf("reports");
+const inMemory = new Map(); // in-memory fallback if storage is blocked or full
 const sending = new Set();
 let timer = 0;
 
@@ -37,17 +37,17 @@ function reportOf(form) {
 const formOf = ({ key }) => [...document.querySelectorAll("form[data-urgent]")].find((form) => form.elements.key.value === key);
 
 async function waiting() {
-  const reports = [...await kept.all(), ...unkept.values()];
+  const reports = [...await stored.all(), ...inMemory.values()];
   return reports.filter((report) => [person, ""].includes(report.person));
 }
 
 const isDue = (report) => !report.refused && !report.receipt;
 
-const keep = (report) => kept.put(report).catch(() => unkept.set(report.key, report));
+const storeReport = (report) => stored.put(report).catch(() => inMemory.set(report.key, report));
 
 async function drop({ key }) {
-  unkept.delete(key);
-  await kept.remove(key).catch(() => {});
+  inMemory.delete(key);
+  await stored.remove(key).catch(() => {});
 }
 
 // Post a report. It carries the seconds waited instead of a timestamp, as the phone's clock may be wrong.
@@ -64,7 +64,7 @@ async function post({ to, fields, pressedAt }) {
 function showAnswer(form, { page, receipt }) {
   document.body.toggleAttribute("data-refused", !receipt);
   if (receipt) {
-    forget(form);
+    discardInput(form);
     history.replaceState(null, "", receipt);
   }
   window.htmx.swap("main", page, { swapStyle: "outerHTML", swapDelay: 0, settleDelay: 0 }, { select: "main" });
@@ -89,8 +89,8 @@ async function send(report) {
   sending.delete(report.key);
   if (!answer) return;
   if (form) await drop(report);
-  else if (answer.receipt) await keep({ ...report, fields: [], receipt: answer.receipt, sentAt: Date.now() });
-  else await keep({ ...report, refused: true });
+  else if (answer.receipt) await storeReport({ ...report, fields: [], receipt: answer.receipt, sentAt: Date.now() });
+  else await storeReport({ ...report, refused: true });
   if (form?.isConnected) showAnswer(form, answer);
   if (answer.receipt) sendWithReport(answer.receipt);
 }
@@ -116,19 +116,19 @@ async function sendAll() {
   clearTimeout(timer);
   await Promise.all((await waiting()).filter(isDue).map(send));
   clearTimeout(timer);
-  if (await showState()) timer = setTimeout(sendAll, AGAIN);
+  if (await showState()) timer = setTimeout(sendAll, RETRY_MS);
 }
 
 async function press(form) {
   if (sending.has(form.elements.key.value)) return;
   form.dataset.pressed = "1";
   markSent(form);
-  await keep(reportOf(form));
+  await storeReport(reportOf(form));
   await sendAll();
 }
 
 // Restore into its form a report that was rejected while another page was open.
-async function putBackRefused(form) {
+async function restoreRefused(form) {
   const refused = (await waiting()).find(({ to, refused: isRefused }) => isRefused && to === form.getAttribute("action"));
   if (!refused) return;
   form.elements.key.value = refused.key;
@@ -143,17 +143,17 @@ export function sendUrgently(root) {
       event.preventDefault();
       press(form);
     });
-    putBackRefused(form);
+    restoreRefused(form);
     form.addEventListener("input", () => {
       if (!form.dataset.pressed) return;
       clearTimeout(timer);
-      timer = setTimeout(press, AGAIN, form); // wait for a pause in typing
+      timer = setTimeout(press, RETRY_MS, form); // wait for a pause in typing
     });
   }
 }
 
 // Delete reports sent from another page once their receipt has been opened, or after an hour.
-async function forgetRead() {
+async function purgeRead() {
   for (const report of await waiting()) {
     const isRead = report.receipt && new URL(report.receipt).pathname === location.pathname;
     if (isRead || Date.now() - report.sentAt > HOUR) await drop(report);
@@ -169,6 +169,6 @@ export async function watchUnsent() {
     showState();
   });
   window.addEventListener("online", sendAll);
-  await forgetRead();
+  await purgeRead();
   if (await showState()) sendAll();
 }

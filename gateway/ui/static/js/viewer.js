@@ -17,7 +17,7 @@ function lookAt(sheet, [x, y]) {
   sheet.scrollTo(x * sheet.scrollWidth - sheet.clientWidth / 2, y * sheet.scrollHeight - sheet.clientHeight / 2);
 }
 
-function giveTools(box) {
+function attachTools(box) {
   measure(box);
   markPlaces(box);
   pointAt(box);
@@ -42,7 +42,7 @@ async function show(box, link) {
   const onSheet = document.activeElement?.matches(".sheet");
   box.innerHTML = await answer.text();
   history.replaceState(history.state, "", address);
-  giveTools(box);
+  attachTools(box);
   const sheet = box.querySelector(".sheet");
   if (inside && before && before === pictureIn(sheet)) lookAt(sheet, middle);
   const again = [...box.querySelectorAll("a[data-see]")].find((each) => each.querySelector(".sr")?.textContent === pressed);
@@ -56,10 +56,10 @@ function close(box) {
   (opener?.isConnected ? opener : document.getElementById("innhold")).focus();
 }
 
-export function seeDocuments() {
+export function setUpViewer() {
   const box = document.getElementById("vist");
   if (!box) return;
-  giveTools(box);
+  attachTools(box);
   followLetter(box);
   document.addEventListener("click", (event) => {
     const link = event.target.closest?.("a[data-see], a[data-close]");

@@ -15,8 +15,8 @@ async function drop(cell) {
     });
     location.reload();
   } catch (problem) {
-    const said = document.querySelector("[data-week-said]");
-    said.textContent = problem instanceof Refused ? problem.problem.title : said.dataset.failed;
+    const status = document.querySelector("[data-week-said]");
+    status.textContent = problem instanceof Refused ? problem.problem.title : status.dataset.failed;
   }
 }
 

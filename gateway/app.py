@@ -11,7 +11,7 @@ from fastapi import FastAPI
 from fastapi.exceptions import RequestValidationError
 from starlette.exceptions import HTTPException
 
-from gateway.edge.answers import answer
+from gateway.edge.answers import error_response
 from gateway.edge.body_limit import BodyLimit
 from gateway.edge.head import HeadOfGet
 from gateway.edge.headers import SecurityHeaders
@@ -122,7 +122,7 @@ def build_app(settings: GatewaySettings, make: Callable[[], Gateway]) -> FastAPI
     describe(app)
     app.router.middleware_stack = SegmentDispatcher(app.router)
     for failure in FAILURES:
-        app.add_exception_handler(failure, answer)
+        app.add_exception_handler(failure, error_response)
     app.add_middleware(HeadOfGet)  # the middleware added last is the outermost
     app.add_middleware(BodyLimit)
     app.add_middleware(Hosts, settings=settings)

@@ -12,15 +12,15 @@ from gateway.platform.problem import MEDIA_TYPE, Problem, problem_of
 from gateway.platform.session.recognise import language_of
 from services.chassis.messages import Refusal
 
-_MACHINES = ("/api/", "/hooks/", "/healthz", "/readyz")
+_JSON_PATHS = ("/api/", "/hooks/", "/healthz", "/readyz")
 
 
-async def answer(request: Request, failure: Exception) -> Response:
+async def error_response(request: Request, failure: Exception) -> Response:
     """Convert an exception to an error response. Submitted values are never echoed."""
     known = request.scope.get("caller")
     language = known[1].language if known else language_of(request)
     problem = problem_of(failure, language, request.scope.get("trace", ""))
-    if request.url.path.startswith(_MACHINES):
+    if request.url.path.startswith(_JSON_PATHS):
         response: Response = as_json(problem)
     else:
         response = await render_error(request, problem)
@@ -45,5 +45,5 @@ def as_json(problem: Problem) -> Response:
 
 async def refuse(refusal: Refusal, scope: Scope, receive: Receive, send: Send) -> None:
     """Send an error response from middleware, where FastAPI's exception handlers do not apply."""
-    response = await answer(Request(scope, receive), refusal)
+    response = await error_response(Request(scope, receive), refusal)
     await response(scope, receive, send)

@@ -9,7 +9,7 @@ from typing import Any
 
 from gateway.emergency.drain import Drain
 from gateway.emergency.nearest import with_nearest_address
-from gateway.emergency.receipt import LONGEST_WAIT, Receipt, read_receipt
+from gateway.emergency.receipt import MAX_WAIT, Receipt, read_receipt
 from gateway.emergency.sources import MAX_COUNT, Sources, source_of
 from gateway.emergency.spool import Spool
 from gateway.platform.addresses.kartverket import Kartverket
@@ -144,7 +144,7 @@ class EmergencyLane:
         if self.spool.marked(reference, "handed") is None:
             return None
         with contextlib.suppress(CallFailed, TimeoutError):
-            async with asyncio.timeout(LONGEST_WAIT):
+            async with asyncio.timeout(MAX_WAIT):
                 return await self._send_acknowledgement(reference, phone, at)
         return None
 

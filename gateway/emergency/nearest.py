@@ -12,7 +12,7 @@ from gateway.platform.addresses.answer import AddressQuery
 from gateway.platform.addresses.kartverket import Kartverket
 from services.notify.contract.types.emergencies import Place
 
-LONGEST_WAIT = 0.5
+MAX_WAIT = 0.5
 """Timeout of the address lookup in seconds; after it the report proceeds without an address."""
 
 
@@ -22,7 +22,7 @@ async def with_nearest_address(addresses: Kartverket, facts: dict[str, Any]) -> 
     if place.address or place.text:
         return facts
     with suppress(TimeoutError, ValidationError):  # a point outside Norway fails validation
-        async with asyncio.timeout(LONGEST_WAIT):
+        async with asyncio.timeout(MAX_WAIT):
             found = await addresses.find(AddressQuery(lat=place.lat, lon=place.lon))
         if nearest := min(found.items, key=lambda hit: hit.metres or 0, default=None):
             return {**facts, "place": Place(**{**place.model_dump(), "near": nearest.address})}

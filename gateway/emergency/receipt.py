@@ -16,7 +16,7 @@ from services.notify.contract.operations.reporting import FollowReport
 from services.notify.contract.references import is_reference
 
 ReceiptState = Literal["received", "unsure", "taken", "closed"]
-LONGEST_WAIT = 1.0
+MAX_WAIT = 1.0
 SECRET_DIGITS = 32
 
 
@@ -55,7 +55,7 @@ def secret_of(reference: str) -> str:
     return keyed_hash("emergency-receipt", reference, SECRET_DIGITS)
 
 
-def ensure_own(reference: str, secret: str) -> None:
+def check_receipt_secret(reference: str, secret: str) -> None:
     """Raise PageNotFound unless the secret belongs to the report."""
     is_right = hmac.compare_digest(secret.encode(), secret_of(reference).encode())
     if not (is_reference(reference) and is_right):
@@ -64,7 +64,7 @@ def ensure_own(reference: str, secret: str) -> None:
 
 async def read_receipt(spool: Spool, services: Services, reference: str, secret: str) -> Receipt:
     """Return the receipt from notify, or from the spool if notify is down. Raises PageNotFound."""
-    ensure_own(reference, secret)
+    check_receipt_secret(reference, secret)
     report = spool.report(reference)
     here = Receipt(
         reference=reference,
@@ -73,7 +73,7 @@ async def read_receipt(spool: Spool, services: Services, reference: str, secret:
         up_to_date=False,
     )
     try:
-        async with asyncio.timeout(LONGEST_WAIT):
+        async with asyncio.timeout(MAX_WAIT):
             progress = await services.call(FollowReport(reference=reference), trace=reference)
     except RemoteRefusal:  # notify has not received the report yet
         return here.model_copy(update={"up_to_date": True})

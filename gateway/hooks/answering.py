@@ -43,7 +43,7 @@ def dial(phones: Sequence[str], home: str, *, caller_id: str, step: int, **about
     return str(response)
 
 
-def ask_to_answer(home: str, **about: str) -> str:
+def whisper_prompt(home: str, **about: str) -> str:
     """Return the TwiML of the whisper prompt, played only to the person who answered."""
     action = f"{home}{PATH}/answered?{urlencode(about)}"
     response = VoiceResponse()

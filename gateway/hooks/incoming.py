@@ -74,7 +74,7 @@ async def screen(
     """Play the whisper prompt, which asks for a key press to rule out voicemail."""
     del params
     home = gateway_of(http).settings.public_url.rstrip("/")
-    return _twiml(answering.ask_to_answer(home, utility=utility, call=call, caller=caller))
+    return _twiml(answering.whisper_prompt(home, utility=utility, call=call, caller=caller))
 
 
 @router.post("/answered")

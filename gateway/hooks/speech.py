@@ -11,7 +11,7 @@ from contextlib import suppress
 from dataclasses import dataclass, replace
 
 from gateway.emergency.lane import EmergencyLane
-from gateway.emergency.receipt import LONGEST_WAIT
+from gateway.emergency.receipt import MAX_WAIT
 from gateway.features.incidents.logbook import national_phone
 from gateway.platform.rpc import CallFailed
 from gateway.platform.state import Gateway
@@ -113,7 +113,7 @@ class AlarmCall:
             return None
         asked = HearIncident(reference=self.reference, phone=phone)
         with suppress(CallFailed, TimeoutError):
-            async with asyncio.timeout(LONGEST_WAIT):
+            async with asyncio.timeout(MAX_WAIT):
                 return await self.gateway.services.call(asked, trace=self.reference)
         report = self.gateway.part(EmergencyLane).spool.report(self.reference)
         return Alarm(report=report) if report else None

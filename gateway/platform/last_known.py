@@ -9,7 +9,7 @@ from typing import Generic, TypeVar
 from gateway.platform.rpc import or_none
 from services.chassis import clock
 
-LONGEST_WAIT = 1.0
+MAX_WAIT = 1.0
 """Maximum seconds that a page waits for optional data."""
 Answer = TypeVar("Answer")
 
@@ -37,7 +37,7 @@ class LastKnown(Generic[Answer]):
         async with self._asking:
             if clock.monotonic() - self._asked_at > self._seconds:
                 self._asked_at = clock.monotonic()
-                answer = await or_none(self._ask(), within=LONGEST_WAIT)
+                answer = await or_none(self._ask(), within=MAX_WAIT)
                 self.last = self.last if answer is None else answer
         return self.last
 

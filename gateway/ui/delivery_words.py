@@ -15,16 +15,16 @@ def sent_message(key: str, language: Language) -> str:
     return _or_itself(f"sent_message.{key}", tag_label(key, language), language)
 
 
-def problem(said: str, language: Language) -> str:
+def problem(error: str, language: Language) -> str:
     """Return the translated reason for a failed delivery or a stalled event.
 
     Exception class names are left as they are, so that they can be searched for in the logs.
     """
-    name, _, code = said.partition(" ")
+    name, _, code = error.partition(" ")
     if name in WITH_CODE and code:
         return texts().text(f"delivery_problem.{name}", language, code=code)
-    slug = said.partition(":")[0].replace(" ", "_")
-    return _or_itself(f"delivery_problem.{slug}", said, language)
+    slug = error.partition(":")[0].replace(" ", "_")
+    return _or_itself(f"delivery_problem.{slug}", error, language)
 
 
 def _or_itself(key: str, otherwise: str, language: Language) -> str:

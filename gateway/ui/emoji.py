@@ -9,7 +9,7 @@ from markupsafe import Markup, escape
 _EMOJI = re.compile("[\U0001f000-\U0001faff\u2600-\u27bf\u2b00-\u2bff\ufe0f\u200d\u20e3]+")
 
 
-def with_quiet_emoji(text: str) -> Markup:
+def with_hidden_emoji(text: str) -> Markup:
     """Escape a text and wrap its emoji in `aria-hidden` spans."""
     shown = _EMOJI.sub(
         lambda found: f'<span aria-hidden="true">{found[0]}</span>', str(escape(text))

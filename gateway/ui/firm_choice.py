@@ -18,10 +18,10 @@ async def named_firm(caller: Caller, form: PostedForm) -> str:
     A choice left over from an earlier search is ignored. Raises InvalidRequest if the name matches
     no firm, or several with none chosen.
     """
-    said = form.text("orgnr")
-    if not said or _is_number(said):
-        return said.replace(" ", "")
-    firms = await find_firms(caller, said)
+    entered = form.text("orgnr")
+    if not entered or _is_number(entered):
+        return entered.replace(" ", "")
+    firms = await find_firms(caller, entered)
     meant = [firm for firm in firms if firm.orgnr == form.text("chosen")] or firms
     if len(meant) != 1:
         code = "several_firms" if meant else "no_approved_firm"
@@ -38,5 +38,5 @@ async def find_firms(caller: Caller, name: str) -> list[FirmHit]:
     return [firm for firm in found.items if firm.approved]
 
 
-def _is_number(said: str) -> bool:
-    return said.replace(" ", "").isdigit()
+def _is_number(entered: str) -> bool:
+    return entered.replace(" ", "").isdigit()

@@ -42,14 +42,14 @@ def answers_by_step(
             [
                 answer_of(view, values[view.name], documents)
                 for view in step.fields
-                if _is(values, view)
+                if _is_answered(values, view)
             ],
         )
         for step in case_type.steps
     ]
 
 
-def _is(values: Mapping[str, Any], view: FieldView) -> bool:
+def _is_answered(values: Mapping[str, Any], view: FieldView) -> bool:
     return values.get(view.name) not in (None, "", [])
 
 
@@ -71,12 +71,12 @@ def answer_of(view: FieldView, value: Any, documents: Mapping[str, DocumentView]
     return Answered(view.name, view.label, kind, shown, view.unit)
 
 
-def as_written(value: Any) -> str:
+def as_plain_text(value: Any) -> str:
     """Flatten unvalidated input to plain text, one line per row."""
     if isinstance(value, list):
-        return "\n".join(as_written(each) for each in value)
+        return "\n".join(as_plain_text(each) for each in value)
     if isinstance(value, dict):
-        return " ".join(as_written(part) for part in value.values() if part)
+        return " ".join(as_plain_text(part) for part in value.values() if part)
     return "" if value is None else str(value)
 
 

@@ -170,7 +170,9 @@ def on_refusal(show: Handler, **fields: str) -> Callable[[Handler], Handler]:
             except PageNotFound:
                 raise
             except FAILURES as failure:
-                await _remember(given["request"], problem_for(given["caller"], failure), fields)
+                await _record_refusal(
+                    given["request"], problem_for(given["caller"], failure), fields
+                )
             known = {**given["request"].path_params, **given}
             return await show(**{name: known[name] for name in wanted if name in known})
 
@@ -185,7 +187,7 @@ def refused_form(request: Request) -> RefusedForm | None:
     return refused
 
 
-async def _remember(request: Request, problem: Problem, fields: Mapping[str, str]) -> None:
+async def _record_refusal(request: Request, problem: Problem, fields: Mapping[str, str]) -> None:
     errors = [replace(each, field=_in_form(each.field, fields)) for each in problem.errors]
     typed = (await read_form(request)).typed()
     name = request.url.path.rpartition("/")[2]

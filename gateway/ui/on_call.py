@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from gateway.platform.last_known import LONGEST_WAIT
+from gateway.platform.last_known import MAX_WAIT
 from gateway.platform.rpc import or_none
 from gateway.platform.session import Caller
 from services.notify.contract.operations.on_call import GetOnCall
@@ -13,4 +13,4 @@ async def on_call_now(caller: Caller) -> OnCallNow | None:
     """Return who is on call; None for users of other roles, or if notify is slow or down."""
     if caller.portal != "operator" or not caller.actor.has("duty_officer", "administrator"):
         return None
-    return await or_none(caller.call(GetOnCall()), within=LONGEST_WAIT)
+    return await or_none(caller.call(GetOnCall()), within=MAX_WAIT)

@@ -11,7 +11,7 @@ from typing import Any, Literal, NamedTuple
 from markdown_it import MarkdownIt
 from markupsafe import Markup
 
-from gateway.ui.emoji import with_quiet_emoji
+from gateway.ui.emoji import with_hidden_emoji
 from gateway.ui.manual.chapter import PICTURE
 
 _BULLETS = ("•", "·", "▪", "◦", "‣", "\uf0b7")
@@ -36,13 +36,13 @@ def as_html(source: str, anchors: Mapping[str, str] | None = None) -> Markup:
 
     `anchors` maps heading texts to their `id` attributes.
     """
-    lines = [_as_point(line) for line in source.splitlines()]
+    lines = [_as_list_item(line) for line in source.splitlines()]
     lowered = [f"#{line}" if line.startswith("#") else line for line in lines]
     shown = _reader().render("\n".join(lowered), {"anchors": anchors or {}})
     return Markup(shown)  # noqa: S704 - made with html off: tags are escaped
 
 
-def _as_point(line: str) -> str:
+def _as_list_item(line: str) -> str:
     bare = without_bullet(line)
     return line if bare == line.strip() else f"- {bare}"
 
@@ -71,7 +71,7 @@ def _piece(line: str) -> Piece:
 
 
 def _text(_renderer: Any, tokens: Any, at: int, _options: Any, _env: Any) -> str:
-    return str(with_quiet_emoji(tokens[at].content))  # Markup would escape the preceding HTML
+    return str(with_hidden_emoji(tokens[at].content))  # Markup would escape the preceding HTML
 
 
 def _heading(renderer: Any, tokens: Any, at: int, options: Any, env: Any) -> str:

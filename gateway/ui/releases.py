@@ -14,7 +14,7 @@ from gateway.platform.session import cookies
 from services.chassis import clock
 
 FOLDER = Path(__file__).with_name("release_notes")
-STAYS_NEW = timedelta(days=30)
+UNREAD_PERIOD = timedelta(days=30)
 """How long a release counts as unread in a browser that has no release cookie."""
 
 
@@ -55,5 +55,5 @@ def unread_releases(request: Request) -> list[Release]:
     """Return the releases that are newer than the last one read in this browser."""
     read = request.cookies.get(cookies.RELEASE, "")
     last = next((each.day for each in releases() if each.version == read), None)
-    since = last or clock.today() - STAYS_NEW
+    since = last or clock.today() - UNREAD_PERIOD
     return [each for each in releases() if each.day > since]

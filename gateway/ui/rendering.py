@@ -25,7 +25,7 @@ from gateway.platform.texts import texts
 from gateway.ui import surveys
 from gateway.ui.assets import assets
 from gateway.ui.document_names import name_of
-from gateway.ui.emoji import with_quiet_emoji, without_emoji
+from gateway.ui.emoji import with_hidden_emoji, without_emoji
 from gateway.ui.form_answers import answer_of
 from gateway.ui.icons import icon
 from gateway.ui.prose import as_html
@@ -72,13 +72,13 @@ def environment() -> Environment:
         lstrip_blocks=True,
     )
     made.filters.update(
-        say=_say,
+        say=_in_language,
         day=_iso_day,
         date=_date,
         time=_time,
         weekday=_weekday,
         datetime=_datetime,
-        in_field=_in_field,
+        in_field=_datetime_input,
         deadline=_deadline,
         last_day=_last_day,
         start=_start,
@@ -88,10 +88,10 @@ def environment() -> Environment:
         phone=_phone,
         orgnr=_orgnr,
         prose=_prose,
-        worded=_worded,
+        worded=_labelled_options,
         document_name=_document_name,
-        with_numbers=_with_numbers,
-        quiet_emoji=with_quiet_emoji,
+        with_numbers=_link_phone_numbers,
+        quiet_emoji=with_hidden_emoji,
         no_emoji=without_emoji,
     )
     made.globals.update(
@@ -100,7 +100,7 @@ def environment() -> Environment:
         now=clock.now,
         error_of=_error_of,
         why_rejected=_why_rejected,
-        same_before=_same_before,
+        same_before=_earlier_duplicate,
         survey_faults=_survey_faults,
         survey_endings=sorted(SURVEY_ENDINGS),
         survey_upload_endings=sorted(SURVEY_ENDINGS | STORED_SURVEY_ENDINGS),
@@ -133,7 +133,7 @@ def _language(context: Context) -> Language:
 
 
 @pass_context
-def _say(context: Context, words: Mapping[str, str] | None) -> str:
+def _in_language(context: Context, words: Mapping[str, str] | None) -> str:
     """Pick the page's language from a multilingual value, falling back to bokmål."""
     if not words:
         return ""
@@ -141,7 +141,9 @@ def _say(context: Context, words: Mapping[str, str] | None) -> str:
 
 
 @pass_context
-def _worded(context: Context, codes: Iterable[object], texts_of: str) -> list[tuple[str, str]]:
+def _labelled_options(
+    context: Context, codes: Iterable[object], texts_of: str
+) -> list[tuple[str, str]]:
     """Return (code, label) options for a form field. `texts_of` is the translation key prefix."""
     return [(str(code), context["t"](f"{texts_of}{code}")) for code in codes]
 
@@ -175,7 +177,7 @@ def _datetime(context: Context, instant: datetime, style: DateStyle = "long") ->
     return show_datetime(instant, _language(context), style)
 
 
-def _in_field(instant: datetime) -> str:
+def _datetime_input(instant: datetime) -> str:
     """Format a timestamp for a `datetime-local` input, in Oslo time."""
     return instant.astimezone(clock.OSLO).strftime("%Y-%m-%dT%H:%M")
 
@@ -227,7 +229,7 @@ def _phone(number: str) -> str:
         return number
 
 
-def _with_numbers(words: str) -> Markup:
+def _link_phone_numbers(words: str) -> Markup:
     """Escape a text and turn its phone numbers into `tel:` links."""
 
     def link(number: re.Match[str]) -> str:
@@ -260,7 +262,7 @@ def _why_rejected(context: Context, file: DocumentView) -> str:
     return why_rejected(file.filename, file.reason, _language(context))
 
 
-def _same_before(file: DocumentView, files: Sequence[DocumentView | str]) -> str:
+def _earlier_duplicate(file: DocumentView, files: Sequence[DocumentView | str]) -> str:
     """Return the name of an earlier file in the list with identical content; empty if none."""
     for other in files[: files.index(file)]:
         if isinstance(other, DocumentView) and file.sha256 and other.sha256 == file.sha256:
@@ -315,10 +317,10 @@ def _is_overtaken(context: Context, name: str, saved: Any) -> bool:
         return False
     if _was_left_alone(context, name):
         return False
-    return _in_lines(typed[name]) != _in_lines(saved)
+    return _as_lines(typed[name]) != _as_lines(saved)
 
 
-def _in_lines(said: Any) -> list[str]:
+def _as_lines(said: Any) -> list[str]:
     """Split a text, number or list of choices into lines, to compare regardless of line endings."""
     parts = [said] if isinstance(said, str | int | float) else said or ()
     return [line for part in parts for line in str(part).strip().splitlines()]

@@ -13,7 +13,7 @@ from gateway.features.cases.case_page_data import documents_by_id
 from gateway.features.drafts.step_page import DraftStep
 from gateway.platform.session import Caller
 from gateway.ui.case_type import fields_of
-from gateway.ui.form_answers import Answered, AnsweredStep, answers_by_step, as_written
+from gateway.ui.form_answers import Answered, AnsweredStep, answers_by_step, as_plain_text
 from gateway.ui.forms import PostedForm
 from gateway.ui.page import page
 from services.cases.contract.types.drafts import FieldConflict
@@ -73,7 +73,7 @@ def _choice(here: DraftStep, conflict: FieldConflict, documents: dict[str, Docum
     def shown(value: Any) -> AnsweredStep:
         if conflict.unfinished:
             label = fields_of(here.type)[conflict.field].label
-            answer = Answered(conflict.field, label, "text", as_written(value))
+            answer = Answered(conflict.field, label, "text", as_plain_text(value))
             return AnsweredStep(here.step.key, here.step.title, [answer])
         steps = answers_by_step(here.type, {conflict.field: value}, documents)
         return next((step for step in steps if step.answers), steps[0])

@@ -8,7 +8,7 @@ from fastapi import Request
 from pydantic import ValidationError
 from starlette.datastructures import FormData, UploadFile
 
-from gateway.emergency.receipt import ensure_own
+from gateway.emergency.receipt import check_receipt_secret
 from gateway.platform.refusals import OutOfService
 from gateway.platform.rpc import RemoteRefusal
 from gateway.platform.session import Caller
@@ -39,7 +39,7 @@ async def own_report(request: Request, caller: Caller, reference: str, secret: s
     Raises PageNotFound, TooManyRequests, or OutOfService until the duty centre has the report.
     """
     gateway_of(request).rates.count_anonymous(caller.address, writes=True)
-    ensure_own(reference, secret)
+    check_receipt_secret(reference, secret)
     try:
         report = await caller.call(FollowReport(reference=reference))
     except RemoteRefusal:  # notify has not received the report yet

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from fastapi import Request
 
-from gateway.platform.last_known import LONGEST_WAIT
+from gateway.platform.last_known import MAX_WAIT
 from gateway.platform.rpc import RemoteRefusal, or_none
 from gateway.platform.session import Caller
 from gateway.platform.state import gateway_of
@@ -42,5 +42,5 @@ async def read_board(
         raise
     proven = {"token": screen.token, "trace": caller.trace}
     found = await caller.services.call(ListIncidents(open_only=True), **proven)
-    on_call = await or_none(caller.services.call(GetOnCall(), **proven), within=LONGEST_WAIT)
+    on_call = await or_none(caller.services.call(GetOnCall(), **proven), within=MAX_WAIT)
     return found.items, on_call

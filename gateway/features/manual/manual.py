@@ -9,7 +9,7 @@ from functools import cached_property, lru_cache
 from gateway.features.manual.search import Hit, Index
 from gateway.settings import Portal
 from gateway.ui.manual.chapter import Chapter, chapter_of
-from gateway.ui.manual.shipped import Group, groups_of, homes, shipped_chapter
+from gateway.ui.manual.shipped import Group, chapter_locations, groups_of, shipped_chapter
 from services.chassis.i18n import Language
 from services.notify.contract.types.manual import ManualChapter
 
@@ -57,7 +57,9 @@ def manual_with(own: Iterable[ManualChapter], portal: Portal, language: Language
     written = {each.slug: each for each in own}
     groups = groups_of(portal)
     added = [
-        each for each in written.values() if each.portal == portal and each.slug not in homes()
+        each
+        for each in written.values()
+        if each.portal == portal and each.slug not in chapter_locations()
     ]
     known = {group.name for group in groups}
 

@@ -17,7 +17,7 @@ from gateway.platform.session import Caller, operator
 from gateway.platform.state import gateway_of
 from gateway.settings import Portal
 from gateway.ui.forms import LANGUAGES, PostedForm, on_refusal, read_form, submit, validate
-from gateway.ui.manual.shipped import fingerprint, groups_of, homes, shipped_chapter
+from gateway.ui.manual.shipped import chapter_locations, fingerprint, groups_of, shipped_chapter
 from gateway.ui.page import page, redirect
 from gateway.ui.prose import pieces_of
 from gateway.ui.rendering import render
@@ -167,9 +167,9 @@ async def rewrite(request: Request, caller: Editor, slug: str) -> Response:
         await submit(request, caller, DropManualChapter, slug=slug)
         return redirect(HOME)
     now = (await _own(caller)).get(slug)
-    if now is None and slug not in homes():
+    if now is None and slug not in chapter_locations():
         raise PageNotFound
-    portal, part = (now.portal, now.part) if now else homes()[slug]
+    portal, part = (now.portal, now.part) if now else chapter_locations()[slug]
     said = {"slug": slug, "portal": portal, "part": part, "shipped": fingerprint(slug)}
     await submit(request, caller, WriteManualChapter, **said, **_texts(form))
     return redirect(f"{HOME}/{slug}")

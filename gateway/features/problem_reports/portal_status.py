@@ -7,7 +7,7 @@ from typing import Literal, get_args
 from fastapi import Request
 
 from gateway.features.administration.health import Health
-from gateway.platform.last_known import LONGEST_WAIT
+from gateway.platform.last_known import MAX_WAIT
 from gateway.platform.rpc import or_none
 from gateway.platform.session import Caller
 from gateway.platform.state import gateway_of
@@ -65,5 +65,5 @@ async def status_of(request: Request, caller: Caller) -> PortalStatus:
 async def known_issues(caller: Caller) -> list[KnownIssue] | None:
     """Return the published known issues, or None if the service does not respond promptly."""
     asked = caller.call(ListKnownIssues(utility=caller.utility))
-    found = await or_none(asked, within=LONGEST_WAIT)
+    found = await or_none(asked, within=MAX_WAIT)
     return found.items if found else None

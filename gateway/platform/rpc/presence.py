@@ -41,7 +41,7 @@ class Presence:
         self._declare_refused.clear()
         self._known.clear()
 
-    def forget(self) -> None:
+    def reset(self) -> None:
         """Drop the channel and the cached results after the connection is lost."""
         self._channel = None
         self._known.clear()
@@ -57,14 +57,14 @@ class Presence:
         if clock.monotonic() - asked_at > (PRESENT_SECONDS if present else ABSENT_SECONDS):
             asking = self._asking.get(service)
             if asking is None:
-                asking = asyncio.create_task(self._ask(service))
+                asking = asyncio.create_task(self._probe(service))
                 self._asking[service] = asking
                 asking.add_done_callback(lambda _: self._asking.pop(service, None))
             present = await asyncio.shield(asking)
         if not present:
             raise ServiceUnavailable(service)
 
-    async def _ask(self, service: str) -> bool:
+    async def _probe(self, service: str) -> bool:
         consumers = await self._consumers(service)
         present = bool(consumers)
         if consumers is None or (present and service in self._suspected):

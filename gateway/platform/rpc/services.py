@@ -118,10 +118,10 @@ class Services:
         if request.heavy:
             limiter = self._heavy.setdefault(service, ConcurrencyLimiter(service))
             async with limiter.slot():
-                return await self._ask(request, token, key, trace)
-        return await self._ask(request, token, key, trace)
+                return await self._request(request, token, key, trace)
+        return await self._request(request, token, key, trace)
 
-    async def _ask(self, request: Request[Reply], token: str, key: str, trace: str) -> Reply:
+    async def _request(self, request: Request[Reply], token: str, key: str, trace: str) -> Reply:
         service = request.served_by()
         await self.presence.ensure(service)
         headers = {"x-token": token, "x-key": key, "x-trace": trace}
@@ -213,7 +213,7 @@ class Services:
     def _disconnected(self) -> None:
         self._calls = None
         self._ready.clear()
-        self.presence.forget()
+        self.presence.reset()
         waiting, self._waiting = self._waiting, {}
         for service, future in waiting.values():
             if not future.done():

@@ -78,7 +78,7 @@ class SessionCheck:
         """Return whether the secret was valid at its last check; it may have expired since."""
         return _cache_key(secret, portal) in self._known
 
-    def forget(self, secret: str, portal: Portal) -> None:
+    def invalidate(self, secret: str, portal: Portal) -> None:
         """Remove a session from the cache after it has changed or ended."""
         self._known.pop(_cache_key(secret, portal), None)
 

@@ -51,7 +51,7 @@ def shipped_chapter(slug: str, language: Language) -> Chapter:
 
 
 @lru_cache(maxsize=1)
-def homes() -> Mapping[str, tuple[Portal, str]]:
+def chapter_locations() -> Mapping[str, tuple[Portal, str]]:
     """Return each chapter's portal and group. A chapter in both portals gets the first."""
     found: dict[str, tuple[Portal, str]] = {}
     for portal in get_args(Portal):
@@ -64,7 +64,7 @@ def homes() -> Mapping[str, tuple[Portal, str]]:
 @lru_cache(maxsize=128)
 def fingerprint(slug: str) -> str:
     """Return a hash of a built-in chapter in all languages; empty if there is no such chapter."""
-    if slug not in homes():
+    if slug not in chapter_locations():
         return ""
     files = [FOLDER / language / f"{slug}.md" for language in LANGUAGES]
     return hashlib.sha256(b"".join(file.read_bytes() for file in files)).hexdigest()[:16]

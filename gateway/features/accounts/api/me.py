@@ -40,7 +40,7 @@ async def update_me(
     http: Request, caller: SignedIn, request: Annotated[UpdateMe, from_body(UpdateMe)]
 ) -> PersonView:
     person = await caller.call(request)
-    gateway_of(http).part(SessionCheck).forget(caller.secret, caller.portal)
+    gateway_of(http).part(SessionCheck).invalidate(caller.secret, caller.portal)
     return person
 
 
@@ -58,7 +58,7 @@ async def act_for(
     http: Request, caller: SignedIn, request: Annotated[ActFor, from_body(ActFor)]
 ) -> PersonView:
     person = await caller.call(request)
-    gateway_of(http).part(SessionCheck).forget(caller.secret, caller.portal)
+    gateway_of(http).part(SessionCheck).invalidate(caller.secret, caller.portal)
     return person
 
 
@@ -119,7 +119,7 @@ async def mute_case(
 @router.delete("/me", status_code=204, summary="Delete your account permanently")
 async def erase_me(http: Request, caller: SignedIn) -> Response:
     await caller.call(EraseMe())
-    gateway_of(http).part(SessionCheck).forget(caller.secret, caller.portal)
+    gateway_of(http).part(SessionCheck).invalidate(caller.secret, caller.portal)
     response = Response(status_code=204)
     cookies.end_session(response)
     return response

@@ -37,7 +37,7 @@ async def answer(request: Request, caller: Public, token: str) -> Response:
     form = await read_form(request)
     if form.text("go") == "accept":
         joined = await submit(request, caller, AcceptInvitation, token=token)
-        gateway_of(request).part(SessionCheck).forget(caller.secret, caller.portal)
+        gateway_of(request).part(SessionCheck).invalidate(caller.secret, caller.portal)
         return await page(request, caller, "shared/invitation_joined.html", joined=joined)
     step = await submit(
         request,

@@ -37,7 +37,7 @@ async def act_for(request: Request, caller: SignedIn) -> Response:
     form = await read_form(request)
     firm_id, _, utility = form.text("acting").partition("@")
     await submit(request, caller, ActFor, firm_id=firm_id, utility=utility)
-    gateway_of(request).part(SessionCheck).forget(caller.secret, caller.portal)
+    gateway_of(request).part(SessionCheck).invalidate(caller.secret, caller.portal)
     return redirect(local_path(form.text("til"), "/min-side"))
 
 
@@ -48,7 +48,7 @@ async def choose_language(request: Request, caller: Public) -> Response:
     language = as_language(form.text("language"), caller.language)
     if caller.session:
         await or_none(submit(request, caller, UpdateMe, language=language))
-        gateway_of(request).part(SessionCheck).forget(caller.secret, caller.portal)
+        gateway_of(request).part(SessionCheck).invalidate(caller.secret, caller.portal)
     response = redirect(local_path(form.text("til")))
     response.set_cookie(
         cookies.LANGUAGE,
@@ -102,7 +102,7 @@ async def erase_me(request: Request, caller: SignedIn) -> Response:
             request, caller, "shared/privacy.html", status=422, unsure=True, missing=[]
         )
     await submit(request, caller, EraseMe)
-    gateway_of(request).part(SessionCheck).forget(caller.secret, caller.portal)
+    gateway_of(request).part(SessionCheck).invalidate(caller.secret, caller.portal)
     response = await page(request, caller.signed_out(), "shared/erased.html")
     cookies.end_session(response)
     return response

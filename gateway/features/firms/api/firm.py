@@ -38,7 +38,7 @@ async def update_firm(
     http: Request, caller: Contractor, request: Annotated[UpdateFirm, from_body(UpdateFirm)]
 ) -> FirmProfile:
     profile = await caller.call(request)
-    gateway_of(http).part(SessionCheck).forget(caller.secret, caller.portal)
+    gateway_of(http).part(SessionCheck).invalidate(caller.secret, caller.portal)
     return profile
 
 

@@ -67,7 +67,7 @@ async def update_firm(request: Request, caller: Contractor) -> Response:
     await submit(
         request, caller, UpdateFirm, **({} if form.text("go") == "confirm" else _profile(form))
     )
-    gateway_of(request).part(SessionCheck).forget(caller.secret, caller.portal)
+    gateway_of(request).part(SessionCheck).invalidate(caller.secret, caller.portal)
     return redirect("/foretaket?lagret=1")
 
 

@@ -31,5 +31,5 @@ async def show_introduction(
 async def end_introduction(request: Request, caller: SignedIn) -> Response:
     """Mark the onboarding as finished or skipped, and redirect to the home page."""
     await submit(request, caller, EndIntroduction)
-    gateway_of(request).part(SessionCheck).forget(caller.secret, caller.portal)
+    gateway_of(request).part(SessionCheck).invalidate(caller.secret, caller.portal)
     return redirect(HOME_PAGES[caller.portal])

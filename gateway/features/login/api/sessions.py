@@ -168,7 +168,7 @@ async def list_sessions(caller: SignedIn) -> SessionRows:
 @router.delete("/sessions", status_code=204, summary="Log out of all sessions")
 async def end_every_session(http: Request, caller: SignedIn) -> Response:
     await caller.call(EndEverySession())
-    gateway_of(http).part(SessionCheck).forget(caller.secret, caller.portal)
+    gateway_of(http).part(SessionCheck).invalidate(caller.secret, caller.portal)
     response = Response(status_code=204)
     cookies.end_session(response)
     return response
@@ -177,7 +177,7 @@ async def end_every_session(http: Request, caller: SignedIn) -> Response:
 @router.delete("/sessions/current", status_code=204, summary="Log out")
 async def end_current_session(http: Request, caller: SignedIn) -> Response:
     await caller.call(EndSession())
-    gateway_of(http).part(SessionCheck).forget(caller.secret, caller.portal)
+    gateway_of(http).part(SessionCheck).invalidate(caller.secret, caller.portal)
     response = Response(status_code=204)
     cookies.end_session(response)
     return response

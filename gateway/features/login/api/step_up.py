@@ -49,5 +49,5 @@ async def step_up(
     http: Request, response: Response, caller: SignedIn, proof: Annotated[Proof, STRICT_JSON]
 ) -> SignedInPerson:
     opened = await caller.call(StepUp(method=proof.method, code=proof.code))
-    gateway_of(http).part(SessionCheck).forget(caller.secret, caller.portal)
+    gateway_of(http).part(SessionCheck).invalidate(caller.secret, caller.portal)
     return signed_in_person(response, opened, token=not caller.by_cookie)

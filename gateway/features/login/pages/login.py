@@ -179,7 +179,7 @@ async def complete_login(request: Request, caller: Public) -> Response:
 async def log_out(request: Request, caller: SignedIn) -> Response:
     """End the current session immediately and clear its cookies."""
     await caller.call(EndSession())
-    gateway_of(request).part(SessionCheck).forget(caller.secret, caller.portal)
+    gateway_of(request).part(SessionCheck).invalidate(caller.secret, caller.portal)
     response = redirect("/logg-inn?utlogget=1" if caller.portal == "operator" else "/")
     cookies.end_session(response)
     return response

@@ -73,7 +73,7 @@ async def end_session(request: Request, caller: SignedIn, session_id: str) -> Re
 async def end_every_session(request: Request, caller: SignedIn) -> Response:
     """End all the user's sessions, including the current one."""
     await submit(request, caller, EndEverySession)
-    gateway_of(request).part(SessionCheck).forget(caller.secret, caller.portal)
+    gateway_of(request).part(SessionCheck).invalidate(caller.secret, caller.portal)
     response = redirect("/logg-inn?utlogget=1")
     cookies.end_session(response)
     return response
@@ -108,7 +108,7 @@ async def step_up(request: Request, caller: SignedIn) -> Response:
         return await step_up_page(
             request, caller, til, sent=sent, problem=problem, afterwards=afterwards
         )
-    gateway_of(request).part(SessionCheck).forget(caller.secret, caller.portal)
+    gateway_of(request).part(SessionCheck).invalidate(caller.secret, caller.portal)
     response: Response
     if afterwards is None:
         response = redirect(til)

@@ -187,7 +187,7 @@ async def test_a_stream_ends_when_the_session_is_found_dead(gateway: Gateway, bu
     texts = feed(gateway, stream)
     await opening(texts)
     bus.end_session("kari")
-    gateway.part(SessionCheck).forget("kari", "contractor")
+    gateway.part(SessionCheck).invalidate("kari", "contractor")
     stream.push(case_note("case-1", 1))
     assert await anext(texts) == b'event: end\ndata: {"why": "signed_out"}\n\n'
     await texts.aclose()
@@ -198,7 +198,7 @@ async def test_acting_for_another_firm_ends_the_old_view(gateway: Gateway, bus: 
     texts = feed(gateway, stream)
     await opening(texts)
     bus.open_session("kari", KARI.model_copy(update={"firm_id": "firm-9"}))
-    gateway.part(SessionCheck).forget("kari", "contractor")
+    gateway.part(SessionCheck).invalidate("kari", "contractor")
     stream.push(case_note("case-1", 1))
     assert await anext(texts) == b'event: end\ndata: {"why": "acting_changed"}\n\n'
     await texts.aclose()
@@ -211,7 +211,7 @@ async def test_with_identity_away_the_browser_is_sent_to_come_back(
     texts = feed(gateway, stream)
     await opening(texts)
     bus.answer(CheckSession, ServiceUnavailable("identity"))
-    gateway.part(SessionCheck).forget("kari", "contractor")
+    gateway.part(SessionCheck).invalidate("kari", "contractor")
     stream.push(case_note("case-1", 1))
     assert await anext(texts) == b'event: end\ndata: {"why": "unavailable"}\n\n'
     await texts.aclose()

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from gateway.ui.emoji import with_quiet_emoji, without_emoji
+from gateway.ui.emoji import with_hidden_emoji, without_emoji
 from gateway.ui.prose import as_html, pieces_of
 
 
@@ -28,6 +28,6 @@ def test_pictures_and_closures_stand_where_they_were_put() -> None:
 
 def test_a_screen_reader_says_the_words_and_not_the_emoji() -> None:
     quiet = '<span aria-hidden="true">👉🏼</span>Takk &lt;3'
-    assert with_quiet_emoji("👉🏼Takk <3") == quiet
+    assert with_hidden_emoji("👉🏼Takk <3") == quiet
     assert as_html("# 👉🏼Takk <3") == f"<h2>{quiet}</h2>\n"
     assert without_emoji("📢 Nytt pr 8. mars 📢") == "Nytt pr 8. mars"

@@ -11,12 +11,12 @@ from fastapi import FastAPI
 from fastapi.exceptions import RequestValidationError
 from starlette.exceptions import HTTPException
 
-from gateway.edge.answers import error_response
 from gateway.edge.body_limit import BodyLimit
+from gateway.edge.delay_refusals import DelayRefusals
+from gateway.edge.error_responses import error_response
 from gateway.edge.head import HeadOfGet
 from gateway.edge.headers import SecurityHeaders
 from gateway.edge.hosts import Hosts
-from gateway.edge.late_refusals import DelayRefusals
 from gateway.edge.observe import Observe
 from gateway.emergency.heartbeat import Heartbeat
 from gateway.emergency.lane import EmergencyLane
@@ -32,8 +32,8 @@ from gateway.platform.limits.shared_rates import SharedRates
 from gateway.platform.live.streams import Streams
 from gateway.platform.portal_addresses import PortalAddresses
 from gateway.platform.rpc import CallFailed, Services
+from gateway.platform.session.accepted_forms import AcceptedForms
 from gateway.platform.session.check import SessionCheck
-from gateway.platform.session.taken_forms import AcceptedForms
 from gateway.platform.state import Gateway
 from gateway.routes import add_routes
 from gateway.routes.dispatch import SegmentDispatcher

@@ -7,7 +7,7 @@ from contextlib import suppress
 
 from starlette.types import ASGIApp, Message, Receive, Scope, Send
 
-from gateway.edge.answers import refuse
+from gateway.edge.error_responses import refuse
 from gateway.platform.limits.body_allowance import (
     ALLOWED,
     BodyAllowance,

@@ -9,7 +9,7 @@ from starlette.requests import Request
 from starlette.responses import RedirectResponse
 from starlette.types import ASGIApp, Receive, Scope, Send
 
-from gateway.edge.answers import refuse
+from gateway.edge.error_responses import refuse
 from gateway.platform.refusals import UnknownHost
 from gateway.platform.state import gateway_of
 from gateway.settings import GatewaySettings

@@ -6,7 +6,7 @@ from starlette.datastructures import MutableHeaders
 from starlette.requests import ClientDisconnect
 from starlette.types import ASGIApp, Message, Receive, Scope, Send
 
-from gateway.edge.answers import refuse
+from gateway.edge.error_responses import refuse
 from gateway.platform.metrics import HTTP_REQUESTS, HTTP_SECONDS
 from gateway.platform.refusals import InternalFault
 from services.chassis import clock

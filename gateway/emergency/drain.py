@@ -7,9 +7,9 @@ import contextlib
 import hashlib
 from datetime import UTC, datetime, timedelta
 
+from gateway.emergency.forwarding_queue import ForwardingQueue
 from gateway.emergency.sources import MAX_COUNT
 from gateway.emergency.spool import RETENTION, Spool, instant_of
-from gateway.emergency.waiting import ForwardingQueue
 from gateway.platform.metrics import SPOOL_OLDEST_SECONDS, SPOOL_WAITING
 from gateway.platform.rpc import CallFailed, Services
 from services.chassis import clock

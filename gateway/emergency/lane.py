@@ -13,7 +13,7 @@ from gateway.emergency.receipt import MAX_WAIT, Receipt, read_receipt
 from gateway.emergency.sources import MAX_COUNT, Sources, source_of
 from gateway.emergency.spool import Spool
 from gateway.platform.addresses.kartverket import Kartverket
-from gateway.platform.limits.late_answers import Tarpit
+from gateway.platform.limits.tarpit import Tarpit
 from gateway.platform.metrics import EMERGENCIES
 from gateway.platform.refusals import ReportNotKept
 from gateway.platform.rpc import CallFailed, Services

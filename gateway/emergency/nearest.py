@@ -8,8 +8,8 @@ from typing import Any
 
 from pydantic import ValidationError
 
-from gateway.platform.addresses.answer import AddressQuery
 from gateway.platform.addresses.kartverket import Kartverket
+from gateway.platform.addresses.models import AddressQuery
 from services.notify.contract.types.emergencies import Place
 
 MAX_WAIT = 0.5

@@ -7,7 +7,7 @@ import hmac
 from datetime import datetime
 from typing import Literal
 
-from gateway.emergency.keyed import keyed_hash
+from gateway.emergency.hashing import keyed_hash
 from gateway.emergency.spool import Spool, instant_of
 from gateway.platform.refusals import PageNotFound
 from gateway.platform.rpc import CallFailed, RemoteRefusal, Services

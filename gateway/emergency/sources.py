@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections import OrderedDict, deque
 
-from gateway.emergency.keyed import keyed_hash
+from gateway.emergency.hashing import keyed_hash
 from services.chassis import clock
 
 WITHIN_SECONDS = 600.0

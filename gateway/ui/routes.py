@@ -10,7 +10,7 @@ from starlette.routing import Match
 from starlette.types import Scope
 
 from gateway.platform.session import AccessRoute, cookies
-from gateway.platform.session.taken_forms import AcceptedForms
+from gateway.platform.session.accepted_forms import AcceptedForms
 from gateway.platform.state import gateway_of
 from gateway.settings import Portal
 from gateway.ui.forms import KEY, is_carried_out, read_form, refused_form

@@ -9,9 +9,9 @@ from typing import Any
 from fastapi import Request
 from starlette.datastructures import UploadFile
 
+from gateway.platform.posted_files import store_posted_file
 from gateway.platform.rpc import RemoteRefusal, or_none
 from gateway.platform.session import Caller
-from gateway.platform.whole_files import store_posted_file
 from gateway.ui.forms import read_form, with_idempotency_key
 from gateway.ui.surveys import with_survey_case
 from services.cases.contract.operations.files import RemoveFile

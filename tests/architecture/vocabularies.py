@@ -16,7 +16,7 @@ from gateway.features.cases.progress import STEPS
 from gateway.features.practice.tasks import TaskName
 from gateway.features.problem_reports.portal_status import TASKS
 from gateway.hooks.incoming import SEVERITY
-from gateway.ui.trail_labels import key_of
+from gateway.ui.audit_labels import key_of
 from services.cases.contract.types.calendar import CalendarKind
 from services.cases.contract.types.deficiencies import ClosingOutcome, ItemView
 from services.cases.contract.types.dialogue import MessageKind

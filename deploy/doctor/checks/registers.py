@@ -10,8 +10,8 @@ from urllib.parse import urlsplit
 import requests
 
 from deploy.doctor.check import TIMEOUT_SECONDS, Problem
-from gateway.platform.addresses.answer import AddressQuery
 from gateway.platform.addresses.kartverket import Kartverket
+from gateway.platform.addresses.models import AddressQuery
 from gateway.settings import GatewaySettings
 from services.identity.firms.store import enhetsregisteret
 from services.identity.settings import identity_settings

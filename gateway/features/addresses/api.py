@@ -6,7 +6,7 @@ from typing import Annotated
 
 from fastapi import Query, Request
 
-from gateway.platform.addresses.answer import AddressAnswer, AddressQuery
+from gateway.platform.addresses.models import AddressAnswer, AddressQuery
 from gateway.platform.api.router import SESSION, resource
 from gateway.platform.session import SignedIn
 from gateway.platform.state import gateway_of

@@ -8,7 +8,7 @@ from typing import Any
 from fastapi import Request
 from pydantic import ValidationError
 
-from gateway.platform.addresses.answer import AddressAnswer, AddressHit, AddressQuery
+from gateway.platform.addresses.models import AddressAnswer, AddressHit, AddressQuery
 from gateway.platform.state import gateway_of
 from gateway.ui.positions import read_position, write_position
 from gateway.ui.property_points import FOUND, NUMBERS, POINT, POSITION, join_point

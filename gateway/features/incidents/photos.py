@@ -9,11 +9,11 @@ from pydantic import ValidationError
 from starlette.datastructures import FormData, UploadFile
 
 from gateway.emergency.receipt import check_receipt_secret
+from gateway.platform.posted_files import store_posted_file
 from gateway.platform.refusals import OutOfService
 from gateway.platform.rpc import RemoteRefusal
 from gateway.platform.session import Caller
 from gateway.platform.state import gateway_of
-from gateway.platform.whole_files import store_posted_file
 from services.chassis.messages import FieldError, InvalidRequest
 from services.chassis.messages.photos import Taken
 from services.documents.contract.operations import StartPhoto

@@ -7,7 +7,7 @@ from typing import Annotated
 from fastapi import Request, Response
 
 from gateway.platform.session import Caller, operator
-from gateway.ui.delivery_words import sent_message
+from gateway.ui.delivery_labels import sent_message
 from gateway.ui.page import page
 from gateway.ui.routes import operator_pages
 from services.notify.contract.operations.deliveries import ListMessages, PreviewMessage

@@ -5,7 +5,7 @@ from __future__ import annotations
 from fastapi import Request, Response
 
 from gateway.platform.session import SignedIn
-from gateway.ui.delivery_words import sent_message
+from gateway.ui.delivery_labels import sent_message
 from gateway.ui.forms import on_refusal, read_form, submit
 from gateway.ui.page import page, redirect
 from gateway.ui.routes import shared_pages

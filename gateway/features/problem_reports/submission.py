@@ -6,7 +6,7 @@ import hmac
 
 from fastapi import Request
 
-from gateway.emergency.keyed import keyed_hash
+from gateway.emergency.hashing import keyed_hash
 from gateway.emergency.sources import source_of
 from gateway.features.incidents.photos import PhotoTarget, upload_photo
 from gateway.platform.refusals import PageNotFound

@@ -6,9 +6,9 @@ from typing import Annotated, Any
 
 from fastapi import Request, Response
 
+from gateway.platform.posted_files import store_posted_file
 from gateway.platform.refusals import PageNotFound
 from gateway.platform.session import Caller, operator
-from gateway.platform.whole_files import store_posted_file
 from gateway.ui.forms import (
     PostedForm,
     on_refusal,

@@ -16,7 +16,7 @@ import requests
 from anyio import CapacityLimiter, to_thread
 from pydantic import ValidationError
 
-from gateway.platform.addresses.answer import UNAVAILABLE, AddressAnswer, AddressHit, AddressQuery
+from gateway.platform.addresses.models import UNAVAILABLE, AddressAnswer, AddressHit, AddressQuery
 from services.chassis import clock
 from services.chassis.logging import logger
 from services.chassis.norway import Property

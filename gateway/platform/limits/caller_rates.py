@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
-from gateway.platform.limits.late_answers import Tarpit
 from gateway.platform.limits.rates import Rate
+from gateway.platform.limits.tarpit import Tarpit
 from gateway.settings import GatewaySettings
 from services.chassis.messages import Actor
 

@@ -15,7 +15,7 @@ from jsonschema import Draft4Validator
 
 from deploy.sandbox import registry_firms
 from gateway.platform.addresses import kartverket
-from gateway.platform.addresses.answer import AddressQuery
+from gateway.platform.addresses.models import AddressQuery
 
 from .outside import Sandbox
 

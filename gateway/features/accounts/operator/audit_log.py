@@ -13,10 +13,10 @@ from pydantic import BaseModel, Field
 
 from gateway.features.accounts.audit_logs import WholeTrail, search_audit_logs
 from gateway.platform.session import Caller, operator
+from gateway.ui.audit_labels import choices, tag_label
 from gateway.ui.forms import FAILURES, problem_for, validate
 from gateway.ui.page import page
 from gateway.ui.routes import operator_pages
-from gateway.ui.trail_labels import choices, tag_label
 from services.cases.contract.case_numbers import full_number
 from services.cases.contract.operations.reading import ListCases
 from services.chassis.messages import FieldError, InvalidRequest

@@ -12,10 +12,10 @@ from gateway.platform.rpc import or_none
 from gateway.platform.session import Public, SignedIn, cookies
 from gateway.platform.session.check import SessionCheck
 from gateway.platform.state import gateway_of
+from gateway.ui.audit_labels import tag_label
 from gateway.ui.forms import on_refusal, read_form, submit
 from gateway.ui.page import local_path, page, redirect
 from gateway.ui.routes import shared_pages
-from gateway.ui.trail_labels import tag_label
 from services.chassis.i18n import as_language
 from services.identity.contract.operations.people import GetMe, UpdateMe
 from services.identity.contract.operations.privacy import EraseMe

@@ -11,11 +11,11 @@ from gateway.features.administration.housekeeping import HOUSEKEEPING
 from gateway.platform.refusals import PageNotFound
 from gateway.platform.rpc import or_none
 from gateway.platform.session import Caller, operator
-from gateway.ui import delivery_words
+from gateway.ui import delivery_labels
+from gateway.ui.audit_labels import tag_label
 from gateway.ui.forms import on_refusal, submit
 from gateway.ui.page import page, redirect
 from gateway.ui.routes import operator_pages
-from gateway.ui.trail_labels import tag_label
 from services.chassis.messages.housekeeping import ParkedEvent
 from services.documents.contract.folders import is_case
 from services.documents.contract.operations import GetStoredFiles
@@ -60,7 +60,7 @@ async def show_running(
         away=away,
         files=files,
         is_case=is_case,
-        words=delivery_words,
+        words=delivery_labels,
         did=tag_label,
     )
 

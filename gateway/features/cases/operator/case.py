@@ -16,7 +16,7 @@ from gateway.features.cases.dialogue import mark_messages_read
 from gateway.features.cases.versions import versions_page
 from gateway.platform.rpc import or_none
 from gateway.platform.session import Caller, operator
-from gateway.ui import delivery_words
+from gateway.ui import delivery_labels
 from gateway.ui.form_fields import condition_holds
 from gateway.ui.forms import FAILURES, problem_for, read_form, refused_form, submit
 from gateway.ui.page import fragment, page, redirect
@@ -99,7 +99,7 @@ async def case_page(request: Request, caller: Caller, case_id: str, **more: Any)
         seen=seen,
         contact=contact,
         undelivered=undelivered.items if undelivered else [],
-        sent_words=delivery_words,
+        sent_words=delivery_labels,
         routing={"zones": zones.items, "caseworkers": people.items} if zones and people else None,
         **{**values, **more},
     )

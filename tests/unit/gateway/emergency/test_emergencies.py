@@ -14,8 +14,8 @@ from httpx import AsyncClient
 from gateway.emergency.lane import EmergencyLane
 from gateway.emergency.spool import Spool
 from gateway.platform.addresses.kartverket import Kartverket
-from gateway.platform.limits.late_answers import Tarpit
 from gateway.platform.limits.rates import Rate
+from gateway.platform.limits.tarpit import Tarpit
 from gateway.platform.rpc import CallTimedOut, ServiceUnavailable
 from gateway.settings import GatewaySettings
 from services.chassis import clock

@@ -9,8 +9,8 @@ import pytest
 from httpx import AsyncClient
 
 from gateway.hooks.speech import alarm
-from gateway.platform.addresses.answer import AddressAnswer, AddressHit, AddressQuery
 from gateway.platform.addresses.kartverket import Kartverket
+from gateway.platform.addresses.models import AddressAnswer, AddressHit, AddressQuery
 from gateway.settings import GatewaySettings
 from services.chassis.norway import Property
 from services.notify.incidents.texts import page_values

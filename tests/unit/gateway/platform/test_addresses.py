@@ -13,8 +13,8 @@ from fastapi import FastAPI
 from httpx import AsyncClient
 
 from deploy.sandbox import address_book
-from gateway.platform.addresses.answer import AddressQuery
 from gateway.platform.addresses.kartverket import PAUSE_SECONDS, Kartverket
+from gateway.platform.addresses.models import AddressQuery
 from gateway.settings import GatewaySettings
 from services.cases.contract.operations.drafts import CheckCase, SaveForm
 from services.cases.contract.types.catalogue import FieldView

@@ -9,10 +9,10 @@ import pytest
 from fastapi import FastAPI
 from httpx import AsyncClient
 
-from gateway.platform.limits import late_answers
+from gateway.platform.limits import tarpit
 from gateway.platform.limits.caller_rates import CallerRates
-from gateway.platform.limits.late_answers import Tarpit
 from gateway.platform.limits.rates import Rate
+from gateway.platform.limits.tarpit import Tarpit
 from gateway.platform.refusals import TooManyRequests
 from gateway.settings import GatewaySettings
 from services.chassis import clock
@@ -146,22 +146,22 @@ async def test_only_refusals_come_late_to_an_address_that_gets_many(
     async def note(seconds: float) -> None:
         waited.append(seconds)
 
-    monkeypatch.setattr(late_answers.asyncio, "sleep", note)
+    monkeypatch.setattr(tarpit.asyncio, "sleep", note)
     app.state.gateway.rates.late = Tarpit(Rate(at_once=3, a_minute=1))
     bus.open_session("kari", KARI)
     for _ in range(5):
         assert (await client.post("/api/v1/sessions", json={})).status_code == 422
-    assert waited == [late_answers.DELAY_SECONDS] * 2
+    assert waited == [tarpit.DELAY_SECONDS] * 2
     assert (await client.get("/api/v1/problems/CaseNotFound")).status_code == 200
     refused = await client.get("/api/v1/problems/None", headers=by_token("kari"))
     assert refused.status_code == 404
-    assert waited == [late_answers.DELAY_SECONDS] * 2
+    assert waited == [tarpit.DELAY_SECONDS] * 2
 
 
 async def test_an_address_holds_few_connections_with_answers_that_are_late(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
-    monkeypatch.setattr(late_answers, "MAX_WAITING", 2)
+    monkeypatch.setattr(tarpit, "MAX_WAITING", 2)
     late = Tarpit(Rate(at_once=1, a_minute=1))
     await late.delay("a")
     waiting = [asyncio.create_task(late.delay("a")) for _ in range(2)]

@@ -8,7 +8,7 @@ import pytest
 from httpx import AsyncClient
 
 from gateway.features.accounts.audit_logs import merge
-from gateway.ui.trail_labels import choices, key_of, tag_label
+from gateway.ui.audit_labels import choices, key_of, tag_label
 from services.chassis.i18n import LANGUAGES
 from services.chassis.messages.trail import Chain, TrailEntry, TrailPage
 from services.identity.contract.operations.trail import ListTrail

@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 from httpx import AsyncClient
 
-from gateway.ui.delivery_words import problem, sent_message
+from gateway.ui.delivery_labels import problem, sent_message
 from services.chassis import clock
 from services.chassis.i18n import LANGUAGES
 from services.notify.contract.operations.deliveries import ListDeliveries, ResendDelivery

@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 
 from gateway.features.addresses.form_rows import choose_address, pick_value
-from gateway.platform.addresses.answer import AddressHit
+from gateway.platform.addresses.models import AddressHit
 from gateway.ui.form_fields import filled_rows
 from gateway.ui.positions import read_position
 from gateway.ui.property_points import shown_point, with_point

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from gateway.platform.texts import texts
-from gateway.ui.trail_labels import tag_label
+from gateway.ui.audit_labels import tag_label
 from services.chassis.i18n import Language
 
 WITH_CODE = ("smtp", "oauth", "twilio", "vonage", "provider")

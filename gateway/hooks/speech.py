@@ -12,7 +12,7 @@ from dataclasses import dataclass, replace
 
 from gateway.emergency.lane import EmergencyLane
 from gateway.emergency.receipt import MAX_WAIT
-from gateway.features.incidents.logbook import national_phone
+from gateway.platform.formats.phones import national_phone
 from gateway.platform.rpc import CallFailed
 from gateway.platform.state import Gateway
 from gateway.platform.texts import texts

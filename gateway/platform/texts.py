@@ -7,6 +7,9 @@ from functools import lru_cache
 from gateway.platform.resources import resource_folders
 from services.chassis.i18n import Catalogue
 
+LANGUAGE_NAMES = {"nb": "Bokmål", "nn": "Nynorsk", "en": "English"}
+"""The name of each language in that language, for headings in previews."""
+
 
 @lru_cache(maxsize=1)
 def texts() -> Catalogue:

@@ -23,6 +23,8 @@ from services.chassis import clock
 from services.chassis.ids import new_id
 
 SEE_OTHER = 303
+HOME_PAGES = {"contractor": "/saker", "operator": "/start"}
+"""The default redirect target after login, for each portal."""
 FIRST_PAGES: dict[Portal, tuple[str, ...]] = {
     "contractor": ("/saker",),
     "operator": ("/", "/bestillinger", "/hendelser", "/foretak", "/nyheter"),

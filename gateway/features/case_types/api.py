@@ -8,7 +8,7 @@ from typing import Annotated
 from fastapi import Query
 from pydantic import Field
 
-from gateway.platform.api.bodies import PathId
+from gateway.platform.api.bodies import PathId, UtilityQuery
 from gateway.platform.api.router import resource
 from gateway.platform.session import Public
 from services.cases.contract.operations.catalogue import FindOldForm, GetCaseType, ListCaseTypes
@@ -17,10 +17,6 @@ from services.cases.contract.types.enums import CaseClass
 from services.chassis.messages import Message
 
 router = resource("catalogue")
-UtilityQuery = Annotated[
-    str | None,
-    Query(max_length=40, description="Utility code; defaults to the portal's own utility"),
-]
 
 
 class ListedType(CaseTypeSummary):

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from gateway.features.case_types.api import UtilityQuery
+from gateway.platform.api.bodies import UtilityQuery
 from gateway.platform.api.router import resource
 from gateway.platform.session import Public
 from services.cases.contract.operations.freezes import GetNotices

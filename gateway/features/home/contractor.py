@@ -1,4 +1,4 @@
-"""The contractor portal's public front page, case type catalogue and news pages."""
+"""The contractor portal's public front page and case type catalogue."""
 
 from __future__ import annotations
 
@@ -12,13 +12,11 @@ from gateway.platform.rpc import RemoteRefusal, or_none
 from gateway.platform.session import Caller, Public
 from gateway.platform.state import gateway_of
 from gateway.ui.page import page, redirect
-from gateway.ui.prose import pieces_of
 from gateway.ui.routes import contractor_pages
 from services.cases.contract.operations.catalogue import FindOldForm, GetCaseType, ListCaseTypes
 from services.cases.contract.types.catalogue import CaseTypeView
 from services.cases.contract.types.enums import Texts, Topic
 from services.identity.contract.operations.trades import ListTrades
-from services.notify.contract.operations.news import GetNews, ListNews
 
 router = contractor_pages()
 TOPICS: tuple[Topic, ...] = get_args(Topic)
@@ -94,20 +92,3 @@ async def follow_old_form(request: Request, caller: Public, old: str) -> Respons
             raise
         return redirect(f"/katalog?q={quote(old[:100].replace('-', ' '))}")
     return redirect(f"/katalog/{form.code}")
-
-
-@router.get("/nyheter")
-async def show_news(
-    request: Request, caller: Public, cursor: Annotated[str, Query(max_length=200)] = ""
-) -> Response:
-    """List news articles (løypemeldinger), newest first."""
-    news = await caller.call(ListNews(utility=caller.utility, cursor=cursor))
-    return await page(request, caller, "contractor/news.html", posts=news.items, next=news.next)
-
-
-@router.get("/nyheter/{slug}")
-async def show_post(request: Request, caller: Public, slug: str) -> Response:
-    """Show a news article at its permanent URL."""
-    post = await caller.call(GetNews(utility=caller.utility, slug=slug))
-    text = post.body.get(caller.language) or post.body.get("nb", "")
-    return await page(request, caller, "contractor/post.html", post=post, pieces=pieces_of(text))

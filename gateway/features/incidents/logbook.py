@@ -4,10 +4,10 @@ from __future__ import annotations
 
 from collections.abc import AsyncIterator, Iterator
 
+from gateway.platform.formats.phones import national_phone
 from gateway.platform.formats.spreadsheet import BOM, lines, local
 from gateway.platform.session import Caller
 from gateway.platform.texts import texts
-from services.chassis.norway import show_phone
 from services.notify.contract.operations.logbook import ReadLogbook
 from services.notify.contract.types.incidents import IncidentView
 from services.notify.contract.types.logbook import Logbook, LoggedIncident
@@ -63,11 +63,3 @@ def _rows(
 
 def _yes_or_no(said: bool) -> str:
     return "yes" if said else "no"
-
-
-def national_phone(phone: str) -> str:
-    """Format a phone number nationally, without the plus that spreadsheets read as a formula."""
-    try:
-        return show_phone(phone)
-    except ValueError:
-        return phone

@@ -11,10 +11,10 @@ from fastapi import Query, Request, Response
 from markupsafe import Markup
 
 from gateway.features.manual.manual import manual_with, read
-from gateway.features.news.operator import LANGUAGE_NAMES
 from gateway.platform.refusals import PageNotFound
 from gateway.platform.session import Caller, operator
 from gateway.platform.state import gateway_of
+from gateway.platform.texts import LANGUAGE_NAMES
 from gateway.settings import Portal
 from gateway.ui.forms import LANGUAGES, PostedForm, on_refusal, read_form, submit, validate
 from gateway.ui.manual.shipped import chapter_locations, fingerprint, groups_of, shipped_chapter

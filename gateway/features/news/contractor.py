@@ -1,4 +1,4 @@
-"""Pages for subscribing to and unsubscribing from news by email.
+"""Contractor portal pages for reading news and for subscribing to it by email.
 
 Emailed links need a click, because mail scanners open links. A mail client's one-click unsubscribe
 posts to the same URL (RFC 8058).
@@ -6,16 +6,36 @@ posts to the same URL (RFC 8058).
 
 from __future__ import annotations
 
-from fastapi import Request, Response
+from typing import Annotated
 
-from gateway.features.home.contractor import show_news
+from fastapi import Query, Request, Response
+
 from gateway.platform.session import Caller, Public
 from gateway.ui.forms import on_refusal, read_form, submit
 from gateway.ui.page import page
+from gateway.ui.prose import pieces_of
 from gateway.ui.routes import contractor_pages
+from services.notify.contract.operations.news import GetNews, ListNews
 from services.notify.contract.operations.news_readers import AskForNews, ConfirmNews, EndNews
 
 router = contractor_pages()
+
+
+@router.get("/nyheter")
+async def show_news(
+    request: Request, caller: Public, cursor: Annotated[str, Query(max_length=200)] = ""
+) -> Response:
+    """List news articles (løypemeldinger), newest first."""
+    news = await caller.call(ListNews(utility=caller.utility, cursor=cursor))
+    return await page(request, caller, "contractor/news.html", posts=news.items, next=news.next)
+
+
+@router.get("/nyheter/{slug}")
+async def show_post(request: Request, caller: Public, slug: str) -> Response:
+    """Show a news article at its permanent URL."""
+    post = await caller.call(GetNews(utility=caller.utility, slug=slug))
+    text = post.body.get(caller.language) or post.body.get("nb", "")
+    return await page(request, caller, "contractor/post.html", post=post, pieces=pieces_of(text))
 
 
 @router.post("/nyheter/abonner")

@@ -10,6 +10,7 @@ from markupsafe import Markup
 
 from gateway.platform.session import Caller, operator
 from gateway.platform.state import gateway_of
+from gateway.platform.texts import LANGUAGE_NAMES
 from gateway.ui.forms import LANGUAGES, PostedForm, on_refusal, read_form, submit
 from gateway.ui.page import page, redirect
 from gateway.ui.professions import profession_options, professions
@@ -34,7 +35,6 @@ Editor = Annotated[Caller, operator("editor")]
 TEMPLATE = "operator/desk_post.html"
 NEW = "ny"
 """The placeholder slug of a news article that has not been saved yet."""
-LANGUAGE_NAMES = {"nb": "Bokmål", "nn": "Nynorsk", "en": "English"}
 
 
 @router.get("/nyheter")

@@ -6,9 +6,9 @@ from typing import Annotated
 
 from fastapi import Request, Response
 
-from gateway.features.documents.api.uploads import UploadLinks, with_links
 from gateway.platform.api.bodies import PathId, from_body
 from gateway.platform.api.router import WRITES, resource
+from gateway.platform.api.upload_links import UploadLinks, with_links
 from gateway.platform.session import Caller, operator
 from services.documents.contract.operations import StartPublicFile
 from services.notify.contract.operations.public_files import (

@@ -6,9 +6,8 @@ from typing import Annotated, Literal
 
 from fastapi import Query, Request, Response
 
-from gateway.features.case_types.api import UtilityQuery
 from gateway.features.seminars.exports import calendar_of
-from gateway.platform.api.bodies import PathId, from_body
+from gateway.platform.api.bodies import PathId, UtilityQuery, from_body
 from gateway.platform.api.router import WRITES, resource
 from gateway.platform.session import Caller, Contractor, Public, contractor
 from gateway.platform.state import gateway_of

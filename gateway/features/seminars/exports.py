@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from collections.abc import Iterable
 
-from gateway.features.incidents.logbook import national_phone
 from gateway.platform.formats.icalendar import CalendarEvent, global_uid, write
+from gateway.platform.formats.phones import national_phone
 from gateway.platform.formats.spreadsheet import BOM, lines
 from gateway.platform.texts import texts
 from services.chassis.i18n import Language

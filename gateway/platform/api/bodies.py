@@ -11,7 +11,7 @@ from collections.abc import Callable, Mapping
 from functools import cache
 from typing import Annotated, Any, TypeVar
 
-from fastapi import Body, Depends, Path, Request
+from fastapi import Body, Depends, Path, Query, Request
 from fastapi.exceptions import RequestValidationError
 from pydantic import BaseModel, ValidationError, create_model
 
@@ -22,6 +22,10 @@ from services.chassis.messages import Message
 Asked = TypeVar("Asked", bound=BaseModel)
 Filled = Mapping[str, Callable[[Caller], Any]]
 PathId = Annotated[str, Path(max_length=100)]
+UtilityQuery = Annotated[
+    str | None,
+    Query(max_length=40, description="Utility code; defaults to the portal's own utility"),
+]
 
 
 def _validate(request_type: type[BaseModel], values: Mapping[str, Any]) -> BaseModel:

@@ -2,8 +2,10 @@
 
 from __future__ import annotations
 
+import json
 import re
 from collections.abc import Iterable
+from urllib.parse import unquote
 
 from starlette.requests import Request
 from starlette.responses import Response
@@ -106,3 +108,18 @@ def end_session(response: Response) -> None:
 
 def _remove(response: Response, name: str) -> None:
     response.delete_cookie(name, secure=True, httponly=name != CSRF, samesite="lax", path="/")
+
+
+def read_json_cookie(request: Request, name: str) -> dict[str, str]:
+    """Return the strings stored in a JSON cookie, or an empty dict if it is missing or invalid."""
+    try:
+        kept = json.loads(_unquoted(request.cookies.get(name, "")) or "{}")
+    except ValueError:
+        return {}
+    if not isinstance(kept, dict):
+        return {}
+    return {str(key): value for key, value in kept.items() if isinstance(value, str)}
+
+
+def _unquoted(value: str) -> str:
+    return unquote(value[:4000])

@@ -3,39 +3,28 @@
 from __future__ import annotations
 
 from dataclasses import dataclass
-from datetime import datetime
 from typing import Annotated
 
 from fastapi import Depends, Path, Query, Request, Response
 
-from gateway.features.documents.upload_parts import PartStream, PartTicket
 from gateway.platform.api.bodies import Filled, PathId, from_body
 from gateway.platform.api.router import WRITES, resource
-from gateway.platform.session import AnyOrigin, Caller, Contractor, SignedIn
+from gateway.platform.api.upload_links import UploadLinks, with_links
+from gateway.platform.api.upload_parts import PartStream, PartTicket
+from gateway.platform.session import AnyOrigin, Contractor, SignedIn
 from gateway.platform.state import gateway_of
 from gateway.ui.surveys import with_survey_case
 from services.cases.contract.operations.files import RemoveFile
-from services.chassis.messages import Message
 from services.documents.contract.operations import (
     CompleteUpload,
     GetUpload,
     StartFirmUpload,
     StartUpload,
 )
-from services.documents.contract.parts import size_of_part
-from services.documents.contract.types import DocumentView, UploadView
+from services.documents.contract.types import DocumentView
 
 router = resource("uploads", *WRITES)
 SERVER_FIELDS: Filled = {"survey_case": lambda _: None}
-
-
-class PartLink(Message):
-    """The signed URL for uploading one missing part with PUT, valid until the upload expires."""
-
-    number: int
-    url: str
-    size: int
-    """The exact size of the part in bytes."""
 
 
 @dataclass(frozen=True)
@@ -50,20 +39,6 @@ class _SignedPart:
 
 
 SignedPart = Annotated[_SignedPart, Depends(_SignedPart)]
-
-
-class UploadLinks(Message):
-    """An upload with a link for each part that is still missing."""
-
-    upload_id: str
-    case_id: str
-    filename: str
-    size: int
-    part_size: int
-    parts: list[PartLink]
-    arrived: list[int]
-    expires_at: datetime
-    document_id: str | None
 
 
 @router.post("/cases/{case_id}/uploads", status_code=201, summary="Start an upload to a case")
@@ -120,28 +95,3 @@ async def remove_file(caller: SignedIn, case_id: PathId, document_id: PathId) ->
     asked = RemoveFile(case_id=case_id, document_id=document_id)
     await caller.call_with_retry(asked, "DocumentNotReady")
     return Response(status_code=204)
-
-
-def with_links(http: Request, caller: Caller, upload: UploadView) -> UploadLinks:
-    """Add signed URLs, on the caller's portal, for the upload's missing parts."""
-    gateway = gateway_of(http)
-    home = gateway.portals.url_of(caller.portal, caller.default_utility)
-    expires = int(upload.expires_at.timestamp())
-    missing = [n for n in range(1, upload.parts + 1) if n not in upload.arrived]
-    tickets = [
-        PartTicket(
-            upload.upload_id, number, size_of_part(number, upload.size, upload.part_size), expires
-        )
-        for number in missing
-    ]
-    return UploadLinks(
-        **upload.model_dump(exclude={"parts"}),
-        parts=[
-            PartLink(
-                number=ticket.number,
-                size=ticket.size,
-                url=home + ticket.path(gateway.settings.upload_key),
-            )
-            for ticket in tickets
-        ],
-    )

@@ -8,7 +8,7 @@ from typing import Annotated
 from fastapi import Path, Query, Request, Response
 from pydantic import Field
 
-from gateway.features.case_types.api import UtilityQuery
+from gateway.platform.api.bodies import UtilityQuery
 from gateway.platform.api.router import resource
 from gateway.platform.session import Public
 from gateway.platform.state import gateway_of

@@ -9,9 +9,9 @@ from urllib.parse import quote
 from fastapi import Query, Request, Response
 
 from gateway.features.firms.contractor.find_firm import is_national_id
-from gateway.features.login.pages.login import read_json_cookie
 from gateway.platform.rpc import or_none
 from gateway.platform.session import Caller, Public
+from gateway.platform.session.cookies import read_json_cookie
 from gateway.ui.forms import (
     FAILURES,
     PostedForm,

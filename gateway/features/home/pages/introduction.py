@@ -6,12 +6,11 @@ from typing import Annotated
 
 from fastapi import Query, Request, Response
 
-from gateway.features.login.pages.login import HOME_PAGES
 from gateway.platform.session import SignedIn
 from gateway.platform.session.check import SessionCheck
 from gateway.platform.state import gateway_of
 from gateway.ui.forms import submit
-from gateway.ui.page import page, redirect
+from gateway.ui.page import HOME_PAGES, page, redirect
 from gateway.ui.routes import shared_pages
 from services.identity.contract.operations.people import EndIntroduction
 

@@ -6,7 +6,7 @@ import hashlib
 import hmac
 import json
 from typing import Annotated, Any
-from urllib.parse import quote, unquote
+from urllib.parse import quote
 
 from fastapi import Depends, Query, Request, Response
 
@@ -19,11 +19,11 @@ from gateway.features.accounts.pages.chosen_firm import (
 from gateway.platform.rpc import CallTimedOut, or_none
 from gateway.platform.session import Caller, Public, SignedIn, cookies
 from gateway.platform.session.check import SessionCheck
-from gateway.platform.session.cookies import login_attempt
+from gateway.platform.session.cookies import login_attempt, read_json_cookie
 from gateway.platform.session.csrf import csrf_token
 from gateway.platform.state import gateway_of
 from gateway.ui.forms import FAILURES, problem_for, read_form, submit, with_idempotency_key
-from gateway.ui.page import local_path, page, redirect
+from gateway.ui.page import HOME_PAGES, local_path, page, redirect
 from gateway.ui.routes import shared_pages
 from services.chassis import ids
 from services.identity.contract.operations.login import BeginLogin, CompleteFactor, ResendCode
@@ -42,7 +42,6 @@ LATE = "tid"
 _OWN_KEY = ids.secret().encode()
 _UNANSWERED: dict[str, Any] = {"next": "factor", "methods": ["sms", "totp", "recovery"], "hint": ""}
 """The login step assumed when the identity service's reply is lost: offer every code method."""
-HOME_PAGES = {"contractor": "/saker", "operator": "/start"}
 
 
 @router.get("/logg-inn")
@@ -227,18 +226,3 @@ def pending_login(request: Request) -> dict[str, str]:
         "til": "",
         **read_json_cookie(request, PENDING_LOGIN_COOKIE),
     }
-
-
-def read_json_cookie(request: Request, name: str) -> dict[str, str]:
-    """Return the strings stored in a JSON cookie, or an empty dict if it is missing or invalid."""
-    try:
-        kept = json.loads(_unquoted(request.cookies.get(name, "")) or "{}")
-    except ValueError:
-        return {}
-    if not isinstance(kept, dict):
-        return {}
-    return {str(key): value for key, value in kept.items() if isinstance(value, str)}
-
-
-def _unquoted(value: str) -> str:
-    return unquote(value[:4000])

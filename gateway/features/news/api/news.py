@@ -6,8 +6,7 @@ from typing import Annotated
 
 from fastapi import Query, Request, Response
 
-from gateway.features.case_types.api import UtilityQuery
-from gateway.platform.api.bodies import PathId
+from gateway.platform.api.bodies import PathId, UtilityQuery
 from gateway.platform.api.router import resource
 from gateway.platform.formats import feed
 from gateway.platform.session import Public

@@ -9,8 +9,8 @@ import pytest
 from fastapi import FastAPI
 from httpx import AsyncClient
 
-from gateway.features.documents.upload_parts import PartTicket
 from gateway.platform.api.downloads import ByteRange, disposition, parse_range
+from gateway.platform.api.upload_parts import PartTicket
 from gateway.platform.limits.body_allowance import ANONYMOUS_LIMIT, PART_LIMIT
 from gateway.platform.refusals import RangeNotSatisfiable
 from gateway.platform.rpc import RemoteRefusal

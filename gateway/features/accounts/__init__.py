@@ -1,1 +1,4 @@
-"""Accounts."""
+"""User and staff administration, invitations, personal data export and the audit log viewer.
+
+Imports no other feature.
+"""

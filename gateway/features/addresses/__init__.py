@@ -1,1 +1,4 @@
-"""Addresses."""
+"""Address and cadastral lookup for forms and API clients.
+
+Imports no other feature.
+"""

@@ -1,1 +1,4 @@
-"""Cases."""
+"""Case lists and pages, lifecycle actions, messages, parties and the staff queue.
+
+Imports the `addresses` feature.
+"""

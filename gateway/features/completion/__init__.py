@@ -1,1 +1,4 @@
-"""Completion."""
+"""Completion reports, final documentation checklists and permit obligations.
+
+Imports the `cases` feature.
+"""

@@ -1,1 +1,4 @@
-"""Manual."""
+"""The user manual: reading, searching, editing and PDF export.
+
+Imports no other feature.
+"""

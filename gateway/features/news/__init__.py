@@ -1,1 +1,4 @@
-"""News."""
+"""News articles: reading, editing, publishing, the RSS feed and email subscriptions.
+
+Imports no other feature.
+"""

@@ -1,1 +1,4 @@
-"""Notifications."""
+"""Users' notification preferences and previews of the message templates.
+
+Imports no other feature.
+"""

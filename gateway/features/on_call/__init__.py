@@ -1,1 +1,4 @@
-"""On call."""
+"""On-call rosters, overrides, shift swaps and escalation plans.
+
+Imports no other feature.
+"""

@@ -1,1 +1,4 @@
-"""Public files."""
+"""Pictures and attachments of published news, seminars and manual chapters.
+
+Imports no other feature.
+"""

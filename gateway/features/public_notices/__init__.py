@@ -1,1 +1,4 @@
-"""Public notices."""
+"""Public notices about the water supply, such as closures and boil-water notices.
+
+Imports the `home` feature.
+"""

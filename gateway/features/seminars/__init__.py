@@ -1,1 +1,4 @@
-"""Seminars."""
+"""Seminars for firms: planning, sign-ups, attendance and feedback.
+
+Imports no other feature.
+"""

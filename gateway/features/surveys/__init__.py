@@ -1,1 +1,4 @@
-"""Surveys."""
+"""Validation and map display of as-built survey files.
+
+Imports no other feature.
+"""

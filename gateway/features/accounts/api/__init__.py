@@ -1,1 +1,1 @@
-"""Accounts: API routes for firms."""
+"""General API routes of the `accounts` feature."""

@@ -1,1 +1,1 @@
-"""Accounts: operator portal pages."""
+"""Operator portal pages of the `accounts` feature."""

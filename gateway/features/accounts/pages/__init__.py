@@ -1,1 +1,1 @@
-"""Accounts: pages in both portals."""
+"""Pages of the `accounts` feature that both portals share."""

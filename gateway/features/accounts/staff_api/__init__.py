@@ -1,1 +1,1 @@
-"""Accounts: API routes for staff."""
+"""Staff API routes of the `accounts` feature."""

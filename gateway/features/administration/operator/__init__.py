@@ -1,1 +1,1 @@
-"""Administration: operator portal pages."""
+"""Operator portal pages of the `administration` feature."""

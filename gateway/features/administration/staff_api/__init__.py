@@ -1,1 +1,1 @@
-"""Administration: API routes for staff."""
+"""Staff API routes of the `administration` feature."""

@@ -1,1 +1,1 @@
-"""Cases: API routes for firms."""
+"""General API routes of the `cases` feature."""

@@ -1,1 +1,1 @@
-"""Cases: contractor portal pages."""
+"""Contractor portal pages of the `cases` feature."""

@@ -1,1 +1,1 @@
-"""Cases: operator portal pages."""
+"""Operator portal pages of the `cases` feature."""

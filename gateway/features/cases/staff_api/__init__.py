@@ -1,1 +1,1 @@
-"""Cases: API routes for staff."""
+"""Staff API routes of the `cases` feature."""

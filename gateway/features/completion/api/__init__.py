@@ -1,1 +1,1 @@
-"""Completion: API routes for firms."""
+"""General API routes of the `completion` feature."""

@@ -1,1 +1,1 @@
-"""Completion: contractor portal pages."""
+"""Contractor portal pages of the `completion` feature."""

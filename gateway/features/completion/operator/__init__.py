@@ -1,1 +1,1 @@
-"""Completion: operator portal pages."""
+"""Operator portal pages of the `completion` feature."""

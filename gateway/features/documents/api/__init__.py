@@ -1,1 +1,1 @@
-"""Documents: API routes for firms."""
+"""General API routes of the `documents` feature."""

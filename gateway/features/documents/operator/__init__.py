@@ -1,1 +1,1 @@
-"""Documents: operator portal pages."""
+"""Operator portal pages of the `documents` feature."""

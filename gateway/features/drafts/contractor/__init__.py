@@ -1,1 +1,1 @@
-"""Drafts: contractor portal pages."""
+"""Contractor portal pages of the `drafts` feature."""

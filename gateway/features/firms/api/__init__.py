@@ -1,1 +1,1 @@
-"""Firms: API routes for firms."""
+"""General API routes of the `firms` feature."""

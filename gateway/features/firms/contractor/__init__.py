@@ -1,1 +1,1 @@
-"""Firms: contractor portal pages."""
+"""Contractor portal pages of the `firms` feature."""

@@ -1,1 +1,1 @@
-"""Firms: API routes for staff."""
+"""Staff API routes of the `firms` feature."""

@@ -1,1 +1,1 @@
-"""Home: pages in both portals."""
+"""Pages of the `home` feature that both portals share."""

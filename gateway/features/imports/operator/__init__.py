@@ -1,1 +1,1 @@
-"""Imports: operator portal pages."""
+"""Operator portal pages of the `imports` feature."""

@@ -1,1 +1,1 @@
-"""Imports: API routes for staff."""
+"""Staff API routes of the `imports` feature."""

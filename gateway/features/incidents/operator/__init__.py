@@ -1,1 +1,1 @@
-"""Incidents: operator portal pages."""
+"""Operator portal pages of the `incidents` feature."""

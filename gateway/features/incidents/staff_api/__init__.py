@@ -1,1 +1,1 @@
-"""Incidents: API routes for staff."""
+"""Staff API routes of the `incidents` feature."""

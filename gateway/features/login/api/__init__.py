@@ -1,1 +1,1 @@
-"""Login: API routes for firms."""
+"""General API routes of the `login` feature."""

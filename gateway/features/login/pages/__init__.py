@@ -1,1 +1,1 @@
-"""Login: pages in both portals."""
+"""Pages of the `login` feature that both portals share."""

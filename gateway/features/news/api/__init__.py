@@ -1,1 +1,1 @@
-"""News: API routes for firms."""
+"""General API routes of the `news` feature."""

@@ -1,1 +1,1 @@
-"""On call: operator portal pages."""
+"""Operator portal pages of the `on_call` feature."""

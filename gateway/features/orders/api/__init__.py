@@ -1,1 +1,1 @@
-"""Orders: API routes for firms."""
+"""General API routes of the `orders` feature."""

@@ -1,1 +1,1 @@
-"""Orders: operator portal pages."""
+"""Operator portal pages of the `orders` feature."""

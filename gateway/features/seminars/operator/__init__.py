@@ -1,1 +1,1 @@
-"""Seminars: operator portal pages."""
+"""Operator portal pages of the `seminars` feature."""

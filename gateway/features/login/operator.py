@@ -8,7 +8,6 @@ from fastapi import Query, Request, Response
 from starlette.responses import RedirectResponse
 
 from gateway.features.login.pages.login import (
-    HOME_PAGES,
     login_page,
     open_portal,
     pending_login,
@@ -18,7 +17,7 @@ from gateway.features.login.pages.login import (
 from gateway.platform.session import Public, cookies
 from gateway.platform.session.cookies import login_attempt
 from gateway.ui.forms import FAILURES, problem_for, validate
-from gateway.ui.page import SEE_OTHER, local_path, redirect
+from gateway.ui.page import HOME_PAGES, SEE_OTHER, local_path, redirect
 from gateway.ui.routes import operator_pages
 from services.identity.contract.operations.login_provider import (
     BeginProviderLogin,

@@ -68,5 +68,5 @@ class Library:
         asked = NoteManualQuestion(
             utility=caller.utility, portal=caller.portal, words=question[:MAX_QUESTION_LENGTH]
         )
-        nobody = self._services.call(asked, key=caller.key, trace=caller.trace)
-        await or_none(nobody, within=LONGEST_WAIT)
+        anonymous_call = self._services.call(asked, key=caller.key, trace=caller.trace)
+        await or_none(anonymous_call, within=LONGEST_WAIT)

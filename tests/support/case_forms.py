@@ -6,7 +6,7 @@ from collections.abc import Callable
 from typing import Any
 
 from services.cases.catalogue.case_type import CaseType
-from services.cases.catalogue.form_check import Values, holds, required
+from services.cases.catalogue.form_check import Values, condition_holds, required
 from services.cases.contract.types.catalogue import FieldView, FormRule
 
 DAY = "2026-12-01"
@@ -33,7 +33,7 @@ def complete(kind: CaseType, choose: Choose = first, more: Wanted = nothing_more
     values: Values = {}
     for field in kind.fields.values():
         shown = kind.visible(values)
-        if required(field, shown) or (holds(field.shown_when, shown) and more(field)):
+        if required(field, shown) or (condition_holds(field.shown_when, shown) and more(field)):
             values[field.name] = answer(field, choose)
     for rule in kind.definition.rules:
         fit(kind, rule, values, choose)

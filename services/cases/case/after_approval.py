@@ -10,14 +10,14 @@ from functools import cached_property
 from sqlalchemy.orm import Session
 
 from services.cases.catalogue.case_type import CaseType
-from services.cases.catalogue.form_check import holds
+from services.cases.catalogue.form_check import condition_holds
 from services.cases.contract.types.completion import Checklist, WorkTerms
 from services.cases.contract.types.enums import OrderKind
 from services.cases.domain.documentation import list_items
 from services.cases.domain.guard_context import GuardContext
-from services.cases.domain.inspections import is_to_inspect_again
-from services.cases.domain.order_moves import GIVEN_UP
-from services.cases.domain.rows.row import APPROVED, BUILDING, RESTING
+from services.cases.domain.inspections import needs_reinspection
+from services.cases.domain.order_moves import ABANDONED
+from services.cases.domain.rows.row import APPEALED_OR_CLOSED, APPROVED, BUILDING
 from services.cases.domain.water import Water
 from services.cases.model import Case, Duty, WorkOrder
 from services.cases.store import completion, duties, orders
@@ -54,7 +54,11 @@ class AfterApproval:
         shown = self.type.visible(row.form)
         return Checklist(
             items=list_items(
-                [part for part in self.terms.documentation if holds(part.shown_when, shown)],
+                [
+                    part
+                    for part in self.terms.documentation
+                    if condition_holds(part.shown_when, shown)
+                ],
                 row.decision.conditions if row.decision else [],
                 len(row.earlier_decisions) + 1,
                 completion.list_deliveries(self.session, row.id),
@@ -67,7 +71,7 @@ class AfterApproval:
     def needs_fixing(self) -> bool:
         """Whether the firm must still fix a returned documentation item or a failed inspection."""
         returned = any(each.status == "returned" for each in self.checklist().items)
-        return returned or is_to_inspect_again(self._list_orders())
+        return returned or needs_reinspection(self._list_orders())
 
     @property
     def redelivered_at(self) -> datetime | None:
@@ -82,7 +86,10 @@ class AfterApproval:
 
         Cached, because the turn-on order is placed before the transition whose guard reads this.
         """
-        return self.row.work_status in RESTING and Water(self._list_orders()).is_forgotten
+        return (
+            self.row.work_status in APPEALED_OR_CLOSED
+            and Water(self._list_orders()).lacks_turn_on_order
+        )
 
     def list_orders_first(self) -> list[OrderKind]:
         """Return the kinds of order that must still be placed before the work may start."""
@@ -90,9 +97,11 @@ class AfterApproval:
         if terms is None or not terms.orders_first:
             return []
         shown = self.type.visible(self.row.form)
-        needed = [kind for kind, answers in terms.orders_first.items() if holds(answers, shown)]
+        needed = [
+            kind for kind, answers in terms.orders_first.items() if condition_holds(answers, shown)
+        ]
         placed = self._list_orders() if needed else []
-        ordered = {order.kind for order in placed if order.status not in GIVEN_UP}
+        ordered = {order.kind for order in placed if order.status not in ABANDONED}
         return [kind for kind in needed if kind not in ordered]
 
     @cached_property

@@ -17,7 +17,7 @@ from services.cases.contract.types.enums import OrderKind
 from services.cases.contract.types.forms import FieldProblem
 from services.cases.domain import lifecycle
 from services.cases.domain.deadlines import draft_expires_at
-from services.cases.domain.guard_context import FirmHindrances, GuardContext
+from services.cases.domain.guard_context import FirmRestrictions, GuardContext
 from services.cases.domain.references import can_be_referred_to
 from services.cases.domain.rows.row import IN_FORCE
 from services.cases.model import Case
@@ -85,7 +85,9 @@ class GuardedCase:
         definition = self.type.definition
         problems = self.find_problems() if by_firm and row.status == "draft" else []
         urgent = self.type.is_urgent(row.form)
-        hindrances = freezes.find_hindrances(work, row, self.actor) if by_firm else FirmHindrances()
+        restrictions = (
+            freezes.find_hindrances(work, row, self.actor) if by_firm else FirmRestrictions()
+        )
         return GuardContext(
             actor=self.actor,
             at=work.now,
@@ -101,7 +103,7 @@ class GuardedCase:
             standing=access.access_level_of(row, self.actor),
             urgent=urgent,
             work_follows=self.work_terms is not None,
-            hindrances=hindrances,
+            restrictions=restrictions,
             problems=tuple(problems),
             appeal=its_appeal.state if its_appeal else None,
             appeal_prepared=bool(its_appeal and its_appeal.prepared_at),

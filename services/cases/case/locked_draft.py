@@ -87,7 +87,7 @@ class LockedDraft(LockedCase):
 
         Raises InvalidForm for unknown fields and for values that the form cannot produce.
         """
-        row, before = self.row, self.row.written
+        row, before = self.row, self.row.draft_values
         answers, unfinished = self.type.read_draft(written)
         answered = {name: value for name, value in answers.items() if value is not None}
         self.set_form(answered, unfinished)

@@ -5,7 +5,7 @@ from __future__ import annotations
 from datetime import date
 
 from services.cases.case.guarded import GuardedCase
-from services.cases.catalogue.form_check import holds
+from services.cases.catalogue.form_check import condition_holds
 from services.cases.contract.duty_errors import DutyNotFound
 from services.cases.contract.types.duties import DutyTerms
 from services.cases.contract.types.enums import Status
@@ -31,7 +31,7 @@ def update_for_status(case: GuardedCase, before: Status) -> None:
         return
     shown = case.type.visible(case.row.form)
     for terms in case.work_terms.duties:
-        if begins(terms, before, status) and holds(terms.shown_when, shown):
+        if begins(terms, before, status) and condition_holds(terms.shown_when, shown):
             known = [duty for duty in case.after_approval.duties if duty.terms.code == terms.code]
             if not any(duty.answered_at is None or terms.every_months is None for duty in known):
                 begun = case.row.completed_on or local_day(case.work.now)

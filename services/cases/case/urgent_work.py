@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from services.cases.case.locked_draft import LockedDraft
 from services.cases.catalogue.case_type import CaseType
-from services.cases.catalogue.form_check import holds
+from services.cases.catalogue.form_check import condition_holds
 from services.cases.contract.types.completion import WorkTerms
 from services.cases.contract.types.drafts import Origin
 from services.cases.contract.types.enums import OrderKind, Texts
@@ -33,7 +33,7 @@ def documentation_after(application: CaseType) -> list[Texts]:
     terms = application.definition.work or WorkTerms()
     shown = application.visible(application.normalise(terms.urgent_answers))
     parts = [part for part in terms.documentation if part.required]
-    return [part.label for part in parts if holds(part.shown_when, shown)]
+    return [part.label for part in parts if condition_holds(part.shown_when, shown)]
 
 
 def begin_draft(

@@ -23,7 +23,7 @@ from services.cases.contract.types.orders import OrderView
 from services.cases.contract.types.parties import CaseLink, PartyView, ZoneView
 from services.cases.contract.types.publishing import NewerVersion
 from services.cases.domain import lifecycle
-from services.cases.domain.inspections import is_to_inspect_again
+from services.cases.domain.inspections import needs_reinspection
 from services.cases.domain.rows.row import IN_FORCE
 from services.cases.domain.water import Water
 from services.cases.model import Absence, Case, WorkOrder, Zone
@@ -112,8 +112,8 @@ class VisibleCase(GuardedCase):
             started_at=row.started_at,
             lapses_at=None if row.status == "closed" else row.lapses_at,
             orders=self._order_views(placed) if placed else [],
-            turn_on_missing=Water(placed).is_forgotten,
-            inspect_again=is_to_inspect_again(placed),
+            turn_on_missing=Water(placed).lacks_turn_on_order,
+            inspect_again=needs_reinspection(placed),
             duties=self._duties() if related.duties else [],
             order_kinds=self.order_kinds,
             actions=actions,
@@ -192,7 +192,7 @@ class VisibleCase(GuardedCase):
     def _newer_version(self) -> NewerVersion | None:
         if not self.by_firm or self.row.status != "draft" or self.newer_type is None:
             return None
-        return newer_version(self.type, self.newer_type, self.row.written)
+        return newer_version(self.type, self.newer_type, self.row.draft_values)
 
     def _applicant(self) -> PartyView:
         return PartyView(

@@ -8,7 +8,7 @@ from services.cases.catalogue.orders import order_kinds
 from services.cases.contract.types.orders import OrderRules, OrderTime, OrderView
 from services.cases.contract.types.parties import CaseLink
 from services.cases.domain.deadlines import local_day
-from services.cases.domain.order_moves import COMING, OrderContext, available_actions
+from services.cases.domain.order_moves import UPCOMING, OrderContext, available_actions
 from services.cases.domain.order_times import Interval
 from services.cases.model import WorkOrder
 from services.cases.store import identity
@@ -56,7 +56,7 @@ class VisibleOrder:
             changed_at=self.row.changed_at,
             lacks_crew=self.lacks_crew,
             own=self.is_own,
-            firm_tells=self.row.details.is_told_by_firm,
+            firm_notifies=self.row.details.is_told_by_firm,
             is_inspection=self.row.kind == "inspection",
         )
 
@@ -72,7 +72,7 @@ class VisibleOrder:
     def told_wrong_time(self) -> bool:
         """Whether affected residents were notified of an outdated time and work has not started."""
         told = [entry.window for entry in self.row.log if entry.action == "report_told"]
-        if not told or told[-1] is None or self.row.status not in {*COMING, "postponed"}:
+        if not told or told[-1] is None or self.row.status not in {*UPCOMING, "postponed"}:
             return False
         return told[-1] != self.shown_window
 

@@ -18,7 +18,7 @@ from pydantic import Field as Limits
 from pydantic_core import PydanticCustomError
 
 from services.cases.catalogue.definition import CaseTypeDefinition
-from services.cases.catalogue.drawings import LEAST_OF_AREA, LEAST_OF_LINE, drawing
+from services.cases.catalogue.drawings import MIN_AREA_VERTICES, MIN_LINE_VERTICES, drawing
 from services.cases.catalogue.form_check import EMPTY
 from services.cases.contract.types.catalogue import MOST_FILES, FieldView
 from services.cases.contract.types.enums import FieldType
@@ -33,7 +33,7 @@ from services.chassis.norway import (
 )
 from services.chassis.text import clean_line
 
-MOST = 20
+MAX_ITEMS = 20
 """Default maximum number of properties or rows in one field."""
 CONFIGURATION = ConfigDict(extra="forbid", hide_input_in_errors=True, str_strip_whitespace=True)
 CASE_NUMBER = "^[A-Z]{2,10}-[0-9]{4}-[0-9]{6}$"
@@ -41,7 +41,7 @@ CASE_NUMBER = "^[A-Z]{2,10}-[0-9]{4}-[0-9]{6}$"
 
 That the case exists is checked elsewhere.
 """
-RAISED = str.maketrans("²³", "23")
+SUPERSCRIPTS = str.maketrans("²³", "23")
 YES_NO = {"yes": True, "true": True, "no": False, "false": False}
 
 
@@ -58,8 +58,10 @@ def form_model(definition: CaseTypeDefinition) -> type[BaseModel]:
 
 def _without_unit(written: str, unit: str) -> str:
     """Strip the field's unit from input such as «4,5 m», accepting m2 for m²."""
-    said, own = (text.strip().rstrip(".").lower().translate(RAISED) for text in (written, unit))
-    return said.removesuffix(own)
+    text_value, own = (
+        text.strip().rstrip(".").lower().translate(SUPERSCRIPTS) for text in (written, unit)
+    )
+    return text_value.removesuffix(own)
 
 
 def _number(value: Any, unit: str) -> Any:
@@ -105,11 +107,11 @@ def _upper(value: Any) -> Any:
     return clean_line(value).upper() if isinstance(value, str) else value
 
 
-def _once(values: list[str]) -> list[str]:
+def _unique(values: list[str]) -> list[str]:
     return list(dict.fromkeys(values))
 
 
-def _numeric(field: FieldView) -> Any:
+def _number_type(field: FieldView) -> Any:
     limits = Limits(ge=field.minimum, le=field.maximum)
     read = BeforeValidator(lambda value: _number(value, field.unit))
     if field.whole:
@@ -117,7 +119,7 @@ def _numeric(field: FieldView) -> Any:
     return Annotated[float, read, limits, Limits(allow_inf_nan=False)]
 
 
-def _written(field: FieldView) -> Any:
+def _text_type(field: FieldView) -> Any:
     normalise = Lines if field.type == "long_text" else OneLine
     return Annotated[str, StringConstraints(max_length=field.max_length), normalise]
 
@@ -127,7 +129,7 @@ def _choices(field: FieldView) -> Any:
 
 
 def _list_of(part: Any, most: int) -> Any:
-    return Annotated[list[part], Limits(max_length=most), AfterValidator(_once)]
+    return Annotated[list[part], Limits(max_length=most), AfterValidator(_unique)]
 
 
 def _rows(field: FieldView) -> Any:
@@ -137,7 +139,7 @@ def _rows(field: FieldView) -> Any:
     }
     row = create_model(f"Row_{field.name}", __config__=CONFIGURATION, **columns)
     return Annotated[
-        list[row], Limits(max_length=field.most or MOST), AfterValidator(_answered_rows)
+        list[row], Limits(max_length=field.most or MAX_ITEMS), AfterValidator(_answered_rows)
     ]
 
 
@@ -151,27 +153,27 @@ def _value_type(field: FieldView) -> Any:
 
 DOCUMENT_ID = Annotated[str, StringConstraints(pattern="^[0-9A-Za-z_-]{1,64}$")]
 ADDRESS = Annotated[str, StringConstraints(max_length=254), ValidEmail, OneLine]
-PLACE = Annotated[Property, BeforeValidator(_clean_parts)]
-NUMBER = Annotated[
+PROPERTY = Annotated[Property, BeforeValidator(_clean_parts)]
+CASE_REFERENCE = Annotated[
     str, BeforeValidator(_upper), StringConstraints(pattern=CASE_NUMBER, max_length=40)
 ]
 DAY = Annotated[date, Limits(strict=True), PossibleYear, BeforeValidator(_day), OneLine]
 
 VALUE_TYPES: dict[FieldType, Callable[[FieldView], Any]] = {
-    "text": _written,
-    "long_text": _written,
-    "number": _numeric,
+    "text": _text_type,
+    "long_text": _text_type,
+    "number": _number_type,
     "date": lambda _: DAY,
     "yes_no": lambda _: Annotated[bool, BeforeValidator(_yes_no)],
     "choice": _choices,
     "choices": lambda field: _list_of(_choices(field), 100),
-    "properties": lambda _: Annotated[list[PLACE], Limits(max_length=MOST)],
+    "properties": lambda _: Annotated[list[PROPERTY], Limits(max_length=MAX_ITEMS)],
     "attachment": lambda _: _list_of(DOCUMENT_ID, MOST_FILES),
     "orgnr": lambda _: Orgnr,
     "email": lambda _: ADDRESS,
     "mobile": lambda _: Mobile,
     "rows": _rows,
-    "case": lambda _: NUMBER,
-    "line": lambda _: drawing(LEAST_OF_LINE),
-    "area": lambda _: drawing(LEAST_OF_AREA),
+    "case": lambda _: CASE_REFERENCE,
+    "line": lambda _: drawing(MIN_LINE_VERTICES),
+    "area": lambda _: drawing(MIN_AREA_VERTICES),
 }

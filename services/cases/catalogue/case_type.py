@@ -18,7 +18,13 @@ from services.cases.catalogue.answers import form_model
 from services.cases.catalogue.definition import CaseTypeDefinition
 from services.cases.catalogue.durations import with_time
 from services.cases.catalogue.faults import CatalogueInvalid, from_validation_error
-from services.cases.catalogue.form_check import EMPTY, Values, find_problems, holds, visible
+from services.cases.catalogue.form_check import (
+    EMPTY,
+    Values,
+    condition_holds,
+    find_problems,
+    visible,
+)
 from services.cases.catalogue.problem_codes import field_errors
 from services.cases.catalogue.schema import json_schema
 from services.cases.catalogue.unfinished import as_typed, can_be_typed
@@ -150,7 +156,7 @@ class CaseType:
         asked = {
             name: value
             for name, value in typed.items()
-            if holds(self.fields[name].shown_when, shown)
+            if condition_holds(self.fields[name].shown_when, shown)
         }
         try:
             self.normalise(asked)

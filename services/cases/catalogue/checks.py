@@ -6,7 +6,11 @@ from collections import Counter
 from collections.abc import Iterator, Sequence
 from typing import Any
 
-from services.cases.catalogue.checks_of_fields import DECIDING, faults_of_condition, faults_of_field
+from services.cases.catalogue.checks_of_fields import (
+    CONDITION_FIELD_TYPES,
+    faults_of_condition,
+    faults_of_field,
+)
 from services.cases.catalogue.definition import CaseTypeDefinition
 from services.cases.catalogue.faults import fault
 from services.cases.catalogue.yaml_lines import Path
@@ -16,7 +20,7 @@ from services.cases.contract.types.duties import DutyTerms
 from services.cases.contract.types.publishing import Fault
 
 LANGUAGES = frozenset({"nb", "nn", "en"})
-NUMBERED = {
+RULE_FIELD_TYPES = {
     "order": {"number", "date"},
     "within": {"date"},
     "past": {"date"},
@@ -28,8 +32,8 @@ NUMBERED = {
 def faults(definition: CaseTypeDefinition, source: Any) -> list[Fault]:
     """Return all errors in a case type, with their paths; empty if it can be published."""
     return [
-        *_twice(source, ("steps",), [step.key for step in definition.steps]),
-        *_twice(source, ("steps",), [field.name for field in definition.fields()]),
+        *_duplicates(source, ("steps",), [step.key for step in definition.steps]),
+        *_duplicates(source, ("steps",), [field.name for field in definition.fields()]),
         *_untranslated(source, source, ()),
         *_fields(definition, source),
         *_property_field(definition, source),
@@ -40,7 +44,7 @@ def faults(definition: CaseTypeDefinition, source: Any) -> list[Fault]:
     ]
 
 
-def _twice(source: Any, path: Path, names: list[str]) -> Iterator[Fault]:
+def _duplicates(source: Any, path: Path, names: list[str]) -> Iterator[Fault]:
     for name, count in Counter(names).items():
         if count > 1:
             yield fault("stands_twice", source, path, name=name)
@@ -88,16 +92,16 @@ def _rules(definition: CaseTypeDefinition, source: Any) -> Iterator[Fault]:
     for at, rule in enumerate(definition.rules):
         path = ("rules", at)
         for name in [*rule.fields, *filter(None, (rule.total, rule.said_at)), *rule.when]:
-            field = _at(known, name)
-            wanted = NUMBERED.get(rule.kind)
+            field = _find_field(known, name)
+            wanted = RULE_FIELD_TYPES.get(rule.kind)
             if field is None or (wanted and name not in rule.when and field.type not in wanted):
                 yield fault("rule_field", source, path, field=name)
         yield from (
             fault("not_a_decider", source, path, field=name)
             for name in rule.when
-            if name in known and known[name].type not in DECIDING
+            if name in known and known[name].type not in CONDITION_FIELD_TYPES
         )
-        if not _whole(rule):
+        if not _is_well_formed(rule):
             yield fault("rule_kind", source, path, kind=rule.kind)
 
 
@@ -113,7 +117,7 @@ def _work(definition: CaseTypeDefinition, source: Any) -> Iterator[Fault]:
         "duties": definition.work.duties,
     }
     for name, entries in listed.items():
-        yield from _twice(source, ("work", name), [entry.code for entry in entries])
+        yield from _duplicates(source, ("work", name), [entry.code for entry in entries])
         for at, entry in enumerate(entries):
             path = ("work", name, at, "shown_when")
             yield from faults_of_condition(entry.shown_when, fields, source, path)
@@ -132,7 +136,7 @@ def _work(definition: CaseTypeDefinition, source: Any) -> Iterator[Fault]:
             yield fault("rule_field", source, path, field=duty.counted_from)
 
 
-def _whole(rule: FormRule) -> bool:
+def _is_well_formed(rule: FormRule) -> bool:
     """Return whether a rule has enough fields, with `days` exactly for `within` and `total` exactly
     for `sum`.
     """
@@ -142,7 +146,7 @@ def _whole(rule: FormRule) -> bool:
     return enough and two and days and (rule.kind == "sum") == bool(rule.total)
 
 
-def _at(known: dict[str, FieldView], name: str) -> FieldView | None:
+def _find_field(known: dict[str, FieldView], name: str) -> FieldView | None:
     """Look up a field, or a column of a repeating group such as `pipes.length`."""
     field_name, _, column = name.partition(".")
     field = known.get(field_name)

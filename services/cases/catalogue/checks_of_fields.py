@@ -11,9 +11,11 @@ from services.cases.catalogue.yaml_lines import Path
 from services.cases.contract.types.catalogue import FieldView
 from services.cases.contract.types.publishing import Fault
 
-DECIDING = frozenset({"choice", "choices", "yes_no"})
+CONDITION_FIELD_TYPES = frozenset({"choice", "choices", "yes_no"})
 """Field types that conditions (`shown_when`, `required_when`) may refer to."""
-IN_ROWS = frozenset({"text", "number", "date", "yes_no", "choice", "orgnr", "email", "mobile"})
+COLUMN_FIELD_TYPES = frozenset(
+    {"text", "number", "date", "yes_no", "choice", "orgnr", "email", "mobile"}
+)
 """Field types allowed as columns of a repeating group."""
 
 
@@ -25,7 +27,7 @@ def faults_of_field(
     """
     yield from faults_of_condition(field.shown_when, before, source, (*path, "shown_when"))
     yield from faults_of_condition(field.required_when, before, source, (*path, "required_when"))
-    yield from _belonging(field, source, path)
+    yield from _type_specific_keys(field, source, path)
     yield from _limits(field, source, path)
     yield from _columns(field, source, path)
     if field.required and field.required_when:
@@ -45,7 +47,7 @@ def faults_of_condition(
         if decider is None:
             yield fault("no_earlier_field", source, path, field=other)
             continue
-        if decider.type not in DECIDING:
+        if decider.type not in CONDITION_FIELD_TYPES:
             yield fault("not_a_decider", source, path, field=other)
         if not values:
             yield fault("no_values", source, path, field=other)
@@ -55,7 +57,7 @@ def faults_of_condition(
                 yield fault("impossible_value", source, path, field=other, value=value)
 
 
-def _belonging(field: FieldView, source: Any, path: Path) -> Iterator[Fault]:
+def _type_specific_keys(field: FieldView, source: Any, path: Path) -> Iterator[Fault]:
     """Check that `choices`, `kind` and `refers_to` are set on exactly the field types that use
     them.
     """
@@ -90,9 +92,9 @@ def _columns(field: FieldView, source: Any, path: Path) -> Iterator[Fault]:
             yield fault("stands_twice", source, (*path, "columns"), name=name)
     for at, column in enumerate(field.columns):
         here = (*path, "columns", at)
-        if column.type not in IN_ROWS:
+        if column.type not in COLUMN_FIELD_TYPES:
             yield fault("columns_misplaced", source, here)
         if column.shown_when or column.required_when:
             yield fault("column_conditions", source, here)
-        yield from _belonging(column, source, here)
+        yield from _type_specific_keys(column, source, here)
         yield from _limits(column, source, here)

@@ -14,7 +14,7 @@ from services.cases.contract.types.catalogue import FieldView
 from services.cases.contract.types.enums import ChangeKind
 from services.cases.contract.types.publishing import NewerVersion, TypeChange
 
-PARTS: Mapping[ChangeKind, tuple[str, ...]] = {
+COMPARED_ATTRIBUTES: Mapping[ChangeKind, tuple[str, ...]] = {
     "type_changed": ("type", "whole", "kind", "accept", "refers_to"),
     "conditions_changed": ("shown_when", "required_when"),
     "choices_changed": ("choices", "columns"),
@@ -23,7 +23,7 @@ PARTS: Mapping[ChangeKind, tuple[str, ...]] = {
 }
 """Field attributes compared for each kind of change; `required` has its own kinds of change."""
 NOT_TERMS = frozenset({"code", "version", "steps", "rules"})
-BINDS_NO_DRAFT = frozenset(
+NON_BINDING_TERMS = frozenset(
     {
         "order",
         "topic",
@@ -41,7 +41,7 @@ BINDS_NO_DRAFT = frozenset(
 """Case type keys whose change does not force drafts to upgrade: descriptions, and terms that apply
 after the decision.
 """
-LONGEST = 300
+MAX_VALUE_LENGTH = 300
 """Maximum characters in a change's `before` or `after` text; longer text is truncated."""
 
 
@@ -55,7 +55,7 @@ def requires_renewal(old: CaseType, new: CaseType) -> bool:
     wording.
     """
     return any(
-        change.field not in BINDS_NO_DRAFT if change.kind == "terms_changed" else True
+        change.field not in NON_BINDING_TERMS if change.kind == "terms_changed" else True
         for change in changes(old, new)
         if change.kind != "words_changed"
     )
@@ -77,11 +77,11 @@ def newer_version(begun: CaseType, newest: CaseType, values: Values) -> NewerVer
 def dropped(new: CaseType, values: Values) -> list[str]:
     """Return the names of the fields whose answers the new version rejects, in form order."""
     known = {name: value for name, value in values.items() if name in new.fields}
-    refused = {name for name in known if not _takes(new, name, known[name])}
+    refused = {name for name in known if not _accepts(new, name, known[name])}
     return [name for name in values if name not in known or name in refused]
 
 
-def _takes(new: CaseType, name: str, value: Any) -> bool:
+def _accepts(new: CaseType, name: str, value: Any) -> bool:
     try:
         new.normalise({name: value})
     except InvalidForm:
@@ -110,15 +110,15 @@ def _field(
         yield TypeChange(kind=kind, field=after.name, label=after.label)
     if old.definition.step_of(after.name) != new.definition.step_of(after.name):
         yield TypeChange(kind="field_moved", field=after.name, label=after.label)
-    for kind, parts in PARTS.items():
-        was, is_now = _side(before, parts), _side(after, parts)
+    for kind, parts in COMPARED_ATTRIBUTES.items():
+        was, is_now = _attributes(before, parts), _attributes(after, parts)
         if was != is_now:
             yield TypeChange(
                 kind=kind,
                 field=after.name,
                 label=after.label,
-                before=_written(was),
-                after=_written(is_now),
+                before=_render(was),
+                after=_render(is_now),
             )
 
 
@@ -127,7 +127,7 @@ def _rules(old: CaseType, new: CaseType) -> Iterator[TypeChange]:
     is_now = [rule.model_dump(exclude_defaults=True) for rule in new.definition.rules]
     if was != is_now:
         yield TypeChange(
-            kind="rules_changed", field="rules", before=_written(was), after=_written(is_now)
+            kind="rules_changed", field="rules", before=_render(was), after=_render(is_now)
         )
 
 
@@ -137,22 +137,22 @@ def _terms(old: CaseType, new: CaseType) -> Iterator[TypeChange]:
         was, is_now = old.source.get(name), new.source.get(name)
         if was != is_now:
             yield TypeChange(
-                kind="terms_changed", field=name, before=_written(was), after=_written(is_now)
+                kind="terms_changed", field=name, before=_render(was), after=_render(is_now)
             )
 
 
-def _side(field: FieldView, parts: tuple[str, ...]) -> dict[str, Any]:
+def _attributes(field: FieldView, parts: tuple[str, ...]) -> dict[str, Any]:
     return field.model_dump(mode="json", include=set(parts), exclude_defaults=True)
 
 
-def _written(side: Any) -> str:
+def _render(side: Any) -> str:
     """Render a value as it appears in a case type's YAML, truncated for display."""
     if side is None or side == {}:
         return ""
-    text = side if isinstance(side, str) else _source(side)
-    return text if len(text) <= LONGEST else f"{text[: LONGEST - 1]}…"
+    text = side if isinstance(side, str) else _to_yaml(side)
+    return text if len(text) <= MAX_VALUE_LENGTH else f"{text[: MAX_VALUE_LENGTH - 1]}…"
 
 
-def _source(side: Any) -> str:
+def _to_yaml(side: Any) -> str:
     written: str = yaml.safe_dump(side, allow_unicode=True, sort_keys=False)
     return written.strip()

@@ -34,7 +34,7 @@ def copy_answers(source: CaseType, form: Values, target: CaseType, today: date) 
     """
     copied = CopiedAnswers()
     for name, value in source.visible(form).items():
-        reason = _obstacle(source, name, value, target, today)
+        reason = _drop_reason(source, name, value, target, today)
         if reason is None:
             copied.values |= target.normalise({name: value})
         else:
@@ -43,7 +43,7 @@ def copy_answers(source: CaseType, form: Values, target: CaseType, today: date) 
     return copied
 
 
-def _obstacle(
+def _drop_reason(
     source: CaseType, name: str, value: Any, target: CaseType, today: date
 ) -> DropReason | None:
     if source.fields[name].type == "attachment":

@@ -9,11 +9,11 @@ from pydantic_core import PydanticCustomError
 
 from services.cases.contract.types.map import Corner
 
-MOST_SHAPES, MOST_CORNERS = 10, 200
-LEAST_OF_LINE, LEAST_OF_AREA = 2, 3
+MAX_SHAPES, MAX_VERTICES = 10, 200
+MIN_LINE_VERTICES, MIN_AREA_VERTICES = 2, 3
 
 
-def _whole(value: Any, read: ValidatorFunctionWrapHandler) -> Any:
+def _single_error(value: Any, read: ValidatorFunctionWrapHandler) -> Any:
     """Report any validation failure as one error for the whole drawing, rather than one per
     vertex.
     """
@@ -28,16 +28,16 @@ def drawing(least: int) -> Any:
 
     Polygons close implicitly.
     """
-    shape = Annotated[list[Corner], Field(min_length=least, max_length=MOST_CORNERS)]
-    return Annotated[list[shape], Field(max_length=MOST_SHAPES), WrapValidator(_whole)]
+    shape = Annotated[list[Corner], Field(min_length=least, max_length=MAX_VERTICES)]
+    return Annotated[list[shape], Field(max_length=MAX_SHAPES), WrapValidator(_single_error)]
 
 
 def drawing_schema(least: int) -> dict[str, Any]:
     """Return the JSON Schema for a list of shapes with a minimum number of vertices."""
-    corners = {"type": "array", "minItems": least, "maxItems": MOST_CORNERS}
+    corners = {"type": "array", "minItems": least, "maxItems": MAX_VERTICES}
     return {
         "type": "array",
         "minItems": 1,
-        "maxItems": MOST_SHAPES,
+        "maxItems": MAX_SHAPES,
         "items": {**corners, "items": Corner.model_json_schema()},
     }

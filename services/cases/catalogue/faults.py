@@ -11,7 +11,7 @@ from services.cases.catalogue.yaml_lines import Path, line_of, place_of
 from services.cases.contract.types.enums import FaultCode
 from services.cases.contract.types.publishing import Fault
 
-SHAPE: Mapping[str, FaultCode] = {"missing": "missing", "extra_forbidden": "unknown_key"}
+PYDANTIC_CODES: Mapping[str, FaultCode] = {"missing": "missing", "extra_forbidden": "unknown_key"}
 """Error codes for pydantic error types; all other types become `wrong_value`."""
 
 
@@ -20,7 +20,7 @@ class CatalogueInvalid(ValueError):
 
     def __init__(self, about: str, faults: Iterable[Fault]) -> None:
         self.faults = list(faults)
-        super().__init__(f"{about}: {'; '.join(_line(fault) for fault in self.faults)}")
+        super().__init__(f"{about}: {'; '.join(_format_fault(fault) for fault in self.faults)}")
 
 
 def fault(code: FaultCode, source: Any, path: Path, **facts: Any) -> Fault:
@@ -31,12 +31,12 @@ def fault(code: FaultCode, source: Any, path: Path, **facts: Any) -> Fault:
 def from_validation_error(problem: ValidationError, source: Any) -> list[Fault]:
     """Convert pydantic's errors to case type errors, without including the input values."""
     return [
-        fault(SHAPE.get(error["type"], "wrong_value"), source, error["loc"])
+        fault(PYDANTIC_CODES.get(error["type"], "wrong_value"), source, error["loc"])
         for error in problem.errors(include_input=False, include_url=False)
     ]
 
 
-def _line(found: Fault) -> str:
+def _format_fault(found: Fault) -> str:
     """Format an error as one line, for the log when an invalid catalogue prevents startup."""
     where = f"line {found.line}, {found.place}" if found.line else found.place
     facts = ", ".join(f"{name} {value}" for name, value in found.facts.items())

@@ -26,24 +26,29 @@ def visible(fields: Iterable[FieldView], values: Values) -> Values:
     shown: Values = {}
     for field in fields:
         value = values.get(field.name)
-        if value not in EMPTY and holds(field.shown_when, shown):
+        if value not in EMPTY and condition_holds(field.shown_when, shown):
             shown[field.name] = value
     return shown
 
 
 def required(field: FieldView, shown: Values) -> bool:
     """Return whether a field must be answered, given the visible answers."""
-    if not holds(field.shown_when, shown):
+    if not condition_holds(field.shown_when, shown):
         return False
-    return field.required or (bool(field.required_when) and holds(field.required_when, shown))
+    return field.required or (
+        bool(field.required_when) and condition_holds(field.required_when, shown)
+    )
 
 
-def holds(condition: dict[str, list[str]], shown: Values) -> bool:
+def condition_holds(condition: dict[str, list[str]], shown: Values) -> bool:
     """Return whether every field in the condition has one of its listed values."""
-    return all(not named(shown.get(name)).isdisjoint(wanted) for name, wanted in condition.items())
+    return all(
+        not condition_values(shown.get(name)).isdisjoint(wanted)
+        for name, wanted in condition.items()
+    )
 
 
-def named(value: Any) -> set[str]:
+def condition_values(value: Any) -> set[str]:
     """Return an answer as the strings that conditions use: `yes` or `no`, or the selected
     choices.
     """
@@ -62,7 +67,7 @@ def find_problems(definition: CaseTypeDefinition, shown: Values) -> Iterator[Fie
                 yield FieldProblem(field=field.name, code="required", step=step.key)
             elif field.type == "rows" and field.name in shown:
                 yield from _missing_in_rows(field, shown[field.name], step.key)
-    for name, rule in broken(definition.rules, shown):
+    for name, rule in violated_rules(definition.rules, shown):
         yield FieldProblem(
             field=name,
             code=f"rule_{rule.kind}",
@@ -89,12 +94,12 @@ ROUNDING = 0.001
 """Rounding tolerance when comparing sums of decimal numbers."""
 
 
-def broken(rules: list[FormRule], shown: Values) -> Iterator[tuple[str, FormRule]]:
+def violated_rules(rules: list[FormRule], shown: Values) -> Iterator[tuple[str, FormRule]]:
     """Yield each rule that the visible answers violate, with the field at which to show the
     error.
     """
     for rule in rules:
-        if holds(rule.when, shown) and not KINDS[rule.kind](rule, shown):
+        if condition_holds(rule.when, shown) and not RULE_CHECKS[rule.kind](rule, shown):
             yield rule.said_at or rule.total or rule.fields[-1].partition(".")[0], rule
 
 
@@ -124,7 +129,7 @@ def _within(rule: FormRule, shown: Values) -> bool:
     return (last - first).days <= rule.days
 
 
-def _has_been(rule: FormRule, shown: Values) -> bool:
+def _not_in_future(rule: FormRule, shown: Values) -> bool:
     today = clock.today().isoformat()
     return all(answer <= today for answer in _answers(rule, shown))
 
@@ -143,10 +148,10 @@ def _all_equal(rule: FormRule, shown: Values) -> bool:
     return all(answer == answers[0] for answer in answers)
 
 
-KINDS: dict[RuleKind, Callable[[FormRule, Values], bool]] = {
+RULE_CHECKS: dict[RuleKind, Callable[[FormRule, Values], bool]] = {
     "order": _in_order,
     "within": _within,
-    "past": _has_been,
+    "past": _not_in_future,
     "sum": _adds_up,
     "any_of": _any_answered,
     "equal": _all_equal,

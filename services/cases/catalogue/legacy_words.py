@@ -14,7 +14,7 @@ from pydantic import BaseModel
 from services.cases.catalogue.case_type import CaseType
 from services.cases.contract.types.enums import Status
 from services.cases.contract.types.legacy_cases import LegacyColumn
-from services.cases.domain.legacy_rows import Vocabulary, plain
+from services.cases.domain.legacy_rows import Vocabulary, normalise_word
 from services.cases.domain.lifecycle import statuses
 from services.chassis.messages.tables import ColumnSpec
 from services.chassis.tables import match_columns
@@ -64,13 +64,17 @@ def vocabulary(
         each.code: statuses(each.lifecycle) & legacy_words().statuses.keys() for each in offered
     }
     named = {
-        plain(word): each.code for each in offered for word in (each.code, *each.title.values())
+        normalise_word(word): each.code
+        for each in offered
+        for word in (each.code, *each.title.values())
     }
-    stands = {word: status for status, words in legacy_words().statuses.items() for word in words}
+    status_by_word = {
+        word: status for status, words in legacy_words().statuses.items() for word in words
+    }
     for (column, word), means in explained.items():
         if column == "type" and means in allowed:
-            named[plain(word)] = means
+            named[normalise_word(word)] = means
         for status in legacy_words().statuses:
             if column == "status" and status == means:
-                stands[plain(word)] = status
-    return Vocabulary(types=named, statuses=stands, allowed=allowed, kommunenr=kommunenr)
+                status_by_word[normalise_word(word)] = status
+    return Vocabulary(types=named, statuses=status_by_word, allowed=allowed, kommunenr=kommunenr)

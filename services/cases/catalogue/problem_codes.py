@@ -38,7 +38,7 @@ def field_errors(problem: ValidationError) -> list[FieldError]:
     """
     return [
         FieldError(
-            field=".".join(str(part) for part in error["loc"] if not _is_inner(part)),
+            field=".".join(str(part) for part in error["loc"] if not _is_validator_name(part)),
             code=CODES.get(error["type"], error["type"]),
             facts={
                 LIMITS[name]: value
@@ -50,6 +50,6 @@ def field_errors(problem: ValidationError) -> list[FieldError]:
     ]
 
 
-def _is_inner(part: int | str) -> bool:
+def _is_validator_name(part: int | str) -> bool:
     """Return whether part of an error's path is a validator name inserted by pydantic."""
     return isinstance(part, str) and ("[" in part or "(" in part)

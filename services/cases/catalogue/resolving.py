@@ -23,12 +23,12 @@ from services.cases.catalogue.yaml_lines import MappingWithLines, Path, at_same_
 from services.cases.contract.types.enums import FaultCode
 from services.cases.contract.types.publishing import Fault
 
-LONGEST = {"text": 200, "long_text": 4000}
+DEFAULT_MAX_LENGTH = {"text": 200, "long_text": 4000}
 """Default maximum length of text fields, in characters."""
 NUMBER = re.compile(r"\{([a-z0-9_]+)\}")
-ON_EACH = frozenset({"required", "shown_when", "required_when"})
+PER_FIELD_KEYS = frozenset({"required", "shown_when", "required_when"})
 """Keys of a block reference that apply to every field in the block."""
-BESIDE_BLOCK = ON_EACH | {"block", "only", "with"}
+BLOCK_REFERENCE_KEYS = PER_FIELD_KEYS | {"block", "only", "with"}
 
 
 @dataclass(frozen=True)
@@ -129,14 +129,14 @@ class _Resolver:
         if not isinstance(part, dict) or "block" not in part:
             return [part]
         block = self._block(part, path)
-        for key in set(part) - BESIDE_BLOCK:
+        for key in set(part) - BLOCK_REFERENCE_KEYS:
             self._fault("unknown_key", (*path, key))
         chosen = {field["name"]: field for field in block.get("fields", [])}
         only, single = part.get("only", list(chosen)), part.get("with", {})
         for name in (*only, *single):
             if name not in chosen:
                 self._fault("rule_field", path, field=str(name))
-        for_each = {name: value for name, value in part.items() if name in ON_EACH}
+        for_each = {name: value for name, value in part.items() if name in PER_FIELD_KEYS}
         taken = [name for name in only if name in chosen]
         if set(taken) == set(chosen):
             self.rules.extend(block.get("rules", []))
@@ -163,8 +163,8 @@ class _Resolver:
                 self._completed(column, (*path, "columns", at))
                 for at, column in enumerate(made["columns"])
             ]
-        if made.get("type") in LONGEST:
-            made = {"max_length": LONGEST[made["type"]], **made}
+        if made.get("type") in DEFAULT_MAX_LENGTH:
+            made = {"max_length": DEFAULT_MAX_LENGTH[made["type"]], **made}
         if made.get("type") == "attachment":
             made = {**self._attachment(made.get("kind"), (*path, "kind")), **made}
         return at_same_lines(field, made)

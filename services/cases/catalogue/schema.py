@@ -5,9 +5,9 @@ from __future__ import annotations
 from collections.abc import Callable
 from typing import Any
 
-from services.cases.catalogue.answers import CASE_NUMBER, MOST
+from services.cases.catalogue.answers import CASE_NUMBER, MAX_ITEMS
 from services.cases.catalogue.definition import CaseTypeDefinition
-from services.cases.catalogue.drawings import LEAST_OF_AREA, LEAST_OF_LINE, drawing_schema
+from services.cases.catalogue.drawings import MIN_AREA_VERTICES, MIN_LINE_VERTICES, drawing_schema
 from services.cases.contract.types.catalogue import MOST_FILES, FieldView, FormRule
 from services.cases.contract.types.enums import FieldType
 from services.chassis.norway import Property
@@ -104,7 +104,7 @@ def _rows(field: FieldView) -> Schema:
     return {
         "type": "array",
         "minItems": field.fewest or 1,
-        "maxItems": field.most or MOST,
+        "maxItems": field.most or MAX_ITEMS,
         "items": {
             "type": "object",
             "additionalProperties": False,
@@ -135,7 +135,7 @@ VALUES: dict[FieldType, Callable[[FieldView], Schema]] = {
     "properties": lambda _: {
         "type": "array",
         "minItems": 1,
-        "maxItems": MOST,
+        "maxItems": MAX_ITEMS,
         "items": Property.model_json_schema(),
     },
     "attachment": lambda _: {
@@ -154,6 +154,6 @@ VALUES: dict[FieldType, Callable[[FieldView], Schema]] = {
     "mobile": lambda _: {"type": "string", "pattern": "^\\+[0-9]{8,15}$"},
     "rows": _rows,
     "case": lambda _: {"type": "string", "pattern": CASE_NUMBER},
-    "line": lambda _: drawing_schema(LEAST_OF_LINE),
-    "area": lambda _: drawing_schema(LEAST_OF_AREA),
+    "line": lambda _: drawing_schema(MIN_LINE_VERTICES),
+    "area": lambda _: drawing_schema(MIN_AREA_VERTICES),
 }

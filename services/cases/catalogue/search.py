@@ -12,9 +12,9 @@ from services.chassis.norway import plain_words
 
 TITLE, OLD_NAME, KEYWORD, SUMMARY = 8, 5, 4, 2
 """Score weights, by where a search word is found."""
-CLOSE = 0.8
+MIN_SIMILARITY = 0.8
 """Minimum similarity ratio at which two words count as spelling variants."""
-SHORTEST_BLURRED = 5
+MIN_FUZZY_LENGTH = 5
 """Minimum word length for fuzzy matching; shorter words would match too many others."""
 
 
@@ -64,17 +64,17 @@ def _score(word: str, case_type: CaseType, own_names: Mapping[str, Sequence[str]
         (KEYWORD, tuple(definition.keywords)),
         (SUMMARY, tuple(definition.summary.values())),
     )
-    return max(weight * _fit(word, texts) for weight, texts in places)
+    return max(weight * _match_score(word, texts) for weight, texts in places)
 
 
-def _fit(word: str, texts: tuple[str, ...]) -> int:
+def _match_score(word: str, texts: tuple[str, ...]) -> int:
     """Score a search word: 2 for a prefix or substring match, 1 for a fuzzy match, otherwise 0."""
     known = _known_words(texts)
     if any(other.startswith(word) or (len(word) > 3 and word in other) for other in known):
         return 2
-    if len(word) < SHORTEST_BLURRED:
+    if len(word) < MIN_FUZZY_LENGTH:
         return 0
-    return int(any(SequenceMatcher(None, word, other).ratio() >= CLOSE for other in known))
+    return int(any(SequenceMatcher(None, word, other).ratio() >= MIN_SIMILARITY for other in known))
 
 
 @lru_cache(maxsize=1024)

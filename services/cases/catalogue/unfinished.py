@@ -12,8 +12,8 @@ from pydantic_core import PydanticCustomError
 
 from services.cases.contract.types.enums import FieldType
 
-LONGEST = 20_000
-MOST = 100
+MAX_LENGTH = 20_000
+MAX_ITEMS = 100
 """Limits on typed characters and on rows or vertices.
 
 Both exceed every field's own limit, so that no input is lost.
@@ -27,11 +27,11 @@ def _storable(value: str) -> str:
     return value
 
 
-Text = Annotated[str, Limits(max_length=LONGEST), AfterValidator(_storable)]
-Rows = Annotated[list[dict[Text, Text]], Limits(max_length=MOST)]
+Text = Annotated[str, Limits(max_length=MAX_LENGTH), AfterValidator(_storable)]
+Rows = Annotated[list[dict[Text, Text]], Limits(max_length=MAX_ITEMS)]
 _TEXT: TypeAdapter[Any] = TypeAdapter(Text)
 _ROWS: TypeAdapter[Any] = TypeAdapter(Rows)
-_DRAWN: TypeAdapter[Any] = TypeAdapter(Text | Annotated[list[Rows], Limits(max_length=MOST)])
+_DRAWN: TypeAdapter[Any] = TypeAdapter(Text | Annotated[list[Rows], Limits(max_length=MAX_ITEMS)])
 
 TYPED: dict[FieldType, TypeAdapter[Any]] = {
     "text": _TEXT,

@@ -10,7 +10,12 @@ from services.cases.contract.errors import DateInThePast, UnknownTarget
 from services.cases.contract.events.deficiencies import InformationRequested
 from services.cases.contract.types.deficiencies import MissingItem
 from services.cases.contract.types.enums import Severity, Texts
-from services.cases.domain.deadlines import FAR_AHEAD, SHORT_NOTICE, answer_within, local_day
+from services.cases.domain.deadlines import (
+    FAR_AHEAD,
+    SHORT_NOTICE_WORKING_DAYS,
+    answer_within,
+    local_day,
+)
 from services.cases.model import Letter, LetterItem
 from services.cases.store import documents, freezes, letters
 from services.chassis.messages import FieldError, InvalidRequest
@@ -72,7 +77,7 @@ def ensure_valid_due_date(case: LockedCase, due_on: date | None, *, sure: bool) 
     today = local_day(case.work.now)
     if due_on > today + FAR_AHEAD:
         raise InvalidRequest(errors=[FieldError(field="due_on", code="far_ahead")])
-    if working_days_between(today, due_on) < SHORT_NOTICE:
+    if working_days_between(today, due_on) < SHORT_NOTICE_WORKING_DAYS:
         raise InvalidRequest(errors=[FieldError(field="due_on", code="short_notice")])
 
 

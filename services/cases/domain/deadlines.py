@@ -33,7 +33,7 @@ FAR_AHEAD = timedelta(weeks=12)
 """Dates further ahead than this need confirmation, because a wrong month or year is easy to
 pick.
 """
-SHORT_NOTICE = 3
+SHORT_NOTICE_WORKING_DAYS = 3
 """An answer period shorter than this many working days needs confirmation, and gets no reminder."""
 UNSENT_FILE_LIFETIME = timedelta(days=21)
 """Retention of files uploaded for an answer but not submitted; matches the usual answer period."""
@@ -51,7 +51,7 @@ class DeadlineRule(Message):
     @model_validator(mode="after")
     def _one_unit(self) -> DeadlineRule:
         if (self.weeks is None) == (self.working_days is None):
-            raise ValueError("a limit is in weeks or in working days")
+            raise ValueError("give exactly one of weeks and working_days")
         return self
 
     def last_day(self, first: date, added: int) -> date:
@@ -124,7 +124,7 @@ def last_day(
     resets = [position for position, turn in enumerate(turns) if turn.resets]
     counted = turns[resets[-1] + 1 :] if resets else turns
     since = counted[0].since
-    added = sum(_used(turn, limit) for turn in counted if turn.owner != "utility")
+    added = sum(_days_used(turn, limit) for turn in counted if turn.owner != "utility")
     added += sum(extension.added for extension in extensions if extension.at >= since)
     return limit.last_day(local_day(since), added)
 
@@ -205,7 +205,7 @@ def local_day(instant: datetime) -> date:
     return instant.astimezone(OSLO).date()
 
 
-def _used(turn: Turn, limit: DeadlineRule) -> int:
+def _days_used(turn: Turn, limit: DeadlineRule) -> int:
     """Count a finished period in whole Oslo days, so that daylight saving time has no effect."""
     if turn.until is None:
         return 0

@@ -14,7 +14,7 @@ ABOUT: dict[LifecycleName, str] = {
     "decision": "Applications.",
     "notice": "Notices, which may be closed without a decision.",
     "statement": "Requests for a preliminary statement, which is advice and cannot be appealed.",
-    "appeal": "Appeals sent in as a case of their own; the decided case follows each step.",
+    "appeal": "Appeals submitted as a separate case; the decided case mirrors each step.",
 }
 
 

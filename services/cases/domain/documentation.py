@@ -23,9 +23,9 @@ from services.chassis.norway import (
     push_to_working_day,
 )
 
-LEAST_WORKING_DAYS = 3
+MIN_WORKING_DAYS = 3
 """Minimum working days that a firm has to deliver missing items after reporting completion."""
-URGENT_BEFORE = timedelta(days=30)
+MAX_WORK_BEFORE_CASE = timedelta(days=30)
 """How long before a case was created its work may have been done, to allow for emergency work."""
 
 
@@ -83,10 +83,10 @@ def list_items(
         )
         for number, condition in enumerate(conditions, 1)
     ]
-    return [_with(item, deliveries.get(item.item)) for item in items]
+    return [_with_delivery(item, deliveries.get(item.item)) for item in items]
 
 
-def _with(item: ChecklistItem, delivery: Delivery | None) -> ChecklistItem:
+def _with_delivery(item: ChecklistItem, delivery: Delivery | None) -> ChecklistItem:
     if delivery is None:
         return item
     return item.model_copy(
@@ -111,7 +111,7 @@ def ensure_day_of_work(day: date, today: date, case_begun_at: datetime, field: s
     """
     if day > today:
         raise DateAhead(errors=[FieldError(field=field, code="date_ahead")])
-    if day < (case_begun_at - URGENT_BEFORE).date():
+    if day < (case_begun_at - MAX_WORK_BEFORE_CASE).date():
         raise InvalidRequest(errors=[FieldError(field=field, code="before_case")])
 
 
@@ -121,4 +121,4 @@ def documentation_due(completed_on: date, reported_on: date, terms: WorkTerms) -
     If completion is reported late, the firm still gets a minimum number of working days.
     """
     last = push_to_working_day(add_weeks(completed_on, terms.documentation_weeks))
-    return end_of_day(max(last, add_working_days(reported_on, LEAST_WORKING_DAYS)))
+    return end_of_day(max(last, add_working_days(reported_on, MIN_WORKING_DAYS)))

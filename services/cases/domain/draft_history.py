@@ -6,7 +6,7 @@ from collections.abc import Mapping, Sequence
 from datetime import datetime, timedelta
 from typing import Any, Protocol, TypeVar
 
-ONE_SITTING = timedelta(minutes=10)
+VERSION_GAP = timedelta(minutes=10)
 """Saves by one person less than this far apart are grouped into one restorable version."""
 
 
@@ -51,12 +51,12 @@ def form_on_page(
     return shown, [change for change in changes if change not in own]
 
 
-def group_by_sitting(changes: Sequence[C]) -> list[list[C]]:
+def group_into_versions(changes: Sequence[C]) -> list[list[C]]:
     """Group saves into restorable versions, oldest first."""
     groups: list[list[C]] = []
     for change in changes:
         last = groups[-1][-1] if groups else None
-        if last and last.by_id == change.by_id and change.at - last.at < ONE_SITTING:
+        if last and last.by_id == change.by_id and change.at - last.at < VERSION_GAP:
             groups[-1].append(change)
         else:
             groups.append([change])

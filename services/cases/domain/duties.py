@@ -17,7 +17,7 @@ from services.chassis.norway import (
     start_of_day,
 )
 
-WEEKS_AHEAD = 4
+REMINDER_WEEKS = 4
 """Weeks of notice for a recurring obligation; a report or inspection takes longer to prepare than
 an answer.
 """
@@ -48,4 +48,4 @@ def remind_at(terms: DutyTerms, day: date) -> datetime:
     """Return when to remind the firm of an obligation that is due on `day`."""
     if terms.every_months is None:
         return remind_from(due_at(day))
-    return start_of_day(add_weeks(day, -WEEKS_AHEAD))
+    return start_of_day(add_weeks(day, -REMINDER_WEEKS))

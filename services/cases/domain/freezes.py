@@ -10,7 +10,7 @@ from services.cases.contract.types.enums import FreezeState, Switch
 from services.cases.domain.deadlines import local_day
 from services.chassis.norway import add_working_days, end_of_day
 
-DAYS_AFTER = 3
+GRACE_WORKING_DAYS = 3
 """Working days that a firm gets after a freeze if its deadline fell within the freeze."""
 
 
@@ -63,5 +63,5 @@ def moved_due(due_at: datetime, windows: Iterable[Window]) -> datetime:
     blocking = [w for w in windows if w.cancelled_at is None and "supplements" in w.blocks]
     for window in sorted(blocking, key=lambda w: w.starts_at):
         if window.starts_at < due_at <= window.ends_at:
-            due_at = end_of_day(add_working_days(local_day(window.ends_at), DAYS_AFTER))
+            due_at = end_of_day(add_working_days(local_day(window.ends_at), GRACE_WORKING_DAYS))
     return due_at

@@ -14,7 +14,7 @@ from services.chassis.messages import Actor
 
 
 @dataclass(frozen=True)
-class FirmHindrances:
+class FirmRestrictions:
     """Conditions at a utility that can block a firm's actions."""
 
     firm_stopped: bool = False
@@ -45,7 +45,7 @@ class GuardContext:
     """The relationship of the actor's firm to the case."""
     urgent: bool = False
     """Whether the case is urgent, which gives it priority and exempts it from freezes."""
-    hindrances: FirmHindrances = FirmHindrances()
+    restrictions: FirmRestrictions = FirmRestrictions()
     problems: tuple[FieldProblem, ...] = ()
     """Validation errors in a draft's form."""
     proposed_by: str | None = None

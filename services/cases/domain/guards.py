@@ -67,7 +67,7 @@ def _firm_role(*standings: Standing, roles: Sequence[str] = FIRM_WRITERS) -> Gua
 
 
 def _firm_approved(context: GuardContext) -> Refusal | None:
-    approved = context.actor.firm_approved and not context.hindrances.firm_stopped
+    approved = context.actor.firm_approved and not context.restrictions.firm_stopped
     return None if approved else FirmNotApproved()
 
 
@@ -78,11 +78,11 @@ def _profession_allowed(context: GuardContext) -> Refusal | None:
 
 
 def _qualified(context: GuardContext) -> Refusal | None:
-    lacking = [need for need in context.qualifications if not _holds(context, need)]
+    lacking = [need for need in context.qualifications if not _has_qualification(context, need)]
     return QualificationMissing(needs=lacking) if lacking else None
 
 
-def _holds(context: GuardContext, need: str | Sequence[str]) -> bool:
+def _has_qualification(context: GuardContext, need: str | Sequence[str]) -> bool:
     alternatives = [need] if isinstance(need, str) else need
     return not context.actor.qualifications.isdisjoint(alternatives)
 
@@ -104,7 +104,7 @@ def _type_current(context: GuardContext) -> Refusal | None:
 
 def _utility_open(context: GuardContext) -> Refusal | None:
     """Require that the utility's go-live time has passed."""
-    opens_at = context.hindrances.utility_opens_at
+    opens_at = context.restrictions.utility_opens_at
     if opens_at is None or opens_at <= context.at:
         return None
     return UtilityNotOpen(opens_at=opens_at.isoformat())
@@ -116,7 +116,7 @@ def _unfrozen(switch: Switch) -> Check:
     def check(context: GuardContext) -> Refusal | None:
         if context.urgent:
             return None
-        until = context.hindrances.frozen_until.get(switch)
+        until = context.restrictions.frozen_until.get(switch)
         return IntakeFrozen(ends_at=until.isoformat(), blocks=switch) if until else None
 
     return check
@@ -184,7 +184,7 @@ def _appeal_prepared(context: GuardContext) -> Refusal | None:
     return ActionNotOpen(action="send_on_appeal", status=context.status, reason="not_prepared")
 
 
-def _appeal_here_alone(context: GuardContext) -> Refusal | None:
+def _no_separate_appeal_case(context: GuardContext) -> Refusal | None:
     """Block appeal actions on the decided case while the appeal has its own open case."""
     return AppealElsewhere(state=context.appeal) if context.appeal_case_open else None
 
@@ -266,7 +266,7 @@ GUARDS: dict[str, Guard] = {
     "closing_announced": Guard("closing_not_announced", _closing_announced),
     "decided": Guard("no_decision", _decided),
     "may_appeal": Guard("nothing_to_appeal", _may_appeal),
-    "appeal_here_alone": Guard("appeal_has_case", _appeal_here_alone),
+    "appeal_here_alone": Guard("appeal_has_case", _no_separate_appeal_case),
     "appeal_late": Guard("appeal_not_late", _appeal("late")),
     "appeal_here": Guard("appeal_sent_on", _appeal("in_time", "late", "admitted")),
     "appeal_admitted": Guard("appeal_late", _appeal("in_time", "admitted", "sent_on")),
@@ -284,7 +284,9 @@ GUARDS: dict[str, Guard] = {
 }
 
 
-def first_closed(names: tuple[str, ...], context: GuardContext) -> tuple[str, Refusal] | None:
+def first_failing_guard(
+    names: tuple[str, ...], context: GuardContext
+) -> tuple[str, Refusal] | None:
     """Return the reason code and error of the first failing guard; None if all pass."""
     for name in names:
         refusal = GUARDS[name].refusal(context)

@@ -7,7 +7,7 @@ from datetime import datetime
 from typing import Protocol
 
 from services.cases.contract.types.enums import OrderKind, OrderStatus
-from services.cases.domain.order_moves import GIVEN_UP
+from services.cases.domain.order_moves import ABANDONED
 
 
 class Order(Protocol):
@@ -21,12 +21,12 @@ class Order(Protocol):
     def created_at(self) -> datetime: ...
 
 
-def is_to_inspect_again(orders: Iterable[Order]) -> bool:
+def needs_reinspection(orders: Iterable[Order]) -> bool:
     """Return whether the latest inspection found a defect and no new inspection has been
     ordered.
     """
     inspections = [
-        each for each in orders if each.kind == "inspection" and each.status not in GIVEN_UP
+        each for each in orders if each.kind == "inspection" and each.status not in ABANDONED
     ]
     last = max(inspections, key=lambda each: each.created_at, default=None)
     return last is not None and last.status == "not_in_order"

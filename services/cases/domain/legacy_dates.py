@@ -12,7 +12,7 @@ from services.chassis.clock import OSLO
 
 EARLIEST = date(1900, 1, 1)
 """Dates before this are treated as typos."""
-LONGEST = 60
+MAX_LENGTH = 60
 PIVOT = 69
 """Two-digit years from this value upwards are in the 1900s, as in POSIX."""
 MONTHS = {
@@ -42,10 +42,10 @@ _FORMATS = (
 
 def read_date(written: str) -> date | None:
     """Return the date in Norway, ignoring the time of day; None if the text is not a date."""
-    return next((day for day in _readings(written[:LONGEST]) if day >= EARLIEST), None)
+    return next((day for day in _candidate_dates(written[:MAX_LENGTH]) if day >= EARLIEST), None)
 
 
-def _readings(written: str) -> Iterator[date]:
+def _candidate_dates(written: str) -> Iterator[date]:
     with suppress(ValueError, OverflowError):
         instant = datetime.fromisoformat(written)
         if instant.tzinfo:
@@ -72,7 +72,7 @@ def find_month_first(
     month_first = None
     for line, cells in rows:
         for written in (cells.get("received", ""), cells.get("ended", "")):
-            found = _DAY_FIRST.fullmatch(written[:LONGEST].lower())
+            found = _DAY_FIRST.fullmatch(written[:MAX_LENGTH].lower())
             if found is None or "." in written[: found.start("year")]:
                 continue
             if int(found["day"]) not in MONTHS.values():

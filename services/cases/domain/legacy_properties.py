@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 
 PARTS = ("gnr", "bnr", "fnr", "snr")
-LONGEST = 100
+MAX_LENGTH = 100
 LOWEST_CERTAIN_KOMMUNENR = 3000
 """Lowest four-digit number that is certainly a municipality number; a lower one could be a
 gårdsnummer.
@@ -29,7 +29,7 @@ def split_property(written: str, kommunenr: str) -> dict[str, str]:
 
     `kommunenr` is the row's municipality, if known. Raises AmbiguousProperty.
     """
-    if len(written) > LONGEST:
+    if len(written) > MAX_LENGTH:
         return {"gnr": written}
     text = _HEADING.sub("", written.lower().replace("\N{EN DASH}", "-"))
     labelled = [(_LABELS[label[0]], number) for label, number in _LABELLED.findall(text)]

@@ -25,7 +25,7 @@ from services.chassis.text import clean_line
 
 Cells = Mapping[LegacyColumn, str]
 Meaning = TypeVar("Meaning", bound=str)
-SAID_BY_PEOPLE: tuple[LegacyColumn, ...] = ("title", "firm", "address", "client", "description")
+FREE_TEXT_COLUMNS: tuple[LegacyColumn, ...] = ("title", "firm", "address", "client", "description")
 PARTS: tuple[LegacyColumn, ...] = ("gnr", "bnr", "fnr", "snr")
 _DIGITS = re.compile(r"\d+")
 
@@ -72,7 +72,7 @@ class LegacyCase:
         return self.status in ENDED
 
 
-def plain(word: str) -> str:
+def normalise_word(word: str) -> str:
     """Normalise the case and whitespace of a legacy value, for lookup."""
     return clean_line(word).casefold()
 
@@ -86,7 +86,7 @@ def read_row(
     row = _Row(cells, today)
     if repeated:
         row.fault("number", "repeated")
-    for column in SAID_BY_PEOPLE:
+    for column in FREE_TEXT_COLUMNS:
         if holds_national_id(row.text(column)):
             row.fault(column, "national_id")
     kind, status = row.word("type", words.types), row.word("status", words.statuses)
@@ -150,7 +150,7 @@ class _Row:
 
     def word(self, column: LegacyColumn, meanings: Mapping[str, Meaning]) -> Meaning | None:
         written = self.text(column)
-        found = meanings.get(plain(written))
+        found = meanings.get(normalise_word(written))
         if found is None:
             self.fault(column, "word_unknown" if written else "missing")
         return found

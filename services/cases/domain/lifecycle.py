@@ -8,16 +8,16 @@ from services.cases.contract.errors import ActionNotOpen
 from services.cases.contract.types.actions import ActionView
 from services.cases.contract.types.enums import Status, WaitingOn
 from services.cases.domain.guard_context import GuardContext
-from services.cases.domain.guards import first_closed
+from services.cases.domain.guards import first_failing_guard
 from services.cases.domain.rows.appealing import APPEAL_AS_CASE, APPEAL_ON_CASE
-from services.cases.domain.rows.deciding import DECISION, STATEMENT, waiting
+from services.cases.domain.rows.deciding import DECISION, STATEMENT, delay_transitions
 from services.cases.domain.rows.deficiency import DEFICIENCY
 from services.cases.domain.rows.ending import CLOSE_BUILT, LAPSING, close, reopen, undo_closing
-from services.cases.domain.rows.intake import APPEAL_GUARDS, assign_again, intake, withdraw
+from services.cases.domain.rows.intake import APPEAL_GUARDS, intake, reassign, withdraw
 from services.cases.domain.rows.row import BUILDING, DECIDED, HANDLED, By, LifecycleName, Transition
 from services.cases.domain.rows.working import ACCEPTING, DUTIES, WORKING
 
-_GIVEN_UP: tuple[Status, ...] = ("closed", "closed_unanswered", "withdrawn")
+_CLOSED_OR_WITHDRAWN: tuple[Status, ...] = ("closed", "closed_unanswered", "withdrawn")
 _ANSWERED: tuple[Transition, ...] = (
     *intake(),
     *DEFICIENCY,
@@ -34,30 +34,30 @@ LIFECYCLES: dict[LifecycleName, tuple[Transition, ...]] = {
     "decision": (
         *_ANSWERED,
         close(*DECIDED),
-        reopen(*_GIVEN_UP, "refused", "dismissed", "lapsed"),
+        reopen(*_CLOSED_OR_WITHDRAWN, "refused", "dismissed", "lapsed"),
     ),
     "notice": (
         *_ANSWERED,
         ACCEPTING,
         close("in_progress", *DECIDED),
-        reopen(*_GIVEN_UP, "refused", "dismissed", "lapsed"),
+        reopen(*_CLOSED_OR_WITHDRAWN, "refused", "dismissed", "lapsed"),
     ),
     "statement": (
         *intake(),
         *DEFICIENCY,
         *STATEMENT,
         close("statement_given"),
-        reopen(*_GIVEN_UP, "statement_given"),
+        reopen(*_CLOSED_OR_WITHDRAWN, "statement_given"),
         *undo_closing("statement_given"),
     ),
     "appeal": (
         *intake(APPEAL_GUARDS),
         *DEFICIENCY,
-        *waiting(*HANDLED),
+        *delay_transitions(*HANDLED),
         *APPEAL_AS_CASE,
-        assign_again("appealed"),
+        reassign("appealed"),
         withdraw("appealed"),
-        reopen(*_GIVEN_UP, "dismissed"),
+        reopen(*_CLOSED_OR_WITHDRAWN, "dismissed"),
     ),
 }
 """The transitions of each lifecycle, by the name that case types use.
@@ -77,7 +77,7 @@ def choose(context: GuardContext, action: str, outcome: str = "") -> Transition:
     """
     for transition in _transitions_from(context):
         if (transition.action, transition.outcome) == (action, outcome):
-            closed = first_closed(transition.guards, context)
+            closed = first_failing_guard(transition.guards, context)
             if closed:
                 raise closed[1]
             return transition
@@ -103,7 +103,7 @@ def available_actions(context: GuardContext) -> list[ActionView]:
     """
     actions: dict[str, ActionView] = {}
     for transition in _transitions_from(context):
-        name, closed = transition.action, first_closed(transition.guards, context)
+        name, closed = transition.action, first_failing_guard(transition.guards, context)
         if name not in actions or closed is None:
             reason = closed[0] if closed else None
             actions[name] = ActionView(name=name, enabled=closed is None, reason=reason)

@@ -27,7 +27,9 @@ def merge(base: Values, mine: Values, theirs: Values, attachments: Collection[st
     sides' files are retained.
     """
     changed = {
-        name: _both(base.get(name), value, theirs.get(name)) if name in attachments else value
+        name: _merge_files(base.get(name), value, theirs.get(name))
+        if name in attachments
+        else value
         for name, value in mine.items()
         if value != base.get(name)
     }
@@ -44,7 +46,7 @@ def merge(base: Values, mine: Values, theirs: Values, attachments: Collection[st
     return Merge(free, conflicts)
 
 
-def _both(
+def _merge_files(
     base: list[str] | None, mine: list[str] | None, theirs: list[str] | None
 ) -> list[str] | None:
     """Apply the caller's file additions and removals to the current list of files."""

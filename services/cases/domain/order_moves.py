@@ -16,21 +16,21 @@ from services.chassis.messages import Actor, Refusal, RoleMissing
 
 ORDER_HANDLERS = ("zone_operator", "duty_officer")
 """Roles that schedule and carry out work orders."""
-COMING: tuple[OrderStatus, ...] = ("sent", "accepted", "planned", "told")
+UPCOMING: tuple[OrderStatus, ...] = ("sent", "accepted", "planned", "told")
 """Statuses of an order for which the crew has not yet gone out."""
 CONFIRMED: tuple[OrderStatus, ...] = ("accepted", "planned", "told")
 """Statuses of an order whose time has been confirmed to the firm."""
-HOLDS_A_CREW: tuple[OrderStatus, ...] = (*COMING, "started")
+HOLDS_A_CREW: tuple[OrderStatus, ...] = (*UPCOMING, "started")
 """Statuses in which an order occupies a crew's time window."""
 OPEN: tuple[OrderStatus, ...] = (*HOLDS_A_CREW, "postponed")
 """Statuses of an order that is neither finished nor abandoned."""
-GIVEN_UP: tuple[OrderStatus, ...] = ("rejected", "cancelled")
+ABANDONED: tuple[OrderStatus, ...] = ("rejected", "cancelled")
 """Statuses of an order that will not be carried out."""
-TAKEN_BACK_WITHIN = timedelta(days=1)
+UNDO_WINDOW = timedelta(days=1)
 """How long a mistaken completion of an order can be undone."""
 
 
-RETIMING = frozenset({"change", "move", "postpone", "wasted_trip"})
+RESCHEDULING_ACTIONS = frozenset({"change", "move", "postpone", "wasted_trip"})
 """Actions that change or remove an order's time window."""
 
 
@@ -41,30 +41,30 @@ class OrderMove:
     by: Literal["firm", "staff"]
     sources: tuple[OrderStatus, ...]
     target: OrderStatus | None
-    limited: bool = False
+    before_cutoff: bool = False
     """Whether the firm must act before the order's change cut-off."""
-    timed: bool = False
+    needs_schedule: bool = False
     """Whether the order must have a time window and, if the zone has crews, a crew."""
     begun: bool = False
     """Whether the order's time window must have begun."""
-    telling: bool = False
+    needs_firm_notification: bool = False
     """Whether the firm must be the one responsible for notifying affected residents."""
-    judging: bool = False
+    inspection_only: bool = False
     """Whether the order must be an inspection."""
     undoes: bool = False
     """Whether this undoes the previous transition, which is allowed only for a limited time."""
 
 
 MOVES: Mapping[str, OrderMove] = {
-    "change": OrderMove("firm", (*COMING, "postponed"), "sent", limited=True),
-    "cancel": OrderMove("firm", (*COMING, "postponed"), "cancelled", limited=True),
-    "report_told": OrderMove("firm", ("accepted", "planned"), "told", telling=True),
-    "accept": OrderMove("staff", ("sent",), "accepted", timed=True),
-    "move": OrderMove("staff", (*COMING, "postponed"), "planned"),
-    "reject": OrderMove("staff", (*COMING, "postponed"), "rejected"),
-    "start": OrderMove("staff", COMING, "started"),
+    "change": OrderMove("firm", (*UPCOMING, "postponed"), "sent", before_cutoff=True),
+    "cancel": OrderMove("firm", (*UPCOMING, "postponed"), "cancelled", before_cutoff=True),
+    "report_told": OrderMove("firm", ("accepted", "planned"), "told", needs_firm_notification=True),
+    "accept": OrderMove("staff", ("sent",), "accepted", needs_schedule=True),
+    "move": OrderMove("staff", (*UPCOMING, "postponed"), "planned"),
+    "reject": OrderMove("staff", (*UPCOMING, "postponed"), "rejected"),
+    "start": OrderMove("staff", UPCOMING, "started"),
     "complete": OrderMove("staff", HOLDS_A_CREW, "done"),
-    "report_fault": OrderMove("staff", HOLDS_A_CREW, "not_in_order", judging=True),
+    "report_fault": OrderMove("staff", HOLDS_A_CREW, "not_in_order", inspection_only=True),
     "reopen": OrderMove("staff", ("done", "not_in_order"), None, undoes=True),
     "postpone": OrderMove("staff", HOLDS_A_CREW, "postponed"),
     "wasted_trip": OrderMove("staff", HOLDS_A_CREW, "postponed", begun=True),
@@ -92,7 +92,7 @@ class OrderContext:
     """Whether the zone has crews but none is assigned to the order."""
     own: bool
     """Whether the actor's firm placed the order or owns its case."""
-    firm_tells: bool
+    firm_notifies: bool
     """Whether the firm is responsible for notifying residents who lose water."""
     is_inspection: bool
     """Whether the order is an inspection of the firm's work."""
@@ -131,24 +131,24 @@ def _refusal(context: OrderContext, action: str) -> tuple[str, Refusal] | None:
     roles = FIRM_WRITERS if by_firm else ORDER_HANDLERS
     if not context.actor.has(*roles) or (by_firm and not context.own):
         return "role_missing", RoleMissing(needs=list(roles))
-    if reason := _obstacle(context, move):
+    if reason := _unmet_precondition(context, move):
         return reason, ActionNotOpen(action=action, status=context.status, reason=reason)
     limit = context.change_until
-    if move.limited and limit is not None and limit <= context.at:
+    if move.before_cutoff and limit is not None and limit <= context.at:
         return "change_too_late", ChangeTooLate(limit=limit.isoformat())
     return None
 
 
-def _obstacle(context: OrderContext, move: OrderMove) -> str:
+def _unmet_precondition(context: OrderContext, move: OrderMove) -> str:
     """Return the code of the transition's first unmet precondition; empty if all are met."""
-    if move.timed and context.starts_at is None:
+    if move.needs_schedule and context.starts_at is None:
         return "no_time"
-    if move.timed and context.lacks_crew:
+    if move.needs_schedule and context.lacks_crew:
         return "no_crew"
-    if move.judging and not context.is_inspection:
+    if move.inspection_only and not context.is_inspection:
         return "no_inspection"
-    if move.undoes and context.at - context.changed_at > TAKEN_BACK_WITHIN:
+    if move.undoes and context.at - context.changed_at > UNDO_WINDOW:
         return "too_late_to_undo"
     if move.begun and context.starts_at and context.at < context.starts_at:
         return "not_yet"
-    return "nobody_to_tell" if move.telling and not context.firm_tells else ""
+    return "nobody_to_tell" if move.needs_firm_notification and not context.firm_notifies else ""

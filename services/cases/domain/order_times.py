@@ -19,7 +19,7 @@ from services.cases.contract.types.orders import (
 from services.chassis.clock import OSLO
 from services.chassis.norway import at_local_time, is_working_day
 
-AHEAD = timedelta(days=60)
+BOOKING_HORIZON = timedelta(days=60)
 """How far ahead work can be ordered."""
 DAYTIME = Hours(from_=time(6), to=time(20))
 """Working hours for orders that are not urgent."""
@@ -69,7 +69,7 @@ def free_crew(crews: Sequence[Crew], bookings: Iterable[Booking], at: Interval) 
     return next((crew for crew in crews if crew.code not in out), None)
 
 
-def plans_by_hand(rules: OrderRules, zone: str) -> bool:
+def has_no_crews(rules: OrderRules, zone: str) -> bool:
     """Return whether the zone has no crews, and so accepts unlimited orders per time window."""
     return all(crew.zone != zone for crew in rules.crews)
 
@@ -85,7 +85,7 @@ def list_days(
 ) -> Iterator[OrderDay]:
     """Yield the working days that can still be ordered, each with its time windows."""
     closed: Collection[date] = rules.closed
-    crews, by_hand = crews_for(rules, zone, rule.kind), plans_by_hand(rules, zone)
+    crews, by_hand = crews_for(rules, zone, rule.kind), has_no_crews(rules, zone)
     for day in days:
         if not is_working_day(day, closed) or not rule.lead.is_in_time(day, ordered_at, closed):
             continue

@@ -38,7 +38,7 @@ class Water:
         return bool(done) and max(done)[1] == "shut_off"
 
     @property
-    def is_forgotten(self) -> bool:
+    def lacks_turn_on_order(self) -> bool:
         """Whether the water is off and there is no open order to turn it on."""
         ordered = any(each.kind == "turn_on" and each.status in OPEN for each in self._orders)
         return self.is_off and not ordered

@@ -64,10 +64,10 @@ def _on_the_map(place: Property, outlines: Sequence[Polygon]) -> str:
 
 
 def _by_number(place: Property, ranges: Sequence[Area]) -> str:
-    return next((area.zone for area in ranges if _holds(area, place)), "")
+    return next((area.zone for area in ranges if _includes(area, place)), "")
 
 
-def _holds(area: Area, place: Property) -> bool:
+def _includes(area: Area, place: Property) -> bool:
     return (
         area.kommunenr == place.kommunenr
         and area.gnr_from <= place.gnr <= area.gnr_to

@@ -57,7 +57,9 @@ def validate_next(work: Work) -> int:
 def _read(row: StagedCase, words: Vocabulary, work: Work) -> LegacyCase | None:
     """Parse a staged row and store its problems on it; return None if any blocks the import."""
     today = local_day(work.now)
-    case, row.problems = read_row(row.number, row.said, words, today=today, repeated=row.repeated)
+    case, row.problems = read_row(
+        row.number, row.corrected_cells, words, today=today, repeated=row.repeated
+    )
     return case
 
 

@@ -113,7 +113,7 @@ def mend_legacy_row(request: MendLegacyRow, work: Work) -> LegacyRow:
     """
     ensure_role(work.actor, "administrator")
     row = imports.lock(work.session, work.actor.utility, request.number)
-    before = row.said
+    before = row.corrected_cells
     row.mended = {**row.mended, "number": row.number, **request.cells}
     row.state, row.repeated, row.other, row.problems = "unread", False, None, []
     changed = {name: [before.get(name, ""), said] for name, said in request.cells.items()}

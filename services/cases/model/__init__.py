@@ -15,8 +15,8 @@ from services.cases.model.exemptions import FreezeExemption, FreezeReminder
 from services.cases.model.history import CaseExtension, CaseHistory, ClockInterval
 from services.cases.model.legacy_cases import (
     AwaitedParty,
-    BringingOver,
-    ExplainedWord,
+    LegacyImportJob,
+    LegacyValueMapping,
     StagedCase,
 )
 from services.cases.model.letters import Letter, LetterItem, PreparedLetter, Submission
@@ -39,7 +39,6 @@ __all__ = [
     "Absence",
     "AwaitedParty",
     "Base",
-    "BringingOver",
     "Case",
     "CaseDocument",
     "CaseExtension",
@@ -55,13 +54,14 @@ __all__ = [
     "DeliveredItem",
     "DraftChange",
     "Duty",
-    "ExplainedWord",
     "FreezeExemption",
     "FreezeReminder",
     "FreezeWindow",
     "KnownFirm",
     "KnownPerson",
     "KnownUtility",
+    "LegacyImportJob",
+    "LegacyValueMapping",
     "Letter",
     "LetterItem",
     "MailAnswer",

@@ -155,7 +155,7 @@ class Case(Base):
     search_text: Mapped[str] = mapped_column(Computed(SEARCH_TEXT, persisted=True), deferred=True)
 
     @property
-    def written(self) -> dict[str, Any]:
+    def draft_values(self) -> dict[str, Any]:
         """All of a draft's field values, both valid and unfinished."""
         return {**self.form, **self.unfinished}
 

@@ -6,7 +6,7 @@ from sqlalchemy import Index, text
 
 NOT_DUE = "9999-12-31 00:00:00+00"
 """Sentinel timestamp that sorts cases without a deadline last."""
-SENT = text("submitted_at IS NOT NULL")
+SUBMITTED = text("submitted_at IS NOT NULL")
 """SQL condition for submitted cases, the only cases that the utility sees."""
 UNFINISHED = text(
     "submitted_at IS NOT NULL AND (ball <> 'nobody'"
@@ -28,18 +28,18 @@ SEARCH = (
     "property_text || ' ' || type_text || ' ' || firm_name || ' ' || client_text || ' ' || "
     "contact_name || ' ' || answers_text)"
 )
-_SAID = (
+_SEARCH_COLUMNS = (
     "coalesce(number, '') || ' ' || coalesce(substr(number, 9), '') || ' ' || title || ' ' || "
     "place || ' ' || property_text || ' ' || firm_name || ' ' || firm_orgnr || ' ' || "
     "client_text || ' ' || contact_name"
 )
-SEARCH_TEXT = f"plain_text({_SAID})"
+SEARCH_TEXT = f"plain_text({_SEARCH_COLUMNS})"
 """SQL for the search text in lower case without accents.
 
 This service defines the SQL functions `plain_text` and `pieces_of`.
 """
 PIECES = (
-    f"pieces_of({_SAID} || ' ' || coalesce(ltrim(substr(number, 9), '0'), '') || ' ' || "
+    f"pieces_of({_SEARCH_COLUMNS} || ' ' || coalesce(ltrim(substr(number, 9), '0'), '') || ' ' || "
     "type_text || ' ' || answers_text)"
 )
 FOUND_BY = ("search", "pieces", "utility", "firm_id", "updated_at")
@@ -59,7 +59,7 @@ INDEXES = (
     Index("ix_case_firm_type", "utility", "firm_id", "type", "updated_at", "id"),
     Index("ix_case_firm_status", "utility", "firm_id", "status", "updated_at", "id"),
     *(
-        Index(f"ix_case_queue_{name}", "utility", column, "id", postgresql_where=SENT)
+        Index(f"ix_case_queue_{name}", "utility", column, "id", postgresql_where=SUBMITTED)
         for name, column in (
             ("updated", "updated_at"),
             ("due", "due_order"),
@@ -67,7 +67,7 @@ INDEXES = (
         )
     ),
     *(
-        Index(f"ix_case_queue_{name}", "utility", *columns, "id", postgresql_where=SENT)
+        Index(f"ix_case_queue_{name}", "utility", *columns, "id", postgresql_where=SUBMITTED)
         for name, columns in (
             ("status", ("status", "updated_at")),
             ("type", ("type", "updated_at")),

@@ -62,7 +62,7 @@ class StagedCase(Base):
     """
 
     @property
-    def said(self) -> dict[LegacyColumn, str]:
+    def corrected_cells(self) -> dict[LegacyColumn, str]:
         """The file's values with the corrections applied."""
         return {**self.cells, **self.mended}
 
@@ -71,7 +71,7 @@ class StagedCase(Base):
         return LegacyRow(
             number=self.number,
             line=self.line,
-            cells=self.said,
+            cells=self.corrected_cells,
             state=self.state,
             problems=self.problems,
             case_id=self.case_id,
@@ -79,7 +79,7 @@ class StagedCase(Base):
         )
 
 
-class ExplainedWord(Base):
+class LegacyValueMapping(Base):
     """A utility's mapping from a legacy value to a case type or status."""
 
     __tablename__ = "explained_word"
@@ -91,7 +91,7 @@ class ExplainedWord(Base):
     means: Mapped[str]
 
 
-class BringingOver(Base):
+class LegacyImportJob(Base):
     """State of a utility's legacy import job: whether it is running, and who started it."""
 
     __tablename__ = "bringing_over"

@@ -19,7 +19,7 @@ from services.cases.contract.types.parties import (
 from services.cases.model.base import Base, Json
 from services.cases.model.read_models import current_firm
 
-LIVING = text("state IN ('invited', 'active')")
+INVITED_OR_ACTIVE = text("state IN ('invited', 'active')")
 
 
 class CaseParty(Base):
@@ -27,7 +27,13 @@ class CaseParty(Base):
 
     __tablename__ = "case_party"
     __table_args__ = (
-        Index("uq_case_party_living", "case_id", "firm_id", unique=True, postgresql_where=LIVING),
+        Index(
+            "uq_case_party_living",
+            "case_id",
+            "firm_id",
+            unique=True,
+            postgresql_where=INVITED_OR_ACTIVE,
+        ),
         Index("ix_case_party_firm", "utility", "firm_id", "state"),
     )
 

@@ -27,7 +27,7 @@ from services.cases.contract.types.enums import OrderStatus
 from services.cases.contract.types.orders import FOR_WORK, OrderEntry, OrderView
 from services.cases.contract.types.parties import FirmRef, PersonRef
 from services.cases.domain import order_moves
-from services.cases.domain.order_moves import COMING, CONFIRMED, RETIMING, OrderMove
+from services.cases.domain.order_moves import CONFIRMED, RESCHEDULING_ACTIONS, UPCOMING, OrderMove
 from services.cases.domain.order_times import Interval
 from services.cases.domain.statuses import ENDED
 from services.cases.domain.water import Water
@@ -58,7 +58,9 @@ class LockedOrder(VisibleOrder):
         if case is None:
             raise OrderNotFound
         work.session.refresh(row)  # it may have changed while waiting for the case lock
-        if seen is not None and any(entry.action in RETIMING for entry in row.log[seen:]):
+        if seen is not None and any(
+            entry.action in RESCHEDULING_ACTIONS for entry in row.log[seen:]
+        ):
             raise OrderMoved
         return cls(LockedCase(work, case), row)
 
@@ -115,7 +117,7 @@ class LockedOrder(VisibleOrder):
         placed = orders.list_of_case(case.work.session, case.row.id)
         needed = "turn_on" if Water(placed).is_off else None
         for row in placed:
-            if row.status in {*COMING, "postponed"} and row.kind != needed:
+            if row.status in {*UPCOMING, "postponed"} and row.kind != needed:
                 cls(case, row)._cancel(reason)
 
     @classmethod
@@ -125,7 +127,7 @@ class LockedOrder(VisibleOrder):
         Orders already in progress are not moved.
         """
         for row in orders.list_of_case(case.work.session, case.row.id):
-            if row.status in {*COMING, "postponed"}:
+            if row.status in {*UPCOMING, "postponed"}:
                 cls(case, row)._route()
 
     def _route(self) -> None:
@@ -146,7 +148,7 @@ class LockedOrder(VisibleOrder):
         if self.row.kind != "shut_off" or not Water(placed).leaves_nothing_to_turn_on:
             return
         for row in placed:
-            if row.kind == "turn_on" and row.status in {*COMING, "postponed"}:
+            if row.kind == "turn_on" and row.status in {*UPCOMING, "postponed"}:
                 type(self)(self.case, row)._cancel(reason, nothing_to_turn_on=True)
 
     @classmethod
@@ -166,7 +168,7 @@ class LockedOrder(VisibleOrder):
     def list_pending_work_orders(cls, case: LockedCase) -> list[Self]:
         """Return the orders for the construction work itself that have not been started."""
         placed = orders.list_of_case(case.work.session, case.row.id)
-        coming = {*COMING, "postponed"}
+        coming = {*UPCOMING, "postponed"}
         return [cls(case, row) for row in placed if row.kind in FOR_WORK and row.status in coming]
 
     def _cancel(self, reason: str, *, nothing_to_turn_on: bool = False) -> None:
@@ -268,7 +270,7 @@ class LockedOrder(VisibleOrder):
         """Whether this is an abandoned turn-on order that leaves the water off with no other
         order.
         """
-        return self.row.kind == "turn_on" and self.water.is_forgotten
+        return self.row.kind == "turn_on" and self.water.lacks_turn_on_order
 
     def ensure_water_in_order(self) -> None:
         """Raise NoWorkThatDay if the water would be turned on before it is shut off."""

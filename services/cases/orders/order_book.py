@@ -23,15 +23,15 @@ from services.cases.contract.types.orders import (
 )
 from services.cases.domain.deadlines import local_day
 from services.cases.domain.order_times import (
-    AHEAD,
+    BOOKING_HORIZON,
     DAYTIME,
     Booking,
     Interval,
     crews_for,
     days_from,
     free_crew,
+    has_no_crews,
     list_days,
-    plans_by_hand,
 )
 from services.cases.store import orders
 from services.chassis.db.work import Work
@@ -70,7 +70,7 @@ class OrderBook:
     def days(self, first: date, last: date) -> list[OrderDay]:
         """Return the bookable days from `first` to `last`, limited to the booking horizon."""
         today = local_day(self.work.now)
-        first, last = max(first, today), min(last, today + AHEAD)
+        first, last = max(first, today), min(last, today + BOOKING_HORIZON)
         bookings = self._bookings(Interval(start_of_day(first), end_of_day(last)))
         return list(
             list_days(
@@ -86,7 +86,7 @@ class OrderBook:
     def take_for_firm(self, wanted: WantedTime) -> Booked:
         """Pick a standard window for a firm. Raises OrderTooLate, NoWorkThatDay, WindowTaken."""
         day, closed = wanted.day, self.rules.closed
-        if day - local_day(self.work.now) > AHEAD or not is_working_day(day, closed):
+        if day - local_day(self.work.now) > BOOKING_HORIZON or not is_working_day(day, closed):
             raise NoWorkThatDay(errors=[FieldError(field="wanted.date", code="no_work_that_day")])
         if not self.rule.lead.is_in_time(day, self.work.now, closed):
             raise OrderTooLate(
@@ -123,7 +123,7 @@ class OrderBook:
         horizon.
         """
         time = at.shown()
-        far_ahead = time.day - local_day(self.work.now) > AHEAD
+        far_ahead = time.day - local_day(self.work.now) > BOOKING_HORIZON
         by_day = DAYTIME.from_ <= time.from_ < time.to <= DAYTIME.to
         return far_ahead or not by_day or not is_working_day(time.day, self.rules.closed)
 
@@ -134,7 +134,7 @@ class OrderBook:
         return windows
 
     def _find(self, at: Interval, crew: str = "") -> Booked | None:
-        if plans_by_hand(self.rules, self.zone):
+        if has_no_crews(self.rules, self.zone):
             return Booked(at, "")
         crews = self._crews_with_code(crew) or crews_for(self.rules, self.zone, self.rule.kind)
         found = free_crew(crews, self._bookings(at), at)

@@ -14,7 +14,7 @@ from services.cases.contract.errors import CaseNotFound
 from services.cases.contract.types.enums import Status
 from services.cases.contract.types.parties import CaseLink
 from services.cases.domain.deadlines import local_day
-from services.cases.domain.rows.row import RESTING
+from services.cases.domain.rows.row import APPEALED_OR_CLOSED
 from services.cases.model import Case, CaseHistory
 from services.cases.store.access import Side, side_of, visible, visible_to
 from services.chassis.db.planned import PLANNED
@@ -105,7 +105,7 @@ def find_status_before_end(session: Session, case_id: str) -> Status | None:
     """Return the status that a case had before it was closed, ignoring any later appeal."""
     return session.scalar(
         select(CaseHistory.status)
-        .where(CaseHistory.case_id == case_id, CaseHistory.status.not_in(RESTING))
+        .where(CaseHistory.case_id == case_id, CaseHistory.status.not_in(APPEALED_OR_CLOSED))
         .order_by(CaseHistory.sequence.desc())
         .limit(1)
     )

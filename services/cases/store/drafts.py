@@ -26,7 +26,7 @@ LIMIT 1
 
 def add_change(work: Work, case: Case, before: dict[str, Any], page: str) -> None:
     """Record which answers changed in the save that produced the draft's current version."""
-    after = case.written
+    after = case.draft_values
     names = sorted(name for name in {*before, *after} if before.get(name) != after.get(name))
     work.append(
         DraftChange(

@@ -11,7 +11,7 @@ from sqlalchemy.orm import Session
 from services.cases.contract.errors import FreezeNotFound
 from services.cases.contract.types.enums import Switch
 from services.cases.domain import freezes
-from services.cases.domain.guard_context import FirmHindrances
+from services.cases.domain.guard_context import FirmRestrictions
 from services.cases.model import Case, FreezeWindow, Letter
 from services.cases.model.case_indexes import OWING
 from services.cases.store import access, exemptions
@@ -29,7 +29,7 @@ SELECT
 """
 
 
-def find_hindrances(work: Work, case: Case, actor: Actor) -> FirmHindrances:
+def find_hindrances(work: Work, case: Case, actor: Actor) -> FirmRestrictions:
     """Return what currently blocks the firm: its status, the utility's opening date and freezes.
 
     One query reads all three. A merged firm is blocked; the firm that took over its cases is not.
@@ -40,7 +40,7 @@ def find_hindrances(work: Work, case: Case, actor: Actor) -> FirmHindrances:
     found = work.session.connection().exec_driver_sql(_FIND_HINDRANCES, asked, PLANNED)
     firm_status, opens_at, is_frozen = found.one()
     blocked = frozen_until(work.session, case, actor.firm_id, work.now) if is_frozen else {}
-    return FirmHindrances(firm_status in STOPPED, opens_at, blocked)
+    return FirmRestrictions(firm_status in STOPPED, opens_at, blocked)
 
 
 def frozen_until(

@@ -8,7 +8,7 @@ from typing import Any
 
 from services.cases.contract.types.enums import AppealState, Status
 from services.cases.contract.types.forms import FieldProblem
-from services.cases.domain.guard_context import FirmHindrances, GuardContext
+from services.cases.domain.guard_context import FirmRestrictions, GuardContext
 from services.cases.domain.rows.row import By, LifecycleName, Transition
 from services.chassis.messages import Actor
 
@@ -109,7 +109,7 @@ def closed(guard: str, now: GuardContext) -> GuardContext:
 
 
 def _hindered(now: GuardContext, **by: Any) -> GuardContext:
-    return replace(now, hindrances=FirmHindrances(**by))
+    return replace(now, restrictions=FirmRestrictions(**by))
 
 
 def _only(actor: Actor, role: str) -> Actor:

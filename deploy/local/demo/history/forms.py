@@ -12,7 +12,7 @@ from typing import Any
 from deploy.local.demo.history.timeline import read_content
 from services.cases.catalogue.case_type import CaseType
 from services.cases.catalogue.files import read_types
-from services.cases.catalogue.form_check import Values, holds, required
+from services.cases.catalogue.form_check import Values, condition_holds, required
 from services.cases.contract.types.catalogue import FieldView
 from services.chassis.messages import Actor
 
@@ -75,7 +75,7 @@ class Form:
         values: Values = {}
         for field in self.kind.fields.values():
             shown = self.kind.visible(values)
-            wanted = field.name in self.variant and holds(field.shown_when, shown)
+            wanted = field.name in self.variant and condition_holds(field.shown_when, shown)
             if not (wanted or required(field, shown)):
                 continue
             if field.type == "attachment":

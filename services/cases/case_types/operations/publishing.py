@@ -193,8 +193,8 @@ def renew_draft(request: RenewDraft, work: Work) -> CaseView:
         draft.ensure_version(request.version)
     row, before = draft.row, draft.row.type_version
     newest = case_types.get_newest(work.session, row.utility, row.type, work.now)
-    lost = dropped(newest, row.written)
+    lost = dropped(newest, row.draft_values)
     draft.set_type(newest)
-    draft.save({name: value for name, value in row.written.items() if name not in lost})
+    draft.save({name: value for name, value in row.draft_values.items() if name not in lost})
     draft.note("renew", {"before": before, "after": row.type_version, "dropped": lost})
     return draft.view()

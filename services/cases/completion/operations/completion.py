@@ -46,7 +46,7 @@ from services.cases.contract.types.completion import (
 from services.cases.contract.types.parties import CaseLink, PersonRef
 from services.cases.domain.deadlines import answer_within, local_day, remind_from
 from services.cases.domain.documentation import documentation_due, ensure_day_of_work
-from services.cases.domain.inspections import is_to_inspect_again
+from services.cases.domain.inspections import needs_reinspection
 from services.cases.domain.rows.row import TO_BE_BUILT
 from services.cases.model import DeliveredItem
 from services.cases.orders.locked_order import LockedOrder
@@ -229,7 +229,7 @@ def deliver_completion(request: DeliverCompletion, work: Work) -> CaseView:
         LockedOrder.cancel_work_orders(case)
     elif request.orders is None and LockedOrder.list_pending_work_orders(case):
         raise InvalidRequest(errors=[FieldError(field="orders", code="orders_stand")])
-    if not request.text and is_to_inspect_again(orders.list_of_case(work.session, row.id)):
+    if not request.text and needs_reinspection(orders.list_of_case(work.session, row.id)):
         raise InvalidRequest(errors=[FieldError(field="text", code="trench_not_in_order")])
     row.started_at = row.started_at or start_of_day(completed_on)
     owed, row.due_at = case.after_approval.checklist().owed, None
@@ -288,7 +288,7 @@ def approve_documentation(request: ApproveDocumentation, work: Work) -> CaseView
     """
     case = LockedCase.load(work, request.case_id)
     case.ensure_open("approve_documentation", seen=request.seen)
-    unsound = is_to_inspect_again(orders.list_of_case(work.session, case.row.id))
+    unsound = needs_reinspection(orders.list_of_case(work.session, case.row.id))
     case.ensure_no_question(sure=request.sure, not_in_order=unsound)
     case.apply("approve_documentation", facts={"reason": request.reason})
     for row in completion.list_deliveries(work.session, case.row.id).values():

@@ -66,9 +66,7 @@ class SendOnAppeal(StaffMove):
 
 
 class OverturnDecision(StaffMove):
-    """Record that the utility or the appeal body overturned the decision, so a new one is
-    needed.
-    """
+    """Record that the utility or the appeal body overturned the decision; a new one follows."""
 
     action = "overturn_decision"
     reason: Annotated[str, Field(min_length=3, max_length=20000), Lines]

@@ -84,9 +84,7 @@ class GetOrder(Query[OrderView]):
 
 
 class ChangeOrder(OrderAction):
-    """Move an order to another time window (firm); allowed until a cut-off before the current
-    window.
-    """
+    """Move an order to another time window (firm); allowed until the change cut-off."""
 
     action = "change"
     by_firm = True
@@ -153,9 +151,7 @@ class CompleteOrder(OrderAction):
 
 
 class ReportFault(OrderAction):
-    """Record that an inspection found a defect that must be fixed before the trench is
-    backfilled.
-    """
+    """Record that an inspection found a defect to fix before the trench is backfilled."""
 
     action = "report_fault"
     reason: Annotated[str, Field(min_length=3, max_length=2000), Lines]
@@ -170,18 +166,14 @@ class ReopenOrder(OrderAction):
 
 
 class PostponeOrder(OrderAction):
-    """Postpone an order that the zone cannot attend; the firm or the zone then picks a new time
-    window.
-    """
+    """Postpone an order (zone); the firm or the zone then picks a new time window."""
 
     action = "postpone"
     reason: Annotated[str, Field(min_length=3, max_length=2000), Lines]
 
 
 class ReportWastedTrip(OrderAction):
-    """Record that the crew arrived but could not work, because the site was not ready or was
-    unattended.
-    """
+    """Record that the crew could not work because the site was not ready or was unattended."""
 
     action = "wasted_trip"
     reason: Annotated[str, Field(min_length=3, max_length=2000), Lines]

@@ -43,8 +43,6 @@ class SetAnswerDate(StaffMove):
 
 
 class AcceptSupplement(Judgement):
-    """Accept the firm's answers to a deficiency letter and restart the processing clock
-    (caseworker).
-    """
+    """Accept the firm's answers to a deficiency letter and continue processing (caseworker)."""
 
     action = "accept_supplement"

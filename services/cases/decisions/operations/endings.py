@@ -17,7 +17,7 @@ from services.cases.contract.operations.endings import (
 from services.cases.contract.types.case import CaseView
 from services.cases.domain.deadlines import FAR_AHEAD, lapses_at, local_day
 from services.cases.domain.documentation import ensure_day_of_work
-from services.cases.domain.inspections import is_to_inspect_again
+from services.cases.domain.inspections import needs_reinspection
 from services.cases.domain.order_moves import HOLDS_A_CREW
 from services.cases.domain.rows.ending import ANSWERED
 from services.cases.domain.rows.row import APPROVED
@@ -51,9 +51,9 @@ def _left_open(case: LockedCase) -> list[str]:
     placed = orders.list_of_case(case.work.session, case.row.id)
     coming = any(each.status in HOLDS_A_CREW and each.kind != "turn_on" for each in placed)
     matters = {
-        "water_off": Water(placed).is_forgotten,
+        "water_off": Water(placed).lacks_turn_on_order,
         "somebody_comes": coming,
-        "not_in_order": is_to_inspect_again(placed),
+        "not_in_order": needs_reinspection(placed),
         "work_not_done": case.row.status in APPROVED and case.work_terms is not None,
         "question_open": case.has_open_question,
     }

@@ -17,7 +17,7 @@ SENDING_ON = ("handles_cases", "appeal_here", "appeal_admitted")
 OVERTURNING = ("is_approver", "appeal_admitted")
 
 
-def _back(action: str, by: By, guards: tuple[str, ...]) -> tuple[Transition, ...]:
+def _restore_status(action: str, by: By, guards: tuple[str, ...]) -> tuple[Transition, ...]:
     """Build the transitions that return a case to its status before the appeal, leaving the
     decision in force.
     """
@@ -60,9 +60,11 @@ APPEAL_ON_CASE: tuple[Transition, ...] = (
         clock="start",
         optional=True,
     ),
-    *_back("withdraw_appeal", "firm", ("may_write", "appeal_here_alone")),
-    *_back("reject_appeal", "staff", ("is_approver", "appeal_here_alone", "appeal_here")),
-    *_back("uphold_decision", "staff", ("handles_cases", "appeal_here_alone", "appeal_sent_on")),
+    *_restore_status("withdraw_appeal", "firm", ("may_write", "appeal_here_alone")),
+    *_restore_status("reject_appeal", "staff", ("is_approver", "appeal_here_alone", "appeal_here")),
+    *_restore_status(
+        "uphold_decision", "staff", ("handles_cases", "appeal_here_alone", "appeal_sent_on")
+    ),
     _staff("admit_appeal", "appealed", None, ("is_approver", "appeal_late")),
     _staff(
         "prepare_appeal",
@@ -102,5 +104,5 @@ APPEAL_AS_CASE: tuple[Transition, ...] = (
     _staff("uphold_decision", "appealed", "closed", ("handles_cases", "appeal_sent_on"), "stop"),
 )
 """Transitions of an appeal submitted as a separate case; the decided case mirrors them
-(`appeal_steps.handle_on_appealed_case`).
+(`appeals.steps.handle_on_appealed_case`).
 """

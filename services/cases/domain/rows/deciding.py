@@ -3,12 +3,12 @@
 from __future__ import annotations
 
 from services.cases.contract.types.enums import Status
-from services.cases.domain.rows.deficiency import reject_document, supplement_freely
-from services.cases.domain.rows.intake import assign_again, withdraw
+from services.cases.domain.rows.deficiency import reject_document, supplement_unrequested
+from services.cases.domain.rows.intake import reassign, withdraw
 from services.cases.domain.rows.row import BUILDING, DECIDED, HANDLED, Transition
 
 
-def waiting(*sources: Status) -> tuple[Transition, ...]:
+def delay_transitions(*sources: Status) -> tuple[Transition, ...]:
     """Build the transitions that extend the processing deadline or send an interim answer."""
     return (
         Transition(
@@ -38,7 +38,7 @@ def _decide(target: Status) -> Transition:
 
 
 DECISION: tuple[Transition, ...] = (
-    assign_again("awaiting_approval", *DECIDED, *BUILDING, "appealed"),
+    reassign("awaiting_approval", *DECIDED, *BUILDING, "appealed"),
     Transition(
         "propose_decision",
         ("in_progress",),
@@ -78,8 +78,8 @@ DECISION: tuple[Transition, ...] = (
         optional=True,
     ),
     reject_document("awaiting_approval"),
-    supplement_freely("awaiting_approval"),
-    *waiting(*HANDLED, "awaiting_approval"),
+    supplement_unrequested("awaiting_approval"),
+    *delay_transitions(*HANDLED, "awaiting_approval"),
     withdraw("awaiting_approval"),
 )
 
@@ -93,6 +93,6 @@ STATEMENT: tuple[Transition, ...] = (
         guards=("handles_cases",),
         clock="stop",
     ),
-    assign_again("statement_given"),
-    *waiting(*HANDLED),
+    reassign("statement_given"),
+    *delay_transitions(*HANDLED),
 )

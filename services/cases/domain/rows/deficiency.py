@@ -32,7 +32,7 @@ def reject_document(*sources: Status) -> Transition:
     )
 
 
-def supplement_freely(*sources: Status) -> Transition:
+def supplement_unrequested(*sources: Status) -> Transition:
     """Build the transition for an unrequested supplement, which does not affect the processing
     clock.
     """
@@ -48,7 +48,7 @@ def supplement_freely(*sources: Status) -> Transition:
     )
 
 
-def _do_without(action: str, *outcomes: tuple[str, Status | None]) -> tuple[Transition, ...]:
+def _waive(action: str, *outcomes: tuple[str, Status | None]) -> tuple[Transition, ...]:
     """Build the transitions that waive deficiency items; processing resumes once no item is
     open.
     """
@@ -107,7 +107,7 @@ DEFICIENCY: tuple[Transition, ...] = (
         guards=("may_answer", "firm_approved", "supplements_open"),
         outcome="partial",
     ),
-    supplement_freely("information_requested", *HANDLED),
+    supplement_unrequested("information_requested", *HANDLED),
     Transition(
         "accept_supplement",
         ("supplemented",),
@@ -116,8 +116,8 @@ DEFICIENCY: tuple[Transition, ...] = (
         "SupplementAccepted",
         guards=("is_caseworker",),
     ),
-    *_do_without("waive_items", ("partial", None), *_NOTHING_OPEN),
-    *_do_without("withdraw_letter", *_NOTHING_OPEN),
+    *_waive("waive_items", ("partial", None), *_NOTHING_OPEN),
+    *_waive("withdraw_letter", *_NOTHING_OPEN),
     Transition(
         "set_answer_date",
         ("information_requested",),

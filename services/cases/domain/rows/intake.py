@@ -43,7 +43,7 @@ def intake(guards: tuple[str, ...] = SUBMIT_GUARDS) -> tuple[Transition, ...]:
             "CaseAssigned",
             guards=("is_caseworker",),
         ),
-        assign_again("in_progress", "information_requested", "supplemented"),
+        reassign("in_progress", "information_requested", "supplemented"),
         withdraw(*OPEN),
         Transition(
             "expire",
@@ -57,7 +57,7 @@ def intake(guards: tuple[str, ...] = SUBMIT_GUARDS) -> tuple[Transition, ...]:
     )
 
 
-def assign_again(*sources: Status) -> Transition:
+def reassign(*sources: Status) -> Transition:
     """Build the transition that reassigns a case without changing its status."""
     return Transition(
         "assign", sources, None, "staff", "CaseAssigned", guards=("is_caseworker",), optional=True

@@ -59,8 +59,8 @@ completion.
 """
 TO_BE_BUILT: tuple[Status, ...] = (*APPROVED, "under_construction")
 """Statuses of an approved case whose work is not yet reported complete."""
-RESTING: tuple[Status, ...] = ("appealed", "closed")
+APPEALED_OR_CLOSED: tuple[Status, ...] = ("appealed", "closed")
 """Statuses in which any approval remains valid but the case calls for no further work."""
-IN_FORCE: tuple[Status, ...] = (*APPROVED, *BUILDING, *RESTING)
+IN_FORCE: tuple[Status, ...] = (*APPROVED, *BUILDING, *APPEALED_OR_CLOSED)
 """Statuses in which any approval, with its permit obligations, is in force."""
 DECIDED: tuple[Status, ...] = (*APPROVED, "refused", "dismissed")

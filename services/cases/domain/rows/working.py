@@ -5,10 +5,10 @@ from __future__ import annotations
 from dataclasses import replace
 
 from services.cases.domain.rows.row import (
+    APPEALED_OR_CLOSED,
     APPROVED,
     BUILDING,
     IN_FORCE,
-    RESTING,
     TO_BE_BUILT,
     Transition,
 )
@@ -35,7 +35,7 @@ WORKING: tuple[Transition, ...] = (
     ),
     Transition(
         "order_work",
-        RESTING,
+        APPEALED_OR_CLOSED,
         None,
         "firm",
         "OrderPlaced",

@@ -30,7 +30,7 @@ from services.cases.contract.types.drafts import (
 )
 from services.cases.contract.types.forms import CheckView
 from services.cases.deficiencies import letter
-from services.cases.domain.draft_history import form_before, form_on_page, group_by_sitting
+from services.cases.domain.draft_history import form_before, form_on_page, group_into_versions
 from services.cases.domain.merging import merge
 from services.cases.domain.submissions import without_files
 from services.cases.drafts.store import find_duplicates
@@ -54,7 +54,7 @@ def save_form(request: SaveForm, work: Work) -> CaseView:
     if request.title is not None:
         draft.row.title = request.title
     before = draft.type.attachments(draft.row.form)
-    stored = draft.type.outdated_as_typed(draft.row.written)
+    stored = draft.type.outdated_as_typed(draft.row.draft_values)
     draft.save({**stored, **request.values}, page=request.page)
     taken_out = before.keys() - draft.type.attachments(draft.row.form).keys()
     if taken_out:
@@ -70,7 +70,7 @@ def compare_draft(request: CompareDraft, work: Work) -> DraftComparison:
     """
     draft = _load_readable(work, request.case_id, "compare_draft")
     answers, unfinished = draft.type.read_draft(request.values)
-    mine, now = {**answers, **unfinished}, draft.row.written
+    mine, now = {**answers, **unfinished}, draft.row.draft_values
     since = drafts.list_changes(work.session, request.case_id, request.version)
     base, others = form_on_page(now, since, request.page)
     merged = merge(base, mine, now, draft.type.attachment_fields)
@@ -101,7 +101,9 @@ def list_draft_versions(request: ListDraftVersions, work: Work) -> DraftVersions
     """
     _load_readable(work, request.case_id, "list_draft_versions")
     changes = drafts.list_changes(work.session, request.case_id)
-    return DraftVersions(items=[_version(group) for group in reversed(group_by_sitting(changes))])
+    return DraftVersions(
+        items=[_version(group) for group in reversed(group_into_versions(changes))]
+    )
 
 
 def _version(group: list[DraftChange]) -> DraftVersion:
@@ -126,7 +128,7 @@ def restore_draft(request: RestoreDraft, work: Work) -> CaseView:
     if request.to not in {change.version for change in changes}:
         raise NoSuchVersion
     later = [change for change in changes if change.version > request.to]
-    form = form_before(draft.row.written, later)
+    form = form_before(draft.row.draft_values, later)
     removed = documents.list_removed(work.session, request.case_id)
     draft.save(
         without_files(draft.type.outdated_as_typed(form), removed, draft.type.attachment_fields)

@@ -15,11 +15,11 @@ from services.cases.catalogue.legacy_words import vocabulary
 from services.cases.contract.legacy_errors import LegacyRowNotFound
 from services.cases.contract.operations.legacy_cases import ListLegacyRows
 from services.cases.contract.types.parties import PersonRef
-from services.cases.domain.legacy_rows import Vocabulary, plain
+from services.cases.domain.legacy_rows import Vocabulary, normalise_word
 from services.cases.model import (
-    BringingOver,
     Case,
-    ExplainedWord,
+    LegacyImportJob,
+    LegacyValueMapping,
     StagedCase,
     ZoneArea,
 )
@@ -118,7 +118,9 @@ def lock_due(
     """
     due = StagedCase.state == state
     if state == "ready":
-        due &= StagedCase.utility.in_(select(BringingOver.utility).where(BringingOver.running))
+        due &= StagedCase.utility.in_(
+            select(LegacyImportJob.utility).where(LegacyImportJob.running)
+        )
     by_turn = (StagedCase.utility, StagedCase.line, StagedCase.number)
     utility = session.scalar(select(StagedCase.utility).where(due).order_by(*by_turn).limit(1))
     if utility is None:
@@ -158,7 +160,7 @@ def get_vocabulary(session: Session, utility: str, at: datetime) -> Vocabulary:
 
     If its zones cover exactly one municipality, that is the default for all its cases.
     """
-    rows = session.execute(select(ExplainedWord).filter_by(utility=utility)).scalars()
+    rows = session.execute(select(LegacyValueMapping).filter_by(utility=utility)).scalars()
     explained = {(row.column, row.written): row.means for row in rows}
     places = session.scalars(
         select(ZoneArea.kommunenr).where(ZoneArea.utility == utility).distinct().limit(2)
@@ -169,9 +171,9 @@ def get_vocabulary(session: Session, utility: str, at: datetime) -> Vocabulary:
 
 def explain(session: Session, utility: str, column: str, written: str, means: str) -> None:
     """Store the meaning of a legacy name and queue every row that uses it for validation."""
-    word = {"utility": utility, "column": column, "written": plain(written)}
+    word = {"utility": utility, "column": column, "written": normalise_word(written)}
     session.execute(
-        insert(ExplainedWord)
+        insert(LegacyValueMapping)
         .values(**word, means=means)
         .on_conflict_do_update(index_elements=list(word), set_={"means": means})
     )
@@ -250,23 +252,23 @@ def begin(session: Session, utility: str, by: PersonRef, at: datetime, *, go: bo
     """Start the import of ready rows, or pause it if `go` is false."""
     values = {"running": go, "begun_by": by, "begun_at": at}
     session.execute(
-        insert(BringingOver)
+        insert(LegacyImportJob)
         .values(utility=utility, **values)
         .on_conflict_do_update(index_elements=["utility"], set_=values if go else {"running": go})
     )
 
 
-def find_run(session: Session, utility: str) -> BringingOver | None:
+def find_run(session: Session, utility: str) -> LegacyImportJob | None:
     """Return whether the import is running and who started it, or None if it never was."""
-    return session.get(BringingOver, utility, populate_existing=True)
+    return session.get(LegacyImportJob, utility, populate_existing=True)
 
 
 def stop_finished(session: Session) -> None:
     """Mark the import as stopped at every utility that has no rows left to process."""
     left = select(StagedCase.utility).where(StagedCase.state.in_(["unread", "ready"])).distinct()
     session.execute(
-        update(BringingOver)
-        .where(BringingOver.running, BringingOver.utility.not_in(left))
+        update(LegacyImportJob)
+        .where(LegacyImportJob.running, LegacyImportJob.utility.not_in(left))
         .values(running=False)
     )
 

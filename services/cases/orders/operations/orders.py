@@ -311,7 +311,7 @@ def reopen_order(request: ReopenOrder, work: Work) -> OrderView:
 def _progress(request: OrderAction, work: Work, reason: str = "") -> OrderView:
     order = LockedOrder.load(work, request.order_id, seen=request.seen)
     order.apply(request.action, reason=reason)
-    left_off = order.row.status == "done" and order.water.is_forgotten
+    left_off = order.row.status == "done" and order.water.lacks_turn_on_order
     order.emit(OrderProgressed, reason=reason, turn_on_missing=left_off)
     return order.view()
 

@@ -8,7 +8,7 @@ import pytest
 
 from services.cases.catalogue.case_type import CaseType
 from services.cases.catalogue.files import read_types
-from services.cases.catalogue.form_check import broken
+from services.cases.catalogue.form_check import violated_rules
 from services.cases.contract.types.catalogue import FormRule
 from services.chassis import clock
 from tests.support.case_forms import complete
@@ -18,7 +18,7 @@ SAYS = {"nb": "Nei", "nn": "Nei", "en": "No"}
 
 
 def _broken(shown: dict[str, Any], **rule: Any) -> list[str]:
-    return [name for name, _ in broken([FormRule(says=SAYS, **rule)], shown)]
+    return [name for name, _ in violated_rules([FormRule(says=SAYS, **rule)], shown)]
 
 
 @pytest.mark.parametrize(

@@ -9,7 +9,7 @@ import pytest
 
 from services.cases.contract.types.enums import FreezeState
 from services.cases.domain.freezes import frozen_until, moved_due, state_at
-from services.cases.domain.guard_context import FirmHindrances
+from services.cases.domain.guard_context import FirmRestrictions
 from services.cases.domain.guards import GUARDS
 from services.chassis.clock import OSLO
 from services.chassis.norway import end_of_day
@@ -75,8 +75,8 @@ def test_a_weekend_that_loses_or_gains_an_hour(starts: date, ends: date, hours: 
 def test_what_is_urgent_goes_through_everything() -> None:
     now = open_context("decision", "draft", "firm")
     until = NOW + timedelta(days=1)
-    hindrances = FirmHindrances(frozen_until={"new_cases": until, "supplements": until})
-    frozen = replace(now, hindrances=hindrances)
+    restrictions = FirmRestrictions(frozen_until={"new_cases": until, "supplements": until})
+    frozen = replace(now, restrictions=restrictions)
     for guard in ("new_cases_open", "supplements_open"):
         refusal = GUARDS[guard].refusal(frozen)
         assert refusal is not None

@@ -7,7 +7,7 @@ from datetime import UTC, datetime, timedelta
 
 import pytest
 
-from services.cases.domain.draft_history import group_by_sitting
+from services.cases.domain.draft_history import group_into_versions
 
 NOON = datetime(2026, 3, 2, 12, tzinfo=UTC)
 
@@ -28,4 +28,4 @@ class Save:
 )
 def test_a_pause_or_a_colleague_begins_another(by_id: str, minutes: int, versions: int) -> None:
     saves = [Save("nora", NOON), Save(by_id, NOON + timedelta(minutes=minutes))]
-    assert len(group_by_sitting(saves)) == versions
+    assert len(group_into_versions(saves)) == versions

@@ -10,7 +10,7 @@ from gateway.ui.form_fields import answers_from_other_steps, shown_fields
 from gateway.ui.rendering import environment
 from services.cases.catalogue.case_type import CaseType
 from services.cases.catalogue.files import read_types
-from services.cases.catalogue.form_check import holds
+from services.cases.catalogue.form_check import condition_holds
 from services.chassis import clock
 from services.chassis.i18n import LANGUAGES, Language
 from tests.support.case_forms import Choose, complete, first
@@ -71,7 +71,9 @@ def test_a_step_gives_its_script_enough_to_agree_with_the_server(
         in_the_page = {**answers_from_other_steps(step, values), **own}
         for field in step.fields:
             for condition in (field.shown_when, field.required_when):
-                assert holds(condition, in_the_page) == holds(condition, values), field.name
+                assert condition_holds(condition, in_the_page) == condition_holds(
+                    condition, values
+                ), field.name
 
 
 def test_the_kind_of_work_decides_what_is_asked_of_the_parties() -> None:

@@ -17,7 +17,7 @@ from services.cases.domain.documentation import list_items
 from services.cases.domain.guard_context import GuardContext
 from services.cases.domain.inspections import needs_reinspection
 from services.cases.domain.order_moves import ABANDONED
-from services.cases.domain.rows.row import APPEALED_OR_CLOSED, APPROVED, BUILDING
+from services.cases.domain.transitions.base import APPEALED_OR_CLOSED, APPROVED, BUILDING
 from services.cases.domain.water import Water
 from services.cases.model import Case, Duty, WorkOrder
 from services.cases.store import completion, duties, orders

@@ -19,7 +19,7 @@ from services.cases.domain import lifecycle
 from services.cases.domain.deadlines import draft_expires_at
 from services.cases.domain.guard_context import FirmRestrictions, GuardContext
 from services.cases.domain.references import can_be_referred_to
-from services.cases.domain.rows.row import IN_FORCE
+from services.cases.domain.transitions.base import IN_FORCE
 from services.cases.model import Case
 from services.cases.store import (
     access,

@@ -18,7 +18,7 @@ from services.cases.contract.party_errors import NotYourPart
 from services.cases.domain import lifecycle
 from services.cases.domain.deadlines import interim_due
 from services.cases.domain.roles import FIRM_WRITERS, ensure_role
-from services.cases.domain.rows.row import IN_FORCE, TO_BE_BUILT, Transition
+from services.cases.domain.transitions.base import IN_FORCE, TO_BE_BUILT, Transition
 from services.cases.model import CaseHistory
 from services.cases.store import (
     access,

@@ -11,7 +11,7 @@ from services.cases.contract.types.duties import DutyTerms
 from services.cases.contract.types.enums import Status
 from services.cases.domain.deadlines import local_day
 from services.cases.domain.duties import begins, due_at, first_day, remind_at
-from services.cases.domain.rows.row import IN_FORCE
+from services.cases.domain.transitions.base import IN_FORCE
 from services.cases.model import Duty
 from services.chassis.ids import new_id
 from services.chassis.norway import add_months

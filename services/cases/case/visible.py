@@ -24,7 +24,7 @@ from services.cases.contract.types.parties import CaseLink, PartyView, ZoneView
 from services.cases.contract.types.publishing import NewerVersion
 from services.cases.domain import lifecycle
 from services.cases.domain.inspections import needs_reinspection
-from services.cases.domain.rows.row import IN_FORCE
+from services.cases.domain.transitions.base import IN_FORCE
 from services.cases.domain.water import Water
 from services.cases.model import Absence, Case, WorkOrder, Zone
 from services.cases.store import (

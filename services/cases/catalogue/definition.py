@@ -12,7 +12,7 @@ from services.cases.contract.types.catalogue import FieldView, FormRule, StepVie
 from services.cases.contract.types.completion import WorkTerms
 from services.cases.contract.types.enums import CaseClass, Texts, Topic
 from services.cases.domain.deadlines import DeadlineRule
-from services.cases.domain.rows.row import LifecycleName
+from services.cases.domain.transitions.base import LifecycleName
 from services.chassis.messages import Message
 
 TradeCode = Annotated[str, Field(pattern=r"^[a-z][a-z0-9_]{1,39}$")]

@@ -8,7 +8,7 @@ from __future__ import annotations
 import sys
 
 from services.cases.domain.lifecycle import LIFECYCLES
-from services.cases.domain.rows.row import LifecycleName, Transition
+from services.cases.domain.transitions.base import LifecycleName, Transition
 
 ABOUT: dict[LifecycleName, str] = {
     "decision": "Applications.",

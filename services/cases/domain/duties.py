@@ -7,7 +7,7 @@ from datetime import date, datetime
 from services.cases.contract.types.duties import DutyTerms
 from services.cases.contract.types.enums import Status
 from services.cases.domain.deadlines import remind_from
-from services.cases.domain.rows.row import APPROVED, BUILDING
+from services.cases.domain.transitions.base import APPROVED, BUILDING
 from services.chassis.norway import (
     LAST_DAY,
     add_months,

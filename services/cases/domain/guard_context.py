@@ -9,7 +9,7 @@ from datetime import datetime
 from services.cases.contract.types.enums import AppealState, Status, Switch
 from services.cases.contract.types.forms import FieldProblem
 from services.cases.contract.types.parties import Standing
-from services.cases.domain.rows.row import LifecycleName
+from services.cases.domain.transitions.base import LifecycleName
 from services.chassis.messages import Actor
 
 

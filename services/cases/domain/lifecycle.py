@@ -9,13 +9,26 @@ from services.cases.contract.types.actions import ActionView
 from services.cases.contract.types.enums import Status, WaitingOn
 from services.cases.domain.guard_context import GuardContext
 from services.cases.domain.guards import first_failing_guard
-from services.cases.domain.rows.appealing import APPEAL_AS_CASE, APPEAL_ON_CASE
-from services.cases.domain.rows.deciding import DECISION, STATEMENT, delay_transitions
-from services.cases.domain.rows.deficiency import DEFICIENCY
-from services.cases.domain.rows.ending import CLOSE_BUILT, LAPSING, close, reopen, undo_closing
-from services.cases.domain.rows.intake import APPEAL_GUARDS, intake, reassign, withdraw
-from services.cases.domain.rows.row import BUILDING, DECIDED, HANDLED, By, LifecycleName, Transition
-from services.cases.domain.rows.working import ACCEPTING, DUTIES, WORKING
+from services.cases.domain.transitions.appealing import APPEAL_AS_CASE, APPEAL_ON_CASE
+from services.cases.domain.transitions.base import (
+    BUILDING,
+    DECIDED,
+    HANDLED,
+    By,
+    LifecycleName,
+    Transition,
+)
+from services.cases.domain.transitions.deciding import DECISION, STATEMENT, delay_transitions
+from services.cases.domain.transitions.deficiency import DEFICIENCY
+from services.cases.domain.transitions.ending import (
+    CLOSE_BUILT,
+    LAPSING,
+    close,
+    reopen,
+    undo_closing,
+)
+from services.cases.domain.transitions.intake import APPEAL_GUARDS, intake, reassign, withdraw
+from services.cases.domain.transitions.working import ACCEPTING, DUTIES, WORKING
 
 _CLOSED_OR_WITHDRAWN: tuple[Status, ...] = ("closed", "closed_unanswered", "withdrawn")
 _ANSWERED: tuple[Transition, ...] = (

@@ -5,9 +5,9 @@ them.
 from __future__ import annotations
 
 from services.cases.contract.types.enums import Referable, Status
-from services.cases.domain.rows import row
+from services.cases.domain.transitions import base
 
-APPROVED: frozenset[Status] = frozenset({*row.APPROVED, *row.BUILDING})
+APPROVED: frozenset[Status] = frozenset({*base.APPROVED, *base.BUILDING})
 """Statuses of an approved case whose work the utility has not yet accepted."""
 HANDLED: frozenset[Status] = frozenset(
     {

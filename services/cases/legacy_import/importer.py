@@ -21,8 +21,8 @@ from services.cases.contract.types.parties import FirmRef, PartyRight, PartyRole
 from services.cases.domain import lifecycle
 from services.cases.domain.deadlines import local_day
 from services.cases.domain.legacy_rows import LegacyCase, Vocabulary, read_row
-from services.cases.domain.rows.row import DECIDED
 from services.cases.domain.statuses import ENDED
+from services.cases.domain.transitions.base import DECIDED
 from services.cases.legacy_import.store import firms, imports
 from services.cases.model import AwaitedParty, Case, CaseHistory, CaseParty, KnownFirm, StagedCase
 from services.cases.store import case_types, cases, clocks, identity, parties, zones

@@ -14,7 +14,7 @@ from services.cases.contract.types.decisions import DecisionView, ProposalView
 from services.cases.contract.types.drafts import CaseRef, Edited, Origin
 from services.cases.contract.types.enums import CaseClass, Status, Texts, WaitingOn
 from services.cases.contract.types.parties import FirmRef, PartyRight, PersonRef
-from services.cases.domain.rows.row import LifecycleName
+from services.cases.domain.transitions.base import LifecycleName
 from services.cases.model.base import Base, Json
 from services.cases.model.case_indexes import INDEXES, NOT_DUE, PIECES, SEARCH, SEARCH_TEXT
 from services.cases.model.read_models import current_firm, current_name

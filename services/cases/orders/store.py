@@ -8,7 +8,7 @@ from datetime import date
 from sqlalchemy import Text, and_, literal_column, or_, select
 from sqlalchemy.orm import load_only
 
-from services.cases.domain.rows.row import BUILDING
+from services.cases.domain.transitions.base import BUILDING
 from services.cases.model import Case, Duty
 from services.cases.model.case_indexes import PLANNED_START, TO_BE_BUILT
 from services.cases.store import search

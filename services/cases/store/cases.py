@@ -14,7 +14,7 @@ from services.cases.contract.errors import CaseNotFound
 from services.cases.contract.types.enums import Status
 from services.cases.contract.types.parties import CaseLink
 from services.cases.domain.deadlines import local_day
-from services.cases.domain.rows.row import APPEALED_OR_CLOSED
+from services.cases.domain.transitions.base import APPEALED_OR_CLOSED
 from services.cases.model import Case, CaseHistory
 from services.cases.store.access import Side, side_of, visible, visible_to
 from services.chassis.db.planned import PLANNED

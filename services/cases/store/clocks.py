@@ -15,7 +15,7 @@ from services.cases.domain.deadlines import (
     added_until,
     expected_by,
 )
-from services.cases.domain.rows.row import Clock
+from services.cases.domain.transitions.base import Clock
 from services.cases.model import Case, CaseExtension, ClockInterval
 from services.chassis.db.work import Work
 

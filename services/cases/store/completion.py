@@ -12,7 +12,7 @@ from services.cases.contract.operations.completion import (
     ListOwedDocumentation,
     ListUncheckedDocumentation,
 )
-from services.cases.domain.rows.row import APPROVED, BUILDING
+from services.cases.domain.transitions.base import APPROVED, BUILDING
 from services.cases.model import Case, DeliveredItem
 from services.cases.model.case_indexes import OWING
 from services.cases.store.access import visible

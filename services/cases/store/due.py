@@ -16,7 +16,7 @@ from services.cases.domain.deadlines import (
     lapse_warnings,
 )
 from services.cases.domain.lifecycle import statuses_waiting_on
-from services.cases.domain.rows.row import APPROVED
+from services.cases.domain.transitions.base import APPROVED
 from services.cases.model import Case, CaseDocument, Duty, Letter, WorkOrder
 from services.cases.model.case_indexes import OWING
 

@@ -62,7 +62,7 @@ from services.cases.contract.types.completion import ReturnedItem
 from services.cases.contract.types.deficiencies import Answer, MissingItem
 from services.cases.contract.types.orders import OrderDetails
 from services.cases.domain.lifecycle import LIFECYCLES, statuses, terminal
-from services.cases.domain.rows.row import LifecycleName
+from services.cases.domain.transitions.base import LifecycleName
 from services.chassis import clock
 from services.chassis.db import audit
 from services.chassis.db.transaction import begin

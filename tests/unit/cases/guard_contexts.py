@@ -9,7 +9,7 @@ from typing import Any
 from services.cases.contract.types.enums import AppealState, Status
 from services.cases.contract.types.forms import FieldProblem
 from services.cases.domain.guard_context import FirmRestrictions, GuardContext
-from services.cases.domain.rows.row import By, LifecycleName, Transition
+from services.cases.domain.transitions.base import By, LifecycleName, Transition
 from services.chassis.messages import Actor
 
 NOW = datetime(2026, 3, 2, 12, tzinfo=UTC)

@@ -47,7 +47,7 @@ from services.cases.contract.types.parties import CaseLink, PersonRef
 from services.cases.domain.deadlines import answer_within, local_day, remind_from
 from services.cases.domain.documentation import documentation_due, ensure_day_of_work
 from services.cases.domain.inspections import needs_reinspection
-from services.cases.domain.rows.row import TO_BE_BUILT
+from services.cases.domain.transitions.base import TO_BE_BUILT
 from services.cases.model import DeliveredItem
 from services.cases.orders.locked_order import LockedOrder
 from services.cases.store import completion, documents, freezes, orders

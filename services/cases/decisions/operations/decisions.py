@@ -27,7 +27,7 @@ from services.cases.contract.types.decisions import DecisionView, ProposalView, 
 from services.cases.contract.types.parties import PersonRef
 from services.cases.decisions.rules import ensure_conditions_fit
 from services.cases.domain.deadlines import appeal_until, lapses_at
-from services.cases.domain.rows.row import APPROVED
+from services.cases.domain.transitions.base import APPROVED
 from services.cases.store import absences
 from services.chassis.db.work import Work
 

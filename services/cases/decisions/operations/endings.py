@@ -19,8 +19,8 @@ from services.cases.domain.deadlines import FAR_AHEAD, lapses_at, local_day
 from services.cases.domain.documentation import ensure_day_of_work
 from services.cases.domain.inspections import needs_reinspection
 from services.cases.domain.order_moves import HOLDS_A_CREW
-from services.cases.domain.rows.ending import ANSWERED
-from services.cases.domain.rows.row import APPROVED
+from services.cases.domain.transitions.base import APPROVED
+from services.cases.domain.transitions.ending import ANSWERED
 from services.cases.domain.water import Water
 from services.cases.orders.locked_order import LockedOrder
 from services.cases.store import cases, clocks, orders

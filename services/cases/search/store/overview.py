@@ -11,7 +11,7 @@ from sqlalchemy.dialects.postgresql import insert
 from services.cases.contract.operations.reading import ListCases
 from services.cases.contract.types.enums import Status
 from services.cases.domain import lifecycle
-from services.cases.domain.rows.row import TO_BE_BUILT
+from services.cases.domain.transitions.base import TO_BE_BUILT
 from services.cases.model import Case, CaseParty, CaseSeen
 from services.cases.store import parties, search
 from services.cases.store.access import in_list

@@ -18,7 +18,7 @@ from services.cases.domain import lifecycle
 from services.cases.domain.diagram import document
 from services.cases.domain.guards import GUARDS
 from services.cases.domain.lifecycle import LIFECYCLES
-from services.cases.domain.rows.row import LifecycleName, Transition
+from services.cases.domain.transitions.base import LifecycleName, Transition
 from services.chassis.messages import Refusal
 from services.chassis.messages.contracts import declared_in
 from tests.unit.cases.guard_contexts import ACTORS, closed, open_context, open_for

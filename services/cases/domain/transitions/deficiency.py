@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from services.cases.contract.types.enums import Status
-from services.cases.domain.rows.row import HANDLED, Clock, Transition
+from services.cases.domain.transitions.base import HANDLED, Clock, Transition
 
 
 def _request(outcome: str, clock: Clock) -> Transition:

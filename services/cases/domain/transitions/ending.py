@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import replace
 
 from services.cases.contract.types.enums import Status
-from services.cases.domain.rows.row import APPROVED, BUILDING, DECIDED, Transition
+from services.cases.domain.transitions.base import APPROVED, BUILDING, DECIDED, Transition
 
 
 def close(*sources: Status) -> Transition:

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from dataclasses import replace
 
-from services.cases.domain.rows.row import (
+from services.cases.domain.transitions.base import (
     APPEALED_OR_CLOSED,
     APPROVED,
     BUILDING,

@@ -3,9 +3,9 @@
 from __future__ import annotations
 
 from services.cases.contract.types.enums import Status
-from services.cases.domain.rows.deficiency import reject_document, supplement_unrequested
-from services.cases.domain.rows.intake import reassign, withdraw
-from services.cases.domain.rows.row import BUILDING, DECIDED, HANDLED, Transition
+from services.cases.domain.transitions.base import BUILDING, DECIDED, HANDLED, Transition
+from services.cases.domain.transitions.deficiency import reject_document, supplement_unrequested
+from services.cases.domain.transitions.intake import reassign, withdraw
 
 
 def delay_transitions(*sources: Status) -> tuple[Transition, ...]:

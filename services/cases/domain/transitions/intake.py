@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from services.cases.contract.types.enums import Status
-from services.cases.domain.rows.row import Transition
+from services.cases.domain.transitions.base import Transition
 
 OPEN: tuple[Status, ...] = (
     "draft",

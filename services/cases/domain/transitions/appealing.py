@@ -7,7 +7,7 @@ decision or forward the appeal. A late appeal may be admitted.
 from __future__ import annotations
 
 from services.cases.contract.types.enums import Status
-from services.cases.domain.rows.row import BUILDING, DECIDED, By, Clock, Transition
+from services.cases.domain.transitions.base import BUILDING, DECIDED, By, Clock, Transition
 
 APPEALABLE: tuple[Status, ...] = (*DECIDED, *BUILDING, "closed")
 """Statuses from which a decision can be appealed; the appeal period may run during the work and

@@ -1,1 +1,1 @@
-"""Shared infrastructure: knows no service, no case and no firm."""
+"""Infrastructure shared by all services. It imports no service and has no domain logic."""

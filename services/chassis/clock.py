@@ -1,4 +1,4 @@
-"""The only clock: every other module asks here what time it is."""
+"""The single source of the current time; no other module reads the system clock."""
 
 from __future__ import annotations
 
@@ -9,7 +9,7 @@ from datetime import UTC, date, datetime, timedelta
 from zoneinfo import ZoneInfo
 
 OSLO = ZoneInfo("Europe/Oslo")
-"""Where the utility works; instants are kept in UTC and shown here."""
+"""The utilities' time zone. Times are stored in UTC and displayed in this zone."""
 
 
 class ClockOffsetRefused(RuntimeError):
@@ -17,20 +17,20 @@ class ClockOffsetRefused(RuntimeError):
 
 
 def now() -> datetime:
-    """The present instant, aware, in UTC; moved by CLOCK_OFFSET in the sandbox only.
+    """Return the current time in UTC (timezone-aware), shifted by CLOCK_OFFSET in the sandbox.
 
-    Raises `ClockOffsetRefused` when an offset is set with any other ENVIRONMENT.
+    Raises `ClockOffsetRefused` if an offset is set in any other ENVIRONMENT.
     """
     return datetime.now(UTC) + _offset()
 
 
 def today() -> date:
-    """The date on the wall in Oslo."""
+    """Return the current date in Oslo."""
     return now().astimezone(OSLO).date()
 
 
 def monotonic() -> float:
-    """Seconds from an arbitrary start, for measuring waits; never moved by an offset."""
+    """Return monotonic seconds for measuring durations; CLOCK_OFFSET does not affect it."""
     return time.monotonic()
 
 

@@ -1,6 +1,6 @@
-"""Named kill points for the proofs: the process dies exactly there, once.
+"""Fault injection for crash tests: named points at which the process kills itself once.
 
-Honoured only with sandbox settings; in production the call is a comparison with an empty string.
+Active only in the sandbox; in production a fault point is just a string comparison.
 """
 
 import os
@@ -11,9 +11,9 @@ from services.chassis.settings import settings
 
 
 def point(name: str) -> None:
-    """Die here (SIGKILL) when the sandbox asks for it in `FAULT_POINT=name:flag_file`.
+    """Kill the process with SIGKILL if the sandbox setting is `FAULT_POINT=name:flag_file`.
 
-    The flag file is removed first, so the restarted process passes the same point alive.
+    The flag file is removed first, so the restarted process survives the same point.
     """
     wanted, _, flag = settings().fault_point.partition(":")
     if wanted != name or settings().environment != "sandbox":

@@ -1,12 +1,11 @@
-"""Keeps Python's collector of cycles away from what a process holds for all its life."""
+"""Exclusion of long-lived objects from Python's cyclic garbage collector."""
 
 import gc
 
 
 def freeze_what_is_loaded() -> None:
-    """Call it when the process has started.
+    """Exclude all existing objects from garbage collection; call this after start-up.
 
-    Going through all modules, models and routes stops a process for a fifth of a second, and frees
-    nothing.
+    Scanning every module, model and route pauses the process for 0.2 s and frees nothing.
     """
     gc.freeze()

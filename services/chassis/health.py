@@ -1,4 +1,4 @@
-"""Liveness, readiness and metrics of a process, over plain HTTP, on no portal's address."""
+"""The liveness, readiness and metrics endpoints of a process, on a separate plain HTTP port."""
 
 from __future__ import annotations
 
@@ -13,18 +13,18 @@ from prometheus_client import CONTENT_TYPE_LATEST, generate_latest
 from services.chassis.settings import settings
 
 REST_SECONDS = 60.0
-"""How often the server looks whether it is to end, which it never is; requests wake it."""
+"""Shutdown poll interval of the server; long because it never shuts down and requests wake it."""
 Check = Callable[[], None]
-"""Raises when its part is not ready."""
+"""A readiness check, which raises an exception if its component is not ready."""
 
 
 class _Quiet(WSGIRequestHandler):
     def log_message(self, format: str, *args: object) -> None:
-        """Probes are not worth a log line."""
+        """Suppress the access log, which would only show probes."""
 
 
 def readiness(checks: Mapping[str, Check]) -> dict[str, str]:
-    """Each part by name: `ok`, or the kind of its failure."""
+    """Run the checks and return, by name, `ok` or the name of the exception raised."""
     parts = {}
     for name, check in checks.items():
         try:
@@ -36,7 +36,7 @@ def readiness(checks: Mapping[str, Check]) -> dict[str, str]:
 
 
 def serve(port: int, checks: Mapping[str, Check]) -> WSGIServer | None:
-    """Answer `/healthz`, `/readyz` and `/metrics` in a thread; port 0 serves nothing."""
+    """Serve `/healthz`, `/readyz` and `/metrics` in a thread; port 0 disables the server."""
     if not port:
         return None
 

@@ -1,4 +1,4 @@
-"""What every service answers in the same way; each contract subclasses the requests."""
+"""Operations common to all services; each service's contract subclasses their requests."""
 
 from __future__ import annotations
 
@@ -22,22 +22,22 @@ from services.chassis.messages.trail import ListActivityRequest, ListTrailReques
 
 
 def canary(request: CanaryRequest, work: Work) -> CanaryReply:
-    """Shows that the service consumes and answers; nothing is looked up."""
+    """Reply without any query, to prove that the service consumes and answers RPC calls."""
     del work
     return CanaryReply(service=request.served_by())
 
 
 def list_parked(request: ListParkedRequest, work: Work) -> ParkedEvents:
-    """Events no attempt could handle, newest first. Raises RoleMissing."""
+    """List the events that failed every attempt, newest first. Raises RoleMissing."""
     del request
     _ensure_role(work, "administrator")
     return parked_events.list_of(work.session, work.actor.utility)
 
 
 def replay_parked(request: ReplayParkedRequest, work: Work) -> Nothing:
-    """Give a parked event one more round of attempts; the trail says who did.
+    """Retry a parked event, and record who requested it in the audit log.
 
-    Raises RoleMissing, and NoSuchParkedEvent for the second of two.
+    Raises RoleMissing, and NoSuchParkedEvent if it was already replayed.
     """
     _ensure_role(work, "administrator")
     parked_events.replay(work.session, request.event_id, work.actor.utility, work.now)
@@ -47,22 +47,22 @@ def replay_parked(request: ReplayParkedRequest, work: Work) -> Nothing:
 
 @dataclass(frozen=True)
 class Records:
-    """What a service stores of people, and its part of the audit trail.
+    """A service's personal data export and audit log operations.
 
-    Identity is asked first for either, and records that somebody took it out or looked.
+    The identity service is always called first, and audits the export or the read.
     """
 
     sections: Sequence[own_data.Section]
     chain_names: trail.Names
     conditions: tuple[ColumnElement[bool], ...] = ()
-    """Which entries of the trail the utility's staff may read."""
+    """SQL conditions for the audit entries that the utility's staff may read."""
 
     def export_mine(self, request: ExportMineRequest, work: Work) -> OwnEntries:
-        """What the service stores of the caller."""
+        """Return a page of the personal data that the service stores about the caller."""
         return own_data.page(work.session, work.actor, self.sections, request)
 
     def list_activity(self, request: ListActivityRequest, work: Work) -> TrailPage:
-        """What the caller has done in the service, newest first."""
+        """List the caller's own actions in this service, newest first."""
         return trail.list_activity(work.session, work.actor, request, self.chain_names)
 
     def list_deeds(self, request: ListActivityRequest, work: Work) -> TrailPage:
@@ -70,7 +70,7 @@ class Records:
         return self.list_activity(request, work)
 
     def list_trail(self, request: ListTrailRequest, work: Work) -> TrailPage:
-        """The utility's part of the trail, newest first. Raises RoleMissing."""
+        """List the utility's audit log in this service, newest first. Raises RoleMissing."""
         _ensure_role(work, "administrator", "auditor")
         return trail.page(
             work.session, work.actor.utility, request, self.chain_names, *self.conditions

@@ -1,4 +1,4 @@
-"""Identifiers that sort by age, and secrets that cannot be guessed."""
+"""Generation of time-ordered ids and random secrets."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ _MICROSECOND = timedelta(microseconds=1)
 
 
 class _Ticks:
-    """Ticks of 1/4096 ms since 1970, never the same twice in a process and never going back."""
+    """A strictly increasing per-process clock, in ticks of 1/4096 ms since 1970."""
 
     def __init__(self) -> None:
         self._lock = Lock()
@@ -31,10 +31,10 @@ _ticks = _Ticks()
 
 
 def new_id() -> str:
-    """32 lower-case hex digits, opaque to readers; later ones from one process sort after.
+    """Return an opaque id of 32 lower-case hex digits; ids from one process sort by creation.
 
-    A UUID version 7 (RFC 9562, 6.2 method 3: the sub-millisecond part follows the time) with 62
-    random bits, so ids of different processes do not collide and sort by age within clock skew.
+    It is a UUID version 7 (RFC 9562, 6.2, method 3: sub-millisecond precision) with 62 random bits,
+    so ids from different processes do not collide and sort by age within clock skew.
     """
     ticks = _ticks.next()
     value = (ticks >> 12) << 80 | 0x7 << 76 | (ticks & 0xFFF) << 64
@@ -43,9 +43,9 @@ def new_id() -> str:
 
 
 def secret(bytes: int = 32) -> str:
-    """A URL-safe secret of that many random bytes.
+    """Return a URL-safe secret made from `bytes` random bytes.
 
-    Raises ValueError below 16 bytes (128 bits, the least a session or link may have).
+    Raises ValueError below 16 bytes (128 bits), the minimum for a session or link token.
     """
     if bytes < 16:
         raise ValueError("a secret has at least 16 bytes")

@@ -1,4 +1,6 @@
-"""Keyed hashes of secrets at rest: a leaked table alone cannot be guessed against."""
+"""Keyed hashes for stored secrets, so that a leaked table cannot be brute-forced without the
+key.
+"""
 
 import hashlib
 import hmac
@@ -7,12 +9,12 @@ from services.chassis.settings import settings
 
 
 def keyed_hash(purpose: str, value: str) -> str:
-    """HMAC-SHA-256 with the process's key, bound to a purpose; 64 hex digits."""
+    """Return the hex HMAC-SHA-256 of a value under the process's key, bound to `purpose`."""
     return hmac.new(
         settings().hash_key.encode(), f"{purpose}\0{value}".encode(), hashlib.sha256
     ).hexdigest()
 
 
 def same(one: str, other: str) -> bool:
-    """Compare without telling how much was right."""
+    """Compare two strings in constant time."""
     return hmac.compare_digest(one, other)

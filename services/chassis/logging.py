@@ -1,4 +1,4 @@
-"""Structured logs: one line an event, with the request id that runs through everything."""
+"""Structured logging: one line per event, tagged with the trace id of the request."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ from services.chassis.settings import settings
 
 
 def set_up(process: str) -> None:
-    """Route structlog and the standard library to one line format on standard output."""
+    """Configure structlog and the standard library to log in one format to standard output."""
     shared: list[Any] = [
         structlog.contextvars.merge_contextvars,
         structlog.processors.add_log_level,
@@ -45,18 +45,18 @@ def set_up(process: str) -> None:
         logging.getLogger(noisy).setLevel(logging.WARNING)
     # pika's warning about a returned message quotes the start of its body
     logging.getLogger("pika.adapters.blocking_connection").setLevel(logging.ERROR)
-    # pika tells each lost connection seven times over; whoever uses it tells it once.
+    # pika logs each lost connection seven times; its callers log it once instead.
     logging.getLogger("pika").setLevel(logging.CRITICAL)
     structlog.contextvars.bind_contextvars(process=process)
 
 
 def logger(name: str) -> Any:
-    """A logger; call it with an event name and facts, never with a person's input."""
+    """Return a structured logger. Log an event name and fields, never user input."""
     return structlog.get_logger(name)
 
 
 @contextmanager
 def traced(trace: str, **facts: Any) -> Iterator[None]:
-    """Bind the request id (and facts) to every line logged inside."""
+    """Add the trace id and `facts` to every line logged inside the block."""
     with structlog.contextvars.bound_contextvars(trace=trace, **facts):
         yield

@@ -1,4 +1,4 @@
-"""The numbers every process tells Prometheus."""
+"""Prometheus metrics common to all processes."""
 
 from prometheus_client import Counter, Gauge, Histogram
 

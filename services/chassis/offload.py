@@ -1,6 +1,6 @@
-"""Work that would hold the event loop (password hashing) runs outside it, two at a time.
+"""Run CPU-heavy work, such as password hashing, off the event loop, two tasks at a time.
 
-It yields the processor to whatever takes a moment only: a flood of logins holds up no other work.
+The threads have low priority, so a flood of logins does not delay other work.
 """
 
 from __future__ import annotations
@@ -25,13 +25,13 @@ _slots: Any = None
 
 
 def use(runner: Callable[..., Any], slots: Any = None) -> None:
-    """Set how work leaves the event loop; the transport does this at start."""
+    """Set the thread runner and its semaphore; the transport calls this at start-up."""
     global _run, _slots
     _run, _slots = runner, slots
 
 
 def outside(function: Callable[P, T], /, *args: P.args, **kwargs: P.kwargs) -> T:
-    """Run it outside the loop. Raises Busy when 50 already wait."""
+    """Call a function off the event loop. Raises Busy if 50 calls are already pending."""
     global _waiting, _slots  # noqa: PLW0603 - counts the queue of this process
     if _slots is None:
         _slots = threading.Semaphore(AT_ONCE)
@@ -49,6 +49,6 @@ def outside(function: Callable[P, T], /, *args: P.args, **kwargs: P.kwargs) -> T
 
 
 def _yielding(function: Callable[P, T], /, *args: P.args, **kwargs: P.kwargs) -> T:
-    """Lower the priority of this thread, which runs nothing else (Linux: 0 is the thread)."""
+    """Call a function at low priority. On Linux, pid 0 affects only the calling thread."""
     os.setpriority(os.PRIO_PROCESS, 0, NICENESS)
     return function(*args, **kwargs)

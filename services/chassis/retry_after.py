@@ -1,4 +1,4 @@
-"""How long to leave a web service alone after a failed request."""
+"""Backoff after a failed request to an external web service."""
 
 from __future__ import annotations
 

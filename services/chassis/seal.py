@@ -1,4 +1,4 @@
-"""Secrets in events are sealed to notify's public key (X25519 sealed box)."""
+"""Encryption of secrets in events with the notify service's public key (X25519 sealed box)."""
 
 from __future__ import annotations
 
@@ -12,13 +12,15 @@ from services.chassis.settings import settings
 
 
 def seal(secret: str) -> str:
-    """Only notify can read the result; safe in an outbox, an inbox and a dead letter."""
+    """Encrypt a secret so that only notify can read it; safe in outboxes, inboxes and dead
+    letters.
+    """
     key = PublicKey(Path(settings().seal_public_key).read_bytes().strip(), Base64Encoder)
     return SealedBox(key).encrypt(secret.encode(), Base64Encoder).decode()
 
 
 def unseal(sealed: str, private_key_file: str) -> str:
-    """Open it at the moment of sending. Raises ValueError when it was not sealed to this key."""
+    """Decrypt a sealed secret just before sending. Raises ValueError if the key does not match."""
     key = PrivateKey(Path(private_key_file).read_bytes().strip(), Base64Encoder)
     try:
         return SealedBox(key).decrypt(sealed.encode(), Base64Encoder).decode()

@@ -8,11 +8,11 @@ from typing import Literal
 from pydantic_settings import BaseSettings, SettingsConfigDict
 
 KEEPALIVES = {"keepalives_idle": 5, "keepalives_interval": 2, "keepalives_count": 3}
-"""Of connections to the database: a server that vanished is noticed within seconds."""
+"""TCP keepalive options for database connections, which detect a dead server within seconds."""
 
 
 class ProcessSettings(BaseSettings):
-    """One process: its broker user, its database role, its keys.
+    """The settings of one process: its broker user, database role and keys.
 
     A process gets only the secrets it needs, so most are empty in most processes.
     """
@@ -55,5 +55,5 @@ class ProcessSettings(BaseSettings):
 
 @lru_cache(maxsize=1)
 def settings() -> ProcessSettings:
-    """The settings of this process, read once."""
+    """Return this process's settings, which are read once."""
     return ProcessSettings()

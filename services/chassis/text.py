@@ -22,9 +22,9 @@ _LINE_BREAK = re.compile(r"\r\n|[\n\v\f\r\x1c-\x1e\x85\u2028\u2029]")
 _BLANK = re.compile(r"[\u034f\u115f\u1160\u2065\u3164\uffa0\ufdd0-\ufdef\ufff0-\ufffc]")
 """Invisible characters and noncharacters that are not in one of the `_INVISIBLE` categories."""
 _INVISIBLE = frozenset({"Cc", "Cf", "Co", "Cs"})
-"""Not `Cn`: a character that is newer than Python's Unicode tables is usually an emoji."""
+"""Invisible Unicode categories. `Cn` is excluded: unassigned characters are usually new emoji."""
 _REPLACED = str.maketrans({"\t": " ", "\uf0a7": "•", "\uf0b7": "•"})
-"""Word puts its list bullets on the clipboard as private-use characters."""
+"""Replacements for tabs, and for the private-use characters that Word pastes as list bullets."""
 
 
 def clean_line(text: str) -> str:

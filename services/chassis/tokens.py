@@ -1,7 +1,8 @@
-"""Service tokens: identity signs who calls, every service verifies it offline.
+"""Service tokens: JWTs that identity signs for a caller and every service verifies offline.
 
-Ed25519 (`EdDSA`), five minutes, typed `service+jwt`, one audience per portal. Keys are a JWK set in
-a file; two may live side by side while one replaces the other. The token never leaves the gateway.
+They use Ed25519 (`EdDSA`), last five minutes, have type `service+jwt` and one audience per portal.
+Keys are a JWK set in a file, which may hold two during rotation. The gateway never exposes a token
+to clients.
 """
 
 from __future__ import annotations
@@ -29,7 +30,7 @@ SignedAudience = Literal["contractor", "operator", "system"]
 
 
 class TokenRefused(Exception):
-    """The token proves nobody; the reason is for the metrics, not for the caller."""
+    """The service token is invalid. The reason is for metrics and is not returned to the caller."""
 
 
 def _keys(path: str) -> list[dict[str, Any]]:
@@ -38,13 +39,16 @@ def _keys(path: str) -> list[dict[str, Any]]:
 
 
 class TokenSigner:
-    """Holds identity's private keys; signs with the first of them."""
+    """Signs service tokens with the first of identity's private keys."""
 
     def __init__(self, path: str) -> None:
         self._path = path
 
     def sign(self, actor: Actor) -> str:
-        """A token that proves the actor for five minutes. Raises ValueError for a public actor."""
+        """Return a five-minute service token for the actor.
+
+        Raises ValueError for a public actor.
+        """
         if actor.audience not in SIGNED_AUDIENCES:
             raise ValueError("only a proven audience is signed for")
         key = _keys(self._path)[0]
@@ -66,9 +70,9 @@ class TokenSigner:
 
 
 class TokenVerifier:
-    """Verifies offline against the public key file, reread when a `kid` is unknown.
+    """Verifies service tokens offline against the public key file.
 
-    An unknown `kid` causes one reread a second at most: made-up names must not cost us file reads.
+    An unknown `kid` reloads the file, at most once a second so that forged ids cannot force reads.
     """
 
     def __init__(self, path: str) -> None:
@@ -78,9 +82,9 @@ class TokenVerifier:
         self._proven = lru_cache(maxsize=MOST_REMEMBERED)(self._prove)
 
     def verify(self, token: str) -> Actor:
-        """The proven actor. Raises TokenRefused for anything else than a fresh, own token.
+        """Return the token's actor. Raises TokenRefused unless the token is valid and unexpired.
 
-        One session's calls bring the same token for a few seconds: its signature is checked once.
+        Signature checks are cached, because a session reuses its token for several seconds.
         """
         try:
             claims, actor = self._proven(token)
@@ -92,7 +96,7 @@ class TokenVerifier:
             raise TokenRefused(type(problem).__name__) from None
 
     def _prove(self, token: str) -> tuple[dict[str, Any], Actor]:
-        """Whose it is, and what else was signed; not yet that it is fresh."""
+        """Verify everything but the token's expiry, and return its claims and actor."""
         header = jwt.get_unverified_header(token)
         _ensure_own_type(header)
         _ensure_no_foreign_key(header)
@@ -112,19 +116,22 @@ class TokenVerifier:
 
 
 def _ensure_own_type(header: dict[str, Any]) -> None:
-    """A token made for something else is none of ours (RFC 8725 3.11)."""
+    """Reject a JWT of any other type (RFC 8725 3.11)."""
     if header.get("typ") != TYPE:
         raise TokenRefused("type")
 
 
 def _ensure_no_foreign_key(header: dict[str, Any]) -> None:
-    """A header names one of our keys and brings none along (RFC 8725 3.10)."""
+    """Reject a header that supplies or links to its own key (RFC 8725 3.10)."""
     if not _REFUSED_HEADERS.isdisjoint(header):
         raise TokenRefused("header")
 
 
 def _claims(token: str, key: Any) -> dict[str, Any]:
-    """What was signed. The algorithm is ours, never the header's."""
+    """Verify the signature and return the claims.
+
+    The algorithm is fixed, not read from the header.
+    """
     claims: dict[str, Any] = jwt.decode(
         token,
         key,
@@ -141,7 +148,7 @@ def _claims(token: str, key: Any) -> dict[str, Any]:
 
 
 def _ensure_fresh(claims: dict[str, Any]) -> None:
-    """Our own clock decides (it may be shifted in the sandbox); 5 s of skew are forgiven."""
+    """Check validity against `clock.now()`, which the sandbox may shift, allowing 5 s of skew."""
     now = clock.now().timestamp()
     issued, expires = float(claims["iat"]), float(claims["exp"])
     if not issued - 5 <= now < expires or expires - issued > LIFETIME_SECONDS:
@@ -149,13 +156,13 @@ def _ensure_fresh(claims: dict[str, Any]) -> None:
 
 
 def _ensure_one_audience(claims: dict[str, Any]) -> None:
-    """One portal, not a list that holds one among others."""
+    """Require a single audience, not a list."""
     if claims["aud"] not in get_args(SignedAudience):
         raise TokenRefused("audience")
 
 
 def _ensure_own_subject(claims: dict[str, Any]) -> None:
-    """Whom it was signed for is who acts."""
+    """Require the token's subject to be the actor's user id."""
     actor = claims["actor"]
     if not isinstance(actor, dict) or claims["sub"] != actor.get("user_id", ""):
         raise TokenRefused("subject")

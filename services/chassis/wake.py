@@ -1,4 +1,4 @@
-"""Wake the idle loops of this process at once; a lost wake-up only costs a polling interval."""
+"""In-process wake-ups for idle background loops; a lost wake-up costs one polling interval."""
 
 from collections import defaultdict
 from threading import Timer
@@ -6,14 +6,14 @@ from typing import Protocol
 
 
 class Worker(Protocol):
-    """Polls for work, and sleeps when there is none."""
+    """A background loop that polls for work and sleeps when there is none."""
 
     @property
     def is_idle(self) -> bool:
-        """Between two polls, and not woken yet."""
+        """Whether the worker is sleeping and has not been woken."""
 
     def wake_up(self) -> None:
-        """Poll now."""
+        """Make the worker poll immediately."""
 
 
 _workers: defaultdict[str, list[Worker]] = defaultdict(list)
@@ -25,9 +25,9 @@ def on_wake(name: str, worker: Worker) -> None:
 
 
 def wake(name: str, wanted: int) -> None:
-    """Wake as many of the workers of that name as there is new work for: each queries the database.
+    """Wake up to `wanted` idle workers of that name; no more, since each queries the database.
 
-    When fewer are idle, all of them: a busy one then polls once more before it sleeps.
+    If fewer are idle, all are woken, so that a busy worker polls once more before it sleeps.
     """
     workers = _workers[name]
     idle = [worker for worker in workers if worker.is_idle]
@@ -36,7 +36,7 @@ def wake(name: str, wanted: int) -> None:
 
 
 def wake_later(name: str, seconds: float) -> None:
-    """Wake one worker of that name after so many seconds, sooner than it would poll."""
+    """Wake one worker of that name after `seconds`, without waiting for its polling interval."""
     timer = Timer(seconds, wake, (name, 1))
     timer.daemon = True
     timer.start()

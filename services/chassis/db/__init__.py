@@ -1,1 +1,1 @@
-"""The database side of the chassis: engine, unit of work, outbox, inbox, audit trail."""
+"""The database layer of the chassis: engine, unit of work, outbox, inbox and audit log."""

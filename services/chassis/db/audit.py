@@ -1,4 +1,4 @@
-"""The audit trail: append-only, hash-chained, one chain per case, person or firm."""
+"""The audit log: append-only, with one hash chain per audited object (case, person, firm)."""
 
 from __future__ import annotations
 
@@ -31,7 +31,7 @@ RETURNING chain, position, hash
 
 @dataclass(frozen=True)
 class Entry:
-    """What happened, before it has its place in the chain."""
+    """An audit log entry that has not been given its chain position and hash yet."""
 
     chain: str
     tag: str
@@ -45,9 +45,9 @@ class Entry:
 def chained(
     session: Session, entries: Sequence[Entry]
 ) -> tuple[list[dict[str, Any]], list[dict[str, Any]]]:
-    """Rows of the trail, each with the hash of the one before, and where their chains end then.
+    """Return the hash-chained audit rows for `entries`, and the new head of each chain.
 
-    The heads stay locked until the transaction ends, which keeps two writers in order.
+    The heads stay locked until the transaction ends, which serialises concurrent writers.
     """
     heads = _locked_heads(session, {entry.chain for entry in entries})
     rows = []
@@ -76,7 +76,7 @@ def chained(
 
 
 def _locked_heads(session: Session, chains: Collection[str]) -> dict[str, tuple[int, str]]:
-    """Position and hash of each chain's end; a new chain begins. Locked in one order by all."""
+    """Lock or create each chain's head, in sorted order, and return its position and hash."""
     if not chains:
         return {}
     heads = session.connection().exec_driver_sql(
@@ -86,7 +86,7 @@ def _locked_heads(session: Session, chains: Collection[str]) -> dict[str, tuple[
 
 
 def _fingerprint(entry: Mapping[str, Any]) -> str:
-    """SHA-256 over everything the entry says and the hash before it."""
+    """Return the SHA-256 of an entry's content and the previous entry's hash."""
     said = [
         entry["at"].astimezone(UTC).isoformat() if name == "at" else entry[name] for name in _HASHED
     ]
@@ -95,17 +95,17 @@ def _fingerprint(entry: Mapping[str, Any]) -> str:
 
 
 def breaks(session: Session, chain: str) -> list[str]:
-    """What is wrong with a chain: changed, removed or added entries; empty when it holds."""
+    """Describe the changed, removed or added entries of an audit chain; empty if it is intact."""
     return [what for _position, what in faults(session, chain)]
 
 
 def broken_at(session: Session, chain: str) -> int | None:
-    """The first position of a chain that does not hold; None when it is whole."""
+    """Return the first position at which an audit chain fails verification, or None if intact."""
     return next((position for position, _what in faults(session, chain)), None)
 
 
 def faults(session: Session, chain: str) -> Iterator[tuple[int, str]]:
-    """Where and how a chain does not hold, from its beginning."""
+    """Verify an audit chain from its start, yielding the position and description of each fault."""
     previous, position = START, 0
     entries = session.scalars(
         select(Audit)

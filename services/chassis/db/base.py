@@ -1,4 +1,4 @@
-"""Naming of constraints and the column types every service shares."""
+"""Constraint naming conventions and column types shared by all services."""
 
 from __future__ import annotations
 
@@ -22,14 +22,14 @@ COLUMN_TYPES: dict[Any, Any] = {
     list[Any]: JSONB,
 }
 SortedId = Annotated[str, mapped_column(Text(collation="C"))]
-"""An id that is listed by age: compared as bytes, since Norwegian sorts "aa" after "z"."""
+"""An id column that sorts by age. It uses bytewise collation: Norwegian sorts "aa" after "z"."""
 
 
 class Base(DeclarativeBase):
-    """The chassis's own tables, present in each service's database.
+    """Declarative base of the chassis tables, which exist in every service's database.
 
-    A service makes its own base, so that two services' tables never meet in one process:
-    `class Base(DeclarativeBase): metadata = new_metadata(); type_annotation_map = COLUMN_TYPES`.
+    Each service defines its own base, so that its tables are separate from other services': `class
+    Base(DeclarativeBase): metadata = new_metadata(); type_annotation_map = COLUMN_TYPES`.
     """
 
     metadata = MetaData(naming_convention=NAMES)
@@ -37,5 +37,5 @@ class Base(DeclarativeBase):
 
 
 def new_metadata() -> MetaData:
-    """Metadata with the house's names for constraints."""
+    """Return a new `MetaData` with the project's constraint naming convention."""
     return MetaData(naming_convention=NAMES)

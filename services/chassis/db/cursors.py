@@ -1,4 +1,4 @@
-"""Cursors of lists: where the last page ended, opaque to the client."""
+"""Opaque cursors for keyset pagination, which encode the sort key of a page's last row."""
 
 from __future__ import annotations
 
@@ -11,13 +11,13 @@ from services.chassis.messages import FieldError, InvalidRequest
 
 
 def write(*place: str | datetime) -> str:
-    """After the row that stands at this place in the list's order."""
+    """Encode the sort key of a page's last row as a cursor."""
     words = [part if isinstance(part, str) else part.isoformat() for part in place]
     return base64.urlsafe_b64encode(json.dumps(words).encode()).decode()
 
 
 def read(cursor: str, parts: int) -> list[str] | None:
-    """That many words; None for the first page. Raises InvalidRequest for one not of our making."""
+    """Decode a cursor into `parts` strings, or None if it is empty. Raises InvalidRequest."""
     if not cursor:
         return None
     try:
@@ -30,13 +30,13 @@ def read(cursor: str, parts: int) -> list[str] | None:
 
 
 def read_time(cursor: str) -> tuple[datetime, str] | None:
-    """Of a list by time: the instant and the key. Returns and raises as `read` does."""
+    """Decode a (timestamp, key) cursor, or return None if it is empty. Raises InvalidRequest."""
     words = read(cursor, 2)
     return (instant(words[0]), words[1]) if words else None
 
 
 def instant(written: str) -> datetime:
-    """An instant of a cursor. Raises InvalidRequest."""
+    """Parse the timezone-aware timestamp in a cursor. Raises InvalidRequest."""
     try:
         at = datetime.fromisoformat(written)
     except ValueError:
@@ -47,5 +47,5 @@ def instant(written: str) -> datetime:
 
 
 def refused() -> InvalidRequest:
-    """The cursor is not one of ours."""
+    """Return the error to raise for an invalid cursor."""
     return InvalidRequest(errors=[FieldError(field="cursor", code="cursor_invalid")])

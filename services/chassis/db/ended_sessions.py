@@ -1,4 +1,4 @@
-"""Sessions identity told us have ended: their service tokens are refused while they still live."""
+"""Revocation list of ended login sessions, whose unexpired service tokens must be rejected."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ _RECENT = "SELECT session_id FROM ended_session WHERE at > %(since)s"
 
 
 def end(session: Session, session_id: str, at: datetime) -> None:
-    """Note that a session has ended; forget those whose tokens have expired anyway."""
+    """Record an ended session, and purge the records whose tokens have expired."""
     session.execute(
         insert(EndedSession).values(session_id=session_id, at=at).on_conflict_do_nothing()
     )
@@ -26,7 +26,7 @@ def end(session: Session, session_id: str, at: datetime) -> None:
 
 
 class EndedSessions:
-    """A short memory of the table, reread once a second at most."""
+    """An in-process cache of the ended sessions, refreshed at most once a second."""
 
     def __init__(self) -> None:
         self._known: frozenset[str] = frozenset()

@@ -1,4 +1,4 @@
-"""Erases all that a service keeps of a practice."""
+"""Deletion of a service's data for a practice utility (one user's training environment)."""
 
 from __future__ import annotations
 
@@ -18,9 +18,10 @@ def erase_practice(
     spared: Collection[str] = (),
     **named: Sequence[str],
 ) -> None:
-    """Every row that names the practice, or by a column of `named` something of it.
+    """Delete the rows of a practice utility from all tables except those in `spared`.
 
-    Rows go before those they refer to. Raises ValueError for a utility that is none.
+    A row matches by its `utility` column, or by a column and ids given in `named`. Referencing rows
+    are deleted first. Raises ValueError if the utility is not a practice.
     """
     if not is_practice(utility):
         raise ValueError("only a practice is erased")

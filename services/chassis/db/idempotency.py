@@ -1,4 +1,4 @@
-"""A repeated command has one effect and one answer."""
+"""Idempotency keys: a repeated command takes effect once and returns the same reply."""
 
 from __future__ import annotations
 
@@ -22,19 +22,19 @@ ON CONFLICT DO NOTHING
 
 @dataclass(frozen=True)
 class Claim:
-    """A key held by this transaction, or the answer it already has."""
+    """An idempotency key that this transaction has claimed, or its stored reply if already used."""
 
     scope: str
     reply: str | None = None
-    """As JSON."""
+    """The stored reply as JSON; None if the key is new."""
 
 
 def claim(work: Work, operation: str, key: str, body: bytes) -> Claim:
-    """Hold the key until this transaction ends; a concurrent twin waits here.
+    """Claim an idempotency key; a concurrent duplicate blocks until this transaction ends.
 
-    The scope is actor (who, where, for which firm), operation and key; only an HMAC of the body is
-    kept. Raises KeyReused for another body and AlreadyDone when the reply held a secret and was
-    not kept.
+    The key is scoped to the user, utility, firm and operation. Only an HMAC of the body is stored.
+    Raises KeyReused if the body differs, and AlreadyDone if the first reply contained a secret and
+    so was not stored.
     """
     actor = work.actor
     asked = "\0".join((actor.key, actor.utility, actor.firm_id, operation, key))
@@ -56,10 +56,10 @@ def claim(work: Work, operation: str, key: str, body: bytes) -> Claim:
 
 
 def keep(work: Work, held: Claim, reply: str) -> None:
-    """Store the answer, as JSON, with the effect."""
+    """Store the JSON reply for a claimed key, in the same transaction as the command's effect."""
     work.pending.scope, work.pending.reply = held.scope, reply
 
 
 def release(work: Work, held: Claim) -> None:
-    """A refusal does not use the key up, even when it keeps what it counted."""
+    """Release a claimed key, so that a domain error that commits its writes does not consume it."""
     work.session.execute(delete(Idempotency).where(Idempotency.scope == held.scope))

@@ -1,4 +1,4 @@
-"""The inbox: every event once; what fails is tried again in sequence, and in the end parked."""
+"""The event inbox: deduplication, ordered retries, and parking of events that keep failing."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ from services.chassis.settings import settings
 
 LONGEST_DELAY_SECONDS = 120
 LEASE_SECONDS = 2
-"""How long an attempt may take to lock its event; from then on the lock says that it goes on."""
+"""Time that an attempt has to lock its event; after that, the row lock excludes other workers."""
 
 _ARRIVE = """
 SELECT pg_advisory_xact_lock(hashtextextended(%(source)s || ':' || %(aggregate)s, 0));
@@ -30,7 +30,7 @@ FROM (SELECT EXISTS (
       AND handled_at IS NULL AND parked_at IS NULL) AS waits) AS before
 ON CONFLICT DO NOTHING RETURNING handled_at IS NOT NULL
 """
-"""One round trip; the second statement sees what was committed while the first one waited."""
+"""Two statements in one round trip; the second sees commits made while the first waited."""
 _DUE = text(
     """
     UPDATE inbox SET attempts = attempts + 1, problem = NULL,
@@ -61,12 +61,14 @@ Arrival = Literal["new", "behind", "known"]
 
 
 def arrive(session: Session, envelope: Envelope, at: datetime) -> Arrival:
-    """Enter an event that has just come, to be handled in the same transaction.
+    """Record an incoming event and return what the caller must do with it.
 
-    `new`: it counts as handled when the transaction commits, so handle it. `behind`: an earlier
-    event of its aggregate is not handled yet, so this one waits in the table too. `known`: it came
-    before. The aggregate is held until the transaction ends: two processes do not handle two of
-    its events at once.
+    - `new`: handle it in this transaction; it is marked as handled on commit.
+    - `behind`: it is queued in the table behind an unhandled event of the same aggregate.
+    - `known`: it is a duplicate.
+
+    The aggregate is locked until the transaction ends, so its events are never handled
+    concurrently.
     """
     entered = session.connection().exec_driver_sql(
         _ARRIVE,
@@ -87,9 +89,9 @@ def arrive(session: Session, envelope: Envelope, at: datetime) -> Arrival:
 
 
 def store(session: Session, envelope: Envelope, at: datetime, attempts: int = 0) -> bool:
-    """Keep it once, to be handled from the table; False when it had arrived before.
+    """Store an event for later handling; return False if it is a duplicate.
 
-    `attempts` counts those that were made without the table.
+    `attempts` is the number of attempts made before it was stored.
     """
     stored = session.execute(
         insert(Inbox)
@@ -111,16 +113,15 @@ def store(session: Session, envelope: Envelope, at: datetime, attempts: int = 0)
 
 
 def claim_next(session: Session, at: datetime, *, crashed: bool) -> tuple[str, int] | None:
-    """Count an attempt at the next due event; the caller commits before it tries.
+    """Claim the next due event and return its id and attempt count, or None.
 
-    The delay to the attempt after this one, or the lease when that is longer, holds others off: a
-    process that dies while trying has spent the attempt, and the event is due again afterwards. An
-    attempt without an outcome has `crashed`: this event, or one beside it, ended the process. Such
-    events are claimed apart from the others. One that has spent every attempt is not tried again;
-    `park_spent` sets it aside.
+    The caller must commit before handling it, so that the attempt counts even if the process dies.
+    Other workers skip the event for the retry delay or the lease, whichever is longer.
 
-    The count need not be on the disk before the try: it is there for what ends the *process*, and
-    a database that crashes in the same half second forgets an attempt, never an effect.
+    `crashed` selects only events whose last attempt recorded no outcome, meaning that the process
+    died; otherwise these are excluded. Events with no attempts left are left for `park_spent`.
+
+    The count is committed asynchronously: a database crash can lose an attempt, never an effect.
     """
     found = session.execute(
         _DUE,
@@ -137,7 +138,7 @@ def claim_next(session: Session, at: datetime, *, crashed: bool) -> tuple[str, i
 
 
 def has_crashed(session: Session, at: datetime) -> bool:
-    """True when an event is due whose last attempt crashed."""
+    """Return whether any due event's last attempt ended with the process dying."""
     due = select(Inbox.event_id).where(
         Inbox.handled_at.is_(None),
         Inbox.parked_at.is_(None),
@@ -150,7 +151,7 @@ def has_crashed(session: Session, at: datetime) -> bool:
 
 
 def held(session: Session, event_id: str) -> Inbox | None:
-    """The event, locked for the effect's transaction; None when another has handled it."""
+    """Lock an event for handling; return None if it is already handled or locked."""
     return session.scalars(
         select(Inbox)
         .where(Inbox.event_id == event_id, Inbox.handled_at.is_(None))
@@ -159,15 +160,12 @@ def held(session: Session, event_id: str) -> Inbox | None:
 
 
 def pause_after(attempts: int) -> float:
-    """Seconds until the next try; each is four times the one before, up to two minutes."""
+    """Return the retry delay in seconds, which quadruples with each attempt up to two minutes."""
     return min(settings().inbox_first_delay * 4.0 ** (attempts - 1), LONGEST_DELAY_SECONDS)
 
 
 def note_failure(session: Session, event_id: str, problem: str, at: datetime) -> bool:
-    """Remember the kind of failure and when to try next; park it when the attempts are used up.
-
-    True when parked.
-    """
+    """Record a failed attempt and schedule a retry; return True if the event was parked instead."""
     delay = settings().inbox_first_delay * func.power(4, Inbox.attempts - 1)
     pause = func.make_interval(0, 0, 0, 0, 0, 0, func.least(delay, LONGEST_DELAY_SECONDS))
     parked = session.execute(
@@ -184,7 +182,7 @@ def note_failure(session: Session, event_id: str, problem: str, at: datetime) ->
 
 
 def park_spent(session: Session, at: datetime) -> int:
-    """Park events whose attempts were all spent without a word (each killed its process)."""
+    """Park the events whose last attempt died with its process, and return their count."""
     spent = session.execute(
         update(Inbox)
         .where(
@@ -200,21 +198,21 @@ def park_spent(session: Session, at: datetime) -> int:
 
 
 class Unhandled(NamedTuple):
-    """How many events wait for a handler, and how many for an operator."""
+    """Counts of inbox events awaiting a handler and parked for an administrator."""
 
     waiting: int
     parked: int
 
 
 def count_unhandled(session: Session) -> Unhandled:
-    """For the metrics."""
+    """Count the waiting and the parked inbox events, for metrics."""
     return Unhandled(*session.connection().exec_driver_sql(_COUNT).one())
 
 
 def forget(session: Session, aggregate: str, email: str = "") -> None:
-    """Empty what was heard of somebody; that each event arrived, and was handled, is still known.
+    """Erase the payloads of an aggregate's handled events; the rows remain for deduplication.
 
-    With `email`, also what others told of the address. What waits is left: it is not handled yet.
+    With `email`, payloads with that address are erased too. Unhandled events are left intact.
     """
     of_them = Inbox.aggregate == aggregate
     if email:

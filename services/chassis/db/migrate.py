@@ -1,8 +1,8 @@
-"""`python -m services.chassis.db.migrate cases`: bring one service's database up to date.
+"""`python -m services.chassis.db.migrate cases`: migrate one service's database.
 
-Runs as the owner role. The chassis's own tables and the service's stand in two alembic branches,
-so that either can grow without renumbering the other. alembic is loaded when there is something to
-apply: most starts find the database current.
+Runs as the owner role. The chassis and the service have separate Alembic branches, so each is
+numbered independently. Alembic is imported only if there is a migration to apply, since most starts
+find the database up to date.
 """
 
 from __future__ import annotations
@@ -22,13 +22,13 @@ HERE = Path(__file__).parent
 
 
 def folders(service: str) -> tuple[Path, Path]:
-    """Where the two branches' migrations are: the chassis's and the service's."""
+    """Return the migration folders of the chassis and of the service."""
     return HERE / "migrations", HERE.parents[1] / service / "migrations"
 
 
 def configuration(service: str, url: str) -> Config:
-    """The alembic configuration of one service's database."""
-    from alembic.config import Config  # late, as said above
+    """Return the Alembic configuration for one service's database."""
+    from alembic.config import Config  # lazy import: Alembic is rarely needed
 
     config = Config()
     config.set_main_option("script_location", str(HERE / "alembic"))
@@ -40,10 +40,10 @@ def configuration(service: str, url: str) -> Config:
 
 
 def is_current(service: str, url: str) -> bool:
-    """Whether the database stands at the last step of both branches.
+    """Return whether the database is at the latest migration of both branches.
 
-    A step's file is called by its number and revision, and each follows the one before it
-    (tests/architecture/test_migrations.py).
+    This relies on file names that start with the revision and on linear branches, which
+    tests/architecture/test_migrations.py checks.
     """
     steps = [sorted(step.stem for step in folder.glob("*_*.py")) for folder in folders(service)]
     last = {branch[-1] for branch in steps if branch}
@@ -60,10 +60,10 @@ def is_current(service: str, url: str) -> bool:
 
 
 def migrate(service: str, url: str) -> None:
-    """Apply every migration that is missing; does nothing on a database that is current."""
+    """Apply all pending migrations; do nothing if the database is up to date."""
     if is_current(service, url):
         return
-    from alembic import command  # late, as said above
+    from alembic import command  # lazy import: Alembic is rarely needed
 
     command.upgrade(configuration(service, url), "heads")
 

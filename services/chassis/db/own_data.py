@@ -1,4 +1,4 @@
-"""A person's share of a service, section by section, in pages of bounded length and weight."""
+"""Pagination of a user's personal data export, limited by entry count and by size."""
 
 from __future__ import annotations
 
@@ -16,21 +16,21 @@ from services.chassis.messages import Actor
 from services.chassis.messages.own_data import ExportMineRequest, OwnEntries, OwnEntry
 
 MOST_BYTES = 256 * 1024
-"""A page ends with the entry that makes it this heavy."""
+"""Size limit of a page; the entry that reaches it is the page's last."""
 NAMED = ("key", "at", "about")
 Rows = Select[*tuple[Any, ...]]
-"""A statement that selects whatever it selects."""
+"""A SELECT statement with any columns."""
 
 
 @dataclass(frozen=True)
 class Section:
-    """Things of one kind; `rows` selects `key`, `at`, `about` and whatever else is told."""
+    """One kind of record in the export; `rows` selects `key`, `at`, `about` and any details."""
 
     what: str
     rows: Callable[[Actor], Rows]
 
     def after(self, session: Session, actor: Actor, key: str, limit: int) -> Iterator[Any]:
-        """The actor's rows whose key comes after, in the order of keys as bytes."""
+        """Yield the actor's rows with a key greater than `key`, in bytewise key order."""
         own = self.rows(actor).subquery()
         by_key = collate(own.c.key, "C")
         query = select(own).where(by_key > key).order_by(by_key).limit(limit)
@@ -38,7 +38,7 @@ class Section:
 
 
 def activity(actor: Actor) -> Rows:
-    """What the audit trail says the actor did, on this side and at this utility."""
+    """Select the audit log entries of the actor's own actions in this portal and utility."""
     return select(
         Audit.id.label("key"),
         Audit.at.label("at"),
@@ -52,13 +52,13 @@ def activity(actor: Actor) -> Rows:
 
 
 ACTIVITY = Section("activity", activity)
-"""Every service has it, and gives it last."""
+"""The audit log section, which every service exports last."""
 
 
 def page(
     session: Session, actor: Actor, sections: Sequence[Section], request: ExportMineRequest
 ) -> OwnEntries:
-    """From where the cursor stands; refuses one that is not of our making."""
+    """Return the next page of the actor's data. Raises InvalidRequest for an invalid cursor."""
     start, key = _place(request.cursor, len(sections))
     items: list[OwnEntry] = []
     weight, last = 0, ""

@@ -1,4 +1,4 @@
-"""Events that no attempt could handle: they wait in the inbox for an operator."""
+"""Parked events: inbox events that failed every attempt and await an administrator's replay."""
 
 from __future__ import annotations
 
@@ -13,13 +13,13 @@ from services.chassis.messages.housekeeping import ParkedEvent, ParkedEvents
 
 
 class NoSuchParkedEvent(Refusal):
-    """Nothing of that id is parked here; perhaps it was replayed already."""
+    """No parked event has this id; it may have been replayed already."""
 
     kind = "not_found"
 
 
 def _is_parked_at(utility: str) -> ColumnElement[bool]:
-    """Of the utility, or of none: a person's name, for one, is every utility's."""
+    """Match the utility's parked events, and those of no utility, such as a person's rename."""
     return and_(
         Inbox.parked_at.is_not(None),
         Inbox.handled_at.is_(None),
@@ -28,7 +28,7 @@ def _is_parked_at(utility: str) -> ColumnElement[bool]:
 
 
 def list_of(session: Session, utility: str) -> ParkedEvents:
-    """What waits for an operator of the utility, the newest hundred."""
+    """Return the utility's 100 most recently parked events."""
     rows = session.scalars(
         select(Inbox).where(_is_parked_at(utility)).order_by(Inbox.parked_at.desc()).limit(100)
     )
@@ -50,9 +50,9 @@ def list_of(session: Session, utility: str) -> ParkedEvents:
 
 
 def replay(session: Session, event_id: str, utility: str, at: datetime) -> None:
-    """Give it a new round of attempts.
+    """Queue a parked event for a new series of attempts.
 
-    Raises NoSuchParkedEvent, also for the second of two and for another utility's.
+    Raises NoSuchParkedEvent, also if it was already replayed or belongs to another utility.
     """
     replayed = session.execute(
         update(Inbox)

@@ -1,8 +1,7 @@
-"""What a transaction only adds, written in one statement just before it commits.
+"""Buffer for a transaction's append-only writes, flushed in one statement just before commit.
 
-The trail's entries, the events for the relay, the reply to a repeated key and rows of histories are
-gathered while the operation runs. A chain's head is thus locked for a moment only, and in one order
-by everybody.
+It collects audit entries, outbox events, the idempotent reply and history rows. Audit chain heads
+are therefore locked only briefly, and always in the same order.
 """
 
 from __future__ import annotations
@@ -45,7 +44,7 @@ _WRITE_ROWS = """, new_{table} AS (
     INSERT INTO {table} ({columns})
     SELECT {columns} FROM jsonb_populate_recordset(NULL::{table}, %({table})s::jsonb)
 )"""
-"""Columns are named: during an upgrade there may be one this release does not know."""
+"""Columns are listed because, during an upgrade, the table may have one unknown to this release."""
 _WRITE_REPLY = """
 UPDATE idempotency SET reply = %(reply)s::jsonb WHERE scope = %(scope)s
 """
@@ -53,28 +52,28 @@ UPDATE idempotency SET reply = %(reply)s::jsonb WHERE scope = %(scope)s
 
 @dataclass
 class Pending:
-    """Grows while an operation runs; nothing of it is in the database before `write`."""
+    """The buffered writes of a unit of work; none reaches the database until `write`."""
 
     entries: list[audit.Entry] = field(default_factory=list)
     events: list[dict[str, Any]] = field(default_factory=list)
-    """Rows of the outbox, published in this order."""
+    """Outbox rows, in the order they are to be published."""
     rows: list[DeclarativeBase] = field(default_factory=list)
-    """Of a service's own tables; each says all its columns."""
+    """Rows for the service's own tables; each must set all its columns."""
     scope: str = ""
-    """The idempotency key that `reply` belongs to; empty when none is kept."""
+    """The idempotency scope that `reply` belongs to; empty if no reply is to be stored."""
     reply: str | None = None
 
     @property
     def length(self) -> tuple[int, int, int]:
-        """How much there is, to come back to."""
+        """The sizes of the buffers, for use as a savepoint with `shorten`."""
         return len(self.entries), len(self.events), len(self.rows)
 
     def shorten(self, length: tuple[int, int, int]) -> None:
-        """Forget what came after."""
+        """Discard everything buffered since `length` was read."""
         del self.entries[length[0] :], self.events[length[1] :], self.rows[length[2] :]
 
     def write(self, session: Session) -> None:
-        """Into the transaction that is about to commit."""
+        """Write the buffered rows in the current transaction and clear the buffers."""
         if not (self.entries or self.events or self.rows or self.scope):
             return
         chained, heads = audit.chained(session, self.entries)
@@ -104,7 +103,7 @@ class Pending:
 
 @cache
 def _write(tables: tuple[tuple[str, ...], ...]) -> str:
-    """The statement for rows of these tables, each named with its columns."""
+    """Build the write statement for the given (table, *columns) tuples."""
     rows = (
         _WRITE_ROWS.format(table=table, columns=", ".join(f'"{name}"' for name in names))
         for table, *names in tables

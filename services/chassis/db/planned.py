@@ -1,8 +1,8 @@
-"""Statements that every case runs are planned once for each connection.
+"""Server-side prepared statements for the most frequent queries.
 
-PostgreSQL plans a statement anew each time it comes, which takes longer than to run a quick one.
-`PLANNED` marks one that is worth a plan of its own. The types of its parameters follow from where
-they stand, so that an argument of a function needs a cast.
+PostgreSQL otherwise plans a statement on every execution, which takes longer than running a fast
+query. A statement with the `PLANNED` execution options is prepared once per connection. Parameter
+types are inferred from context, so function arguments need a cast.
 """
 
 from __future__ import annotations
@@ -25,7 +25,7 @@ class _Planned(NamedTuple):
 
 
 def plan_marked(engine: Engine) -> None:
-    """See to it that the marked statements of the engine's connections are planned once."""
+    """Make the engine run statements marked with `PLANNED` as prepared statements."""
     event.listen(engine, "before_cursor_execute", _plan_once, retval=True)
 
 

@@ -1,4 +1,4 @@
-"""Tables of the chassis: outbox, inbox, idempotency, audit trail, ended sessions."""
+"""The chassis tables: outbox, inbox, idempotency keys, audit log and ended sessions."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ from services.chassis.db.base import Base
 
 
 class Outbox(Base):
-    """An event committed with the change it describes, waiting for the relay."""
+    """An event committed together with the change it describes, for the relay to publish."""
 
     __tablename__ = "outbox"
     __table_args__ = (
@@ -37,7 +37,7 @@ class Outbox(Base):
 
 
 class Inbox(Base):
-    """An event received; handled from here, attempt by attempt, until handled or parked."""
+    """A received event and the state of its handling: waiting, handled or parked."""
 
     __tablename__ = "inbox"
     __table_args__ = (
@@ -73,7 +73,7 @@ class Inbox(Base):
 
 
 class Idempotency(Base):
-    """A key that was used: the body's HMAC and the reply, stored with the effect."""
+    """A used idempotency key, with the request's HMAC and the reply, committed with the effect."""
 
     __tablename__ = "idempotency"
     __table_args__ = (Index("ix_idempotency_at", "at"),)
@@ -85,7 +85,7 @@ class Idempotency(Base):
 
 
 class Audit(Base):
-    """One entry of the trail; each holds the hash of the one before in its chain."""
+    """An audit log entry, which includes the hash of the previous entry in its chain."""
 
     __tablename__ = "audit"
     __table_args__ = (
@@ -113,7 +113,7 @@ class Audit(Base):
 
 
 class AuditHead(Base):
-    """Where a chain ends, so that a removed last entry shows too."""
+    """The last position and hash of an audit chain, so that a deleted last entry is detected."""
 
     __tablename__ = "audit_head"
 
@@ -123,7 +123,7 @@ class AuditHead(Base):
 
 
 class EndedSession(Base):
-    """A session identity told us has ended; its service token is no longer honoured."""
+    """A login session that has ended; its service tokens are rejected."""
 
     __tablename__ = "ended_session"
     __table_args__ = (Index("ix_ended_session_at", "at"),)

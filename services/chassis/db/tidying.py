@@ -1,4 +1,4 @@
-"""What the chassis's tables may forget, and when."""
+"""Retention of idempotency keys and processed events in the chassis tables."""
 
 from __future__ import annotations
 
@@ -10,13 +10,13 @@ from sqlalchemy.orm import Session
 from services.chassis.db.tables import Idempotency, Inbox, Outbox
 
 KEEP_KEYS = timedelta(days=7)
-"""Longer than any client repeats a request."""
+"""Retention of idempotency keys: longer than any client retries a request."""
 KEEP_EVENTS = timedelta(days=30)
-"""Longer than any queue holds a message, so that a late twin is still known."""
+"""Retention of processed events: longer than any queue holds one, so duplicates are detected."""
 
 
 def tidy(session: Session, at: datetime) -> int:
-    """Drop used keys, handled events and published events past their time; how many went."""
+    """Delete expired idempotency keys, inbox events and outbox events; return the row count."""
     statements = (
         delete(Idempotency).where(Idempotency.at < at - KEEP_KEYS),
         delete(Inbox).where(Inbox.handled_at < at - KEEP_EVENTS),

@@ -1,4 +1,4 @@
-"""The audit trail, read by those who may: newest first, with the state of each chain."""
+"""Queries that list the audit log, newest first, with the verification state of each chain."""
 
 from __future__ import annotations
 
@@ -19,11 +19,11 @@ from services.chassis.messages.trail import (
 )
 
 TRIES = ("login_refused", "trail_read", "data_exported", "document_read")
-"""How the tags of the second stream begin: what was tried in vain, read, or taken out."""
+"""Tag prefixes of the "tries" stream: failed logins, reads and exports, as opposed to changes."""
 MOST_CHECKED = 3000
-"""Entries checked for one page, all its chains together; the longest chains are left out."""
+"""Maximum entries verified per page, across its chains; the longest chains stay unchecked."""
 Names = Callable[[Session, str, Sequence[str]], Mapping[str, str]]
-"""What a service calls chains at a utility; those it knows no name of are left out."""
+"""A service's function that maps audit chains to display names, omitting unknown chains."""
 
 
 def page(
@@ -33,9 +33,9 @@ def page(
     names: Names,
     *only: ColumnElement[bool],
 ) -> TrailPage:
-    """The utility's entries, less those the service says are not its to see (`only`).
+    """Return a page of the utility's audit log, restricted by the service's conditions `only`.
 
-    Refuses a cursor that is not of our making.
+    Raises InvalidRequest for an invalid cursor.
     """
     which = (Audit.utility == utility, *_conditions(request), *only)
     found = _newest(session, which, request.cursor, request.limit + 1)
@@ -49,7 +49,9 @@ def page(
 def list_activity(
     session: Session, actor: Actor, request: ListActivityRequest, names: Names
 ) -> TrailPage:
-    """What the actor did. Facts are left out: they may tell of what the actor sees no more."""
+    """Return the actor's own audit entries, without facts, which they may no longer be able to
+    see.
+    """
     own = (
         Audit.actor["user_id"].astext == actor.user_id,
         Audit.actor["audience"].astext == actor.audience,
@@ -100,7 +102,7 @@ def _conditions(request: ListTrailRequest) -> list[ColumnElement[bool]]:
 def _states(
     session: Session, chains: Sequence[str], names: Mapping[str, str], *, alone: bool
 ) -> list[Chain]:
-    """Shortest first, so that one long chain leaves no other unchecked."""
+    """Verify the chains, shortest first, so that a long chain does not use up the page's budget."""
     heads = select(AuditHead).where(AuditHead.chain.in_(chains))
     lengths = {head.chain: head.position for head in session.scalars(heads)}
     states, checked = [], 0
@@ -117,7 +119,6 @@ def _states(
 
 
 def _entry(entry: Audit) -> TrailEntry:
-    """As it was written."""
     actor = entry.actor
     return TrailEntry(
         entry_id=entry.id,
@@ -137,6 +138,6 @@ def _entry(entry: Audit) -> TrailEntry:
 
 
 def ids_of(chains: Sequence[str], *kinds: str) -> dict[str, str]:
-    """Chain -> the id it is about, of the chains of these kinds."""
+    """Map each audit chain of the given kinds to the id of the object it is about."""
     parted = {chain: chain.partition(":") for chain in chains}
     return {chain: id for chain, (kind, _, id) in parted.items() if kind in kinds}

@@ -1,4 +1,4 @@
-"""The one place where a transaction is opened and closed, over the process's pooled connections."""
+"""The process's connection pool, and the only place where transactions begin and end."""
 
 from __future__ import annotations
 
@@ -24,9 +24,9 @@ RESTED_SECONDS = 1.0
 
 @contextmanager
 def begin(actor: Actor, *, trace: str = "", cause: Envelope | None = None) -> Iterator[Work]:
-    """One unit of work: commits at the end, rolls back on any failure.
+    """Run a unit of work: commit on success and roll back on any exception.
 
-    A refusal that `keeps` commits before it goes on its way, so that a failed guess counts.
+    A `Refusal` with `keeps` set commits before it propagates, so that a failed login is counted.
     """
     session = sessions()()
     work = Work(session=session, actor=actor, now=clock.now(), trace=trace or new_id(), cause=cause)
@@ -52,10 +52,10 @@ def begin(actor: Actor, *, trace: str = "", cause: Envelope | None = None) -> It
 
 @contextmanager
 def plain_connection() -> Iterator[Connection]:
-    """For statements that are a transaction each: nothing is begun, and nothing to be committed."""
+    """Yield an autocommit connection, on which each statement is its own transaction."""
     with engine().connect() as connection:
         driver: Any = connection.connection.driver_connection
-        driver.autocommit = True  # the driver's own switch: SQLAlchemy's asks the server each time
+        driver.autocommit = True  # set on the driver: SQLAlchemy's option costs a round trip
         try:
             yield connection
         finally:
@@ -65,10 +65,10 @@ def plain_connection() -> Iterator[Connection]:
 
 @lru_cache(maxsize=1)
 def engine() -> Engine:
-    """One pool a process; connecting waits at most 3 s. The connection used last is lent first.
+    """Return the process's engine, with a LIFO connection pool and a 3 s connect timeout.
 
-    No statement here is long enough for a compiler (`jit`) to pay, and what is planned once
-    (`planned.py`) finds its rows by their keys, whatever it is asked for.
+    JIT is off because no statement runs long enough to benefit. Generic plans are forced because
+    prepared statements (`planned.py`) look rows up by key, whatever their parameters.
     """
     made = create_engine(
         settings().database_url,
@@ -96,10 +96,11 @@ def _note_use(_connection: Any, record: ConnectionPoolEntry) -> None:
 
 
 def _ensure_alive(made: Engine, connection: Any, record: ConnectionPoolEntry, _lent: Any) -> None:
-    """Ask one that has rested whether it lives: asking each time was every sixth statement.
+    """Ping a connection on checkout, but only if it has been idle.
 
-    A database that goes away is gone for longer than the rest; what it takes along in that moment
-    is answered as any loss of it. Raises InvalidatePoolError: all that are as old are given up.
+    Pinging on every checkout made up one in six statements. An outage lasts longer than the idle
+    threshold, and a connection lost within it fails like any other database error. Raises
+    InvalidatePoolError, which discards all older connections.
     """
     if clock.monotonic() - record.info.get("used_at", clock.monotonic()) < RESTED_SECONDS:
         return
@@ -111,5 +112,5 @@ def _ensure_alive(made: Engine, connection: Any, record: ConnectionPoolEntry, _l
 
 @lru_cache(maxsize=1)
 def sessions() -> sessionmaker[Session]:
-    """Sessions that never expire what they loaded: views are built before the commit."""
+    """Return the session factory. Objects do not expire on commit, as views are built before it."""
     return sessionmaker(engine(), expire_on_commit=False, autoflush=True)

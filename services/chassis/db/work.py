@@ -1,4 +1,4 @@
-"""The unit of work an operation is given: session, actor, time, and what it tells."""
+"""The unit of work passed to every operation: session, actor, time, events and audit entries."""
 
 from __future__ import annotations
 
@@ -21,22 +21,25 @@ E = TypeVar("E", bound=Event)
 
 @dataclass
 class Work:
-    """One transaction on behalf of one actor; opened and closed by the chassis alone."""
+    """One transaction on behalf of one actor. Only the chassis begins and commits it."""
 
     session: Session
     actor: Actor
     now: datetime
     trace: str
     cause: Envelope | None = None
-    """The event a reaction is handling."""
+    """The event being handled, if this is an event handler's transaction."""
     pending: Pending = field(default_factory=Pending)
     after_commit: list[Callable[[], None]] = field(default_factory=list)
-    """Wakes idle loops (deliveries); never carries an effect that must happen."""
+    """Callbacks that wake idle background loops; best effort, so never use them for required
+    effects.
+    """
 
     def emit(self, event: Event, *, utility: str | None = None, by: Actor | None = None) -> None:
-        """Tell it with this transaction: to the trail and, unless audit-only, to other services.
+        """Write an event to the audit log and, unless it is audit-only, to the outbox, on commit.
 
-        `by` is who did it, when that is not the caller (the system, following a person's move).
+        `by` overrides the recorded actor, for example for a system step that follows a user's
+        action.
         """
         actor = by or self.actor
         belongs_to = actor.utility if utility is None else utility
@@ -75,21 +78,23 @@ class Work:
         utility: str | None = None,
         by: Actor | None = None,
     ) -> None:
-        """An entry of the audit trail that is not an event."""
+        """Add an audit log entry without publishing an event."""
         belongs_to = self.actor.utility if utility is None else utility
         self.pending.entries.append(
             Entry(chain, tag, self.now, belongs_to, by or self.actor, self.trace, facts)
         )
 
     def append(self, row: DeclarativeBase) -> None:
-        """Add a row of a history, which nothing reads or changes before the commit."""
+        """Buffer an append-only row, which is inserted at commit and cannot be queried before
+        then.
+        """
         self.pending.rows.append(row)
 
     @contextmanager
     def savepoint(self, *, undo: bool = False) -> Iterator[None]:
-        """What is done inside stands or falls by itself, with what it tells.
+        """Run a block in a savepoint that also covers its events, audit entries and appended rows.
 
-        A failure takes it back and goes on its way; `undo` takes it back at the end (a dry run).
+        An exception rolls the block back and propagates. `undo` always rolls it back (a dry run).
         """
         before = self.pending.length
         nested = self.session.begin_nested()
@@ -107,14 +112,14 @@ class Work:
             nested.commit()
 
     def rehearse(self, act: Callable[[], object], event: type[E]) -> E:
-        """Do it, take it back, and give the event it would have told; raises what it raises."""
+        """Dry-run `act` and return the last `event` it would publish; its exceptions propagate."""
         with self.savepoint(undo=True):
             act()
             told = [each for each in self.pending.events if each["type"] == event.type_name()]
         return event.model_validate(told[-1]["data"])
 
     def commit(self) -> None:
-        """Everything, or an exception; called by `transaction.begin` alone."""
+        """Write the buffered rows and commit atomically. Only `transaction.begin` calls this."""
         self.session.flush()
         self.pending.write(self.session)
         self.session.commit()

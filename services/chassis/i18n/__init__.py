@@ -1,4 +1,4 @@
-"""Texts and formats in bokmål, nynorsk and English."""
+"""Translations and locale formats for bokmål, nynorsk and English."""
 
 from services.chassis.i18n.catalogue import BoundTexts, Catalogue
 from services.chassis.i18n.formats import (

@@ -1,4 +1,4 @@
-"""Texts by key and language: read from YAML once at start, compared, and filled in."""
+"""The translation catalogue: loading from YAML, consistency checks and placeholder filling."""
 
 from __future__ import annotations
 
@@ -15,11 +15,14 @@ from services.chassis.i18n.language import LANGUAGES, Language
 Texts = Mapping[Language, Mapping[str, str]]
 _LEADING: Language = "nb"
 _PLACEHOLDER = re.compile(r"\{([a-z][a-z0-9_]*)\}")
-"""`{name}` and nothing more: no attributes, no formats, no code."""
+"""Matches a plain `{name}` placeholder; attributes, format specs and code are not supported."""
 
 
 class Catalogue:
-    """Every text a person may see; plain text, to be escaped by the template that shows it."""
+    """All user-facing texts by language and key.
+
+    They are plain text: templates must escape them.
+    """
 
     def __init__(self, texts: Texts) -> None:
         self._texts = {
@@ -28,10 +31,10 @@ class Catalogue:
 
     @classmethod
     def load(cls, folders: Sequence[Path]) -> Catalogue:
-        """Read `<folder>/{nb,nn,en}/*.yaml`; nested keys are joined by dots, files add no prefix.
+        """Load `<folder>/{nb,nn,en}/*.yaml`; nested keys are joined by dots, files add no prefix.
 
-        Raises ValueError when a key is given twice or a value is not a text, and
-        FileNotFoundError when a folder does not exist.
+        Raises ValueError for a duplicate key or a non-string value, and FileNotFoundError for a
+        missing folder.
         """
         texts: dict[Language, dict[str, str]] = {language: {} for language in LANGUAGES}
         for language, file in _files(folders):
@@ -42,11 +45,11 @@ class Catalogue:
         return cls(texts)
 
     def text(self, key: str, language: Language, /, **values: object) -> str:
-        """The text with its `{name}` placeholders filled in.
+        """Return a translation with its `{name}` placeholders filled in.
 
-        With a `count`, a key that has `.one` and `.other` takes the one that fits. Values the
-        text does not use are passed over. Raises KeyError when the key or a value is missing:
-        there is no silent fall-back to another language.
+        A `count` value selects between the plural forms `.one` and `.other`. Unused values are
+        ignored. Raises KeyError for a missing key or value; there is no fallback to another
+        language.
         """
         texts = self._texts[language]
         if key in texts:
@@ -57,48 +60,48 @@ class Catalogue:
         raise KeyError(f"no text {key!r} in {language}")
 
     def has(self, key: str, language: Language = "nb") -> bool:
-        """True when the key, or its plural forms, can be looked up."""
+        """Return whether the key, or both its plural forms, exists in the language."""
         texts = self._texts[language]
         return key in texts or (f"{key}.one" in texts and f"{key}.other" in texts)
 
     def keys(self, language: Language = "nb") -> frozenset[str]:
-        """All keys of a language, plural forms written out."""
+        """Return all keys of a language, with `.one` and `.other` forms as separate keys."""
         return frozenset(self._texts[language])
 
     def problems(self) -> list[str]:
-        """What keeps the languages from saying the same, one line each; empty when all is well."""
+        """Describe each inconsistency between the languages; empty if there is none."""
         return problems(self._texts)
 
     def bound(self, language: Language) -> BoundTexts:
-        """The catalogue in one reader's language, for templates."""
+        """Return a lookup function bound to one language, for templates."""
         return BoundTexts(self, language)
 
 
 class BoundTexts:
-    """Look-up in one language: `texts("case.title", number="2023/1")`."""
+    """Translation lookup in one language: `texts("case.title", number="2023/1")`."""
 
     def __init__(self, catalogue: Catalogue, language: Language) -> None:
         self._catalogue = catalogue
         self.language = language
 
     def __call__(self, key: str, /, **values: Any) -> str:
-        """The text, as `Catalogue.text`; raises KeyError alike."""
+        """Return a translation, like `Catalogue.text`. Raises KeyError."""
         return self._catalogue.text(key, self.language, **values)
 
 
 def placeholders(text: str) -> frozenset[str]:
-    """The names a text asks for."""
+    """Return the names of the placeholders in a text."""
     return frozenset(_PLACEHOLDER.findall(text))
 
 
 def has_stray_brace(text: str) -> bool:
-    """True when a brace is left that is not part of a placeholder: a slip of the pen."""
+    """Return whether the text has a brace outside a placeholder, which is probably a typo."""
     rest = _PLACEHOLDER.sub("", text)
     return "{" in rest or "}" in rest
 
 
 def fill(text: str, values: Mapping[str, object]) -> str:
-    """The text with each placeholder replaced once; raises KeyError when a value is missing."""
+    """Replace each placeholder, without recursion. Raises KeyError for a missing value."""
     return _PLACEHOLDER.sub(lambda match: str(values[match[1]]), text)
 
 
@@ -112,9 +115,9 @@ def _files(folders: Sequence[Path]) -> Iterator[tuple[Language, Path]]:
 
 
 def read_texts(file: Path) -> Iterator[tuple[str, str]]:
-    """Dotted keys and their texts, in the order of the file.
+    """Yield the dotted keys and texts of a YAML file, in file order.
 
-    Raises ValueError, naming the line, when the file is not a tree of texts.
+    Raises ValueError, with the line number, unless the file is nested mappings of strings.
     """
     source = file.read_text(encoding="utf-8")
     try:
@@ -138,7 +141,9 @@ def _flattened(node: yaml.Node, key: str, file: Path) -> Iterator[tuple[str, str
 
 
 def problems(texts: Mapping[Language, Mapping[str, str]]) -> list[str]:
-    """One line for each: missing, surplus, empty, other placeholders, half a plural, a brace."""
+    """List missing, extra and empty texts, placeholder mismatches, partial plurals, stray
+    braces.
+    """
     leading = texts[_LEADING]
     found: list[str] = []
     for language, own in texts.items():
@@ -169,6 +174,6 @@ def _different(
 
 
 def _compared(key: str, text: str) -> frozenset[str]:
-    """A singular may write its number out: `én sak`, `{count} case`."""
+    """Return the placeholders to compare; a singular may omit `{count}`, as in `én sak`."""
     names = placeholders(text)
     return names - {"count"} if key.endswith(".one") else names

@@ -1,4 +1,4 @@
-"""Dates, times and numbers as a reader of the language writes them; instants in Oslo's time."""
+"""Locale-aware formatting of dates, times and numbers; times are shown in Oslo time."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ from services.chassis.clock import OSLO
 from services.chassis.i18n.language import Language
 
 DateStyle = Literal["short", "long", "full"]
-"""`17.05.2023`, `17. mai 2023`, `onsdag 17. mai 2023`."""
+"""Date styles, in order: `17.05.2023`, `17. mai 2023`, `onsdag 17. mai 2023`."""
 
 _LOCALES: dict[Language, Locale] = {
     "nb": Locale("nb", "NO"),
@@ -33,31 +33,33 @@ _INSTANT = timedelta(microseconds=1)
 
 
 def show_date(day: date | datetime, language: Language = "nb", style: DateStyle = "long") -> str:
-    """The date, in Oslo when it is an instant; raises ValueError for a datetime without zone."""
+    """Format a date, or a datetime's date in Oslo. Raises ValueError for a naive datetime."""
     local = _local(day).date() if isinstance(day, datetime) else day
     return str(format_date(local, style, locale=_LOCALES[language]))
 
 
 def show_weekday(day: date | datetime, language: Language = "nb") -> str:
-    """Short: `tir. 22. des.`, in Oslo when it is an instant; ValueError for one without zone."""
+    """Format a date as `tir. 22. des.`, in Oslo time. Raises ValueError for a naive datetime."""
     local = _local(day).date() if isinstance(day, datetime) else day
     return str(format_skeleton("MMMEd", local, locale=_LOCALES[language]))
 
 
 def show_time(instant: datetime, language: Language = "nb") -> str:
-    """The time of day in Oslo, `10:00`; raises ValueError for a datetime without zone."""
+    """Format the time of day in Oslo as `10:00`. Raises ValueError for a naive datetime."""
     return str(format_time(_local(instant), "short", tzinfo=OSLO, locale=_LOCALES[language]))
 
 
 def show_datetime(instant: datetime, language: Language = "nb", style: DateStyle = "long") -> str:
-    """`17. mai 2023 kl. 10:00`, in Oslo; raises ValueError for a datetime without zone."""
+    """Format as `17. mai 2023 kl. 10:00`, in Oslo time. Raises ValueError for a naive datetime."""
     day = show_date(instant, language, style)
     return f"{day} {_AT[language]} {show_time(instant, language)}"
 
 
 def show_start(instant: datetime, language: Language = "nb", now: datetime | None = None) -> str:
-    """When something begins: `13. mars`, with the year unless it is this one, and the time of day
-    unless it begins with the day. Raises ValueError for a datetime without zone."""
+    """Format a start time as `13. mars`, omitting the current year and a time of midnight.
+
+    Raises ValueError for a naive datetime.
+    """
     local, today = _local(instant), _local(now or clock.now())
     day = show_date(instant, language)
     if local.year == today.year:
@@ -67,11 +69,11 @@ def show_start(instant: datetime, language: Language = "nb", now: datetime | Non
 
 
 def show_deadline(instant: datetime, language: Language = "nb", style: DateStyle = "long") -> str:
-    """The end of a half-open deadline as people say it.
+    """Format an exclusive deadline in everyday language.
 
-    One that ends with a day shows the last day included (`til og med 3. mars 2023` for midnight
-    before the 4th), one that ends within a day shows the time (`innen 3. mars 2023 kl. 10:00`).
-    Raises ValueError for a datetime without zone.
+    A deadline at midnight shows the last day included (`til og med 3. mars 2023` for midnight
+    before the 4th). Any other shows the time (`innen 3. mars 2023 kl. 10:00`). Raises ValueError
+    for a naive datetime.
     """
     local = _local(instant)
     if local.hour == local.minute == local.second == local.microsecond == 0:
@@ -80,14 +82,14 @@ def show_deadline(instant: datetime, language: Language = "nb", style: DateStyle
 
 
 def last_day(instant: datetime) -> date:
-    """The last day, in Oslo, that has any time before the instant."""
+    """Return the last day, in Oslo time, that an exclusive deadline includes."""
     return _local(instant - _INSTANT).date()
 
 
 def show_number(
     number: int | float | Decimal, language: Language = "nb", decimals: int | None = None
 ) -> str:
-    """`1 234,5` in Norwegian, `1,234.5` in English, unrounded unless `decimals` is given."""
+    """Format as `1 234,5` in Norwegian or `1,234.5` in English; round only to `decimals`."""
     pattern = None if decimals is None else f"#,##0.{'0' * decimals}".rstrip(".")
     return str(
         format_decimal(
@@ -97,7 +99,7 @@ def show_number(
 
 
 def show_relative(instant: datetime, language: Language = "nb", now: datetime | None = None) -> str:
-    """`for 3 timer siden`, `om 2 døgn`, counted from now; ValueError without a zone."""
+    """Format relative to now: `for 3 timer siden`. Raises ValueError for a naive datetime."""
     away = _local(instant).astimezone(UTC) - _local(now or clock.now()).astimezone(UTC)
     return str(format_timedelta(away, add_direction=True, locale=_LOCALES[language]))
 

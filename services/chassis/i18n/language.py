@@ -1,4 +1,4 @@
-"""The languages a person may read, and which one a browser asks for."""
+"""The supported languages and `Accept-Language` negotiation."""
 
 from __future__ import annotations
 
@@ -6,7 +6,7 @@ import math
 from typing import Literal, cast, get_args
 
 Language = Literal["nb", "nn", "en"]
-"""Bokmål (the default), nynorsk, English."""
+"""A supported language: bokmål (the default), nynorsk or English."""
 
 LANGUAGES: tuple[Language, ...] = get_args(Language)
 
@@ -15,19 +15,19 @@ _KNOWN: dict[str, Language] = {"nb": "nb", "no": "nb", "nn": "nn", "en": "en"}
 
 
 def is_language(text: str) -> bool:
-    """True for exactly `nb`, `nn` and `en`."""
+    """Return whether the text is exactly `nb`, `nn` or `en`."""
     return text in LANGUAGES
 
 
 def as_language(text: str, default: Language = "nb") -> Language:
-    """The language with that code, else the default; for stored preferences and `maalform`."""
+    """Return the code if it is supported, else `default`; for stored preferences and `maalform`."""
     return cast(Language, text) if is_language(text) else default
 
 
 def negotiate(accept_language: str | None, default: Language = "nb") -> Language:
-    """The language an `Accept-Language` header (RFC 9110, 12.5.4) wants most; `no` means bokmål.
+    """Return the best language for an `Accept-Language` header (RFC 9110, 12.5.4).
 
-    Unknown languages and malformed parts are passed over; `*` means the default.
+    `no` means bokmål and `*` the default. Unknown languages and malformed parts are ignored.
     """
     best: Language = default
     best_weight = 0.0

@@ -1,4 +1,4 @@
-"""What travels between processes: requests, events, refusals, actors, envelopes."""
+"""Types exchanged between processes: requests, events, domain errors, actors and envelopes."""
 
 from services.chassis.messages.addresses import Email, StoredEmail, ValidEmail
 from services.chassis.messages.editing import Edit, version_of

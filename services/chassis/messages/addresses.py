@@ -1,4 +1,4 @@
-"""The rule for e-mail addresses."""
+"""Validated email address types for contract models."""
 
 from __future__ import annotations
 
@@ -20,8 +20,10 @@ from services.chassis.text import clean_line
 _MARKS = r"\x00-\x20\x7f-\xa0\u200b-\u200f\u2028-\u202f\u2060-\u206f\ufeff"
 _PART = rf'[^@\s<>()\[\],;:\\"{_MARKS}]'
 _BARE = rf"^{_PART}{{1,64}}@{_PART}+\.{_PART}{{2,}}$"
-"""One address without the delimiters of RFC 5322, 3.4, which would give one mailbox many
-spellings and so defeat the rate limits."""
+"""Pattern for a single address without RFC 5322 (3.4) delimiters.
+
+Delimiters would give one mailbox many spellings and so defeat the rate limits.
+"""
 _Bare = Annotated[str, Field(pattern=_BARE, max_length=254, strict=True)]
 
 
@@ -32,13 +34,13 @@ def _parse(address: str) -> str:
         parsed = validate_email(address, check_deliverability=False)
     except EmailNotValidError:
         raise PydanticCustomError("email_invalid", "Not an e-mail address") from None
-    if parsed.smtputf8:  # the mail sender does not use that extension
+    if parsed.smtputf8:  # the mail sender does not support SMTPUTF8
         raise PydanticCustomError("email_not_ascii", "Only ASCII can be used before the @")
     return address if address.isascii() else parsed.normalized
 
 
 def _clean_unless_bare(value: Any, validate: ValidatorFunctionWrapHandler) -> Any:
-    """Leave alone what can equal a stored address."""
+    """Normalise an address only if it is invalid as given, so that it matches stored values."""
     try:
         return validate(value)
     except ValidationError:
@@ -46,10 +48,10 @@ def _clean_unless_bare(value: Any, validate: ValidatorFunctionWrapHandler) -> An
 
 
 ValidEmail = AfterValidator(_parse)
-"""Refuses an address that mail cannot be sent to, without a DNS look-up. Accepts an empty one."""
+"""Validator that rejects undeliverable address syntax, without DNS. An empty string passes."""
 
 Email = Annotated[_Bare, ValidEmail, OneLine]
-"""An address that a user enters."""
+"""A validated email address entered by a user."""
 
 StoredEmail = Annotated[_Bare, WrapValidator(_clean_unless_bare)]
-"""An address that is loaded or looked up. Earlier releases stored some that `Email` refuses."""
+"""A leniently validated email address: earlier releases stored some that `Email` rejects."""

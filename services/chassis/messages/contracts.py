@@ -1,4 +1,4 @@
-"""What a service's contract declares, whether it is one module or a package of several."""
+"""Introspection of the classes that a service's contract declares, in a module or a package."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ Declared = TypeVar("Declared")
 
 
 def modules_of(name: str) -> Iterator[ModuleType]:
-    """The module of that name, and those in it when it is a package."""
+    """Yield the named module and, if it is a package, its direct submodules."""
     module = importlib.import_module(name)
     yield module
     for found in pkgutil.iter_modules(getattr(module, "__path__", ())):
@@ -23,9 +23,9 @@ def modules_of(name: str) -> Iterator[ModuleType]:
 
 
 def declared_in(name: str, kind: type[Declared]) -> list[type[Declared]]:
-    """Classes of a kind that the module or package defines itself, in the order written.
+    """Return the subclasses of `kind` defined in a module or package, in definition order.
 
-    `Query[CaseView]` stands in a module like a class of its own, and is none.
+    Parametrised generics such as `Query[CaseView]`, which also appear in the module, are excluded.
     """
     return [
         value
@@ -39,11 +39,11 @@ def declared_in(name: str, kind: type[Declared]) -> list[type[Declared]]:
 
 
 def events_of(service: str) -> list[type[Event]]:
-    """Every event in the service's contract."""
+    """Return all event classes in a service's contract."""
     return declared_in(f"services.{service}.contract.events", Event)
 
 
 @cache
 def event_types_of(service: str) -> frozenset[str]:
-    """The types only this service may tell."""
+    """Return the event type names that only this service may publish."""
     return frozenset(event.type_name() for event in events_of(service))

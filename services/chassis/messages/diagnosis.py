@@ -9,11 +9,11 @@ from services.chassis.i18n import Language
 from services.chassis.messages.wire import Message
 
 CheckState = Literal["failed", "warning", "ok", "skipped"]
-"""From worst to best."""
+"""The outcome of a check, ordered from worst to best."""
 
 
 class CheckResult(Message):
-    """One check. Texts are keyed by language; `advice` says what is wrong and what to change."""
+    """The result of one check. Texts are by language; `advice` gives the problem and the fix."""
 
     name: str
     state: CheckState

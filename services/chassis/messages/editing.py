@@ -1,4 +1,4 @@
-"""Writing anew what somebody has before them, so that no colleague's change is lost unseen."""
+"""Optimistic concurrency control for edits, so that a concurrent change is not overwritten."""
 
 from __future__ import annotations
 
@@ -14,23 +14,24 @@ from services.chassis.messages.refusal import Overtaken
 from services.chassis.messages.wire import Command, Reply
 
 NOTHING = "nothing"
-"""What one had before one where nothing stood."""
+"""The `seen` value that means the resource did not exist when the caller read it."""
 
 
 def version_of(said: Mapping[str, Any]) -> str:
-    """Another one as soon as it says something else."""
+    """Return a version token for the content: a hash that changes whenever the content does."""
     text = json.dumps(to_jsonable_python(said), sort_keys=True)
     return hashlib.sha256(text.encode()).hexdigest()[:16]
 
 
 class Edit(Command[Reply], Generic[Reply]):
-    """Says anew what stands somewhere. Refuses Overtaken when somebody else was first."""
+    """A command that replaces a resource; it fails with Overtaken after a concurrent change."""
 
     seen: str = Field(default="", max_length=64)
-    """`version` of what one had before one, `nothing` where nothing stood; empty: whatever stands
-    there is replaced."""
+    """The `version` that the caller last read; `nothing` if there was none; empty to overwrite."""
 
     def ensure_newest(self, version: str | None) -> None:
-        """`version` is of what stands there now, None where nothing does. Raises Overtaken."""
+        """Raise Overtaken unless `seen` is empty or the current `version` (None if there is
+        none).
+        """
         if self.seen not in ("", version or NOTHING):
             raise Overtaken

@@ -1,4 +1,4 @@
-"""What every service can be asked about itself; each contract subclasses them."""
+"""Health and parked-event requests that every service answers; each contract subclasses them."""
 
 from __future__ import annotations
 
@@ -8,17 +8,17 @@ from services.chassis.messages.wire import Command, Message, Nothing, Query
 
 
 class CanaryReply(Message):
-    """The service consumes, works and answers; nothing was looked up."""
+    """The reply to a canary request, proving that the service consumes and answers calls."""
 
     service: str
 
 
 class CanaryRequest(Query[CanaryReply]):
-    """Prove consumption end to end."""
+    """Check end to end that a service consumes and answers RPC calls."""
 
 
 class ParkedEvent(Message):
-    """An event no attempt could handle; it waits for an operator."""
+    """An event that failed every handling attempt and awaits an administrator's replay."""
 
     event_id: str
     type: str
@@ -31,16 +31,16 @@ class ParkedEvent(Message):
 
 
 class ParkedEvents(Message):
-    """Newest first, at most 100."""
+    """The most recently parked events, newest first; at most 100."""
 
     items: list[ParkedEvent]
 
 
 class ListParkedRequest(Query[ParkedEvents]):
-    """What is parked in this service's inbox (administrator)."""
+    """List the parked events in this service's inbox (administrator only)."""
 
 
 class ReplayParkedRequest(Command[Nothing]):
-    """Give a parked event one more round of attempts (administrator)."""
+    """Retry a parked event with a new series of attempts (administrator only)."""
 
     event_id: str

@@ -1,4 +1,4 @@
-"""What a mail program makes into a link, whoever wrote it."""
+"""Detection of text that an email client would turn into a link."""
 
 from __future__ import annotations
 
@@ -8,16 +8,16 @@ from pathlib import Path
 
 _SCHEME = re.compile(r"://|\bwww\.|\w\.[^\W\d_]{2,}/", re.IGNORECASE)
 _DOMAIN = re.compile(r"\w[.\u3002\uff0e\uff61]([^\W\d_]{2,})")
-"""A dot between two words; IDNA 2003 takes three other signs for one."""
+"""Matches a dot between two words, including the three characters that IDNA 2003 reads as dots."""
 
 
 def holds_link(text: str) -> bool:
-    """An address of the web or of mail stands in the text, with or without its beginning."""
+    """Return whether the text contains a URL, domain name or email address."""
     endings = {found.lower() for found in _DOMAIN.findall(text)}
     return bool(_SCHEME.search(text)) or not endings.isdisjoint(_top_level_domains())
 
 
 @lru_cache(maxsize=1)
 def _top_level_domains() -> frozenset[str]:
-    """Those of the root zone (IANA). With "A.S", "Nr.1" and "St.Olavs" nobody writes an address."""
+    """Return the IANA top-level domains, so that "A.S", "Nr.1" and "St.Olavs" are not links."""
     return frozenset(Path(__file__).with_name("top_level_domains.txt").read_text("utf-8").split())

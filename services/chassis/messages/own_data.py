@@ -1,4 +1,4 @@
-"""What a service keeps of one person, for that person; each contract subclasses the question."""
+"""Messages for a user's personal data export; each service's contract subclasses the request."""
 
 from __future__ import annotations
 
@@ -11,28 +11,28 @@ from services.chassis.messages.wire import Message, Query
 
 
 class OwnEntry(Message):
-    """One thing kept of a person: a message they wrote, a file they sent, a code sent to them."""
+    """One record stored about a person, such as a message, an upload or a code sent to them."""
 
     what: str
-    """What kind of thing, in a word that does not change."""
+    """A stable identifier for the kind of record."""
     at: datetime | None
     about: str
-    """The number of the case, or what else it belongs to; empty when it is the person alone."""
+    """The case number or other object that the record belongs to; empty if there is none."""
     details: dict[str, Any]
-    """As it stands in the tables, under the names it has there."""
+    """The record's values, under their database column names."""
 
 
 class OwnEntries(Message):
-    """A page of them, kind by kind and oldest first."""
+    """A page of personal data records, grouped by kind and oldest first."""
 
     items: list[OwnEntry]
     next: str | None
 
 
 class ExportMineRequest(Query[OwnEntries]):
-    """What a service keeps of the caller, at their utility and on their side of it.
+    """Export the data that a service stores about the caller, for their portal and utility.
 
-    A page is as long as asked for, or shorter when its entries are large.
+    A page has `limit` entries, or fewer if the entries are large.
     """
 
     cursor: str = Field(default="", max_length=400)

@@ -1,4 +1,4 @@
-"""What is known of a photo besides the picture."""
+"""Photo metadata."""
 
 from __future__ import annotations
 
@@ -11,10 +11,12 @@ from services.chassis.norway import Latitude, Longitude
 
 
 class Taken(Message):
-    """When and where a photo was taken: asked for, since browsers strip both from the file."""
+    """The time and position of a photo, sent separately because browsers strip them from the
+    file.
+    """
 
     at: datetime | None = None
     lat: Latitude | None = None
     lon: Longitude | None = None
     accuracy: float | None = Field(default=None, ge=0, allow_inf_nan=False)
-    """Metres the place may be off."""
+    """Accuracy of the position, in metres."""

@@ -1,7 +1,7 @@
-"""Practice: whoever practises has a utility of their own, where they meet nobody else.
+"""Codes of practice utilities: private training environments, one per user.
 
-Its code is that of the utility for training with a number behind it, which no other utility has.
-So every process knows one at sight, before it has heard of it.
+The code is the training utility's code plus a unique hex suffix, so any process can recognise a
+practice without having received an event about it.
 """
 
 from __future__ import annotations
@@ -13,16 +13,20 @@ _DIGITS = 12
 
 
 def practice_code(training: str, id: str) -> str:
-    """What a new practice at the utility for training is called; `id` is a new one."""
+    """Return the code for a new practice under the `training` utility; `id` is a fresh id."""
     return f"{training}-{id[-_DIGITS:]}"
 
 
 def is_practice(utility: str) -> bool:
-    """Nothing that happens there is meant: nobody outside is told, rung or counted."""
+    """Return whether the utility is a practice, which sends no messages or calls and is not
+    counted.
+    """
     return _PRACTICE.fullmatch(utility) is not None
 
 
 def utility_shown(utility: str) -> str:
-    """The utility for training whose name and portals a practice has; any other has its own."""
+    """Return the utility whose name and portals apply: a practice's training utility, else
+    itself.
+    """
     practice = _PRACTICE.fullmatch(utility)
     return practice[1] if practice else utility

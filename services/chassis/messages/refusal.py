@@ -1,4 +1,4 @@
-"""Refusals: an obstacle with a stable code and named facts, never a rejected value."""
+"""Domain errors (refusals), with a stable code and named facts but never the rejected value."""
 
 from __future__ import annotations
 
@@ -20,7 +20,7 @@ Kind = Literal[
 
 
 class FieldError(BaseModel):
-    """One field and what is wrong with it; `field` is a dotted path."""
+    """A validation error in one field; `field` is a dotted path."""
 
     model_config = ConfigDict(frozen=True)
 
@@ -30,10 +30,10 @@ class FieldError(BaseModel):
 
 
 class Refusal(Exception):
-    """An operation says no. Subclasses state the obstacle: `IntakeFrozen`, `CaseNotFound`.
+    """Base class of domain errors. Subclasses name the cause: `IntakeFrozen`, `CaseNotFound`.
 
-    `keeps` commits what the operation wrote before it refuses (a failed guess must count); the
-    default rolls back.
+    The transaction is rolled back unless `keeps` is true, in which case earlier writes are
+    committed (for example, to count a failed login).
     """
 
     kind: ClassVar[Kind] = "conflict"
@@ -53,11 +53,11 @@ class Refusal(Exception):
 
     @property
     def code(self) -> str:
-        """The stable name clients may rely on."""
+        """The stable error code, which clients may rely on."""
         return type(self).__name__
 
     def on_the_wire(self) -> dict[str, Any]:
-        """The error part of an RPC reply."""
+        """Return the error as it is serialised in an RPC reply."""
         return {
             "code": self.code,
             "kind": self.kind,
@@ -74,34 +74,34 @@ class InvalidRequest(Refusal):
 
 
 class SignInRequired(Refusal):
-    """The operation is not open to an unproven caller."""
+    """The operation requires an authenticated caller."""
 
     kind = "unauthenticated"
 
 
 class RoleMissing(Refusal):
-    """The caller is known, but has no role that may do this; facts: `needs`, where roles are."""
+    """The caller lacks a required role. The fact `needs`, if present, lists the allowed roles."""
 
     kind = "forbidden"
 
 
 class KeyReused(Refusal):
-    """The same Idempotency-Key came with another body."""
+    """The Idempotency-Key was already used with a different request body."""
 
 
 class AlreadyDone(Refusal):
-    """The same key and body were served before, and the reply held a secret that is not kept."""
+    """The request was already processed, and its reply contained a secret that was not stored."""
 
 
 class Overtaken(Refusal):
-    """Somebody else has changed it since one had it before one."""
+    """Edit conflict: another user changed the resource after the caller read it."""
 
 
 class Busy(Refusal):
-    """A lock or the database did not answer in time; nothing was changed."""
+    """A lock or the database timed out; nothing was changed."""
 
     kind = "unavailable"
 
 
 NotForYou = RoleMissing
-"""Deprecated name."""
+"""Deprecated name of `RoleMissing`."""

@@ -1,4 +1,4 @@
-"""What an import expects of a table, and how the user wants a file to be read."""
+"""Column specifications and reading options for imports from CSV files and workbooks."""
 
 from __future__ import annotations
 
@@ -21,14 +21,14 @@ class ColumnSpec(Message):
     """The fields of an import, and the headers by which their columns are recognised."""
 
     headers: dict[str, list[str]]
-    """By field, the most exact first; lower-case letters only, with æ, ø, å as ae, o, a."""
+    """Accepted headers by field, best match first; lower-case letters, with æ, ø, å as ae, o, a."""
     required: list[str]
     with_fallback: list[str] = []
     """Fields whose second-best column is read where the best one is empty."""
 
 
 class TableOptions(Message):
-    """Overrides for what is otherwise detected."""
+    """User overrides for the detected sheet, header row, encoding and column mapping."""
 
     sheet: Annotated[str, Field(max_length=100), OneLine] = ""
     header_line: int | None = Field(default=None, ge=1, le=1000)

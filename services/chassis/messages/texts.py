@@ -29,10 +29,10 @@ def _markdown(value: Any) -> Any:
 
 
 OneLine = BeforeValidator(_one_line)
-"""For names and titles."""
+"""Normalises a single line of text, such as a name or a title."""
 
 Lines = BeforeValidator(_lines)
-"""For texts of several lines."""
+"""Normalises multi-line text."""
 
 Markdown = BeforeValidator(_markdown)
-"""For Markdown, where spaces at the end of a line have a meaning."""
+"""Removes invisible characters from Markdown, preserving its significant trailing spaces."""

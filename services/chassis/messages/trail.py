@@ -1,4 +1,4 @@
-"""The audit trail of a service, for its readers; each contract subclasses the question."""
+"""Messages for reading a service's audit log ("trail"); each contract subclasses the requests."""
 
 from __future__ import annotations
 
@@ -10,13 +10,13 @@ from pydantic import Field
 from services.chassis.messages.wire import Message, Query
 
 TrailStream = Literal["changes", "tries"]
-"""What was changed; what was read, taken out or tried in vain."""
+"""Audit log category: `changes`, or `tries` for reads, exports and failed attempts."""
 ChainState = Literal["whole", "broken", "unchecked"]
-"""`unchecked`: too long to be checked beside the others; asked for by itself it is checked."""
+"""Verification result of an audit chain; `unchecked` if it is too long for a shared page."""
 
 
 class TrailEntry(Message):
-    """An entry as it was written: who, what, when, and the facts with it."""
+    """An audit log entry: who did what and when, with the recorded facts."""
 
     entry_id: str
     at: datetime
@@ -34,24 +34,24 @@ class TrailEntry(Message):
 
     @property
     def place(self) -> str:
-        """Where the entry stands among all of them, of every service: the cursor after it."""
+        """The entry's sort position across all services, usable as the cursor for the next page."""
         return f"{self.at.isoformat()}~{self.entry_id}"
 
 
 class Chain(Message):
-    """What a chain is about, and whether each of its entries still follows from the one before."""
+    """The hash chain of audit entries about one object, and whether it verifies."""
 
     chain: str
     name: str
-    """What it is about, as people call it; empty when the service knows no name."""
+    """Display name of the audited object; empty if the service has none."""
     length: int
     state: ChainState
     broken_at: int | None = None
-    """The first position that does not hold."""
+    """The first position that fails verification."""
 
 
 class TrailPage(Message):
-    """Newest first, with the chains its entries stand in."""
+    """A page of audit log entries, newest first, with the chains they belong to."""
 
     items: list[TrailEntry]
     chains: list[Chain]
@@ -59,21 +59,21 @@ class TrailPage(Message):
 
 
 class ListActivityRequest(Query[TrailPage]):
-    """What oneself has done, at one's utility and on one's side of it; without the facts."""
+    """List the caller's own audit entries for their portal and utility, without the facts."""
 
     cursor: str = Field(default="", max_length=100)
     limit: int = Field(default=25, ge=1, le=100)
 
 
 class ListTrailRequest(Query[TrailPage]):
-    """A service's trail at the utility (auditor, administrator)."""
+    """List a service's audit log for the utility (auditor or administrator)."""
 
     person_id: str = Field(default="", max_length=100)
-    """About the person, or done by them."""
+    """Only entries about this person or made by them."""
     tag: str = Field(default="", max_length=100)
-    """How the tag begins, as `session_` or `standing_changed`."""
+    """Only tags with this prefix, such as `session_` or `standing_changed`."""
     chain: str = Field(default="", max_length=200)
-    """One chain alone, as `case:...`; it is checked however long it is."""
+    """Only this chain, such as `case:...`; it is then verified regardless of its length."""
     stream: TrailStream | None = None
     since: datetime | None = None
     until: datetime | None = None
@@ -82,4 +82,4 @@ class ListTrailRequest(Query[TrailPage]):
 
 
 ListDeedsRequest = ListActivityRequest
-"""Deprecated name."""
+"""Deprecated name of `ListActivityRequest`."""

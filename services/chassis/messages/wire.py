@@ -1,4 +1,4 @@
-"""What travels between processes: who acts, what is asked of a service, and what has happened."""
+"""Base types of inter-process messages: actors, RPC requests and events."""
 
 from __future__ import annotations
 
@@ -13,12 +13,12 @@ _BOUNDARY = re.compile(r"(?<=[a-z0-9])(?=[A-Z])|(?<=[A-Z])(?=[A-Z][a-z])")
 
 
 def snake_case(name: str) -> str:
-    """`RequestInformation` -> `request_information`."""
+    """Convert a class name to snake case: `RequestInformation` -> `request_information`."""
     return _BOUNDARY.sub("_", name).lower()
 
 
 class Actor(BaseModel):
-    """The caller as proven by a service token; names as they were when it was signed."""
+    """The caller, as authenticated by a service token; names are as of the token's signing."""
 
     model_config = ConfigDict(frozen=True, extra="ignore")
 
@@ -33,26 +33,26 @@ class Actor(BaseModel):
     roles: frozenset[str] = frozenset()
     professions: frozenset[str] = frozenset()
     qualifications: frozenset[str] = frozenset()
-    """Verified at the utility and not run out."""
+    """The firm's qualifications that the utility has verified and that have not expired."""
     session_id: str = ""
     language: Literal["nb", "nn", "en"] = "nb"
 
     @classmethod
     def system(cls, name: str, utility: str = "") -> Actor:
-        """The system itself: a sweep, a reaction, a seed."""
+        """Return a system actor, for periodic tasks, event handlers and seeding."""
         return cls(audience="system", name=name, utility=utility)
 
     @property
     def key(self) -> str:
-        """Identifies the caller in an idempotency scope."""
+        """The caller's identity within an idempotency scope."""
         return f"{self.audience}:{self.user_id or self.name or 'anonymous'}"
 
     def has(self, *roles: str) -> bool:
-        """True when the actor holds at least one of the roles."""
+        """Return whether the actor has at least one of the roles."""
         return not self.roles.isdisjoint(roles)
 
     def as_it_was(self) -> dict[str, str]:
-        """What the audit trail keeps of an actor."""
+        """Return the snapshot of the actor that is stored with audit entries and events."""
         return {
             "audience": self.audience,
             "user_id": self.user_id,
@@ -64,9 +64,9 @@ class Actor(BaseModel):
 
 
 class Message(BaseModel):
-    """A frozen value on the wire; a rejected value never shows up in an error.
+    """Base class of immutable wire messages. Validation errors never include the input.
 
-    Its validator is built when first used: a process knows hundreds and uses some.
+    Validators are built on first use, because a process imports hundreds and uses only some.
     """
 
     model_config = ConfigDict(
@@ -79,38 +79,37 @@ class Message(BaseModel):
 
 
 class Nothing(Message):
-    """The reply of an operation that has nothing to say but that it happened."""
+    """The empty reply of an operation that returns no data."""
 
 
 Reply = TypeVar("Reply", bound=BaseModel)
 
 
 class Request(Message, Generic[Reply]):
-    """An order or a question to one service; the class name is the operation's name."""
+    """An RPC request to one service; the class name determines the operation's name."""
 
     mutates: ClassVar[bool] = True
     secret_reply: ClassVar[bool] = False
-    """True when the reply holds a secret: it is then not kept for a repeated key."""
+    """Whether the reply contains a secret, and so is not stored for idempotent retries."""
     heavy: ClassVar[bool] = False
-    """True when it hashes a password or reads a file: few are let in at a time, so that no others
-    are held up."""
+    """Whether the request hashes a password or reads a file; few of these run concurrently."""
     seconds: ClassVar[float] = 5.0
-    """How long the caller waits, in seconds; work past it is not started."""
+    """The caller's timeout in seconds; a request is not started after it has passed."""
 
     @classmethod
     def operation(cls) -> str:
-        """`RequestInformation` -> `request_information`, the RPC method."""
+        """Return the RPC method name: `RequestInformation` -> `request_information`."""
         return snake_case(cls.__name__)
 
     @classmethod
     def served_by(cls) -> str:
-        """The service whose contract defines the request."""
+        """Return the name of the service whose contract defines the request."""
         parts = cls.__module__.split(".")
         return parts[parts.index("services") + 1]
 
     @classmethod
     def reply_type(cls) -> type[Reply]:
-        """The model the reply is validated against."""
+        """Return the model that the reply is validated against."""
         for base in cls.__mro__:
             arguments = (
                 cast(Any, base).__dict__.get("__pydantic_generic_metadata__", {}).get("args")
@@ -121,20 +120,20 @@ class Request(Message, Generic[Reply]):
 
 
 class Command(Request[Reply], Generic[Reply]):
-    """Changes something; carries an idempotency key."""
+    """A request that changes state and carries an idempotency key."""
 
 
 class Query(Request[Reply], Generic[Reply]):
-    """Changes nothing; safe to repeat."""
+    """A read-only request, which is safe to retry."""
 
     mutates: ClassVar[bool] = False
 
 
 class Event(BaseModel):
-    """A fact other services may need; read tolerantly, so fields may be added.
+    """Base class of published events. Unknown fields are ignored, so fields may be added.
 
-    `aggregate_field` names the field that identifies the thing it happened to; events of one
-    aggregate are handled in sequence. `audit_only` facts are kept in the trail and not published.
+    `aggregate_field` names the field that identifies the affected object; events of one aggregate
+    are handled in order. An `audit_only` event is written to the audit log but not published.
     """
 
     model_config = ConfigDict(
@@ -146,27 +145,27 @@ class Event(BaseModel):
     aggregate_field: ClassVar[str]
     audit_only: ClassVar[bool] = False
     unaudited: ClassVar[frozenset[str]] = frozenset()
-    """Fields that do not belong in the audit trail (sealed secrets, free text)."""
+    """Fields omitted from the audit log, such as sealed secrets and free text."""
 
     @classmethod
     def type_name(cls) -> str:
-        """`DecisionRecorded` -> `decision_recorded.v1`, also the routing key."""
+        """Return the event type and routing key: `DecisionRecorded` -> `decision_recorded.v1`."""
         return f"{snake_case(cls.__name__)}.v{cls.version}"
 
     @classmethod
     def publisher(cls) -> str:
-        """The service that tells it."""
+        """Return the name of the service that publishes the event."""
         parts = cls.__module__.split(".")
         return parts[parts.index("services") + 1]
 
     @property
     def aggregate(self) -> str:
-        """Identifies the thing it happened to."""
+        """The id of the object that the event is about."""
         return str(getattr(self, self.aggregate_field))
 
 
 class Envelope(BaseModel):
-    """An event on the wire."""
+    """An event's payload and metadata, as sent through the broker."""
 
     model_config = ConfigDict(frozen=True, extra="ignore", hide_input_in_errors=True)
 
@@ -183,11 +182,11 @@ class Envelope(BaseModel):
 
     @classmethod
     def received(cls, body: bytes, exchange: str, routing_key: str) -> Envelope:
-        """The event in a message. Raises ValueError for anything else.
+        """Parse a broker message and check its origin. Raises ValueError if either fails.
 
-        The broker lets a service publish to its own exchange alone, so the exchange proves who
-        speaks; the body proves nothing. A receiver also checks that the type is the speaker's
-        (`Event.publisher`).
+        The broker lets a service publish only to its own exchange, so the exchange authenticates
+        the sender; the body does not. Receivers also check that the event type belongs to that
+        sender (`Event.publisher`).
         """
         envelope = cls.model_validate_json(body)
         if (exchange, routing_key) != (events_exchange(envelope.source), envelope.type):
@@ -196,5 +195,5 @@ class Envelope(BaseModel):
 
 
 def events_exchange(service: str) -> str:
-    """Where a service tells what happened; nobody else may publish there."""
+    """Return the name of a service's event exchange, to which only that service may publish."""
     return f"{service}.events"

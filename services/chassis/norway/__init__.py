@@ -1,4 +1,4 @@
-"""What Norwegian rules say of numbers, properties and days; pure."""
+"""Norwegian rules for identifiers, phone numbers, properties and dates, as pure functions."""
 
 from services.chassis.norway.cadastre import Kommunenr, Latitude, Longitude, Property
 from services.chassis.norway.calendar import (

@@ -1,4 +1,4 @@
-"""Properties as the land register (matrikkelen) numbers them."""
+"""Property identifiers of the Norwegian land register (matrikkelen)."""
 
 from __future__ import annotations
 
@@ -17,17 +17,17 @@ Kommunenr = Annotated[str, Field(pattern=r"^[0-9]{4}$")]
 
 Latitude = Annotated[float, Field(ge=57, le=81.5)]
 Longitude = Annotated[float, Field(ge=-10, le=34)]
-"""Degrees, within Norway with Svalbard."""
+"""Longitude in degrees, limited to Norway including Svalbard."""
 
 _HIGHEST = 99_999
-"""Five digits is the widest the register writes."""
+"""Largest number in a property identifier; the register uses at most five digits."""
 
 
 class Property(BaseModel):
-    """One property of a case; `fnr` (lease) and `snr` (section) are 0 when there is none.
+    """A property in the land register; `fnr` (lease) and `snr` (section) are 0 if absent.
 
-    Read tolerantly, as it travels in events too. Numbering follows Noark/Fiks: kommunenummer,
-    gardsnummer, bruksnummer, festenummer, seksjonsnummer.
+    Unknown fields are ignored, because it is also used in events. Numbering follows Noark/Fiks:
+    kommunenummer, gardsnummer, bruksnummer, festenummer, seksjonsnummer.
     """
 
     model_config = ConfigDict(
@@ -42,7 +42,7 @@ class Property(BaseModel):
     address: str = Field(default="", max_length=200)
     lat: Latitude | None = None
     lon: Longitude | None = None
-    """Degrees, where a map or a look-up has placed it; left out when it is not known."""
+    """Position in degrees, from a map or an address lookup; omitted from JSON if unknown."""
 
     @model_serializer(mode="wrap")
     def _without_what_is_unknown(self, write: SerializerFunctionWrapHandler) -> dict[str, Any]:
@@ -54,21 +54,21 @@ class Property(BaseModel):
 
     @property
     def key(self) -> str:
-        """`4601-164/123/0/0`: the same property has the same key, whatever its address says."""
+        """The property's full identifier, independent of its address: `4601-164/123/0/0`."""
         return f"{self.kommunenr}-{self.gnr}/{self.bnr}/{self.fnr}/{self.snr}"
 
     @property
     def plot(self) -> str:
-        """`4601-164/123`: the plot, whatever is leased or divided on it."""
+        """The plot's identifier, without lease and section numbers: `4601-164/123`."""
         return f"{self.kommunenr}-{self.gnr}/{self.bnr}"
 
     @property
     def line(self) -> str:
-        """`Storgata 1, gnr. 164 bnr. 123`."""
+        """The address and numbers as one line of text: `Storgata 1, gnr. 164 bnr. 123`."""
         return f"{self.address}, {self}" if self.address else str(self)
 
     def __str__(self) -> str:
-        """`gnr. 164 bnr. 123`, and `(fnr. 2 snr. 1)` after it where they are not 0."""
+        """Return `gnr. 164 bnr. 123`, followed by `(fnr. 2 snr. 1)` if those are not 0."""
         parts = [f"{name}. {number}" for name, number in self._finer() if number]
         finer = f" ({' '.join(parts)})" if parts else ""
         return f"gnr. {self.gnr} bnr. {self.bnr}{finer}"

@@ -1,4 +1,4 @@
-"""A time of day as it stands on a wall in Norway."""
+"""A type for a local time of day without a time zone."""
 
 from __future__ import annotations
 
@@ -10,7 +10,7 @@ from pydantic_core import PydanticCustomError
 
 
 def _without_zone(at: time) -> time:
-    """One with a zone could not be compared with one without."""
+    """Reject a timezone-aware time, which cannot be compared with a naive one."""
     if at.tzinfo is not None:
         raise PydanticCustomError("time_parsing", "A time on the wall has no zone")
     return at
@@ -22,4 +22,4 @@ ClockTime = Annotated[
     PlainSerializer(lambda at: f"{at:%H:%M}", return_type=str),
     WithJsonSchema({"type": "string", "pattern": "^([01][0-9]|2[0-3]):[0-5][0-9]$"}),
 ]
-"""As one writes it: `08:00`."""
+"""A local time of day, serialised as `08:00`."""

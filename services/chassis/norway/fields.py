@@ -1,7 +1,7 @@
-"""Types for contract models: validated and normalised, with stable codes for what is wrong.
+"""Validated and normalised field types for contract models, with stable error codes.
 
-The codes are `orgnr_invalid`, `phone_invalid`, `mobile_invalid` and `national_id`; their messages
-never hold the value. Models that use them set `hide_input_in_errors`, as `Message` does.
+The codes are `orgnr_invalid`, `phone_invalid`, `mobile_invalid` and `national_id`. Messages never
+include the value; models must set `hide_input_in_errors`, as `Message` does.
 """
 
 from __future__ import annotations
@@ -42,14 +42,14 @@ Phone = Annotated[
     _refused_as("phone_invalid", "Not a telephone number", parse_phone),
     Field(examples=["+4755567815"]),
 ]
-"""A landline or mobile in E.164."""
+"""A landline or mobile number in E.164 format."""
 
 ShownPhone = Annotated[
     str,
     _refused_as("phone_invalid", "Not a telephone number", parse_shown_phone),
     Field(examples=["+4755567815", "110"]),
 ]
-"""A number people are shown and dial themselves; short numbers too. Alarms do not go here."""
+"""A phone number for display, which may be a short number; never used for paging."""
 
 ShownPhoneIfAny = Annotated[
     str,
@@ -59,15 +59,17 @@ ShownPhoneIfAny = Annotated[
         lambda text: parse_shown_phone(text) if text.strip() else "",
     ),
 ]
-"""The same, or nothing."""
+"""A `ShownPhone` or an empty string."""
 
 Mobile = Annotated[
     str,
     _refused_as("mobile_invalid", "Not a Norwegian mobile number", parse_mobile),
     Field(examples=["+4799999999"]),
 ]
-"""A Norwegian mobile in E.164; where more countries are allowed, the operation uses
-`parse_mobile` with the configured list."""
+"""A Norwegian mobile number in E.164 format.
+
+Operations that allow other countries call `parse_mobile` with the configured list instead.
+"""
 
 
 def _without_national_id(text: str) -> str:
@@ -77,11 +79,11 @@ def _without_national_id(text: str) -> str:
 
 
 NoNationalId = AfterValidator(_without_national_id)
-"""For free text: a fødselsnummer or D-number in it is refused, so that none is ever kept."""
+"""Validator that rejects free text containing a fødselsnummer or D-number, so none is stored."""
 
 
 FIRST_DAY, LAST_DAY = date(1900, 1, 1), date(2199, 12, 31)
-"""A year outside these is a typing error (`0026` for `2026`), and date arithmetic may overflow."""
+"""Range of accepted dates; others are typos (`0026` for `2026`) and can overflow arithmetic."""
 
 
 def _year_refused_as(code: LiteralString) -> AfterValidator:
@@ -94,10 +96,10 @@ def _year_refused_as(code: LiteralString) -> AfterValidator:
 
 
 PossibleYear = _year_refused_as("year_out_of_range")
-"""For a date or an instant that a user enters."""
+"""Validator that rejects a user-entered date or datetime with an implausible year."""
 
 Day = Annotated[date, _year_refused_as("date_parsing")]
-"""A date that a user enters."""
+"""A user-entered date with a plausible year."""
 
 Instant = Annotated[AwareDatetime, PossibleYear]
-"""An instant that a user enters."""
+"""A user-entered, timezone-aware datetime with a plausible year."""

@@ -1,4 +1,4 @@
-"""How long before the wanted day an order must have arrived."""
+"""Lead times: how far in advance a work order must be placed."""
 
 from __future__ import annotations
 
@@ -19,10 +19,10 @@ from services.chassis.norway.clock_time import ClockTime
 
 
 class LeadTime(BaseModel):
-    """A utility's rule: before `cutoff` on the nth working day before the wanted day.
+    """A lead time: order before `cutoff`, `working_days` working days before the wanted day.
 
-    The default is Bergen's: 10:00 on the third working day before, so Friday must be ordered by
-    Tuesday and Monday by Wednesday. Large closures and holidays may ask for more days.
+    The default is Bergen's rule, 10:00 three working days before: Friday must be ordered by
+    Tuesday, and Monday by Wednesday. Large shut-offs and holidays may require more days.
     """
 
     model_config = ConfigDict(frozen=True, hide_input_in_errors=True)
@@ -31,18 +31,18 @@ class LeadTime(BaseModel):
     cutoff: ClockTime = time(10)
 
     def deadline(self, wanted: date, closed: Collection[date] = NEVER_CLOSED) -> datetime:
-        """The first instant that is too late for the wanted day, in UTC."""
+        """Return the exclusive deadline, in UTC, for ordering work on the wanted day."""
         day = add_working_days(wanted, -self.working_days, closed)
         return at_local_time(day, self.cutoff)
 
     def is_in_time(
         self, wanted: date, ordered_at: datetime, closed: Collection[date] = NEVER_CLOSED
     ) -> bool:
-        """True when an order that arrives then may still have the wanted day."""
+        """Return whether an order placed at `ordered_at` is in time for the wanted day."""
         return ordered_at < self.deadline(wanted, closed)
 
     def earliest_day(self, ordered_at: datetime, closed: Collection[date] = NEVER_CLOSED) -> date:
-        """The first working day an order that arrives then may ask for."""
+        """Return the earliest working day that an order placed at `ordered_at` may request."""
         arrived = ordered_at.astimezone(OSLO).date()
         day = push_to_working_day(arrived + timedelta(days=self.working_days), closed)
         while not self.is_in_time(day, ordered_at, closed):
@@ -57,5 +57,5 @@ def order_deadline(
     cutoff: time = time(10),
     closed: Collection[date] = NEVER_CLOSED,
 ) -> datetime:
-    """The first instant at which an order for the wanted day is too late, in UTC."""
+    """Return the exclusive deadline, in UTC, for ordering work on the wanted day."""
     return LeadTime(working_days=working_days, cutoff=cutoff).deadline(wanted, closed)

@@ -1,7 +1,7 @@
-"""National identity numbers (fødselsnummer, D-number): found in texts so that none is kept.
+"""Detection of national identity numbers (fødselsnummer, D-number), so that none is stored.
 
-Rule: eleven digits, a possible date first (day + 40 in a D-number; month + 40, 65 or 80 in test
-numbers), and two check digits modulo 11 with the weights below (Skatteetaten).
+A number has eleven digits: a possible date (day + 40 in a D-number; month + 40, 65 or 80 in test
+numbers) first, and two modulo 11 check digits with the weights below last (Skatteetaten).
 """
 
 from __future__ import annotations
@@ -16,10 +16,10 @@ _MONTHS = frozenset(month + added for added in (0, 40, 65, 80) for month in rang
 
 
 def holds_national_id(text: str) -> bool:
-    """True when somewhere in the text stands a number that can be a person's.
+    """Return whether the text contains a valid national identity number.
 
-    Other numbers of eleven digits (accounts, meters, telephone with country code) pass unless
-    both check digits happen to fit: about one in 120 of those that begin as a date.
+    Other eleven-digit numbers (accounts, meters, phones with a country code) match only if both
+    check digits fit by chance: about one in 120 of those that start like a date.
     """
     return any(_is_one(first + last) for first, last in _ELEVEN.findall(text))
 
@@ -34,6 +34,6 @@ def _is_one(digits: str) -> bool:
 
 
 def _check_digit(numbers: list[int], weights: tuple[int, ...]) -> int:
-    """11 minus the sum modulo 11; 11 becomes 0, and 10 is no digit, so it never fits."""
+    """Return 11 minus the weighted sum modulo 11; 11 becomes 0, and 10 never matches a digit."""
     total = sum(weight * number for weight, number in zip(weights, numbers, strict=False))
     return -total % 11

@@ -1,4 +1,4 @@
-"""Numbers as people type them."""
+"""Parsing of numbers typed with Norwegian or English separators."""
 
 from __future__ import annotations
 
@@ -14,13 +14,13 @@ _MINUS = str.maketrans("\N{MINUS SIGN}\N{EN DASH}", "--")
 
 
 class AmbiguousNumber(ValueError):
-    """`1.200` is 1200 to some Norwegians and 1.2 to others."""
+    """A number such as `1.200`, which can mean either 1200 or 1.2."""
 
 
 def parse_number(text: str) -> Decimal:
-    """Read a number with a decimal comma or point and optional thousands separators.
+    """Parse a number with a decimal comma or point and optional thousands separators.
 
-    Raises AmbiguousNumber, or ValueError for any other text. Neither holds the text.
+    Raises AmbiguousNumber, or ValueError for other invalid text. Neither includes the input.
     """
     bare = clean_line(text).replace(" ", "").translate(_MINUS)
     if _AMBIGUOUS.fullmatch(bare):

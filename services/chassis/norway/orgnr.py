@@ -18,10 +18,10 @@ _WRITTEN = re.compile(
 
 
 def parse_orgnr(text: str) -> str:
-    """Return the nine digits, also from a letterhead: `Org.nr. NO 923.609.016 MVA`.
+    """Extract the nine digits of an organisation number, e.g. from `Org.nr. NO 923.609.016 MVA`.
 
-    Rule: weights 3,2,7,6,5,4,3,2, check digit 11 minus the sum modulo 11; 11 becomes 0, 10 is not
-    issued. Raises ValueError, which never holds the text.
+    The check digit is 11 minus the sum, with weights 3,2,7,6,5,4,3,2, modulo 11; 11 becomes 0 and
+    10 is not issued. Raises ValueError, which never includes the input.
     """
     if len(text) > _LONGEST_INPUT:
         raise ValueError("not an organisation number")
@@ -31,15 +31,15 @@ def parse_orgnr(text: str) -> str:
         orgnr = str(register.validate(written[1] if written else ""))
     except ValidationError:
         raise ValueError("not an organisation number") from None
-    if orgnr == "000000000":  # the sum is right, but no such number is issued
+    if orgnr == "000000000":  # valid checksum, but never issued
         raise ValueError("not an organisation number")
     return orgnr
 
 
 def format_orgnr(orgnr: str) -> str:
-    """`123456785` -> `123 456 785`, with no-break spaces so that it stays on one line.
+    """Format an organisation number as `123 456 785`, with no-break spaces.
 
-    Raises ValueError when it is not an organisation number.
+    Raises ValueError if the number is invalid.
     """
     digits = parse_orgnr(orgnr)
     return "\N{NO-BREAK SPACE}".join((digits[:3], digits[3:6], digits[6:]))

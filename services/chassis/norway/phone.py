@@ -1,4 +1,4 @@
-"""Telephone numbers: kept as E.164, shown the Norwegian way."""
+"""Phone numbers: parsed and stored as E.164, and displayed in Norwegian format."""
 
 from __future__ import annotations
 
@@ -11,7 +11,7 @@ from phonenumbers import PhoneNumber, PhoneNumberFormat, PhoneNumberType
 from services.chassis.text import clean_line
 
 NORWAY = frozenset({"NO"})
-"""Where a one-time code may be sent unless configuration widens it (ISO 3166 codes)."""
+"""The default countries (ISO 3166 codes) to which a one-time code may be sent."""
 
 _WRITTEN = re.compile(r"[0-9+() ./\-]{5,40}")
 _LABEL = re.compile(r"(?:telefon|tlf|tel|mobil|mob)\.?:? ?", re.IGNORECASE)
@@ -25,19 +25,19 @@ _SHOWN_AT_MOST = 3
 
 
 def parse_phone(text: str) -> str:
-    """E.164 (`+4755567815`) of a landline or mobile; Norwegian when no country code is written.
+    """Parse a landline or mobile number to E.164 (`+4755567815`); the default country is Norway.
 
-    Accepts spaces and `+47`, `0047`, `47` or nothing before. Five-digit service numbers are
-    refused, as they cannot be reached from abroad. Raises ValueError, which never holds the text.
+    Accepts spaces and the prefixes `+47`, `0047` and `47`. Five-digit service numbers are rejected
+    because they cannot be reached from abroad. Raises ValueError, which never includes the input.
     """
     return _e164(_parsed(text))
 
 
 def parse_mobile(text: str, countries: Collection[str] = NORWAY) -> str:
-    """E.164 of a number that can take an SMS code, in one of the countries.
+    """Parse a mobile number in one of `countries` to E.164.
 
-    A Norwegian mobile has eight digits and starts with 4 or 9, in series not yet opened too.
-    Raises ValueError, which never holds the text.
+    Any eight digits starting with 4 or 9 count as a Norwegian mobile, even in unallocated series.
+    Raises ValueError, which never includes the input.
     """
     number = _parsed(text)
     if phonenumbers.region_code_for_country_code(number.country_code or 0) == "NO":
@@ -51,11 +51,10 @@ def parse_mobile(text: str, countries: Collection[str] = NORWAY) -> str:
 
 
 def parse_shown_phone(text: str) -> str:
-    """A number people read and dial themselves: E.164, or a short number as it stands.
+    """Parse a phone number for display: to E.164, or to plain digits for a short number.
 
-    Wider than `parse_phone`, since nothing is sent there: `110`, `116117`, `02121`, and every
-    Norwegian number of eight digits, in series nobody has been given too. Raises ValueError,
-    which never holds the text.
+    More lenient than `parse_phone`, because nothing is sent to it: accepts `110`, `116117`, `02121`
+    and any eight-digit Norwegian number. Raises ValueError, which never includes the input.
     """
     digits = re.sub(r"[() ./\-]", "", _plain(text))
     if _SHORT.fullmatch(digits):
@@ -66,9 +65,9 @@ def parse_shown_phone(text: str) -> str:
 
 
 def show_phone(phone: str) -> str:
-    """`+4755567815` -> `55 56 78 15`; foreign numbers keep their country code, short ones stay.
+    """Format `+4755567815` as `55 56 78 15`; foreign numbers include their country code.
 
-    Raises ValueError when it is not a telephone number.
+    Short numbers are unchanged. Raises ValueError for an invalid number.
     """
     number = parse_shown_phone(phone)
     if norwegian := _NORWEGIAN.fullmatch(number):
@@ -80,7 +79,7 @@ def show_phone(phone: str) -> str:
 
 
 def mask_phone(phone: str) -> str:
-    """`+4791234815` -> `*** ** 815`: enough for the owner, useless to others; never raises."""
+    """Mask all but the last three digits: `+4791234815` -> `*** ** 815`. Never raises."""
     digits = [character for character in phone if character.isdigit()]
     if len(digits) < 2 * _SHOWN_AT_MOST:
         return "*** ** ***"
@@ -88,7 +87,9 @@ def mask_phone(phone: str) -> str:
 
 
 def _plain(text: str) -> str:
-    """Remove what pasting adds: invisible marks, typographic spaces and dashes, a label."""
+    """Strip pasting artefacts: invisible marks, typographic spaces and dashes, a label like
+    "Tlf".
+    """
     line = _DASH.sub("-", clean_line(text))
     label = _LABEL.match(line)
     return line[label.end() :] if label else line

@@ -1,8 +1,8 @@
-"""Between latitude and longitude and the plane coordinates of Norwegian maps, in metres.
+"""Conversion between latitude/longitude and Norwegian projected coordinates in metres.
 
-Krüger's series to the third order on GRS 80: right to a millimetre within the zone and to a few
-centimetres over the rest of southern Norway. Euref89 and WGS 84 are taken as one, as half a metre
-decides no zone.
+Uses Krüger's third-order series on GRS 80, accurate to a millimetre within the zone and to a few
+centimetres across southern Norway. EUREF89 and WGS 84 are treated as equal, since their half-metre
+difference does not matter for routing cases.
 """
 
 from __future__ import annotations
@@ -32,14 +32,14 @@ class Projection:
     """A transverse Mercator projection (UTM, NTM)."""
 
     central_meridian: float
-    """Degrees."""
+    """Longitude of the central meridian, in degrees."""
     scale: float
     false_easting: float
     false_northing: float = 0.0
-    """Metres, of the equator."""
+    """Northing of the equator, in metres."""
 
     def to_plane(self, lat: float, lon: float) -> tuple[float, float]:
-        """Easting and northing in metres of a point in degrees."""
+        """Convert latitude and longitude in degrees to easting and northing in metres."""
         phi, lam = radians(lat), radians(lon - self.central_meridian)
         t = sinh(atanh(sin(phi)) - _E * atanh(_E * sin(phi)))
         xi, eta = atan2(t, cos(lam)), atanh(sin(lam) / hypot(1, t))
@@ -49,7 +49,7 @@ class Projection:
         return self.false_easting + metres * east, self.false_northing + metres * north
 
     def to_degrees(self, east: float, north: float) -> tuple[float, float]:
-        """Latitude and longitude of a point in metres."""
+        """Convert easting and northing in metres to latitude and longitude in degrees."""
         metres = self.scale * _RADIUS
         xi, eta = (north - self.false_northing) / metres, (east - self.false_easting) / metres
         up = xi - sum(b * sin(2 * j * xi) * cosh(2 * j * eta) for j, b in enumerate(_BETA, 1))
@@ -60,23 +60,23 @@ class Projection:
 
 
 def utm(zone: int) -> Projection:
-    """EUREF89 UTM, EPSG:25800 and the zone; Norway delivers in 32, 33 and 35."""
+    """Return the EUREF89 UTM projection of a zone (EPSG 25800 + zone); Norway uses 32, 33, 35."""
     return Projection(6.0 * zone - 183, 0.9996, 500_000.0)
 
 
 def ntm(zone: int) -> Projection:
-    """EUREF89 NTM, EPSG:5100 and the zone (5-30): a degree wide, so that a metre is a metre."""
+    """Return the EUREF89 NTM projection of a one-degree zone, 5-30 (EPSG 5100 + zone)."""
     _, latitude_58 = Projection(zone + 0.5, 1.0, 0.0).to_plane(58, zone + 0.5)
     return Projection(zone + 0.5, 1.0, 100_000.0, 1_000_000.0 - latitude_58)
 
 
 def projection(epsg: int) -> Projection | None:
-    """The projection of an EPSG code; None for another than those two."""
+    """Return the UTM or NTM projection with this EPSG code, or None for any other code."""
     if epsg - 25800 in range(31, 37):
         return utm(epsg - 25800)
     return ntm(epsg - 5100) if epsg - 5100 in range(5, 31) else None
 
 
 def to_utm32(lat: float, lon: float) -> tuple[float, float]:
-    """Easting and northing in zone 32, as zones are drawn in."""
+    """Convert degrees to UTM zone 32, the system in which the utilities' zones are drawn."""
     return utm(32).to_plane(lat, lon)

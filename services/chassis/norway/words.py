@@ -1,4 +1,4 @@
-"""Words as they are compared when somebody searches."""
+"""Normalisation of words for searching."""
 
 from __future__ import annotations
 
@@ -9,7 +9,7 @@ _LETTERS = str.maketrans({"æ": "ae", "ø": "o", "å": "a"})
 
 
 def plain_words(text: str) -> list[str]:
-    """Words without case, accents and Norwegian letters, so that `pålegg` is found by `palegg`."""
+    """Split text into lower-case ASCII words, so that `palegg` matches `pålegg`."""
     plain = text.casefold().translate(_LETTERS)
     bare = "".join(c for c in unicodedata.normalize("NFKD", plain) if not unicodedata.combining(c))
     return re.findall(r"[a-z0-9]+", bare)

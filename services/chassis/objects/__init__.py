@@ -1,4 +1,4 @@
-"""The object store port: bytes under a key, in a folder or in S3."""
+"""The object store: an interface for bytes stored by key, with folder and S3 implementations."""
 
 from services.chassis.objects.address import store_from
 from services.chassis.objects.failures import StoreFailed

@@ -16,10 +16,10 @@ MOVING = " then "
 
 
 def store_from(address: str, *, create: bool = True) -> ObjectStore:
-    """The store at that address. With `create`, a missing bucket is created on first use.
+    """Open the object store at an address. With `create`, a missing bucket is created on first use.
 
     The old bucket of a move is never created: a mistyped name would look like a finished move.
-    Raises ValueError for an invalid address, without repeating it: it may contain a secret.
+    Raises ValueError for an invalid address, without quoting it, as it may contain a secret.
     """
     present, moving, former = address.partition(MOVING)
     if moving:

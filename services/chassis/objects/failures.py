@@ -1,4 +1,4 @@
-"""Failures of the store itself, counted for the alarm `ObjectStoreFails`."""
+"""Object store failures, which are counted for the alarm `ObjectStoreFails`."""
 
 from __future__ import annotations
 

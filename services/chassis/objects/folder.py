@@ -1,7 +1,7 @@
-"""Objects as files of a folder: the embedded default, and what tests use.
+"""An object store in a local folder: the default, also used in tests.
 
-A key's last segment becomes `<segment>.object`; keys have no dots, so a file and a folder never
-want the same name, and `.incoming` is nobody's key.
+A key's last segment becomes the file `<segment>.object`. Keys contain no dots, so file names never
+clash with folder names or with `.incoming`.
 """
 
 from __future__ import annotations
@@ -25,7 +25,7 @@ PRIVATE_FOLDER = 0o700
 SUFFIX = ".object"
 INCOMING = ".incoming"
 TRIES_TO_SETTLE = 20
-"""Others may delete the last file of the same folder again and again."""
+"""Attempts to move a file into place while concurrent deletes remove its empty folder."""
 _REASONS: dict[int | None, Reason] = {
     errno.ENOSPC: "full",
     errno.EDQUOT: "full",
@@ -35,7 +35,7 @@ _REASONS: dict[int | None, Reason] = {
 
 
 class FolderStore:
-    """Durable by fsync of file and folders, atomic by rename within one file system."""
+    """An object store on one file system; writes are made atomic by rename and durable by fsync."""
 
     def __init__(self, root: Path) -> None:
         self._root = root
@@ -44,7 +44,7 @@ class FolderStore:
         self._drop_unfinished()
 
     def put(self, key: str, chunks: Iterable[bytes], size: int | None = None) -> Stored:
-        """See ObjectStore."""
+        """Write an object to a temporary file, sync it and rename it into place."""
         target = self._path(key)
         passing = Passing(chunks, size)
         arriving = self._incoming / new_id()
@@ -64,35 +64,35 @@ class FolderStore:
         return passing.stored
 
     def get(self, key: str, start: int = 0, length: int | None = None) -> Iterator[bytes]:
-        """See ObjectStore."""
+        """Stream an object's bytes from its file. Raises NoSuchObject."""
         reading = _reading(self._path(key), start, length)
-        next(reading)  # opens the file, so that a missing one is told here and not at first read
+        next(reading)  # opens the file, so that a missing object raises here
         return reading
 
     def head(self, key: str) -> Stored | None:
-        """See ObjectStore."""
+        """Return an object's size, or None if it does not exist."""
         try:
             return Stored(self._path(key).stat().st_size)
         except FileNotFoundError:
             return None
 
     def delete(self, key: str) -> None:
-        """See ObjectStore; folders left empty go too."""
+        """Delete an object, and any folders that this leaves empty."""
         path = self._path(key)
         path.unlink(missing_ok=True)
-        with suppress(OSError):  # not empty, or another was faster
+        with suppress(OSError):  # not empty, or removed concurrently
             for folder in path.parents:
                 if folder == self._root:
                     break
                 folder.rmdir()
 
     def walk(self, under: str = "", after: str = "") -> Iterator[Listed]:
-        """See ObjectStore."""
+        """Yield the objects below `under/` in key order, starting after the key `after`."""
         beginning = keys.folder(under)
         return _walking(self._root / beginning, beginning, after)
 
     def ensure_reachable(self) -> None:
-        """The folder is there and takes files."""
+        """Raise OSError unless the folder exists and is writable."""
         probe = self._incoming / new_id()
         probe.touch()
         probe.unlink()
@@ -114,7 +114,7 @@ class FolderStore:
                 arriving.replace(target)
                 break
             except (FileNotFoundError, FileExistsError):
-                # A delete has just removed an empty folder, or removed it while it was made.
+                # A concurrent delete removed the empty folder during or after its creation.
                 if not tries_left:
                     raise
         _keep(target.parent)
@@ -128,7 +128,7 @@ class FolderStore:
 
 
 def _keep(folder: Path) -> None:
-    """Make what the folder lists survive a power cut."""
+    """Fsync a folder, so that its entries survive a power cut."""
     descriptor = os.open(folder, os.O_RDONLY | os.O_DIRECTORY)
     try:
         os.fsync(descriptor)
@@ -154,7 +154,7 @@ def _reading(path: Path, start: int, length: int | None) -> Iterator[bytes]:
 
 
 def _walking(folder: Path, prefix: str, after: str) -> Iterator[Listed]:
-    """In the order of keys, a folder stands where its `name/` does: `a-b` comes before `a/b`."""
+    """Yield objects in key order, sorting a folder as `name/`: `a-b` comes before `a/b`."""
     try:
         names = [path.name for path in folder.iterdir() if path != folder / INCOMING]
     except (FileNotFoundError, NotADirectoryError):

@@ -1,4 +1,4 @@
-"""Two stores as one, while what lies in the former is moved to the present one."""
+"""A combined view of two object stores during a migration from one to the other."""
 
 from __future__ import annotations
 
@@ -10,9 +10,9 @@ from services.chassis.objects.port import Listed, NoSuchObject, ObjectStore, Sto
 
 
 class MovingStore:
-    """Everything new goes to `present`; what is not there yet is read from `former`.
+    """An object store that writes to `present` and falls back to `former` for reads.
 
-    Whoever moves an object has it whole in `present` before it is removed from `former`.
+    The migration must write an object completely to `present` before deleting it from `former`.
     """
 
     def __init__(self, present: ObjectStore, former: ObjectStore) -> None:
@@ -20,27 +20,27 @@ class MovingStore:
         self.former = former
 
     def put(self, key: str, chunks: Iterable[bytes], size: int | None = None) -> Stored:
-        """See ObjectStore."""
+        """Store an object in the new store."""
         return self.present.put(key, chunks, size)
 
     def get(self, key: str, start: int = 0, length: int | None = None) -> Iterator[bytes]:
-        """See ObjectStore; looks once more where it may have been moved to between two looks."""
+        """Read from the new store, the old, then the new again in case the object just moved."""
         for store in (self.present, self.former):
             with suppress(NoSuchObject):
                 return store.get(key, start, length)
         return self.present.get(key, start, length)
 
     def head(self, key: str) -> Stored | None:
-        """See ObjectStore; looks twice as `get` does."""
+        """Return an object's size or None, checking the stores in the same order as `get`."""
         return self.present.head(key) or self.former.head(key) or self.present.head(key)
 
     def delete(self, key: str) -> None:
-        """See ObjectStore."""
+        """Delete an object from both stores."""
         self.former.delete(key)
         self.present.delete(key)
 
     def walk(self, under: str = "", after: str = "") -> Iterator[Listed]:
-        """See ObjectStore; what lies in both is listed once."""
+        """Yield the objects of both stores in key order, without duplicates."""
         last = ""
         both = self.present.walk(under, after), self.former.walk(under, after)
         for listed in merge(*both, key=lambda each: each.key):
@@ -49,6 +49,6 @@ class MovingStore:
             last = listed.key
 
     def ensure_reachable(self) -> None:
-        """Both answer."""
+        """Raise unless both stores are reachable."""
         self.present.ensure_reachable()
         self.former.ensure_reachable()

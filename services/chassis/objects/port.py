@@ -1,4 +1,4 @@
-"""What any object store can do: the portable part of S3, and no more."""
+"""The object store interface, limited to the portable subset of S3."""
 
 from __future__ import annotations
 
@@ -8,9 +8,9 @@ from datetime import datetime
 from typing import Protocol
 
 CHUNK = 256 * 1024
-"""Bytes moved at a time, the memory a transfer takes."""
+"""Bytes transferred at a time, which bounds the memory that a transfer uses."""
 DAYS_TO_FINISH = 2
-"""After which what a killed process had written of an object is dropped."""
+"""Days after which the partial upload of a killed process is deleted."""
 
 
 class NoSuchObject(LookupError):
@@ -18,14 +18,15 @@ class NoSuchObject(LookupError):
 
 
 class WrongSize(ValueError):
-    """More or fewer bytes came than were announced; nothing was stored."""
+    """The number of bytes received differs from the announced size; nothing was stored."""
 
 
 @dataclass(frozen=True)
 class Stored:
-    """What lies under a key: size in bytes, and SHA-256 (hex) where we hashed it ourselves.
+    """A stored object's size in bytes and, if computed locally, its hex SHA-256.
 
-    `head` does not read the bytes and says None: a hash told by the store is not ours.
+    `head` returns None for the hash: it does not read the bytes, and the store's own is not
+    trusted.
     """
 
     size: int
@@ -34,7 +35,7 @@ class Stored:
 
 @dataclass(frozen=True)
 class Listed:
-    """An object as a listing shows it; `written_at` is when it was last put."""
+    """An object in a listing; `written_at` is when it was last written."""
 
     key: str
     size: int
@@ -42,43 +43,43 @@ class Listed:
 
 
 class ObjectStore(Protocol):
-    """Objects under keys; synchronous, to be called from a thread.
+    """A key-value store for files. Its methods block, so async code must call them in a thread.
 
     Every method raises UnsafeKey for an invalid key, and StoreFailed if the store fails.
     """
 
     def put(self, key: str, chunks: Iterable[bytes], size: int | None = None) -> Stored:
-        """Store all of it or nothing; replaces what was there.
+        """Store an object atomically, replacing any existing object with that key.
 
-        A folder has synced it to disk when this returns. An S3 server has acknowledged it, which
-        for SeaweedFS does not mean that it survives a power cut (docs/reliability.md).
+        On return, a folder store has synced it to disk. An S3 server has acknowledged it, which for
+        SeaweedFS does not mean that it survives a power cut (docs/reliability.md).
 
-        Raises WrongSize when `size` bytes were announced and others came.
+        Raises WrongSize if `size` is given and differs from the number of bytes received.
         """
         ...
 
     def get(self, key: str, start: int = 0, length: int | None = None) -> Iterator[bytes]:
-        """The bytes from `start`, at most `length`; nothing past the end. Raises NoSuchObject.
+        """Stream up to `length` bytes of an object from offset `start`. Raises NoSuchObject.
 
-        Closing the iterator early lets go of the connection.
+        A range past the end yields nothing. Closing the iterator early releases the connection.
         """
         ...
 
     def head(self, key: str) -> Stored | None:
-        """Its size, or None when nothing is there."""
+        """Return an object's size, or None if it does not exist."""
         ...
 
     def delete(self, key: str) -> None:
-        """Remove it; nothing happens when it is not there."""
+        """Delete an object; do nothing if it does not exist."""
         ...
 
     def walk(self, under: str = "", after: str = "") -> Iterator[Listed]:
-        """What lies below `under/`, in the order of the keys, from the one that follows `after`.
+        """Yield the objects below `under/` in key order, starting after the key `after`.
 
-        Read as it is asked for: what is put or removed meanwhile may be there or not.
+        The listing is lazy, so concurrent writes and deletes may or may not be reflected.
         """
         ...
 
     def ensure_reachable(self) -> None:
-        """Raises when the store does not answer; for readiness."""
+        """Raise if the store is unreachable; used as a readiness check."""
         ...

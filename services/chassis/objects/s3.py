@@ -1,6 +1,6 @@
-"""Objects in S3, using only what every server has: put, get, head, delete, ranges and list.
+"""An object store on S3, using only put, get, head, delete, ranges and list.
 
-It relies on no versioning, object lock or server-side hash.
+It does not rely on versioning, object lock or server-side hashes, which some servers lack.
 """
 
 from __future__ import annotations
@@ -26,13 +26,13 @@ from services.chassis.objects.stream import Passing, Readable
 
 log = logger(__name__)
 PART = 8 * 1024 * 1024
-"""Bytes sent at a time; an object of 2 GiB is 256 of them."""
+"""Part size of multipart uploads; a 2 GiB object has 256 parts."""
 _MISSING = {"NoSuchKey", "NoSuchObject", "NotFound"}
 _PAST_THE_END = "InvalidRange"
 
 
 class S3Store:
-    """One bucket. It is looked up on first use, so a process starts while the server is down.
+    """An S3 bucket. It is looked up on first use, so a process can start while S3 is down.
 
     With `create`, a missing bucket is created; on AWS only if the address names a region, because
     the default is in the USA.
@@ -45,7 +45,7 @@ class S3Store:
         self._connection = connect(address)
 
     def put(self, key: str, chunks: Iterable[bytes], size: int | None = None) -> Stored:
-        """See ObjectStore."""
+        """Upload an object, in parts if it is large."""
         passing = Passing(chunks, size)
         with self._client() as client:
             client.put_object(
@@ -59,13 +59,13 @@ class S3Store:
         return passing.stored
 
     def get(self, key: str, start: int = 0, length: int | None = None) -> Iterator[bytes]:
-        """See ObjectStore."""
+        """Stream an object's bytes from S3. Raises NoSuchObject."""
         reading = self._reading(safe(key), start, length)
         next(reading)  # sends the request, so that a missing object raises here
         return reading
 
     def head(self, key: str) -> Stored | None:
-        """See ObjectStore."""
+        """Return an object's size, or None if it does not exist."""
         with self._client() as client:
             try:
                 found = client.stat_object(self._bucket, safe(key))
@@ -76,12 +76,12 @@ class S3Store:
         return Stored(found.size or 0)
 
     def delete(self, key: str) -> None:
-        """See ObjectStore."""
+        """Delete an object; do nothing if it does not exist."""
         with self._client() as client:
             client.remove_object(self._bucket, safe(key))
 
     def walk(self, under: str = "", after: str = "") -> Iterator[Listed]:
-        """See ObjectStore."""
+        """Yield the objects below `under/` in key order, starting after the key `after`."""
         with self._client() as client:
             found = client.list_objects(
                 self._bucket, prefix=keys.folder(under), recursive=True, start_after=after or None
@@ -90,14 +90,14 @@ class S3Store:
                 yield Listed(each.object_name, each.size, each.last_modified)
 
     def ensure_reachable(self) -> None:
-        """The server answers for the bucket."""
+        """Raise StoreFailed unless the server responds and the bucket exists."""
         with self._client() as client:
             if not client.bucket_exists(self._bucket):
                 raise report(StoreFailed("no_bucket", "NoSuchBucket"))
 
     @contextmanager
     def _client(self) -> Iterator[Minio]:
-        """The client, once the bucket exists. Its exceptions become StoreFailed."""
+        """Yield the client once the bucket exists, translating its exceptions to StoreFailed."""
         try:
             if not self._has_bucket:
                 self._ensure_bucket()
@@ -116,11 +116,14 @@ class S3Store:
         except S3Error as problem:
             if problem.code not in {"BucketAlreadyOwnedByYou", "BucketAlreadyExists"}:
                 raise
-        with suppress(S3Error):  # another process does it too, or the server has no such rules
+        with suppress(S3Error):  # a concurrent process, or no lifecycle support
             self._connection.set_bucket_lifecycle(self._bucket, _drop_unfinished())
 
     def _find_bucket(self) -> bool:
-        """Earlier releases created every AWS bucket in the default region; those still open."""
+        """Return whether the bucket exists, falling back to AWS's default region.
+
+        Earlier releases created every AWS bucket in that region.
+        """
         address = self._address
         try:
             return bool(self._connection.bucket_exists(self._bucket))
@@ -159,7 +162,7 @@ class S3Store:
 
 
 def _drop_unfinished() -> LifecycleConfig:
-    """Parts of an object that was never completed are in no listing, and would stay for ever."""
+    """Return a lifecycle rule that deletes incomplete multipart uploads, which no listing shows."""
     unfinished = AbortIncompleteMultipartUpload(days_after_initiation=DAYS_TO_FINISH)
     return LifecycleConfig(
         [

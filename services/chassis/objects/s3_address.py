@@ -7,14 +7,14 @@ from dataclasses import dataclass, field
 from urllib.parse import parse_qsl, unquote, urlsplit
 
 DEFAULT_REGION = "us-east-1"
-"""S3's default, which most servers without regions accept."""
+"""S3's default region, which most servers without regions accept."""
 AWS = ".amazonaws.com"
 _AWS_REGION = re.compile(r"[a-z]{2}-(?:gov-)?[a-z]+-\d")
 
 
 @dataclass(frozen=True)
 class S3Address:
-    """`named_region` and `style` are empty unless the query has them."""
+    """A parsed S3 address; `named_region` and `style` are empty unless its query sets them."""
 
     host: str
     bucket: str
@@ -26,7 +26,7 @@ class S3Address:
 
     @classmethod
     def parse(cls, address: str) -> S3Address:
-        """Raises ValueError, which never repeats the address."""
+        """Parse an `s3://` address. Raises ValueError, which never includes the address."""
         parts = urlsplit(address)
         bucket, options = parts.path.strip("/"), dict(parse_qsl(parts.query))
         if parts.scheme != "s3" or not (parts.hostname and parts.username and parts.password):

@@ -15,7 +15,7 @@ from services.chassis.objects.s3_address import S3Address
 CONNECT_SECONDS = 3
 READ_SECONDS = 30
 CONNECTIONS = 32
-"""Kept open to an S3 server by one process."""
+"""Size of one process's connection pool to the S3 server."""
 CLIENT_ERRORS = (MinioException, HTTPError)
 _REASONS: dict[str, Reason] = {
     "AccessDenied": "denied",
@@ -35,7 +35,7 @@ _REASONS: dict[str, Reason] = {
 
 
 def connect(address: S3Address) -> Minio:
-    """A client; it opens no connection yet."""
+    """Create an S3 client without opening a connection."""
     client = Minio(
         address.host,
         access_key=address.access,
@@ -60,7 +60,7 @@ def connect(address: S3Address) -> Minio:
 
 
 def translate(error: Exception, address: S3Address) -> StoreFailed:
-    """Classify one of `CLIENT_ERRORS`."""
+    """Convert one of `CLIENT_ERRORS` to a StoreFailed with the matching reason."""
     if isinstance(error, S3Error):
         code, region = error.code or "", error.response.headers.get("x-amz-bucket-region", "")
         is_elsewhere = region not in ("", address.region)

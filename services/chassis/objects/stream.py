@@ -1,4 +1,4 @@
-"""Bytes on their way: counted and hashed as they pass, never all in memory."""
+"""Streaming helpers that count and hash bytes without holding them all in memory."""
 
 from __future__ import annotations
 
@@ -9,10 +9,10 @@ from services.chassis.objects.port import Stored, WrongSize
 
 
 class Passing:
-    """Chunks that are counted and hashed while somebody reads them.
+    """An iterable of chunks that counts and hashes them as they are read.
 
-    With a size announced, the last chunk is handed on only after the count is known to be right:
-    a store that has not got everything cannot finish.
+    If `size` is given, the last chunk is withheld until the count is verified, so a store cannot
+    complete an upload of the wrong size.
     """
 
     def __init__(self, chunks: Iterable[bytes], size: int | None = None) -> None:
@@ -40,12 +40,12 @@ class Passing:
 
     @property
     def stored(self) -> Stored:
-        """What passed; complete when the iteration has ended."""
+        """The size and hash of the bytes read so far; final once the iteration has ended."""
         return Stored(self._count, self._hash.hexdigest())
 
 
 def measure(chunks: Iterable[bytes]) -> Stored:
-    """Read all of it to know how much it is, and its hash."""
+    """Consume the chunks and return their total size and SHA-256."""
     passing = Passing(chunks)
     for _ in passing:
         pass
@@ -53,14 +53,14 @@ def measure(chunks: Iterable[bytes]) -> Stored:
 
 
 class Readable:
-    """An iteration of chunks as the `read(n)` a client library wants."""
+    """A file-like `read(n)` adapter over an iterable of chunks."""
 
     def __init__(self, chunks: Iterable[bytes]) -> None:
         self._chunks = iter(chunks)
         self._left = bytearray()
 
     def read(self, size: int = -1) -> bytes:
-        """Exactly `size` bytes unless the end is nearer; all of it when negative."""
+        """Return `size` bytes, or fewer at the end; all remaining bytes if `size` is negative."""
         while size < 0 or len(self._left) < size:
             chunk = next(self._chunks, None)
             if chunk is None:

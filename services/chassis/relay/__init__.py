@@ -1,6 +1,6 @@
-"""The relay: publishes a service's outbox, in order, with the broker's confirmation."""
+"""The outbox relay, which publishes a service's events in order with publisher confirms."""
 
 import zlib
 
 RESTS = zlib.crc32(b"relay rests")
-"""The lock a relay holds while it does not look: whoever commits an event then wakes it."""
+"""Advisory lock held by an idle relay; a transaction that finds it taken sends a NOTIFY."""

@@ -1,4 +1,4 @@
-"""`python -m services.chassis.relay cases`: one active relay per database, a standby waits."""
+"""`python -m services.chassis.relay cases`: run a relay. One per database is active at a time."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ from services.chassis.settings import settings
 
 
 def main(service: str) -> None:
-    """Run until told to stop; what is not confirmed stays in the table."""
+    """Run the relay until SIGTERM or SIGINT; unconfirmed events stay in the outbox."""
     set_up(f"{service}-relay")
     stopping = threading.Event()
     for number in (signal.SIGTERM, signal.SIGINT):

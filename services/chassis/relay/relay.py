@@ -1,8 +1,8 @@
-"""Publish in order, confirmed and routed, then mark; a crash in between publishes again.
+"""At-least-once publishing of the outbox: an event is marked only after the broker confirms it.
 
-The table is polled after 50 ms while there is work, then ever more rarely, with a statement that
-the database has planned once. After a quiet second the relay rests until it is woken (NOTIFY).
-Under load nobody wakes it: that was measured to halve the commit rate.
+The table is polled with a prepared statement, every 50 ms while there are events and then with
+backoff. After about a second without events, the relay sleeps until a NOTIFY. No NOTIFY is sent
+under load, because it was measured to halve the commit rate.
 """
 
 from __future__ import annotations
@@ -30,9 +30,9 @@ log = logger(__name__)
 BATCH = 100
 SHORTEST_PAUSE_SECONDS, LONGEST_PAUSE_SECONDS = 0.05, 0.4
 LONGEST_REST_SECONDS = 5.0
-"""During an upgrade a service of the release before may commit without waking anybody."""
+"""Maximum sleep between polls: during an upgrade, the previous release may not send NOTIFY."""
 HEARTBEAT_SECONDS = 1.0
-"""How often a resting relay attends to the broker, and sees that it is to stop."""
+"""How often a sleeping relay services the broker connection and checks for shutdown."""
 STALE_SECONDS = 30
 
 _PREPARE = """
@@ -43,12 +43,12 @@ SELECT sequence, id, type, trace, jsonb_build_object('id', id, 'type', type, 'so
 FROM outbox WHERE published_at IS NULL ORDER BY sequence LIMIT %(batch)s
 """
 _WAITING = "EXECUTE waiting"
-"""Each with its `Envelope`, written by the database: the relay only carries it."""
+"""Fetches unpublished events, each already serialised as an `Envelope` by the database."""
 _PUBLISHED = "UPDATE outbox SET published_at = now() WHERE sequence = ANY(%(sequences)s)"
 
 
 class Relay:
-    """One service's relay: an advisory lock makes it the active one."""
+    """The outbox relay of one service; it is active while it holds an advisory lock."""
 
     def __init__(
         self, service: str, database_url: str, amqp_uri: str, stopping: threading.Event
@@ -58,12 +58,12 @@ class Relay:
         self._engine = create_engine(
             database_url,
             poolclass=NullPool,
-            isolation_level="AUTOCOMMIT",  # a look without work is one statement, not three
+            isolation_level="AUTOCOMMIT",  # an empty poll is one statement, not three
             hide_parameters=True,
             connect_args={
                 "connect_timeout": 3,
                 "application_name": f"{service}-relay",
-                # A mark that is lost with the database is made again: the event comes twice.
+                # If a crash loses the published mark, the event is simply published again.
                 "options": "-c synchronous_commit=off",
                 **KEEPALIVES,
             },
@@ -73,12 +73,12 @@ class Relay:
         self._round_at = clock.monotonic()
 
     def ensure_healthy(self) -> None:
-        """Raises when no round has ended lately; a standby is healthy."""
+        """Raise TimeoutError if the relay loop has stalled; a standby counts as healthy."""
         if clock.monotonic() - self._round_at > STALE_SECONDS:
             raise TimeoutError("no round lately")
 
     def run(self) -> None:
-        """Until told to stop, through every loss of the database or the broker."""
+        """Relay events until stopped, reconnecting after any loss of the database or the broker."""
         pause = 0.2
         while not self._stopping.is_set():
             try:
@@ -120,17 +120,17 @@ class Relay:
                 broker.sleep(pause)
 
     def prepare(self, database: Connection) -> None:
-        """Once for each connection."""
+        """Prepare the polling statement and start listening; call once per connection."""
         database.exec_driver_sql(_PREPARE, {"source": self._service, "batch": BATCH})
         database.exec_driver_sql("LISTEN outbox")
 
     def rest(
         self, database: Connection, broker: pika.BlockingConnection, channel: BlockingChannel
     ) -> int:
-        """Until woken, or so long; how many events were published then.
+        """Sleep until notified or timed out, and return the number of events then published.
 
-        Whoever commits an event shares the lock with others, or finds it taken and wakes the relay,
-        so that none is committed unseen. While one is being committed there is no rest.
+        A transaction that commits an event either takes the sleep lock in shared mode, which
+        prevents the relay from sleeping, or finds it taken and sends a NOTIFY. No event is missed.
         """
         lock = {"n": RESTS}
         if not database.scalar(text("SELECT pg_try_advisory_lock(:n)"), lock):
@@ -149,7 +149,9 @@ class Relay:
         return published
 
     def publish_waiting(self, database: Connection, channel: BlockingChannel) -> int:
-        """One batch in order; marked, all in one statement, only after the broker has it."""
+        """Publish one batch in order, mark it once the broker has confirmed it, and return its
+        size.
+        """
         rows = database.exec_driver_sql(_WAITING).all()
         OUTBOX_WAITING.set(len(rows))
         for row in rows:

@@ -15,7 +15,7 @@ _FOLD = str.maketrans({"ø": "o", "å": "a", "æ": "ae"})
 
 @dataclass(frozen=True)
 class Columns:
-    """The column of each field, counted from 1."""
+    """The mapping from import fields to column numbers, counted from 1."""
 
     mapping: dict[str, int]
     fallbacks: dict[str, int]
@@ -27,7 +27,7 @@ class Columns:
     """Fields of the user's mapping that are unknown, share a column or are outside the table."""
 
     def check(self) -> None:
-        """Raise NoTable unless the import can go on with these columns."""
+        """Raise NoTable if any column is invalid, missing or ambiguous."""
         if self.invalid:
             raise NoTable("mapping", fields=self.invalid)
         if self.missing:
@@ -46,7 +46,7 @@ class Columns:
 
 
 def match_columns(header: Sequence[str], spec: ColumnSpec, chosen: Mapping[str, int]) -> Columns:
-    """Give each field the column that the user chose, or else the one with the best header."""
+    """Map each field to the column that the user chose, or else to the best-matching header."""
     uses = Counter(chosen.values())
     invalid = [
         field
@@ -86,6 +86,6 @@ def word_of(words: Mapping[str, Sequence[str]], written: str) -> str:
 
 
 def folded(text: str) -> str:
-    """`Org.nr` -> `orgnr`, `Gårdsnummer` -> `gardsnummer`: letters alone, without accents."""
+    """Reduce text to lower-case letters, folding æ, ø, å: `Gårdsnummer` -> `gardsnummer`."""
     plain = unicodedata.normalize("NFKC", text).casefold().translate(_FOLD)
     return "".join(letter for letter in plain if letter.isalpha())

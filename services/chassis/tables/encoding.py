@@ -23,7 +23,7 @@ _EVIDENCE = (
     (re.compile("(?<![A-Za-z])[\u2018\u2013“«§]|[\u2013”»…²³°](?![A-Za-z])|\xa0"), 2),
 )
 _UTF8_LETTER = re.compile(b"\xc3[\xa6\xb8\xa5\x86\x98\x85]")
-"""One of æøåÆØÅ."""
+"""Matches the UTF-8 encoding of any of æøåÆØÅ."""
 _ESCAPED = re.compile("[\udc80-\udcff]+")
 
 
@@ -68,7 +68,7 @@ def _single_byte(content: bytes) -> TableEncoding:
 
 
 def _utf8(content: bytes) -> str:
-    """Also repair UTF-8 that was encoded twice, or has Windows-1252 rows appended."""
+    """Decode UTF-8, repairing double encoding and appended Windows-1252 rows."""
     text = content.decode("utf-8-sig", "surrogateescape")
     if "Ã" in text:
         with suppress(UnicodeError):

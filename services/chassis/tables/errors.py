@@ -6,7 +6,10 @@ from typing import Any
 
 
 class NoTable(ValueError):
-    """The file cannot be read. `facts` become those of the refusal; `why` selects its message."""
+    """A file cannot be read as a table.
+
+    `facts` go into the domain error; `why` picks its message.
+    """
 
     def __init__(self, why: str, **facts: Any) -> None:
         super().__init__(why)

@@ -16,7 +16,7 @@ from services.chassis.tables.workbook import SIGNATURES, read_sheets, sheet_rows
 from services.chassis.text import clean_text
 
 Row = tuple[int, list[str]]
-"""The line number, and the cells."""
+"""A table row: its line number and its cells."""
 SEARCHED_ROWS = 30
 SEARCHED_CHARACTERS = 200_000
 MIN_WIDTH = 4
@@ -33,7 +33,7 @@ class Table:
     header_line: int
     header: list[str]
     rows: Iterator[Row]
-    """Raises NoTable on reaching a malformed row."""
+    """The data rows; iteration raises NoTable on reaching a malformed row."""
     encoding: TableEncoding | None = None
     sheet: str = ""
     sheets: list[str] = field(default_factory=list)
@@ -46,9 +46,9 @@ class Table:
 def read_rows(
     content: bytes, spec: ColumnSpec | None = None, options: TableOptions = DETECT
 ) -> Table:
-    """Open a CSV file or a workbook. Raises NoTable.
+    """Open a CSV file or a workbook as a table. Raises NoTable.
 
-    The header is the row with the most headers of `spec`; failing that, with the most labels.
+    The header is the row that matches most headers in `spec` or, failing that, has most labels.
     """
     known = {word for words in spec.headers.values() for word in words} if spec else set()
     if content.startswith(SIGNATURES):
@@ -125,7 +125,9 @@ def _unwrapped(cell: str) -> str:
 
 
 def _no_wider_than(header: list[str], rows: Iterable[Row]) -> Iterator[Row]:
-    """An unquoted separator in a CSV cell shifts the rest of its row into the wrong columns."""
+    """Raise NoTable for a row wider than the header, the sign of an unquoted separator in a
+    cell.
+    """
     for line, cells in rows:
         if any(cells[len(header) :]):
             raise NoTable("cells", line=line)

@@ -16,7 +16,7 @@ from services.chassis.tables.errors import NoTable
 from services.chassis.text import clean_line
 
 SIGNATURES = (b"PK\x03\x04", b"\xd0\xcf\x11\xe0")
-"""ZIP (.xlsx, .ods), and OLE (.xls, and any password-protected workbook)."""
+"""File signatures of ZIP (.xlsx, .ods) and OLE (.xls, and any password-protected workbook)."""
 TIMEOUT_SECONDS = 25
 _READER = Path(__file__).with_name("workbook_reader.py")
 

@@ -40,7 +40,7 @@ def _lines(content: bytes) -> Iterator[str]:
 
 
 def _text(cell: object) -> str:
-    """Excel stores every number as a float with 15 significant digits. Dates become ISO 8601."""
+    """Format a cell: floats to Excel's 15 significant digits, and dates as ISO 8601."""
     return f"{cell:.15g}" if isinstance(cell, float) else str(cell)
 
 

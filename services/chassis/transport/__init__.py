@@ -1,7 +1,7 @@
-"""RPC and events over RabbitMQ: the only home of nameko and eventlet.
+"""RPC and events over RabbitMQ; the only package that uses nameko and eventlet.
 
-The names are looked up when first used: `transport.run` must patch the standard library before
-anything of nameko is imported, and importing a module imports its package first.
+Its exports are imported lazily: `transport.run` must monkey-patch the standard library before
+nameko is imported, and importing that module imports this package first.
 """
 
 import warnings

@@ -1,4 +1,4 @@
-"""Calls: read off the queue, checked for form and time, answered and acknowledged."""
+"""The RPC consumer, which validates each call's format and deadline, replies and acknowledges."""
 
 from __future__ import annotations
 
@@ -24,26 +24,28 @@ REPLY_TO = re.compile(r"^reply\.gateway\.[0-9a-f]{32}$")
 
 @dataclass(frozen=True)
 class Call:
-    """One request as it came: its body is not read before its time is checked."""
+    """An incoming RPC call. Its body is left unparsed until the deadline has been checked."""
 
     method: str
     body: bytes
     reply_to: str
     correlation_id: str
     deadline: float
-    """Seconds since the epoch; work past it is not started."""
+    """Deadline in seconds since the epoch; the call is not started after it."""
     trace: str = ""
     token: str = ""
     key: str = ""
 
     @property
     def late(self) -> bool:
-        """The caller has gone."""
+        """Whether the deadline has passed, so that the caller is no longer waiting."""
         return clock.now().timestamp() > self.deadline
 
 
 def read_call(message: Any) -> Call | None:
-    """The call in a message, or None when it is malformed or would answer a stranger."""
+    """Parse an RPC message; return None if it is malformed or its reply queue is not a
+    gateway's.
+    """
     headers = message.headers or {}
     reply_to = message.properties.get("reply_to") or ""
     correlation_id = message.properties.get("correlation_id") or ""
@@ -67,17 +69,17 @@ def read_call(message: Any) -> Call | None:
 
 
 class CallConsumer(RpcConsumer):
-    """nameko's RPC consumer with our own reading and answering."""
+    """nameko's RPC consumer with this project's message format for calls and replies."""
 
     queue_consumer = RawQueueConsumer()
 
     @property
     def prefetch(self) -> int:
-        """As many calls as there are workers: a call waits in the queue, not here."""
+        """The prefetch count: one call per worker, so that waiting calls stay in the broker."""
         return settings().workers
 
     def setup(self) -> None:
-        """Consume the service's call queue; it was declared with the topology."""
+        """Start consuming the service's RPC queue, which `declare.py` has already declared."""
         if self.queue is None:
             service = self.container.service_name
             self.queue = Queue(
@@ -90,7 +92,7 @@ class CallConsumer(RpcConsumer):
             self._replies = Replies(settings().amqp_uri)
 
     def handle_message(self, body: None, message: Any) -> None:
-        """Drop what nobody waits for; answer what nobody serves; hand on the rest."""
+        """Dispatch a call, dropping malformed or expired ones and rejecting unknown operations."""
         del body
         try:
             call = read_call(message)
@@ -118,7 +120,10 @@ class CallConsumer(RpcConsumer):
         self.queue_consumer.ack_message(message)
 
     def answer(self, call: Call, message: Any, reply: str) -> None:
-        """Send that JSON, then acknowledge. A reply that cannot be sent is the caller's timeout."""
+        """Send the JSON reply, then acknowledge the call.
+
+        If sending fails, the caller times out.
+        """
         try:
             self._replies.send(reply, to=call.reply_to, correlation_id=call.correlation_id)
         except Exception as problem:
@@ -126,5 +131,5 @@ class CallConsumer(RpcConsumer):
         self.queue_consumer.ack_message(message)
 
     def give_back(self, message: Any) -> None:
-        """The container is stopping; another process will take the call."""
+        """Requeue a call for another process because this container is stopping."""
         self.queue_consumer.requeue_message(message)

@@ -1,4 +1,4 @@
-"""`python -m services.chassis.transport.declare`: make the topology, before anything runs."""
+"""`python -m services.chassis.transport.declare`: declare the broker topology before start-up."""
 
 from __future__ import annotations
 
@@ -15,10 +15,12 @@ from services.chassis.transport.specs import ListenerSpec
 log = logger(__name__)
 
 CONNECTION_ATTEMPTS, SECONDS_BETWEEN_ATTEMPTS = 6000, 0.3
-"""Half an hour: the broker starts at the same time, and slowly on a busy machine."""
+"""Retry for half an hour: the broker starts at the same time, and slowly on a busy machine."""
 UNHEARD = "unheard"
-"""Keeps nothing. What only gateways hear has a way here, as a relay does not get past an event that
-has none, and no gateway may be there."""
+"""A zero-length queue that makes events without a service subscriber routable.
+
+The relay blocks on an unroutable event, and the gateways that consume these may not be running.
+"""
 EXTRA_LISTENERS = {
     "lifeline.standdown": (
         "notify",
@@ -31,11 +33,11 @@ EXTRA_LISTENERS = {
         ),
     )
 }
-"""Queues of processes that are no service: the lifeline hears when to stand down."""
+"""Queues of processes other than services: the lifeline receives events that cancel its calls."""
 
 
 def declare(channel: BlockingChannel) -> None:
-    """Exchanges first, then each service's queues, then what binds them."""
+    """Declare the whole topology: exchanges, then each service's queues and their bindings."""
     declare_gateways(channel)
     for service in topology.SERVICES:
         declare_exchanges(channel, service)
@@ -49,7 +51,7 @@ def declare(channel: BlockingChannel) -> None:
 
 
 def declare_unheard(channel: BlockingChannel) -> None:
-    """A way for every event that no service listens to."""
+    """Bind every event that no service subscribes to to the zero-length queue."""
     channel.queue_declare(UNHEARD, durable=True, arguments={"x-max-length": 0})
     heard = {
         spec.event for service in topology.SERVICES for spec in topology.subscriptions(service)
@@ -61,13 +63,13 @@ def declare_unheard(channel: BlockingChannel) -> None:
 
 
 def declare_gateways(channel: BlockingChannel) -> None:
-    """What gateways call services through, and each other."""
+    """Declare the exchanges for the gateways' RPC calls and for broadcasts between gateways."""
     channel.exchange_declare(topology.RPC_EXCHANGE, "topic", durable=True)
     channel.exchange_declare(topology.PEERS_EXCHANGE, "fanout", durable=True)
 
 
 def declare_exchanges(channel: BlockingChannel, service: str) -> None:
-    """Where a service tells, and where what it could not store goes."""
+    """Declare a service's event exchange and dead-letter exchange."""
     channel.exchange_declare(events_exchange(service), "topic", durable=True)
     channel.exchange_declare(topology.dead_exchange(service), "fanout", durable=True)
 
@@ -75,9 +77,9 @@ def declare_exchanges(channel: BlockingChannel, service: str) -> None:
 def declare_queues(
     channel: BlockingChannel, service: str, subscriptions: list[ListenerSpec]
 ) -> None:
-    """A service's call queue, its two queues for what it listens to, and its dead letters.
+    """Declare and bind a service's RPC queue, its two event queues and its dead-letter queue.
 
-    What it no longer hears is not unbound here: the inbox stores it and handles it by nobody.
+    Removed subscriptions are not unbound: the inbox records their events without running a handler.
     """
     calls = topology.rpc_queue(service)
     channel.queue_declare(calls, durable=True)
@@ -93,11 +95,11 @@ def declare_queues(
         exchange, key = events_exchange(spec.event.publisher()), spec.event.type_name()
         bound, other = reversed(queues) if spec.ahead else queues
         channel.queue_bind(bound, exchange, key)
-        channel.queue_unbind(other, exchange, key)  # where an earlier release had it
+        channel.queue_unbind(other, exchange, key)  # an earlier release may have bound it
 
 
 def main() -> None:
-    """Declare with the topology user's rights, as soon as the broker is there, and leave."""
+    """Connect as the topology user once the broker is up, declare the topology and exit."""
     set_up("declare")
     parameters = pika.URLParameters(settings().amqp_uri)
     parameters.connection_attempts = CONNECTION_ATTEMPTS

@@ -1,4 +1,4 @@
-"""A service's vocabulary: `expose`, `listen`, `sweep`, `pump`, `at_start`."""
+"""The entrypoints used in a service class: `expose`, `listen`, `sweep`, `pump`, `at_start`."""
 
 from __future__ import annotations
 
@@ -32,20 +32,20 @@ AnyEvent = TypeVar("AnyEvent", bound=Event)
 
 
 class OperationEntrypoint(Entrypoint):
-    """One RPC method; the consumer it shares has already checked the message's form."""
+    """The entrypoint of one RPC method; the shared consumer has already validated the message."""
 
     consumer = CallConsumer()
 
     def setup(self) -> None:
-        """Take part in the service's one call queue."""
+        """Register with the service's shared RPC consumer."""
         self.consumer.register_provider(self)
 
     def stop(self) -> None:
-        """Finish what has started, take nothing new."""
+        """Stop accepting calls; those in progress are finished."""
         self.consumer.unregister_provider(self)
 
     def handle_call(self, call: Call, message: Any) -> None:
-        """Work on it as soon as a worker is free."""
+        """Run the call as soon as a worker is free, and send its reply."""
 
         def answer(_worker: Any, result: Any, exc_info: Any) -> tuple[Any, Any]:
             self.consumer.answer(call, message, result)
@@ -58,7 +58,7 @@ class OperationEntrypoint(Entrypoint):
 
 
 class ListenEntrypoint(Entrypoint):
-    """One reaction; all of a service share its queues and its handler."""
+    """The entrypoint of one event subscription; a service's subscriptions share their consumers."""
 
     handler = EventHandler()
     consumer = EventConsumer()
@@ -69,25 +69,25 @@ class ListenEntrypoint(Entrypoint):
         super().__init__(**kwargs)
 
     def setup(self) -> None:
-        """Hear this type of event."""
+        """Register the event handler and enable the consumer of its queue."""
         self.handler.add(self.spec)
         (self.express if self.spec.ahead else self.consumer).need()
 
     def stop(self) -> None:
-        """Stop hearing; what has not been handled stays with the broker or in the table."""
+        """Stop consuming; unhandled events remain in the broker or the inbox table."""
         self.consumer.finish()
         self.express.finish()
 
 
 class LoopEntrypoint(Entrypoint):
-    """A sweep or a pump."""
+    """The entrypoint of a periodic task (sweep) or a background worker loop (pump)."""
 
     def __init__(self, spec: SweepSpec | PumpSpec, **kwargs: Any) -> None:
         self.spec = spec
         super().__init__(**kwargs)
 
     def setup(self) -> None:
-        """Choose what one round is."""
+        """Create one loop for a periodic task, or `at_once` loops for a worker."""
         spec = self.spec
         service = self.container.service_name
         if isinstance(spec, SweepSpec):
@@ -101,12 +101,12 @@ class LoopEntrypoint(Entrypoint):
             ]
 
     def start(self) -> None:
-        """Begin the rounds."""
+        """Start each loop in a managed thread."""
         for loop in self.loops:
             self.container.spawn_managed_thread(loop.run, identifier=self.spec.name)
 
     def stop(self) -> None:
-        """End after the rounds that are going on."""
+        """Stop the loops and wait for their current iterations to finish."""
         for loop in self.loops:
             loop.stop()
         for loop in self.loops:
@@ -119,9 +119,9 @@ def expose(
     *,
     open_to: OpenTo | tuple[OpenTo, ...],
 ) -> Any:
-    """An operation as an RPC method. There is no default for whom it is open to.
+    """Expose an operation as an RPC method. `open_to`, the allowed callers, has no default.
 
-    It answers the request its first argument names, or the given one that is of that type.
+    The request type is the annotation of the operation's first argument, or its subclass `request`.
     """
     spec = operation_spec(operation, request or first_argument(operation), open_to)
 
@@ -130,60 +130,64 @@ def expose(
         return reply
 
     method.__name__ = spec.name
-    method.spec = spec  # type: ignore[attr-defined]  # nameko entrypoints are functions; the spec rides on them
+    method.spec = spec  # type: ignore[attr-defined] # nameko entrypoints are plain functions
     return OperationEntrypoint.decorator()(method)
 
 
 def listen(
     reaction: Callable[[AnyEvent, Work], None], *events: type[AnyEvent], ahead: bool = False
 ) -> Any:
-    """A reaction to the event its first argument names, or to each of several that are of its type.
+    """Subscribe a handler to the event type of its first argument, or to the given subtypes.
 
-    It is handled `ahead` of others when many wait.
+    With `ahead`, the events use the express queue and bypass any backlog.
     """
     specs = tuple(
         ListenerSpec(reaction, event, ahead) for event in events or (first_argument(reaction),)
     )
 
     def method(_service: Any) -> None:
-        """Never called as a method: handling runs from the inbox."""
+        """Placeholder for nameko; `EventHandler` calls the handler directly."""
 
     method.__name__ = reaction.__name__
-    method.spec = specs  # type: ignore[attr-defined]  # as above
+    method.spec = specs  # type: ignore[attr-defined] # set on a plain function
     for spec in specs:
         ListenEntrypoint.decorator(spec)(method)
     return method
 
 
 def at_start(run: Callable[[Work], int]) -> Any:
-    """Run once in a transaction before the process takes calls; when it fails, none are taken."""
+    """Run a task once, in a transaction, before accepting calls; a failure aborts start-up."""
 
     def method(_service: Any) -> None:
-        """Never called as a method: the process runs it before it starts."""
+        """Placeholder that carries the spec; the runner calls the task before start-up."""
 
-    method.spec = StartSpec(run)  # type: ignore[attr-defined]  # as above
+    method.spec = StartSpec(run)  # type: ignore[attr-defined] # set on a plain function
     return method
 
 
 def sweep(run: Callable[[Work], int], *, every: float, pace: float = 0, yields: float = 0) -> Any:
-    """Run in a transaction every so many seconds, in one process at a time; returns items done.
+    """Declare a periodic task that runs in a transaction every `every` seconds, in one process.
 
-    After a round that did something the next follows at once, or after `pace` seconds where that
-    leaves the machine to those who wait; while calls keep coming, up to `yields` seconds later.
-    `wake(<its name>, 1)` starts a round now.
+    `run` returns the number of items processed. If that is not 0, the next run follows after `pace`
+    seconds, and up to `yields` seconds later while RPC calls continue to arrive. `wake(<task name>,
+    1)` starts a run immediately.
     """
     return _loop(SweepSpec(run, every, pace, yields))
 
 
 def pump(run: Callable[[], int], *, every: float, at_once: int = 1) -> Any:
-    """Run every so many seconds and when woken; opens its own transactions; returns items done."""
+    """Declare a background worker that runs every `every` seconds and when woken.
+
+    `run` opens its own transactions and returns the number of items processed. `at_once` is the
+    number of concurrent loops.
+    """
     return _loop(PumpSpec(run, every, at_once))
 
 
 def _loop(spec: SweepSpec | PumpSpec) -> Any:
     def method(_service: Any) -> None:
-        """Never called as a method: the loop runs it."""
+        """Placeholder for nameko; the loop calls the task directly."""
 
     method.__name__ = spec.name
-    method.spec = spec  # type: ignore[attr-defined]  # as above
+    method.spec = spec  # type: ignore[attr-defined] # set on a plain function
     return LoopEntrypoint.decorator(spec)(method)

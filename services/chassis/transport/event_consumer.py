@@ -1,4 +1,4 @@
-"""Events off the queue: read, handed to the handler in order of their aggregate, acknowledged."""
+"""Event consumers, which pass events to the handler in per-aggregate order and acknowledge them."""
 
 from __future__ import annotations
 
@@ -26,9 +26,9 @@ LONGEST_PAUSE_SECONDS = 5.0
 
 
 class EventConsumer(SharedExtension):
-    """The queue of what a service listens to.
+    """The consumer of a service's main event queue.
 
-    Several events are handled side by side, those of one aggregate one after the other.
+    Events are handled concurrently, except that those of one aggregate are handled in order.
     """
 
     queue_consumer = RawQueueConsumer()
@@ -42,18 +42,18 @@ class EventConsumer(SharedExtension):
         super().__init__()
 
     def queue_name(self) -> str:
-        """Declared with the topology."""
+        """Return the name of the queue to consume, which `declare.py` has already declared."""
         return topology.inbox_queue(self.container.service_name)
 
     def need(self) -> None:
-        """Somebody listens to an event of this queue."""
+        """Enable this consumer because a subscription uses its queue. Idempotent."""
         if not self._needed:
             self._needed = True
             self.queue = Queue(self.queue_name(), no_declare=True)
             self.queue_consumer.register_provider(self)
 
     def finish(self) -> None:
-        """Finish what has begun, give back the rest; asked by each reaction, done once."""
+        """Wait for the events in progress and stop consuming; the rest are requeued. Idempotent."""
         if not self._needed or self._finished:
             return
         self._finished = True
@@ -63,10 +63,10 @@ class EventConsumer(SharedExtension):
         self.queue_consumer.unregister_provider(self)
 
     def handle_message(self, body: None, message: Any) -> None:
-        """Acknowledged when it is handled or stored. While the database is away it is held."""
+        """Acknowledge an event once it is handled or stored, waiting while the database is down."""
         del body
         if self._finished:
-            return  # the broker gives it to another when this connection closes
+            return  # the broker redelivers it when this connection closes
         origin = {name: message.delivery_info[name] for name in ("exchange", "routing_key")}
         try:
             envelope = Envelope.received(message.body, **origin)
@@ -83,7 +83,9 @@ class EventConsumer(SharedExtension):
                 self.queue_consumer.ack_message(message)
 
     def _take_with_retry(self, envelope: Envelope, message: Any) -> bool:
-        """False when the broker has it back: another will have it, or we, once more."""
+        """Retry while the database is down; return False if the channel closes, requeuing the
+        event.
+        """
         pause = 0.2
         while message.channel is not None and message.channel.connection:
             try:
@@ -98,11 +100,11 @@ class EventConsumer(SharedExtension):
 
 
 class ExpressConsumer(EventConsumer):
-    """The queue of what somebody stands waiting for: a code, a link, an ended session.
+    """The consumer of time-critical events, such as login codes, links and ended sessions.
 
-    It does not stand behind a burst of cases.
+    Its separate queue is not delayed by a burst of case events.
     """
 
     def queue_name(self) -> str:
-        """As above."""
+        """Return the name of the service's express queue."""
         return topology.express_queue(self.container.service_name)

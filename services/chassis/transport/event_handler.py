@@ -1,7 +1,7 @@
-"""Events in: handled as they arrive; what cannot be is kept in the table and handled from there.
+"""Event handling: immediately on arrival if possible, otherwise from the inbox table.
 
-The table also knows every event that was handled, so that a second delivery has no effect. One that
-was delivered before may have ended the process that had it: it is stored first, and tried alone.
+The table also records handled events, so duplicates have no effect. A redelivered event may have
+crashed the previous process, so it is stored first and then handled in isolation.
 """
 
 from __future__ import annotations
@@ -26,13 +26,13 @@ from services.chassis.transport.specs import ListenerSpec
 
 log = logger(__name__)
 BACKLOG = "inbox"
-"""What wakes the loop that handles events from the table."""
+"""Name of the loop that handles events from the inbox table, for use with `wake`."""
 LOOK_SECONDS = 60.0
-"""How often it looks unwoken: housekeeping sees within seconds what another process has left."""
+"""Fallback poll interval; housekeeping detects other processes' leftovers within seconds."""
 
 
 class EventHandler(SharedExtension):
-    """Runs a service's reactions, each event's in one transaction with its entry in the table."""
+    """Runs a service's event handlers, each in one transaction with the event's inbox row."""
 
     def __init__(self) -> None:
         self._reactions: dict[str, ListenerSpec] = {}
@@ -40,30 +40,32 @@ class EventHandler(SharedExtension):
         super().__init__()
 
     def setup(self) -> None:
-        """One loop for what waits in the table."""
+        """Create the loop that handles events waiting in the inbox table."""
         self._backlog = Loop(BACKLOG, LOOK_SECONDS, self._handle_waiting)
 
     def start(self) -> None:
-        """Handle what an earlier process left, whether or not the broker is there."""
+        """Start the inbox loop, which works even while the broker is down."""
         self.container.spawn_managed_thread(self._backlog.run, identifier=self._backlog.name)
 
     def stop(self) -> None:
-        """Finish the event that is being handled."""
+        """Stop the inbox loop after its current event."""
         self._backlog.stop()
 
     def add(self, spec: ListenerSpec) -> None:
-        """A reaction joins before the container starts."""
+        """Register an event handler; call this before the container starts."""
         self._reactions[spec.event.type_name()] = spec
 
     def is_from_its_publisher(self, envelope: Envelope) -> bool:
-        """No service tells another's events."""
+        """Return False if the event came from a service other than the one that defines its
+        type.
+        """
         spec = self._reactions.get(envelope.type)
         return spec is None or spec.event.publisher() == envelope.source
 
     def take(self, envelope: Envelope, *, redelivered: bool) -> None:
-        """Handle it, or store it to be handled; afterwards it may be acknowledged.
+        """Handle an event or store it for retry; on return, it may be acknowledged.
 
-        Raises DatabaseAway: nothing was spent, and it is to be tried again as it is.
+        Raises DatabaseUnavailable without using up an attempt; the caller should retry.
         """
         EVENTS_RECEIVED.labels(envelope.type).inc()
         if redelivered:
@@ -93,7 +95,9 @@ class EventHandler(SharedExtension):
         EVENTS_HANDLED.labels(envelope.type, "handled" if spec else "nobody").inc()
 
     def _store(self, envelope: Envelope, problem: Exception | None = None) -> None:
-        """One attempt was made; without a problem it is not known how that ended."""
+        """Store an event with one attempt used; without `problem`, that attempt counts as a
+        crash.
+        """
         parked = False
         try:
             with begin(self._self_as_actor(), trace=envelope.trace) as work:
@@ -110,7 +114,7 @@ class EventHandler(SharedExtension):
             self._look_again(envelope.id, 1, problem, parked=parked)
 
     def _handle_waiting(self) -> int:
-        """The next event of the table; one that may end the process is tried alone."""
+        """Handle the next due inbox event, in isolation if its last attempt crashed the process."""
         with self._gate.beside_others():
             if self._try_next(crashed=False):
                 return 1
@@ -141,7 +145,9 @@ class EventHandler(SharedExtension):
     def _look_again(
         self, event_id: str, attempts: int, problem: Exception, *, parked: bool
     ) -> None:
-        """When the pause is over; not at all for what is parked."""
+        """Log a failed attempt and, unless the event is parked, schedule a wake-up for its
+        retry.
+        """
         if not parked:
             eventlet.spawn_after(inbox.pause_after(attempts), self._backlog.wake_up)
         EVENTS_HANDLED.labels("any", "parked" if parked else "failed").inc()
@@ -158,16 +164,20 @@ class EventHandler(SharedExtension):
 
 
 def _note_failure(work: Work, event_id: str, problem: Exception) -> bool:
-    """True when it has no attempt left. Its kind is kept; its text may hold personal data."""
+    """Record the exception's type only, as its text may hold personal data; return True if
+    parked.
+    """
     return inbox.note_failure(work.session, event_id, type(problem).__name__, work.now)
 
 
 class DatabaseAway(Exception):
-    """Nothing can be handled or stored now."""
+    """The database is unavailable, so events can be neither handled nor stored."""
 
 
 def is_database_away(problem: Exception) -> bool:
-    """The server, not the statement, is at fault: no connection, or it is starting or stopping."""
+    """Return whether an exception means that the database is unavailable, not that a query is
+    bad.
+    """
     if isinstance(problem, (PoolTimeout, InterfaceError)):
         return True
     if not isinstance(problem, OperationalError):

@@ -1,4 +1,4 @@
-"""Many side by side, or one alone."""
+"""A shared/exclusive lock for event handlers."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ LOOK_AGAIN_SECONDS = 0.01
 
 
 class Gate:
-    """Handlers enter side by side; one that may end the process enters alone."""
+    """A lock that handlers normally share; one that may crash the process takes it exclusively."""
 
     def __init__(self) -> None:
         self._inside = 0
@@ -20,7 +20,7 @@ class Gate:
 
     @contextmanager
     def beside_others(self) -> Iterator[None]:
-        """Waits while somebody is alone inside."""
+        """Hold the lock in shared mode, waiting for any exclusive holder."""
         with self._entrance:
             self._inside += 1
         try:
@@ -30,7 +30,7 @@ class Gate:
 
     @contextmanager
     def alone(self) -> Iterator[None]:
-        """Waits until everybody is out, and keeps others out."""
+        """Hold the lock exclusively, waiting for all shared holders to finish."""
         with self._entrance:
             while self._inside:
                 eventlet.sleep(LOOK_AGAIN_SECONDS)

@@ -1,4 +1,4 @@
-"""Loops: run a round, sleep until the next or until woken, survive every failure."""
+"""Background loops that run a task, sleep until due or woken, and retry after any failure."""
 
 from __future__ import annotations
 
@@ -25,10 +25,10 @@ LONGEST_GOODBYE_SECONDS = 20.0
 
 
 class Pool:
-    """Loops that take from the same table: one idle loop polls, the others sleep until woken.
+    """A group of loops on the same table: one idle loop polls while the others sleep until woken.
 
-    If all polled, each would query the database for nothing. The poller hands its task to another
-    idle loop when it goes to work.
+    This avoids redundant queries. When the poller starts work, another idle loop takes over
+    polling.
     """
 
     def __init__(self) -> None:
@@ -36,14 +36,14 @@ class Pool:
         self._poller: Loop | None = None
 
     def join(self, loop: Loop) -> bool:
-        """The loop is idle; True when it is the poller."""
+        """Register a loop as idle, and return whether it is the poller."""
         if loop not in self._idle:
             self._idle.append(loop)
         self._poller = self._poller or loop
         return self._poller is loop
 
     def leave(self, loop: Loop) -> None:
-        """The loop goes to work."""
+        """Mark a loop as busy, passing the polling to another idle loop if necessary."""
         self._idle.remove(loop)
         if self._poller is loop:
             self._poller = next(iter(self._idle), None)
@@ -52,9 +52,10 @@ class Pool:
 
 
 class Loop:
-    """Rounds of work; one that found something is followed by another after `pace` seconds.
+    """A task run every `every` seconds, or after `pace` seconds if its last run found work.
 
-    While calls keep coming it waits longer, for `pace` seconds without one: `yields` at most.
+    After finding work, it also waits up to `yields` seconds for a gap of `pace` seconds in RPC
+    calls.
     """
 
     def __init__(
@@ -82,32 +83,32 @@ class Loop:
 
     @property
     def is_idle(self) -> bool:
-        """Between two rounds, and not woken yet."""
+        """Whether the loop is sleeping and has not been woken."""
         return self._sleeping and not self._woken
 
     def wake_up(self) -> None:
-        """Start the next round now."""
+        """Start the next iteration immediately."""
         self._woken = True
         self.interrupt_sleep()
 
     def interrupt_sleep(self) -> None:
-        """There is work, or this loop has become the poller."""
+        """Interrupt the sleep because there is work or this loop has become the poller."""
         if not self._signal.ready():
             self._signal.send()
 
     def stop(self) -> None:
-        """End after the round that is going on."""
+        """Request a stop after the current iteration."""
         self._stopping = True
         self.wake_up()
 
     def wait(self) -> None:
-        """Wait, bounded, until the round that was going on is over."""
+        """Wait, with a timeout, for the current iteration to finish."""
         if self._running:
             with Timeout(LONGEST_GOODBYE_SECONDS, False):
                 self._ended.wait()
 
     def run(self) -> None:
-        """Until stopped. A failing round is logged and tried again with growing pauses."""
+        """Run until stopped; a failed iteration is logged and retried with backoff."""
         self._running = True
         try:
             self._rounds()
@@ -141,7 +142,7 @@ class Loop:
             self._sleep(self._pace)
 
     def _sleep(self, seconds: float) -> None:
-        """Until woken or, as the poller, until the time is over."""
+        """Sleep until woken or, if this loop is the poller, until the time has elapsed."""
         if self._woken or self._stopping:
             return
         over = False
@@ -156,7 +157,7 @@ class Loop:
 
 
 def sweep_once(spec: SweepSpec, service: str) -> int:
-    """One transaction under the sweep's advisory lock; another process may hold it."""
+    """Run a periodic task once in a transaction; return 0 if another process holds its lock."""
     lock = zlib.crc32(f"sweep:{spec.name}".encode())
     with begin(Actor.system(service)) as work:
         mine = work.session.execute(text("SELECT pg_try_advisory_xact_lock(:n)"), {"n": lock})
@@ -174,7 +175,7 @@ def sweep_once(spec: SweepSpec, service: str) -> int:
 
 
 def pump_once(spec: PumpSpec) -> int:
-    """One round of a loop that opens its own transactions."""
+    """Run a background worker once; the worker opens its own transactions."""
     try:
         done = spec.run()
     except Exception:

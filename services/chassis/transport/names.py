@@ -1,4 +1,4 @@
-"""Where names lead, which eventlet remembers for as long as the name server said."""
+"""Control of eventlet's DNS cache, which honours the name server's TTL."""
 
 from __future__ import annotations
 
@@ -9,10 +9,10 @@ from eventlet.support import greendns
 
 
 def look_up_anew() -> None:
-    """Forget what was answered.
+    """Clear the DNS cache.
 
-    A broker that was replaced has another address, and networks of containers let the old one be
-    remembered for ten minutes.
+    A replaced broker has a new address, and container networks let the old one be cached for ten
+    minutes.
     """
-    with suppress(DNSException):  # no name server is known: nothing was answered either
+    with suppress(DNSException):  # no name server configured, so nothing is cached
         greendns.resolver.clear()

@@ -1,4 +1,4 @@
-"""nameko's queue consumer, without its decoding: a malformed message must not end a service."""
+"""nameko's queue consumer without decoding, so that a malformed message cannot crash a service."""
 
 from __future__ import annotations
 
@@ -17,24 +17,24 @@ _consuming = False
 
 
 class NotConsuming(Exception):
-    """The process has no consumer at the broker now."""
+    """The process currently has no active consumer at the broker."""
 
 
 def ensure_consuming() -> None:
-    """Raises NotConsuming; a part of readiness. The gateway's canary proves the whole way."""
+    """Readiness check that raises NotConsuming; the gateway's canary checks the full path."""
     if not _consuming:
         raise NotConsuming
 
 
 class BrokerSilent(OSError):
-    """Connected, and no consumer in time: a broker that has just started may leave one waiting."""
+    """Consumer setup timed out after connecting, which a just-started broker can cause."""
 
 
 class RawQueueConsumer(QueueConsumer):
-    """Hands each provider the raw message; queues were declared up front."""
+    """A queue consumer that passes undecoded messages to its providers and declares no queues."""
 
     def get_consumers(self, consumer_cls: Any, channel: Any) -> Any:
-        """One consumer per provider, each with its own prefetch."""
+        """Create one consumer per provider, each with its own prefetch count."""
         del channel
         for provider in self._providers:
             consumer = consumer_cls(
@@ -47,12 +47,13 @@ class RawQueueConsumer(QueueConsumer):
 
     @contextmanager
     def establish_connection(self) -> Iterator[Any]:
-        """Try again soon: kombu's own pauses grow to half a minute.
+        """Connect with short retry intervals, instead of kombu's backoff of up to 30 seconds.
 
-        Setting up has no time limit of its own there; one that is too slow is given up, and begun
-        anew over another connection. A goodbye is not waited for: nobody may be there to say it.
+        kombu has no timeout for consumer setup, so a slow setup is abandoned and retried on a new
+        connection. The old one is dropped without a close handshake, which the broker may not
+        answer.
         """
-        global _consuming  # noqa: PLW0603 - one consumer a process
+        global _consuming  # noqa: PLW0603 - one consumer per process
         _consuming = False
         with self.create_connection() as connection:
             connection.ensure_connection(
@@ -72,16 +73,16 @@ class RawQueueConsumer(QueueConsumer):
                 self._setting_up.cancel()
 
     def on_consume_ready(self, connection: Any, channel: Any, consumers: Any, **more: Any) -> None:
-        """Every consumer is set up at the broker."""
-        global _consuming  # noqa: PLW0603 - as above
+        """Cancel the setup timeout and mark the process as consuming."""
+        global _consuming  # noqa: PLW0603 - one consumer per process
         self._setting_up.cancel()
         super().on_consume_ready(connection, channel, consumers, **more)
         _consuming = True
 
     def reject_message(self, message: Any) -> None:
-        """To the dead-letter exchange; rejected, not nacked, so that every broker counts it."""
+        """Dead-letter a message, using reject rather than nack so that every broker counts it."""
         if message.channel is not None and message.channel.connection:
             try:
                 message.reject(requeue=False)
             except (AMQPError, OSError):
-                return  # the broker has it back already
+                return  # the broker has already requeued it

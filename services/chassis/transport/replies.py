@@ -1,4 +1,4 @@
-"""Replies to calls, sent over one connection that is used for nothing else."""
+"""Publishing of RPC replies over a dedicated broker connection."""
 
 from __future__ import annotations
 
@@ -12,10 +12,10 @@ from services.chassis.transport import topology
 
 
 class Replies:
-    """Workers take turns: to write a reply takes less time than to borrow a connection for it.
+    """A reply publisher that workers share under a lock, which is faster than a connection pool.
 
-    The consumer's connection is not used, as a broker that holds publishers back would then hold
-    back its acknowledgements too.
+    It does not use the consumer's connection, where broker flow control would also block
+    acknowledgements.
     """
 
     def __init__(self, amqp_uri: str) -> None:
@@ -24,9 +24,9 @@ class Replies:
         self._turn = Semaphore()
 
     def send(self, reply: str, *, to: str, correlation_id: str) -> None:
-        """Send that JSON, over a new connection when the last one turns out to be lost.
+        """Publish a JSON reply, retrying once on a new connection.
 
-        Raises what the second try fails with.
+        Raises the second attempt's error.
         """
         message = Message(
             reply.encode(),
@@ -45,7 +45,7 @@ class Replies:
             if self._channel is None:
                 self._channel = self._connection.ensure_connection(max_retries=0).channel()
             self._channel.basic_publish(message, topology.RPC_EXCHANGE, to)
-        except BaseException:  # also a worker that is killed halfway through its frames
+        except BaseException:  # includes a worker killed mid-frame
             self._connection.collect()
             self._connection, self._channel = self._connection.clone(), None
             raise

@@ -1,4 +1,4 @@
-"""`python -m services.chassis.transport.run cases`: run one service until told to stop."""
+"""`python -m services.chassis.transport.run cases`: run one service until SIGTERM or SIGINT."""
 
 from __future__ import annotations
 
@@ -42,7 +42,10 @@ def _database() -> None:
 
 
 def _keep_house() -> int:
-    """See whether events wait: one that killed its process every time is parked, others tried."""
+    """Update inbox metrics, park events that always crash, and wake the inbox loop for the rest.
+
+    Also clears the DNS cache.
+    """
     names.look_up_anew()
     with begin(Actor.system(settings().service)) as work:
         unhandled = count_unhandled(work.session)
@@ -57,7 +60,7 @@ def _keep_house() -> int:
 
 
 def _prepare(table_of_contents: type, service: str) -> None:
-    """What the service wants done first; a failure ends the process before it takes a call."""
+    """Run the service's `at_start` tasks; a failure ends the process before it accepts calls."""
     for spec in declared(table_of_contents, StartSpec):
         with begin(Actor.system(service)) as work:
             spec.run(work)
@@ -69,7 +72,7 @@ def _tidy() -> int:
 
 
 def main(named: str) -> None:
-    """Start the service of that name (or in that module), and on SIGTERM finish what has begun."""
+    """Run a service, given its name or module; on SIGTERM, finish the work in progress."""
     module = importlib.import_module(named if "." in named else f"services.{named}.service")
     table_of_contents = service_class(module)
     service: str = table_of_contents.name  # type: ignore[attr-defined]  # nameko's convention

@@ -1,4 +1,4 @@
-"""What a service's table of contents declares, as values tests and the topology can read."""
+"""A service class's entrypoint declarations, as plain values for tests and the broker topology."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ AUDIENCES: dict[str, str] = {"firm": "contractor", "staff": "operator", "system"
 
 @dataclass(frozen=True)
 class OperationSpec:
-    """An operation open to some callers."""
+    """The declaration of an RPC operation: its function, request type and allowed callers."""
 
     run: Callable[[Any, Work], BaseModel]
     request: type[Request[Any]]
@@ -26,61 +26,63 @@ class OperationSpec:
 
     @property
     def name(self) -> str:
-        """The RPC method."""
+        """The RPC method name."""
         return self.request.operation()
 
 
 @dataclass(frozen=True)
 class ListenerSpec:
-    """A reaction to one type of event."""
+    """The declaration of a handler for one event type."""
 
     run: Callable[[Any, Work], None]
     event: type[Event]
     ahead: bool = False
-    """Does not wait behind what arrived before: somebody stands there until it is handled."""
+    """Whether the event uses the express queue, because a user is waiting for its effect."""
 
 
 @dataclass(frozen=True)
 class SweepSpec:
-    """A timed sweep: one transaction a run, one process at a time."""
+    """The declaration of a periodic task: one transaction per run, in one process at a time."""
 
     run: Callable[[Work], int]
     every: float
     pace: float = 0
-    """Seconds between two rounds while there is more to do."""
+    """Seconds between runs while there is more work."""
     yields: float = 0
-    """Seconds that a round waits beyond that, at most, for a pause in the calls."""
+    """Maximum extra seconds that a run waits for a gap in RPC calls."""
 
     @property
     def name(self) -> str:
-        """Names its lock, its log lines and its metrics."""
+        """The task's name, used for its lock, logs and metrics."""
         return self.run.__name__
 
 
 @dataclass(frozen=True)
 class PumpSpec:
-    """A loop that opens its own transactions, because it talks to the outside in between."""
+    """The declaration of a background worker, which makes external calls between its
+    transactions.
+    """
 
     run: Callable[[], int]
     every: float
     at_once: int = 1
-    """Loops that run it side by side: one that waits for the outside does not hold the others."""
+    """Number of concurrent loops, so that one slow external call does not block the others."""
 
     @property
     def name(self) -> str:
-        """Names its log lines, its metrics and what wakes it."""
+        """The worker's name, used for its logs, its metrics and `wake`."""
         return self.run.__name__
 
 
 @dataclass(frozen=True)
 class StartSpec:
-    """What must have happened before the service takes its first call."""
+    """The declaration of a start-up task, which runs before the service accepts calls."""
 
     run: Callable[[Work], int]
 
 
 def first_argument(function: Callable[..., Any]) -> Any:
-    """The type an operation or a reaction takes."""
+    """Return the annotated type of a function's first parameter."""
     hints = typing.get_type_hints(function)
     return next(hint for name, hint in hints.items() if name != "return")
 
@@ -90,7 +92,10 @@ def operation_spec(
     request: type[Request[Any]],
     open_to: OpenTo | tuple[OpenTo, ...],
 ) -> OperationSpec:
-    """The operation's name must be the request's method."""
+    """Build an operation's spec.
+
+    Raises TypeError unless the function is named after its request.
+    """
     if request.operation() != operation.__name__:
         raise TypeError(f"{operation.__name__} answers {request.__name__}: names must agree")
     callers = (open_to,) if isinstance(open_to, str) else open_to
@@ -98,7 +103,7 @@ def operation_spec(
 
 
 def declared(service: type, kind: type[Any]) -> Iterator[Any]:
-    """Every declaration of a kind in a service's table of contents; a line may hold several."""
+    """Yield the specs of a kind declared on a service class; one attribute may hold several."""
     for value in vars(service).values():
         specs = getattr(value, "spec", ())
         for spec in specs if isinstance(specs, tuple) else (specs,):
@@ -107,7 +112,10 @@ def declared(service: type, kind: type[Any]) -> Iterator[Any]:
 
 
 def service_class(module: Any) -> type:
-    """The one class in a `service.py` that names a service."""
+    """Return the service class of a `service.py` module.
+
+    Raises TypeError unless there is just one.
+    """
     found = [
         value
         for value in vars(module).values()

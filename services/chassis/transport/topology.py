@@ -1,7 +1,7 @@
-"""Exchanges, queues and bindings: they follow from the contracts and are declared up front.
+"""Names of the broker's exchanges and queues, which follow from the contracts.
 
-Services have no right to declare anything; a relay that started before its listeners would find
-no route and lose nothing, since `mandatory` then refuses the publish.
+They are declared before start-up; services may not declare anything. A relay that starts before its
+subscribers' queues exist loses nothing, because a `mandatory` publish then fails.
 """
 
 from __future__ import annotations
@@ -14,37 +14,37 @@ from services.chassis.transport.specs import ListenerSpec, declared, service_cla
 SERVICES = ("identity", "cases", "documents", "notify")
 RPC_EXCHANGE = "nameko-rpc"
 PEERS_EXCHANGE = "gateway.peers"
-"""Where gateways tell each other how much callers have asked for."""
+"""The exchange on which gateways share their rate-limit counts."""
 DELIVERY_LIMIT = 20
 
 
 def rpc_queue(service: str) -> str:
-    """Where a service's calls wait."""
+    """Return the name of a service's RPC queue."""
     return f"rpc-{service}"
 
 
 def inbox_queue(service: str) -> str:
-    """Where the events a service listens to wait to be stored."""
+    """Return the name of a service's main event queue."""
     return f"{service}.inbox"
 
 
 def express_queue(service: str) -> str:
-    """The same for those that somebody stands waiting for."""
+    """Return the name of a service's queue for time-critical events."""
     return f"{service}.express"
 
 
 def dead_exchange(service: str) -> str:
-    """Where what could not even be stored goes."""
+    """Return the name of the dead-letter exchange for messages that a service could not store."""
     return f"{service}.dlx"
 
 
 def dead_queue(service: str) -> str:
-    """Holds it until an operator has looked."""
+    """Return the name of a service's dead-letter queue, which an operator inspects."""
     return f"{service}.dead"
 
 
 def quorum(service: str) -> dict[str, Any]:
-    """Arguments of a quorum queue, right on RabbitMQ 3.10 and 4.x."""
+    """Return the arguments of a quorum queue, valid on RabbitMQ 3.10 and 4.x."""
     return {
         "x-queue-type": "quorum",
         "x-delivery-limit": DELIVERY_LIMIT,
@@ -53,6 +53,6 @@ def quorum(service: str) -> dict[str, Any]:
 
 
 def subscriptions(service: str) -> list[ListenerSpec]:
-    """Every event the service listens to, read off its table of contents."""
+    """Return the event subscriptions declared on a service's class."""
     module = importlib.import_module(f"services.{service}.service")
     return list(declared(service_class(module), ListenerSpec))

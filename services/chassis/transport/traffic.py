@@ -1,4 +1,4 @@
-"""When this process last took a call, for background work that gives way to callers."""
+"""The time of this process's last RPC call, so that background work can yield to callers."""
 
 from __future__ import annotations
 
@@ -8,11 +8,11 @@ _last_call_at = float("-inf")
 
 
 def note_call() -> None:
-    """A call has come."""
-    global _last_call_at  # noqa: PLW0603 - one a process
+    """Record that an RPC call has arrived."""
+    global _last_call_at  # noqa: PLW0603 - one value per process
     _last_call_at = clock.monotonic()
 
 
 def seconds_since_call() -> float:
-    """Infinite before the first."""
+    """Return the seconds since the last RPC call, or infinity if there has been none."""
     return clock.monotonic() - _last_call_at

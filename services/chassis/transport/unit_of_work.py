@@ -1,4 +1,4 @@
-"""Serving a call: who is it, what is asked, one transaction, one reply."""
+"""Serving of an RPC call: authenticate, validate, run one transaction and build the reply."""
 
 from __future__ import annotations
 
@@ -33,22 +33,24 @@ from services.chassis.transport.specs import AUDIENCES, OperationSpec
 
 log = logger(__name__)
 _NUL = re.compile(rb"(?<!\\)(?:\\\\)*\\u0000")
-"""A NUL in a text of the body: PostgreSQL keeps none, and nothing has a use for one."""
+"""Matches an escaped NUL in a JSON string, which PostgreSQL cannot store."""
 
 
 class InternalFault(Refusal):
-    """Something broke on our side; nothing was changed. The log holds the request id."""
+    """An unexpected server error; nothing was changed. Details are logged under the trace id."""
 
     kind = "unavailable"
 
 
 def refused(refusal: Refusal) -> str:
-    """A refusal as it travels."""
+    """Serialise a domain error as a JSON RPC reply."""
     return json.dumps({"result": None, "error": refusal.on_the_wire()}, ensure_ascii=False)
 
 
 def invalid(problem: ValidationError) -> InvalidRequest:
-    """Which fields are wrong and how; never what they held."""
+    """Convert a pydantic error to InvalidRequest, with field names and codes but no input
+    values.
+    """
     return InvalidRequest(
         errors=[
             FieldError(field=".".join(str(part) for part in error["loc"]), code=error["type"])
@@ -60,24 +62,24 @@ def invalid(problem: ValidationError) -> InvalidRequest:
 
 
 class UnitOfWork(DependencyProvider):
-    """The only place that validates, opens the transaction, commits and maps refusals."""
+    """The provider that validates RPC calls, runs their transactions and maps errors to replies."""
 
     def setup(self) -> None:
-        """Public keys and the memory of ended sessions."""
+        """Create the token verifier and the cache of ended sessions."""
         self._verifier = TokenVerifier(settings().token_public_keys)
         self._ended = EndedSessions()
 
     def stop(self) -> None:
-        """Let go of the connections."""
+        """Close the database connections."""
         engine().dispose()
 
     def get_dependency(self, worker_ctx: Any) -> UnitOfWork:
-        """One unit of work serves every call of the process."""
+        """Return this provider itself, which all calls in the process share."""
         del worker_ctx
         return self
 
     def serve(self, spec: OperationSpec, call: Call) -> str:
-        """The reply of an operation, or its refusal, as JSON; never an exception."""
+        """Run an operation and return its result or error as JSON; never raises."""
         started = time.perf_counter()
         with traced(call.trace, operation=spec.name):
             try:

@@ -1,4 +1,4 @@
-"""Alembic's environment: one connection, one transaction per migration."""
+"""Alembic environment: one connection, with one transaction per migration."""
 
 from alembic import context
 from sqlalchemy import create_engine, pool, text

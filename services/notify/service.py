@@ -55,12 +55,12 @@ from services.notify.publishing.operations import public_files, public_notices
 from services.notify.seminars import sweeps as seminars_sweeps
 from services.notify.seminars.operations import invitations, remarks, seminars, sign_ups
 
-messages()  # a message that cannot be sent keeps the service from starting
+messages()  # an invalid message template prevents startup
 paging.register(IncidentPaging())
 
 
 class NotifyService:
-    """Tells people, pages the duty centre, and holds the news."""
+    """The notify service: notifications, emergency paging and published content."""
 
     name = "notify"
     unit_of_work = UnitOfWork()

@@ -12,11 +12,11 @@ from services.notify.domain.text_pace import TextPace
 from services.notify.domain.weekly_test import WeeklyTest
 
 IMPLICIT_TLS_PORT = 465
-"""RFC 8314."""
+"""The SMTP port that uses implicit TLS (RFC 8314)."""
 
 
 class Addresses(BaseSettings):
-    """Where the portals are; links and callbacks are built from them."""
+    """The portals' base URLs, from which links and callback URLs are built."""
 
     model_config = SettingsConfigDict(frozen=True, extra="ignore", hide_input_in_errors=True)
 
@@ -25,7 +25,7 @@ class Addresses(BaseSettings):
 
 
 class TwilioSettings(BaseSettings):
-    """The account at the usual telephone provider; the base address is empty for the real one."""
+    """The account at Twilio, the primary telephony provider."""
 
     model_config = SettingsConfigDict(frozen=True, extra="ignore", hide_input_in_errors=True)
 
@@ -40,7 +40,7 @@ class TwilioSettings(BaseSettings):
 
 
 class VonageAccount(BaseModel, frozen=True, extra="forbid", hide_input_in_errors=True):
-    """The application at the second telephone provider, as its dashboard shows it."""
+    """The application at Vonage, the secondary telephony provider."""
 
     url: str = "https://api.nexmo.com"
     """Base URL of the Vonage API."""
@@ -55,7 +55,7 @@ class VonageAccount(BaseModel, frozen=True, extra="forbid", hide_input_in_errors
 
 
 class SecondTelephone(BaseSettings):
-    """`VONAGE`: a line of JSON, `{}` for none."""
+    """The `VONAGE` setting: one line of JSON, or `{}` for no secondary provider."""
 
     model_config = SettingsConfigDict(frozen=True, extra="ignore", hide_input_in_errors=True)
 
@@ -118,7 +118,7 @@ class MailSettings(BaseSettings):
 
 
 class MailboxAccount(BaseModel, frozen=True, extra="forbid", hide_input_in_errors=True):
-    """Where mail to `MAIL_FROM` arrives."""
+    """The IMAP mailbox that receives mail to `MAIL_FROM`."""
 
     host: str = ""
     """IMAP server. If empty, no mailbox is read."""
@@ -138,7 +138,7 @@ class MailboxAccount(BaseModel, frozen=True, extra="forbid", hide_input_in_error
 
 
 class Mailbox(BaseSettings):
-    """`INBOX`: a line of JSON, `{}` for none."""
+    """The `INBOX` setting: one line of JSON, or `{}` for no mailbox."""
 
     model_config = SettingsConfigDict(frozen=True, extra="ignore", hide_input_in_errors=True)
 
@@ -149,7 +149,7 @@ class Mailbox(BaseSettings):
 
 
 class TextHours(BaseSettings):
-    """Hours on Oslo's clocks between which a text that is not urgent is sent."""
+    """The default hours, in Oslo time, during which non-urgent SMS are sent."""
 
     model_config = SettingsConfigDict(frozen=True, extra="ignore", hide_input_in_errors=True)
 
@@ -160,7 +160,7 @@ class TextHours(BaseSettings):
 
 
 class TextRate(BaseSettings):
-    """The pace of SMS that are not urgent."""
+    """The rate limit of non-urgent SMS."""
 
     model_config = SettingsConfigDict(frozen=True, extra="ignore", hide_input_in_errors=True)
 
@@ -202,7 +202,7 @@ class NoticeLists(BaseSettings):
 
 
 class SealSettings(BaseSettings):
-    """The private half that opens secrets, held by notify alone."""
+    """The private key that decrypts secrets in events. Only notify has it."""
 
     model_config = SettingsConfigDict(frozen=True, extra="ignore", hide_input_in_errors=True)
 
@@ -212,57 +212,57 @@ class SealSettings(BaseSettings):
 
 @lru_cache(maxsize=1)
 def addresses() -> Addresses:
-    """Read once."""
+    """Return the portals' base URLs (cached)."""
     return Addresses()
 
 
 @lru_cache(maxsize=1)
 def twilio_settings() -> TwilioSettings:
-    """Read once."""
+    """Return the Twilio settings (cached)."""
     return TwilioSettings()
 
 
 @lru_cache(maxsize=1)
 def vonage_account() -> VonageAccount | None:
-    """Read once."""
+    """Return the Vonage account, or None if it is not configured (cached)."""
     account = SecondTelephone().vonage
     return account if account.application_id else None
 
 
 @lru_cache(maxsize=1)
 def mail_settings() -> MailSettings:
-    """Read once."""
+    """Return the mail settings (cached)."""
     return MailSettings()
 
 
 @lru_cache(maxsize=1)
 def mailbox() -> MailboxAccount | None:
-    """Read once."""
+    """Return the IMAP account, or None if it is not configured (cached)."""
     account = Mailbox().inbox
     return account if account.host else None
 
 
 @lru_cache(maxsize=1)
 def text_hours() -> TextHours:
-    """Read once."""
+    """Return the default hours for non-urgent SMS (cached)."""
     return TextHours()
 
 
 @lru_cache(maxsize=1)
 def text_pace() -> TextPace:
-    """Return the process's pacer of non-urgent SMS."""
+    """Return the process's rate limiter for non-urgent SMS."""
     return TextPace(TextRate().texts_a_minute)
 
 
 @lru_cache(maxsize=1)
 def text_price_ore() -> int:
-    """Read once."""
+    """Return the price of one SMS in øre (cached)."""
     return TextPrice().text_price_ore
 
 
 @lru_cache(maxsize=1)
 def weekly_tests() -> dict[str, WeeklyTest]:
-    """Read once."""
+    """Return the schedule of weekly test alarms, by utility (cached)."""
     return WeeklyTests().test_alarms
 
 
@@ -272,11 +272,11 @@ def _notice_lists() -> dict[str, list[str]]:
 
 
 def notice_lists(utility: str) -> list[str]:
-    """Addresses of the utility's lists."""
+    """Return the addresses of the utility's mailing lists for public notices."""
     return _notice_lists().get(utility, [])
 
 
 @lru_cache(maxsize=1)
 def seal_settings() -> SealSettings:
-    """Read once."""
+    """Return the settings for decrypting secrets (cached)."""
     return SealSettings()

@@ -1,4 +1,4 @@
-"""Tells others whose phones are rung, weeks ahead, so that they know it when notify is away."""
+"""Publish the on-call phone schedule weeks ahead, so that paging works while notify is down."""
 
 from __future__ import annotations
 
@@ -13,11 +13,14 @@ from services.notify.on_call.store import roster
 
 TOLD_AHEAD = timedelta(weeks=8)
 TOLD_AGAIN = timedelta(weeks=4)
-"""Before what was told last runs out."""
+"""How long before the published schedule ends it is published again."""
 
 
 def tell(work: Work, utility: str) -> None:
-    """Whenever who is on call may have changed, or what was told runs out; never of a practice."""
+    """Publish the utility's schedule as `OnCallChanged`. Does nothing for a practice.
+
+    Call whenever the people on call may have changed, or the published schedule nears its end.
+    """
     if is_practice(utility):
         return
     roster.lock(work.session, utility)
@@ -31,13 +34,13 @@ def tell(work: Work, utility: str) -> None:
 
 
 def tell_of_person(work: Work, person_id: str) -> None:
-    """Somebody has another mobile or another role: told where they are on a roster."""
+    """Republish the schedule of every utility whose roster includes the person."""
     for utility in roster.utilities_of(work.session, person_id, work.now):
         tell(work, utility)
 
 
 def _shifts(work: Work, utility: str, until: datetime) -> list[PhonesFrom]:
-    """The phones from now on and from every hand-over; none after the last."""
+    """Return the on-call phones from now and from each shift change, ending with an empty entry."""
     plan = roster.roster(work.session, utility, work.now)
     if not plan.lines:
         return []

@@ -1,6 +1,4 @@
-"""Tells colleagues what they must know of the roster: a shift is theirs, or theirs no more, as
-somebody else decided, or whoever has one can be rung no more.
-"""
+"""Notify staff when someone else changes their shifts, or a person on the roster is unreachable."""
 
 from __future__ import annotations
 
@@ -19,13 +17,13 @@ from services.notify.on_call.store import roster
 PAGE = "/vaktplan"
 LOOKED_AHEAD = timedelta(weeks=8)
 SOON = timedelta(days=2)
-"""A shift that begins later is read of in the plan, when others take turns."""
+"""After a rotation change, only shifts that start within this time cause a notification."""
 
 
 def tell_of_change(
     work: Work, before: Roster, line: Line, starts_at: datetime, ends_at: datetime
 ) -> None:
-    """Who has the line now, and who had it `before`; not whoever changed it, who knows."""
+    """Notify the new and previous holders of a changed period, except the actor."""
     after = roster.roster(work.session, work.actor.utility, work.now)
     shifts = [plan.shifts(line, starts_at, ends_at) for plan in (before, after)]
     for change in handovers(*shifts):
@@ -33,7 +31,7 @@ def tell_of_change(
 
 
 def tell_of_turns(work: Work, before: Roster, line: Line) -> None:
-    """The same when others take turns from some day on: of the shifts that begin soon."""
+    """After a rotation change, notify the new and previous holders of shifts that start soon."""
     after = roster.roster(work.session, work.actor.utility, work.now)
     until = work.now + LOOKED_AHEAD
     shifts = [plan.shifts(line, work.now, until) for plan in (before, after)]
@@ -69,8 +67,9 @@ def _tell(work: Work, key: str, line: Line, change: Handover, *, to: str | None)
 
 
 def tell_if_unreachable(work: Work, person_id: str) -> None:
-    """Somebody lost the role or the mobile they are rung by: of their next shift of each line,
-    whoever else plans the roster is told, once.
+    """If a person on the roster has lost their role or mobile number, notify the other planners.
+
+    One notification is sent for the person's next shift on each tier.
     """
     for utility in roster.utilities_of(work.session, person_id, work.now):
         if person_id in contacts.mobiles_on_duty(work.session, utility):

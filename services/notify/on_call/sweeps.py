@@ -8,7 +8,7 @@ from services.notify.on_call.store import phones
 
 
 def tell_coming_shifts(work: Work) -> int:
-    """Before what the lifeline knows of a roster runs out; returns at how many utilities."""
+    """Republish on-call schedules that are about to end; return the number of utilities."""
     utilities = phones.running_out(work.session, work.now + phone_schedule.TOLD_AGAIN)
     for utility in utilities:
         phone_schedule.tell(work, utility)

@@ -1,4 +1,4 @@
-"""The roster as colleagues see it: with names and phones."""
+"""Convert shifts and swaps to contract views, with names and phone numbers."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ People = Mapping[str, PersonOnCall]
 
 
 def duty_officers(session: Session, utility: str) -> People:
-    """Everybody who may be on call, by name."""
+    """Return the utility's duty officers by person id, in name order."""
     return {
         each.person_id: PersonOnCall(person_id=each.person_id, name=each.name, phone=each.mobile)
         for each in contacts.duty_officers(session, utility)
@@ -26,7 +26,7 @@ def duty_officers(session: Session, utility: str) -> People:
 
 
 def with_former(session: Session, known: People, named: Iterable[str | None]) -> People:
-    """The same and whoever else is named, who can be rung no more."""
+    """Add the `named` people who are no longer duty officers, without a phone number."""
     former = roster.names(session, {person for person in named if person} - known.keys())
     others = {
         person: PersonOnCall(person_id=person, name=name, phone=None)
@@ -36,7 +36,7 @@ def with_former(session: Session, known: People, named: Iterable[str | None]) ->
 
 
 def watch(line: Line, shift: Shift, known: People) -> Watch:
-    """A shift with the name of who has it."""
+    """Return the view of a shift, with its holder's details."""
     return Watch(
         line=line,
         starts_at=shift.starts_at,
@@ -46,7 +46,7 @@ def watch(line: Line, shift: Shift, known: People) -> Watch:
 
 
 def given_shifts(swap: DutySwap, now: datetime) -> list[GivenShift]:
-    """What is left of both shifts, or of the one when nothing is wanted in return."""
+    """Return the remaining part of the swap's shift, and of the return shift if there is one."""
     first, second = swap.asked_by, swap.asked
     given = [GivenShift(swap.line, max(swap.starts_at, now), swap.ends_at, first, second)]
     if swap.return_line and swap.return_starts_at and swap.return_ends_at:
@@ -56,7 +56,7 @@ def given_shifts(swap: DutySwap, now: datetime) -> list[GivenShift]:
 
 
 def swap_view(row: DutySwap, known: People, plan: Roster, now: datetime) -> SwapView:
-    """What one asks the other, and what it would do to the plan."""
+    """Return the view of a swap, including the double bookings that it would cause."""
     return SwapView(
         swap_id=row.id,
         line=row.line,

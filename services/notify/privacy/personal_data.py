@@ -1,4 +1,4 @@
-"""What notify stores of one person: taken out by them, and forgotten when they are erased."""
+"""Export a person's data from notify, and erase it when the person is erased."""
 
 from __future__ import annotations
 
@@ -26,7 +26,7 @@ UNDER_WAY = ("waiting", "sending")
 
 
 def _contact(actor: Actor) -> Rows:
-    """How the actor is reached, as identity last told."""
+    """Select the actor's contact details."""
     return select(
         Contact.person_id.label("key"),
         null().label("at"),
@@ -39,7 +39,7 @@ def _contact(actor: Actor) -> Rows:
 
 
 def _deliveries(actor: Actor) -> Rows:
-    """What was sent to the actor, or is to be; a code or link is never among the values."""
+    """Select the actor's sent and queued deliveries. Their values never contain secrets."""
     return select(
         Delivery.id.label("key"),
         Delivery.created_at.label("at"),
@@ -55,7 +55,7 @@ def _deliveries(actor: Actor) -> Rows:
 
 
 def _news(actor: Actor) -> Rows:
-    """Whether news is mailed to the actor's address."""
+    """Select the news subscription of the actor's e-mail address."""
     theirs = func.lower(Contact.email) == NewsReader.email
     return (
         select(
@@ -72,7 +72,7 @@ def _news(actor: Actor) -> Rows:
 
 
 def _sign_ups(actor: Actor) -> Rows:
-    """What the actor said of who comes to seminars."""
+    """Select the seminar sign-ups that the actor submitted."""
     return (
         select(
             SeminarSignUp.sign_up_id.label("key"),
@@ -90,7 +90,7 @@ def _sign_ups(actor: Actor) -> Rows:
 
 
 def _remarks(actor: Actor) -> Rows:
-    """What the actor thought of seminars, and asked about them."""
+    """Select the actor's seminar feedback and questions."""
     return (
         select(
             SeminarRemark.remark_id.label("key"),
@@ -106,7 +106,7 @@ def _remarks(actor: Actor) -> Rows:
 
 
 def _issues(actor: Actor) -> Rows:
-    """What the actor reported of the portal itself."""
+    """Select the actor's problem reports."""
     return select(
         Issue.reference.label("key"),
         Issue.reported_at.label("at"),
@@ -118,7 +118,7 @@ def _issues(actor: Actor) -> Rows:
 
 
 def _chain_names(session: Session, utility: str, chains: Sequence[str]) -> Mapping[str, str]:
-    """An incident by its reference, a post or seminar by its address: that is what people say."""
+    """Map audit chains to display names: the reference of an incident, or the slug of a page."""
     del session, utility
     pages = ids_of(chains, "public_files")
     addresses = {chain: page.partition(":")[2] for chain, page in pages.items()}
@@ -140,9 +140,9 @@ RECORDS = Records(
 
 
 def forget(session: Session, person_id: str, revision: int, at: datetime) -> None:
-    """Erase addresses, names and words; that something was sent stays.
+    """Erase a person's addresses, name and message contents, but retain the delivery records.
 
-    Older events of the person count no more, and what was still to be sent is not.
+    Older events about the person are ignored from now on, and queued deliveries expire.
     """
     email = session.scalar(select(Contact.email).where(Contact.person_id == person_id))
     erased = {"name": "", "email": "", "mobile": None, "language": "nb", "active": False}
@@ -163,9 +163,9 @@ def forget(session: Session, person_id: str, revision: int, at: datetime) -> Non
 
 
 def _forget_address(session: Session, email: str, at: datetime) -> None:
-    """What went there under another id, or none: invitations, links to register.
+    """Erase deliveries to the address under another or no person id, such as invitations.
 
-    What waits for a firm with the same address is the firm's, and is sent.
+    Queued deliveries to a firm with the same address are still sent.
     """
     session.execute(delete(NewsReader).where(NewsReader.email == email.lower()))
     there = func.lower(Delivery.recipient) == email.lower()

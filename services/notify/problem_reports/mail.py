@@ -1,4 +1,4 @@
-"""Who is told of what does not work in the portal: administrators, and whoever reported it."""
+"""E-mail about problem reports, to administrators and to reporters."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ from services.notify.problem_reports.model import Issue
 
 
 def tell_administrators(work: Work, utility: str) -> None:
-    """Once a day, however much is reported."""
+    """Notify administrators of new problem reports, at most once a day."""
     tell(
         work,
         "issue_reported",
@@ -27,7 +27,7 @@ def tell_administrators(work: Work, utility: str) -> None:
 
 
 def tell_reporters(work: Work, issue: Issue, reports: Sequence[Issue], answer: str) -> None:
-    """How it stands and what was answered, each beside their own words; nobody twice."""
+    """Mail the state and the answer once to each reporter, quoting their own report."""
     recipients = {each.key: each for report in reports for each in _reporter(work, report)}
     tell(
         work,
@@ -44,7 +44,7 @@ def tell_reporters(work: Work, issue: Issue, reports: Sequence[Issue], answer: s
 
 
 def _reporter(work: Work, report: Issue) -> list[Recipient]:
-    """Nobody, when a stranger left no address or somebody has gone."""
+    """Return the reporter as a recipient; empty if anonymous without an address, or inactive."""
     own = {"question": report.text}
     if report.email:
         key = f"issue:{report.email.lower()}"

@@ -1,4 +1,4 @@
-"""What does not work in the portal itself."""
+"""The table of problem reports."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ from services.notify.directory.base import Base
 
 
 class Issue(Base):
-    """What one person reported; a known issue since `published_at`."""
+    """One problem report; also a public known issue once `published_at` is set."""
 
     __tablename__ = "issue"
     __table_args__ = (
@@ -26,19 +26,19 @@ class Issue(Base):
     reported_at: Mapped[datetime]
     text: Mapped[str]
     seen: Mapped[dict[str, Any]]
-    """`Circumstances`."""
+    """The report's technical context, as a serialised `Circumstances`."""
     person_id: Mapped[str]
-    """Empty for a stranger."""
+    """The reporter's id; empty for an anonymous reporter."""
     reporter: Mapped[str]
     email: Mapped[str]
-    """A stranger's, if they want an answer."""
+    """An anonymous reporter's optional reply address."""
     language: Mapped[str]
     state: Mapped[IssueState] = mapped_column(Text)
     changed_at: Mapped[datetime]
     answer: Mapped[str]
     answered_by: Mapped[str]
     part_of: Mapped[str | None]
-    """The report that says the same, and stands for both."""
+    """The report that this one was merged into as a duplicate."""
     title: Mapped[dict[str, Any]]
     workaround: Mapped[dict[str, Any]]
     published_at: Mapped[datetime | None]

@@ -1,4 +1,4 @@
-"""What does not work in the portal itself: reported by anybody, seen to by administrators."""
+"""Operations on problem reports, which anyone can submit and administrators handle."""
 
 from __future__ import annotations
 
@@ -35,11 +35,11 @@ from services.notify.problem_reports.model import Issue
 
 HANDLER = "administrator"
 SHOWN_WHEN_MENDED = timedelta(days=14)
-"""How long everybody still reads that something works again."""
+"""How long a fixed issue stays in the public list."""
 
 
 def report_issue(request: ReportIssue, work: Work) -> IssueProgress:
-    """Kept as it was said; administrators are told."""
+    """Store a problem report and notify the administrators."""
     actor = work.actor
     names = filter(None, (actor.name, actor.firm_name))
     email = "" if actor.user_id else request.email or ""
@@ -69,7 +69,7 @@ def report_issue(request: ReportIssue, work: Work) -> IssueProgress:
 
 
 def follow_issue(request: FollowIssue, work: Work) -> IssueProgress:
-    """With the answer to the report it is part of. Refuses IssueNotFound."""
+    """Return a report's status, or that of the report it was merged into. Raises IssueNotFound."""
     issue = work.session.get(Issue, request.reference)
     if issue is None:
         raise IssueNotFound
@@ -77,7 +77,7 @@ def follow_issue(request: FollowIssue, work: Work) -> IssueProgress:
 
 
 def list_issues(request: ListIssues, work: Work) -> IssueList:
-    """Each once, however many have reported it. Refuses RoleMissing."""
+    """List problem reports, with duplicates counted but not listed. Raises RoleMissing."""
     ensure_role(work.actor, HANDLER)
     found = store.list_page(
         work.session,
@@ -95,14 +95,14 @@ def list_issues(request: ListIssues, work: Work) -> IssueList:
 
 
 def get_issue(request: GetIssue, work: Work) -> IssueView:
-    """With those joined to it. Refuses RoleMissing, IssueNotFound."""
+    """Return a problem report with its duplicates. Raises RoleMissing, IssueNotFound."""
     return _view(work, _find(work, request.reference))
 
 
 def settle_issue(request: SettleIssue, work: Work) -> IssueView:
-    """All who reported it have the answer, and hear when it is mended.
+    """Set a report's state and answer. All its reporters are notified of an answer or a fix.
 
-    Refuses RoleMissing, IssueNotFound, IssueJoined, Overtaken.
+    Raises RoleMissing, IssueNotFound, IssueJoined, Overtaken.
     """
     issue = _lock_whole(work, request.reference)
     request.ensure_newest(_version(issue))
@@ -118,9 +118,9 @@ def settle_issue(request: SettleIssue, work: Work) -> IssueView:
 
 
 def join_issues(request: JoinIssues, work: Work) -> IssueView:
-    """Whoever reported it hears what was answered to the other already.
+    """Merge a report into another, or unmerge it. Its reporters are sent any existing answer.
 
-    Refuses RoleMissing, IssueNotFound, IssueJoined.
+    Raises RoleMissing, IssueNotFound, IssueJoined.
     """
     if not request.into:
         issue = _find(work, request.reference, lock=True)
@@ -129,7 +129,7 @@ def join_issues(request: JoinIssues, work: Work) -> IssueView:
         return _view(work, issue)
     if request.into == request.reference:
         raise IssueNotFound
-    for reference in sorted((request.reference, request.into)):  # nobody waits in a ring
+    for reference in sorted((request.reference, request.into)):  # a fixed order avoids deadlock
         _find(work, reference, lock=True)
     issue, into = _find(work, request.reference), _lock_whole(work, request.into)
     joined = [issue, *store.parts_of(work.session, issue.reference)]
@@ -143,9 +143,9 @@ def join_issues(request: JoinIssues, work: Work) -> IssueView:
 
 
 def publish_issue(request: PublishIssue, work: Work) -> IssueView:
-    """Known from now on; written anew, it keeps its first day.
+    """Publish or update a known issue. An update retains the first publication date.
 
-    Refuses RoleMissing, IssueNotFound, IssueJoined, Overtaken.
+    Raises RoleMissing, IssueNotFound, IssueJoined, Overtaken.
     """
     issue = _lock_whole(work, request.reference)
     request.ensure_newest(_version(issue))
@@ -159,7 +159,7 @@ def publish_issue(request: PublishIssue, work: Work) -> IssueView:
 
 
 def list_known_issues(request: ListKnownIssues, work: Work) -> KnownIssues:
-    """The newest first; what is mended stays for two weeks."""
+    """List known issues, newest first. Fixed ones remain for two weeks."""
     found = store.list_known(work.session, request.utility, work.now - SHOWN_WHEN_MENDED)
     return KnownIssues(
         items=[
@@ -190,7 +190,9 @@ def _lock_whole(work: Work, reference: str) -> Issue:
 
 
 def _trail(issue: Issue, **facts: str | bool) -> dict[str, Any]:
-    """Never what was written: the trail is never erased."""
+    """Return audit log arguments without the report's text, because the audit log is never
+    erased.
+    """
     return {"chain": f"issue:{issue.reference}", "facts": facts, "utility": issue.utility}
 
 
@@ -218,7 +220,7 @@ def _row(issue: Issue, doubles: int) -> IssueRow:
 
 
 def _version(issue: Issue) -> str:
-    """Another one as soon as an administrator has said something of it."""
+    """Return a version hash of the fields that administrators edit."""
     parts = ("state", "answer", "answered_by", "title", "workaround")
     return version_of({part: getattr(issue, part) for part in parts})
 

@@ -1,4 +1,4 @@
-"""What people report of the portal itself."""
+"""Queries for problem reports."""
 
 from __future__ import annotations
 
@@ -17,19 +17,19 @@ _BY_AGE = tuple_(Issue.reported_at, Issue.reference)
 
 
 def get(session: Session, utility: str, reference: str, *, lock: bool = False) -> Issue | None:
-    """One of the utility's, locked until the transaction ends when it is to be changed."""
+    """Return one of the utility's problem reports, or None. With `lock`, lock its row."""
     found = select(Issue).where(Issue.reference == reference, Issue.utility == utility)
     return session.scalars(found.with_for_update() if lock else found).one_or_none()
 
 
 def parts_of(session: Session, reference: str) -> Sequence[Issue]:
-    """The reports it stands for beside itself, the oldest first."""
+    """Return the duplicates merged into a report, oldest first."""
     parts = select(Issue).where(Issue.part_of == reference)
     return session.scalars(parts.order_by(Issue.reported_at, Issue.reference)).all()
 
 
 def count_parts(session: Session, references: Collection[str]) -> Mapping[str, int]:
-    """How many reports each of them stands for beside itself."""
+    """Return the number of duplicates merged into each report."""
     counted = select(Issue.part_of, func.count()).where(Issue.part_of.in_(references))
     rows = session.execute(counted.group_by(Issue.part_of))
     return Counter({reference: count for reference, count in rows if reference})
@@ -38,7 +38,7 @@ def count_parts(session: Session, references: Collection[str]) -> Mapping[str, i
 def list_page(
     session: Session, utility: str, *, which: WhichIssues, cursor: str, limit: int
 ) -> Sequence[Issue]:
-    """Newest first; `cursor` is the last reference of the page before."""
+    """List unmerged reports, newest first. `cursor` is the last reference on the previous page."""
     wanted: dict[WhichIssues, ColumnElement[bool]] = {"open": _IS_OPEN, "settled": ~_IS_OPEN}
     query = select(Issue).where(Issue.utility == utility, Issue.part_of.is_(None), wanted[which])
     if last := get(session, utility, cursor):
@@ -48,7 +48,7 @@ def list_page(
 
 
 def list_known(session: Session, utility: str, mended_after: datetime) -> Sequence[Issue]:
-    """What everybody is told of, the newest first."""
+    """Return the published issues that are open or recently fixed, newest first."""
     lately = and_(Issue.state == "mended", Issue.changed_at > mended_after)
     told = select(Issue).where(
         Issue.utility == utility,
@@ -60,8 +60,9 @@ def list_known(session: Session, utility: str, mended_after: datetime) -> Sequen
 
 
 def forget_settled(session: Session, before: datetime, most: int) -> Sequence[tuple[str, str]]:
-    """Delete what was settled before then, with what was joined to it; gives reference and utility
-    of each."""
+    """Delete reports closed before `before`, with their duplicates; return (reference, utility)
+    pairs.
+    """
     old = select(Issue.reference).where(
         ~_IS_OPEN, Issue.changed_at < before, Issue.part_of.is_(None)
     )
@@ -72,7 +73,7 @@ def forget_settled(session: Session, before: datetime, most: int) -> Sequence[tu
 
 
 def forget_reporter(session: Session, person_id: str, email: str) -> None:
-    """What they reported stays, without saying who did."""
+    """Anonymise a person's problem reports, retaining their text."""
     theirs = Issue.person_id == person_id
     if email:
         theirs = or_(theirs, func.lower(Issue.email) == email.lower())

@@ -13,7 +13,7 @@ from services.notify.directory.base import Base
 
 
 class PublicFile(Base):
-    """A picture or an attachment of a page that staff publish."""
+    """A picture or attachment on a news article, seminar or manual chapter."""
 
     __tablename__ = "public_file"
     __table_args__ = (Index("ix_public_file_page", "utility", "shown_on"),)
@@ -21,7 +21,7 @@ class PublicFile(Base):
     utility: Mapped[str] = mapped_column(primary_key=True)
     document_id: Mapped[str] = mapped_column(primary_key=True)
     shown_on: Mapped[str]
-    """The page: `news:` or the like, and its address."""
+    """The file's page as `kind:slug`, such as `news:fagdag`."""
     kind: Mapped[PublicFileKind] = mapped_column(Text)
     caption: Mapped[dict[str, Any]]
     alt: Mapped[dict[str, Any]]
@@ -30,7 +30,7 @@ class PublicFile(Base):
 
 
 class InspectedFile(Base):
-    """What documents found out about a public file, as of `revision`; it may be told first."""
+    """The inspection result of a public file. It may arrive before the file is added to a page."""
 
     __tablename__ = "inspected_file"
 
@@ -39,4 +39,4 @@ class InspectedFile(Base):
     filename: Mapped[str]
     size: Mapped[int] = mapped_column(BigInteger)
     reason: Mapped[str | None]
-    """Why it was refused; None when readers may have it."""
+    """The reason for rejection; None if the file was accepted."""

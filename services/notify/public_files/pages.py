@@ -1,4 +1,4 @@
-"""The files of a page that staff publish: shown with it, and readable by whoever may read it."""
+"""List a page's files, and keep their visibility in step with the page's."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ from services.notify.public_files.model import InspectedFile, PublicFile
 def files_of(
     session: Session, utility: str, shown_on: str, *, to_editor: bool = False
 ) -> list[PublicFileView]:
-    """As they were put there; readers see those that passed inspection."""
+    """Return a page's files in the order added. Only editors see files that are not accepted."""
     files = [view(*found) for found in store.of_page(session, utility, shown_on)]
     return [file for file in files if to_editor or file.state == "accepted"]
 
@@ -26,9 +26,9 @@ def files_of(
 def tell_documents(
     work: Work, shown_on: str, public_since: datetime | None, *, removed: Sequence[str] = ()
 ) -> None:
-    """What stands on the locked page, and since when anybody may read it; None: editors alone.
+    """Publish a locked page's files and visibility. `public_since` is None for editors only.
 
-    To be called whenever either has changed: documents lets nobody else read the files.
+    Call whenever either changes, because the documents service grants access from this event.
     """
     files = store.of_page(work.session, work.actor.utility, shown_on)
     if files or removed:
@@ -42,7 +42,7 @@ def tell_documents(
 
 
 def remove_all(work: Work, shown_on: str) -> None:
-    """With their page, which is gone."""
+    """Remove all files of a deleted page."""
     files = store.of_page(work.session, work.actor.utility, shown_on)
     for file, _ in files:
         work.session.delete(file)
@@ -50,7 +50,7 @@ def remove_all(work: Work, shown_on: str) -> None:
 
 
 def view(file: PublicFile, inspected: InspectedFile | None) -> PublicFileView:
-    """With what is known of it."""
+    """Return the view of a file, with its inspection result."""
     return PublicFileView(
         document_id=file.document_id,
         shown_on=file.shown_on,

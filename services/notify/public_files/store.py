@@ -1,4 +1,4 @@
-"""Pictures and attachments of pages that staff publish."""
+"""Queries for the pictures and attachments of published pages."""
 
 from __future__ import annotations
 
@@ -11,14 +11,14 @@ from services.notify.public_files.model import InspectedFile, PublicFile
 
 
 def find(session: Session, utility: str, document_id: str) -> PublicFile | None:
-    """One of the utility's."""
+    """Return one of the utility's public files, or None."""
     return session.get(PublicFile, (utility, document_id))
 
 
 def of_page(
     session: Session, utility: str, shown_on: str
 ) -> Sequence[tuple[PublicFile, InspectedFile | None]]:
-    """All of a page as they were put there, each with what is known of it."""
+    """Return a page's files in the order added, each with its inspection result if any."""
     found = session.execute(
         select(PublicFile, InspectedFile)
         .outerjoin(InspectedFile, InspectedFile.document_id == PublicFile.document_id)

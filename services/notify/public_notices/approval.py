@@ -1,6 +1,7 @@
-"""A notice that one person wrote and another must release: who may, and how they are told.
+"""Two-person approval of public notices.
 
-Whoever may release it is told at once. While nobody does, those on call are rung in turn.
+Everyone who may release a draft is notified at once. Until one does, they are called in turn,
+starting with those on call.
 """
 
 from __future__ import annotations
@@ -22,13 +23,15 @@ from services.notify.on_call.store import roster
 from services.notify.public_notices.model import PublicNotice
 
 RING_AFTER = timedelta(minutes=5)
-"""Between two calls, and before the first."""
+"""The delay before the first reminder call, and between calls."""
 MOST_CALLS = 6
 CHANNELS: tuple[Literal["call", "sms"], ...] = ("call", "sms")
 
 
 def who_may(session: Session, notice: PublicNotice) -> list[Colleague]:
-    """Everybody but who wrote it last, who can be rung."""
+    """Return the staff who may release the notice and have a mobile number, except its last
+    author.
+    """
     may = contacts.staff_with(session, notice.utility, PUBLIC_VOICES)
     mobiles = {each.person_id: each.mobile for each in may if each.person_id and each.mobile}
     mobiles.pop(notice.writer_id, None)
@@ -40,7 +43,10 @@ def who_may(session: Session, notice: PublicNotice) -> list[Colleague]:
 
 
 def ask(work: Work, draft: PublicNotice) -> None:
-    """By text and mail, after every change: another may release it than before."""
+    """Ask the possible releasers by SMS and e-mail.
+
+    Repeated after each edit, as the author may change.
+    """
     may = contacts.staff_with(work.session, draft.utility, PUBLIC_VOICES)
     link = _link(draft)
     tell(
@@ -53,7 +59,9 @@ def ask(work: Work, draft: PublicNotice) -> None:
 
 
 def ring(work: Work, draft: PublicNotice) -> bool:
-    """Call and text the next of those who may release it, when it is time; False when it is not."""
+    """Call and SMS the next possible releaser if a reminder is due; return whether one was
+    queued.
+    """
     if draft.written_at is None:
         return False
     calls = min((work.now - draft.written_at) // RING_AFTER, MOST_CALLS)

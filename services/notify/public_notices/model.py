@@ -14,9 +14,9 @@ from services.notify.directory.base import Base
 
 
 class PublicNotice(Base):
-    """What the public is told of its water (driftsmelding); a draft until `published_at`.
+    """A public notice about the water supply (driftsmelding); a draft until `published_at`.
 
-    Its words stay as they were published: what changes is told in another notice.
+    A published notice is immutable: changes are announced in a follow-up notice.
     """
 
     __tablename__ = "public_notice"
@@ -33,9 +33,9 @@ class PublicNotice(Base):
     notice_id: Mapped[SortedId] = mapped_column(primary_key=True)
     utility: Mapped[str]
     matter: Mapped[str]
-    """The first notice of the same matter; its own id when it is the first."""
+    """The id of the first notice on the same matter; its own id if it is the first."""
     follows: Mapped[str | None]
-    """The notice of the matter that was the last one when this was written."""
+    """The notice that this one follows up or corrects."""
     kind: Mapped[PublicNoticeKind] = mapped_column(Text)
     correction: Mapped[bool]
     area: Mapped[str]
@@ -52,11 +52,11 @@ class PublicNotice(Base):
     released_by: Mapped[str | None]
     published_at: Mapped[datetime | None]
     shown_until: Mapped[datetime | None]
-    """When it leaves the front page by itself."""
+    """When the notice expires from the front page."""
     followed_at: Mapped[datetime | None]
-    """When another notice of the matter took its place."""
+    """When a later notice on the matter superseded this one."""
     incident: Mapped[str | None]
-    """The one it tells of; notices of one matter have the same."""
+    """The related incident, shared by all notices on the matter."""
     written_at: Mapped[datetime | None]
-    """When its words were last changed."""
+    """When the notice's text was last edited."""
     created_at: Mapped[datetime]

@@ -1,4 +1,4 @@
-"""What each kind of public notice says of time, what it follows, and who may release it."""
+"""Rules per kind of public notice: required times, allowed predecessors and two-person release."""
 
 from __future__ import annotations
 
@@ -11,9 +11,9 @@ from services.chassis.messages import FieldError, InvalidRequest
 from services.notify.contract.types.public_notices import PublicNoticeKind
 
 GOOD_NEWS_SHOWN = timedelta(days=1)
-"""How long the end of a matter stands on the front page."""
+"""How long a notice that ends a matter stays on the front page."""
 FURTHEST = timedelta(days=366)
-"""A later time is taken for a slip in the year."""
+"""How far ahead a notice's times may be. A later time is rejected as a mistyped year."""
 _CLOSURES: frozenset[PublicNoticeKind] = frozenset(
     {"planned_closure", "acute_closure", "changed_time"}
 )
@@ -21,11 +21,11 @@ _CLOSURES: frozenset[PublicNoticeKind] = frozenset(
 
 @dataclass(frozen=True)
 class Rule:
-    """One kind; one that follows nothing begins a matter of its own."""
+    """The rules for one kind of notice. A kind with no `follows` starts a new matter."""
 
     follows: frozenset[PublicNoticeKind] = frozenset()
     start: Literal["given", "now", "none"] = "none"
-    """`now` unless another is given."""
+    """Whether a start time is required (`given`), defaults to `now`, or is not used (`none`)."""
     end: Literal["given", "if_known", "none"] = "none"
     ends_matter: bool = False
     two_persons: bool = False
@@ -48,12 +48,14 @@ RULES: Mapping[PublicNoticeKind, Rule] = {
 
 
 def follow_ups(kind: PublicNoticeKind) -> list[PublicNoticeKind]:
-    """What can be told after it."""
+    """Return the kinds of notice that can follow this kind."""
     return [each for each, rule in RULES.items() if kind in rule.follows]
 
 
 def fits(kind: PublicNoticeKind, before: PublicNoticeKind | None, *, correction: bool) -> bool:
-    """Whether it can be told after `before`, the last of the matter; None: it is the first."""
+    """Return whether `kind` may follow `before`, the matter's latest notice (None for a new
+    matter).
+    """
     if correction:
         return kind == before
     return before in RULES[kind].follows if before else not RULES[kind].follows
@@ -62,7 +64,10 @@ def fits(kind: PublicNoticeKind, before: PublicNoticeKind | None, *, correction:
 def times(
     kind: PublicNoticeKind, starts_at: datetime | None, ends_at: datetime | None, now: datetime
 ) -> tuple[datetime | None, datetime | None]:
-    """Beginning and end, as far as the kind has them. Raises InvalidRequest."""
+    """Validate and return the start and end times that apply to this kind.
+
+    Raises InvalidRequest.
+    """
     rule = RULES[kind]
     start = None if rule.start == "none" else starts_at
     if rule.start == "now":
@@ -83,7 +88,7 @@ def times(
 def shown_until(
     kind: PublicNoticeKind, ends_at: datetime | None, published_at: datetime
 ) -> datetime | None:
-    """When it leaves the front page by itself; None: when another follows it."""
+    """Return when a notice expires from the front page, or None if it stays until superseded."""
     return published_at + GOOD_NEWS_SHOWN if RULES[kind].ends_matter else ends_at
 
 

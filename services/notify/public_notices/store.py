@@ -1,4 +1,4 @@
-"""Public notices, each with whether it holds now."""
+"""Queries for public notices. Most return each notice with whether it is in effect."""
 
 from __future__ import annotations
 
@@ -15,17 +15,17 @@ Found = tuple[PublicNotice, bool]
 _IS_PUBLIC = PublicNotice.published_at.is_not(None)
 _IS_LATEST = and_(_IS_PUBLIC, PublicNotice.followed_at.is_(None))
 _AGE = func.coalesce(PublicNotice.published_at, PublicNotice.created_at)
-"""Drafts by when they were written."""
+"""The sort time of a notice: its publication, or a draft's creation."""
 
 
 def lock(session: Session, utility: str, notice_id: str) -> PublicNotice | None:
-    """One notice, locked to be changed."""
+    """Lock and return one of the utility's notices, or None."""
     found = session.get(PublicNotice, notice_id, with_for_update=True)
     return found if found is not None and found.utility == utility else None
 
 
 def get(session: Session, utility: str, notice_id: str, at: datetime) -> Found | None:
-    """One notice."""
+    """Return a notice and whether it is in effect, or None."""
     found = select(PublicNotice, _holds(at)).where(
         PublicNotice.utility == utility, PublicNotice.notice_id == notice_id
     )
@@ -34,7 +34,7 @@ def get(session: Session, utility: str, notice_id: str, at: datetime) -> Found |
 
 
 def published_of(session: Session, utility: str, matter: str, at: datetime) -> list[Found]:
-    """All that was published of a matter, newest first."""
+    """Return the published notices on a matter, newest first."""
     found = select(PublicNotice, _holds(at)).where(
         PublicNotice.utility == utility, PublicNotice.matter == matter, _IS_PUBLIC
     )
@@ -45,7 +45,7 @@ def published_of(session: Session, utility: str, matter: str, at: datetime) -> l
 def list_page(
     session: Session, utility: str, *, which: WhichNotices, at: datetime, cursor: str, limit: int
 ) -> list[Found]:
-    """Newest first; `cursor` is the last notice of the page before."""
+    """List notices, newest first. `cursor` is the id of the last notice on the previous page."""
     chosen: Mapping[WhichNotices, ColumnElement[bool]] = {
         "holding": _holds(at),
         "latest": _IS_LATEST,
@@ -61,7 +61,9 @@ def list_page(
 
 
 def about_incidents(session: Session, references: Sequence[str], at: datetime) -> list[Found]:
-    """What was told last of each matter of one of them, and drafts; newest first."""
+    """Return these incidents' drafts and the latest notice on each of their matters, newest
+    first.
+    """
     found = select(PublicNotice, _holds(at)).where(
         PublicNotice.incident.in_(references), or_(~_IS_PUBLIC, _IS_LATEST)
     )
@@ -70,7 +72,7 @@ def about_incidents(session: Session, references: Sequence[str], at: datetime) -
 
 
 def unreleased(session: Session, kinds: Collection[str], before: datetime) -> list[PublicNotice]:
-    """Drafts of those kinds that have waited since then, locked."""
+    """Lock and return the drafts of these kinds that were last edited before `before`."""
     waiting = select(PublicNotice).where(
         ~_IS_PUBLIC, PublicNotice.kind.in_(kinds), PublicNotice.written_at < before
     )
@@ -78,7 +80,7 @@ def unreleased(session: Session, kinds: Collection[str], before: datetime) -> li
 
 
 def areas_to_boil(session: Session, utility: str, at: datetime) -> list[str]:
-    """Where a boil-water notice holds, oldest first."""
+    """Return the areas that have a boil-water notice in effect, oldest first."""
     holding = PublicNotice.kind == "boil_water", PublicNotice.utility == utility, _holds(at)
     return list(
         session.scalars(
@@ -88,6 +90,6 @@ def areas_to_boil(session: Session, utility: str, at: datetime) -> list[str]:
 
 
 def _holds(at: datetime) -> ColumnElement[bool]:
-    """The one rule for what is true now."""
+    """Return the SQL condition for notices that are in effect at `at`."""
     until = PublicNotice.shown_until
     return and_(_IS_LATEST, or_(until.is_(None), until > at))

@@ -8,7 +8,7 @@ from services.notify.public_notices.rules import RULES
 
 
 def ring_for_notices(work: Work) -> int:
-    """A boil-water notice waits for a second person: the next who may release it is rung."""
+    """Call the next possible releaser of each draft that awaits a second person."""
     kinds = [kind for kind, rule in RULES.items() if rule.two_persons]
     waiting = store.unreleased(work.session, kinds, work.now - approval.RING_AFTER)
     return sum(approval.ring(work, draft) for draft in waiting)

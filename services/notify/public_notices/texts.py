@@ -1,4 +1,4 @@
-"""The words of public notices, made of a template, a place and a time."""
+"""Generate a public notice's text from its template, area and times."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ from services.notify.delivery.messages.catalogue import word
 
 @dataclass(frozen=True)
 class Words:
-    """What the template says, in every language."""
+    """A notice's generated title, lead and advice, in every language."""
 
     title: dict[str, str]
     lead: dict[str, str]
@@ -29,9 +29,9 @@ def write(
     *,
     boiling: Sequence[str] = (),
 ) -> Words:
-    """The notice as it is published; only its writer's own words are still to come.
+    """Generate a notice's text, excluding the author's own note.
 
-    `boiling` is where water must still be boiled, which its lead then says.
+    `boiling` lists areas where water must still be boiled, which is added to the lead.
     """
     values = {
         language: {
@@ -62,7 +62,7 @@ def _when(instant: datetime | None, language: Language) -> str:
 
 
 def _period(starts_at: datetime | None, ends_at: datetime | None, language: Language) -> str:
-    """On one day the day is said once."""
+    """Format a period, giving the date only once if it starts and ends on the same day."""
     if starts_at is None or ends_at is None:
         return ""
     if starts_at.astimezone(OSLO).date() != ends_at.astimezone(OSLO).date():

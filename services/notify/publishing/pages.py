@@ -16,14 +16,14 @@ PUBLIC_SINCE: dict[str, Callable[[Session, str, str], datetime | None]] = {
     "news": articles.lock_public_since,
     "seminar": seminars.lock_public_since,
 }
-"""How to ask, of each kind of page, since when anybody may read it; it stays locked."""
+"""The function for each kind of page that locks it and returns its publication time."""
 
 
 def lock_page(session: Session, utility: str, shown_on: str) -> datetime | None:
-    """Since when anybody may read the page; None while only editors do.
+    """Lock a page and return its publication time, or None if only editors can read it.
 
-    Locked, so that a file that comes while its page is published becomes public as well. Raises
-    the refusal of its kind when there is none.
+    The lock ensures that a file added while its page is being published becomes public too. Raises
+    the page kind's not-found error.
     """
     kind, _, slug = shown_on.partition(":")
     return PUBLIC_SINCE[kind](session, utility, slug)

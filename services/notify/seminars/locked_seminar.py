@@ -1,4 +1,4 @@
-"""A seminar that is being changed: its slots, its sign-ups, and who gets a seat go together."""
+"""Change a locked seminar, so that its slots, sign-ups and seat counts stay consistent."""
 
 from __future__ import annotations
 
@@ -19,7 +19,7 @@ from services.notify.seminars.store import seminars
 
 
 class LockedSeminar:
-    """Nobody else changes it, or signs up for it, until the transaction ends."""
+    """A seminar with its slots and sign-ups, locked until the transaction ends."""
 
     def __init__(
         self, work: Work, row: Seminar, slots: list[SeminarSlot], sign_ups: list[SeminarSignUp]
@@ -31,7 +31,7 @@ class LockedSeminar:
 
     @classmethod
     def load(cls, work: Work, slug: str) -> Self:
-        """One of the actor's utility, drafts too. Raises SeminarNotFound."""
+        """Lock a seminar or draft of the actor's utility. Raises SeminarNotFound."""
         row = seminars.lock(work.session, work.actor.utility, slug)
         if row is None:
             raise SeminarNotFound
@@ -40,7 +40,7 @@ class LockedSeminar:
 
     @classmethod
     def begin(cls, work: Work, title: str, day: date) -> Self:
-        """A new draft, with an address of its own."""
+        """Create a draft with an unused slug."""
         address = address_of(title, day)
         taken = seminars.addresses(work.session, work.actor.utility, address)
         row = Seminar(
@@ -59,24 +59,24 @@ class LockedSeminar:
 
     @property
     def state(self) -> SeminarState:
-        """How far it has come."""
+        """The seminar's current state."""
         return views.state(self.row, self.slots, self.work.now)
 
     def slot(self, number: int) -> SeminarSlot:
-        """Raises SeminarNotFound."""
+        """Return the slot with this number. Raises SeminarNotFound."""
         for slot in self.slots:
             if slot.number == number:
                 return slot
         raise SeminarNotFound
 
     def of_slot(self, slot: SeminarSlot) -> list[SeminarSignUp]:
-        """Its sign-ups, in the order they came."""
+        """Return a slot's sign-ups in order of arrival."""
         return [each for each in self.sign_ups if each.slot == slot.number]
 
     def divide(self, day: date, planned: Sequence[NewSlot]) -> list[SeminarSlot]:
-        """The day in these slots; returns those that have got another time.
+        """Replace the seminar's slots with `planned`; return the existing slots whose time changed.
 
-        Raises SlotInUse, and InvalidRequest for fewer seats than are taken.
+        Raises SlotInUse, and InvalidRequest if a capacity is below the seats already taken.
         """
         for gone in self.slots[len(planned) :]:
             if self.of_slot(gone):
@@ -109,10 +109,9 @@ class LockedSeminar:
         return slot
 
     def sign_up(self, slot: SeminarSlot, headcount: int, said: Mapping[str, Any]) -> None:
-        """Seats for the actor's firm, or a place on the waiting list, which it keeps when it
-        changes what it said.
+        """Sign the actor's firm up for seats or the waiting list. An update retains its position.
 
-        Raises SignUpClosed, when it is too late for more people than before, and SlotFull.
+        Raises SignUpClosed if the headcount grows after the deadline, and SlotFull.
         """
         own = self.own(slot)
         more = headcount - (own.headcount if own else 0)
@@ -137,12 +136,12 @@ class LockedSeminar:
         for name, value in said.items():
             setattr(own, name, value)
         self.fill(slot, newcomer=own)
-        if known and own.seated_at == seated_at:  # whoever got a seat by it has been told
+        if known and own.seated_at == seated_at:  # `fill` has notified a firm that just got seats
             self._confirm("seminar_sign_up_changed", slot, own, count=str(headcount))
         self.record("seminar_signed_up", slot=slot.number, headcount=headcount)
 
     def withdraw(self, slot: SeminarSlot) -> None:
-        """The actor's firm does not come; nothing happens when it never said so."""
+        """Withdraw the sign-up of the actor's firm, if it has one."""
         if own := self.own(slot):
             self.work.session.delete(own)
             self.sign_ups.remove(own)
@@ -155,14 +154,20 @@ class LockedSeminar:
         tell_slot(self.work, key, self.row, slot, [own], about=about, **more)
 
     def own(self, slot: SeminarSlot) -> SeminarSignUp | None:
-        """What the actor's firm has said of it. Raises SignUpClosed when it is too late for all."""
+        """Return the actor's firm's sign-up.
+
+        Raises SignUpClosed if the slot has begun or is cancelled.
+        """
         if self.work.now >= slot.starts_at or self.state == "called_off":
             raise SignUpClosed
         firm = self.work.actor.firm_id
         return next((each for each in self.of_slot(slot) if each.firm_id == firm), None)
 
     def fill(self, slot: SeminarSlot, newcomer: SeminarSignUp | None = None) -> None:
-        """Free seats go to those who wait, until it begins, and they are told."""
+        """Give free seats to waiting firms and notify them, until the slot starts.
+
+        Update its totals.
+        """
         every = self.of_slot(slot)
         is_ahead = self.work.now < slot.starts_at
         waiting = [each for each in every if each.seated_at is None and is_ahead]
@@ -178,7 +183,7 @@ class LockedSeminar:
         slot.waiting = sum(each.headcount for each in every if each.seated_at is None)
 
     def count(self, slot: SeminarSlot, sign_up_id: str, came: int) -> None:
-        """So many of a firm were there; without a sign-up, so many whom nobody had signed up.
+        """Record a firm's attendance, or walk-ins if `sign_up_id` is empty.
 
         Raises SeminarNotFound for a sign-up of another slot.
         """
@@ -193,9 +198,9 @@ class LockedSeminar:
         slot.came = slot.walk_ins + sum(each.came or 0 for each in every)
 
     def record(self, tag: str, **facts: Any) -> None:
-        """In its part of the trail."""
+        """Add an entry to the seminar's audit chain."""
         self.work.record(tag, chain=f"seminar:{self.row.slug}", facts=facts)
 
     def view(self) -> SeminarView:
-        """As the actor sees it."""
+        """Return the seminar's view for the actor."""
         return views.view(self.work, self.row, self.slots, self.sign_ups)

@@ -1,4 +1,4 @@
-"""What firms are told of a seminar: invited, reminded, signed up."""
+"""Seminar e-mail to firms: invitations, reminders and sign-up confirmations."""
 
 from __future__ import annotations
 
@@ -28,7 +28,9 @@ def tell_slot(
     about: str,
     **more: str,
 ) -> int:
-    """A message about a slot, once for each thing it is `about`; returns how many are new."""
+    """Queue a message about a slot, deduplicated by `about`; return the number of new
+    deliveries.
+    """
     return tell(
         work,
         key,
@@ -54,7 +56,9 @@ def invite(
     *,
     about: str,
 ) -> int:
-    """An invitation, or a reminder of one, from which a firm can end them all; how many are new."""
+    """Queue invitations or reminders with an unsubscribe link; return the number of new
+    deliveries.
+    """
     utility, named = seminar.utility, message(key).values
 
     def values(language: Language) -> dict[str, str]:
@@ -73,13 +77,15 @@ def invite(
 
 
 def _stop_link(utility: str, firm: str) -> str:
-    """Good for ending the firm's invitations from the utility, and no more."""
+    """Return a signed link that can only unsubscribe this firm from this utility's invitations."""
     whose = f"{utility}.{firm.removeprefix('firm:')}"
     return links.contractor(f"/fagdager/invitasjoner/avslutt/{whose}.{_proof(whose)}")
 
 
 def whose_invitations(secret: str) -> tuple[str, str] | None:
-    """The utility and the firm of such a link; None when nobody was sent it."""
+    """Return the utility and firm id in an unsubscribe token, or None if its signature is
+    invalid.
+    """
     whose, _, proof = secret.rpartition(".")
     if not same(proof, _proof(whose)):
         return None
@@ -92,7 +98,7 @@ def _proof(whose: str) -> str:
 
 
 def when(slot: SeminarSlot, language: Language) -> str:
-    """`tirsdag 2. mars 2027 kl. 08:00–11:00`."""
+    """Format a slot's time, as in `tirsdag 2. mars 2027 kl. 08:00–11:00`."""
     return word(
         "seminar.when",
         language,
@@ -103,13 +109,15 @@ def when(slot: SeminarSlot, language: Language) -> str:
 
 
 def place(seminar: Seminar) -> str:
-    """The venue with its address."""
+    """Return the venue's name and address."""
     venue = seminar.venue
     return ", ".join(filter(None, (venue["name"], venue["address"])))
 
 
 def speakers(session: Session, who: Sequence[tuple[str, str]]) -> list[Recipient]:
-    """Of each person and firm the person; the firm itself when they are no longer there."""
+    """Return a recipient for each (person, firm) pair: the person, or the firm if they have
+    left.
+    """
     people, firms = ([each[part] for each in who] for part in (0, 1))
     found = contacts.find(session, people=people, firms=firms)
     known = {each.key: each for each in found if each.active}

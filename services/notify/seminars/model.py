@@ -1,4 +1,4 @@
-"""Seminars (fagdager), their slots, and who has signed up."""
+"""Tables for seminars (fagdager), their slots, sign-ups and remarks."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ from services.notify.directory.base import Base
 
 
 class Seminar(Base):
-    """A day with a programme; a draft until `published_at`."""
+    """A one-day seminar; a draft until `published_at`."""
 
     __tablename__ = "seminar"
     __table_args__ = (UniqueConstraint("utility", "slug"), Index("ix_seminar_day", "day"))
@@ -35,8 +35,10 @@ class Seminar(Base):
 
 
 class SeminarSlot(Base):
-    """A part of the day. Who has its seats stands in the sign-ups; the sums are kept here, so that
-    the database itself lets nobody in beyond the capacity."""
+    """A session of a seminar.
+
+    The totals of its sign-ups are stored here, so that a check constraint prevents overbooking.
+    """
 
     __tablename__ = "seminar_slot"
     __table_args__ = (CheckConstraint("taken BETWEEN 0 AND capacity", name="seats"),)
@@ -49,7 +51,7 @@ class SeminarSlot(Base):
     taken: Mapped[int]
     waiting: Mapped[int]
     came: Mapped[int]
-    """Everybody, also those nobody had signed up."""
+    """The total attendance, including walk-ins."""
     walk_ins: Mapped[int]
     reminded_at: Mapped[datetime | None]
     professions: Mapped[list[Any]]
@@ -57,7 +59,7 @@ class SeminarSlot(Base):
 
 
 class SeminarSignUp(Base):
-    """A firm's people for a slot; on the waiting list until `seated_at`."""
+    """A firm's sign-up for a slot; on the waiting list until `seated_at` is set."""
 
     __tablename__ = "seminar_sign_up"
     __table_args__ = (UniqueConstraint("seminar_id", "slot", "firm_id"),)
@@ -69,18 +71,18 @@ class SeminarSignUp(Base):
     firm_name: Mapped[str]
     firm_orgnr: Mapped[str]
     contact_id: Mapped[str]
-    """Who of the firm said it last, and is told."""
+    """The person who last edited the sign-up, and who receives its notifications."""
     headcount: Mapped[int]
     names: Mapped[list[Any]]
     needs: Mapped[str]
     questions: Mapped[str]
     seated_at: Mapped[datetime | None]
     came: Mapped[int | None]
-    """How many were there; None: not counted."""
+    """The number of people who attended; None if not recorded."""
 
 
 class SeminarOptOut(Base):
-    """A firm that wants no more invitations from a utility."""
+    """A firm that has unsubscribed from a utility's seminar invitations."""
 
     __tablename__ = "seminar_opt_out"
 
@@ -89,7 +91,7 @@ class SeminarOptOut(Base):
 
 
 class SeminarRemark(Base):
-    """Feedback, or a question from a sign-up, which has the sign-up's id once it is answered."""
+    """Seminar feedback, or a handled sign-up question, which is stored under the sign-up's id."""
 
     __tablename__ = "seminar_remark"
     __table_args__ = (Index("ix_seminar_remark_seminar_id", "seminar_id"),)
@@ -103,5 +105,5 @@ class SeminarRemark(Base):
     text: Mapped[str]
     answer: Mapped[str]
     settled_by: Mapped[str]
-    """Empty while it waits."""
+    """The person who answered or closed the remark; empty while it is open."""
     is_public: Mapped[bool]

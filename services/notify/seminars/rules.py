@@ -1,4 +1,4 @@
-"""What a seminar's plan must say, when it takes sign-ups, and who gets its seats."""
+"""Seminar rules: validation, states, slugs and seat allocation."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ from services.notify.contract.types.seminars import NewSlot, SeminarState
 
 PLANNER = "editor"
 SIGNS_UP = ("firm_admin", "applicant", "field_worker")
-"""Who may speak for a firm."""
+"""The roles that may sign a firm up for a seminar."""
 _PLAIN = str.maketrans({"æ": "ae", "ø": "o", "å": "a"})
 LONGEST_ADDRESS = 60
 
@@ -27,7 +27,7 @@ def state_of(
     ends_at: datetime,
     now: datetime,
 ) -> SeminarState:
-    """Follows from the instants."""
+    """Derive a seminar's state from its timestamps."""
     if published_at is None:
         return "draft"
     if called_off_at is not None:
@@ -38,7 +38,7 @@ def state_of(
 
 
 def ensure_bokmal(texts: Mapping[str, Mapping[str, str]]) -> None:
-    """Raises InvalidRequest for each text that has none."""
+    """Raise InvalidRequest, naming each text that has no bokmål version."""
     missing = [name for name, text in texts.items() if not text.get("nb")]
     if missing:
         raise InvalidRequest(
@@ -47,7 +47,7 @@ def ensure_bokmal(texts: Mapping[str, Mapping[str, str]]) -> None:
 
 
 def ensure_sound(texts: Mapping[str, Mapping[str, str]], slots: Sequence[NewSlot]) -> None:
-    """Raises InvalidRequest where bokmål is missing, or a slot ends before it begins."""
+    """Raise InvalidRequest if bokmål is missing or a slot does not end after it starts."""
     ensure_bokmal(texts)
     wrong = [
         FieldError(field=f"slots.{place}.ends", code="ends_too_early")
@@ -59,24 +59,24 @@ def ensure_sound(texts: Mapping[str, Mapping[str, str]], slots: Sequence[NewSlot
 
 
 def hours_of(day: date, slot: NewSlot) -> tuple[datetime, datetime]:
-    """When it begins and ends."""
+    """Return a slot's start and end as instants."""
     return at_local_time(day, slot.starts), at_local_time(day, slot.ends)
 
 
 def address_of(title: str, day: date) -> str:
-    """`fagdag-om-vannmalere-2027-03-02`."""
+    """Return a slug from title and date, such as `fagdag-om-vannmalere-2027-03-02`."""
     words = re.sub(r"[^a-z0-9]+", "-", title.lower().translate(_PLAIN)).strip("-")
     return f"{words[:LONGEST_ADDRESS].strip('-')}-{day.isoformat()}".lstrip("-")
 
 
 def free_address(address: str, taken: Collection[str]) -> str:
-    """The address, numbered when another seminar has it."""
+    """Return the slug, with a number appended if it is taken."""
     numbered = (f"{address}-{number}" for number in count(2))
     return next(each for each in (address, *islice(numbered, len(taken))) if each not in taken)
 
 
 def ensure_may_come(actor: Actor, professions: Collection[str]) -> None:
-    """Raises ApprovedFirmsOnly, and SlotForOthers when the firm has none of the professions."""
+    """Raise ApprovedFirmsOnly, or SlotForOthers if the firm has none of the professions."""
     if not actor.firm_approved:
         raise ApprovedFirmsOnly
     if professions and actor.professions.isdisjoint(professions):
@@ -84,10 +84,10 @@ def ensure_may_come(actor: Actor, professions: Collection[str]) -> None:
 
 
 def moving_up(free: int, waiting: Iterable[int]) -> list[int]:
-    """Which of the groups that wait get the free seats, as places in the row; the first come first.
+    """Return the indexes of the waiting groups that get the free seats, first come first served.
 
-    A group stays together. One too large for what is free lets smaller ones pass, so that no seat
-    stands empty for its sake.
+    Groups are never split. A group that does not fit is skipped, so that smaller ones can use the
+    seats.
     """
     chosen = []
     for place, size in enumerate(waiting):

@@ -10,15 +10,15 @@ from services.notify.seminars.mail import invite, tell_slot
 from services.notify.seminars.store import invitations, seminars
 
 GUESTS_KEPT = timedelta(days=90)
-"""How long after a seminar the names of those who came, and what they needed, are kept."""
+"""Retention of attendees' names and special needs after a seminar."""
 ANSWERS_ARE_DUE = timedelta(days=3)
-"""How long before the last day to sign up for a seminar invited firms are reminded."""
+"""How long before the sign-up deadline invited firms are reminded."""
 TIME_TO_ANSWER = timedelta(days=4)
-"""A firm that was invited later than this is left in peace."""
+"""The minimum age of an invitation before a reminder is sent."""
 
 
 def remind_of_seminars(work: Work) -> int:
-    """Who has seats hears of it the day before; returns of how many slots."""
+    """Remind firms with seats the day before their slot; return the number of slots."""
     due = seminars.to_remind(work.session, work.now)
     for seminar, slot in due:
         slot.reminded_at = work.now
@@ -30,8 +30,9 @@ def remind_of_seminars(work: Work) -> int:
 
 
 def remind_invited_firms(work: Work) -> int:
-    """Firms that have not answered an invitation hear once more of it, while there are free seats
-    and a few days left; returns how many."""
+    """Remind invited firms once before the deadline if seats are free; return the number
+    reminded.
+    """
     today, told = work.now.astimezone(OSLO).date(), 0
     for seminar in seminars.list_closing(work.session, today, today + ANSWERS_ARE_DUE):
         slots = seminars.slots_of(work.session, [seminar.seminar_id])[seminar.seminar_id]
@@ -49,5 +50,5 @@ def remind_invited_firms(work: Work) -> int:
 
 
 def forget_seminar_guests(work: Work) -> int:
-    """What nobody needs to know any more of who came; returns of how many firms."""
+    """Erase attendee details past their retention; return the number of sign-ups changed."""
     return seminars.forget_guests(work.session, (work.now - GUESTS_KEPT).date())

@@ -1,4 +1,4 @@
-"""Seminars as they are shown."""
+"""Convert seminars to their contract views."""
 
 from __future__ import annotations
 
@@ -26,12 +26,12 @@ from services.notify.seminars.store import invitations, remarks
 
 
 def page_of(seminar: Seminar) -> str:
-    """Where its files stand."""
+    """Return the seminar's `shown_on` key for public files."""
     return f"seminar:{seminar.slug}"
 
 
 def state(seminar: Seminar, slots: Sequence[SeminarSlot], now: datetime) -> SeminarState:
-    """How far it has come."""
+    """Return the seminar's state at `now`."""
     return state_of(
         published_at=seminar.published_at,
         called_off_at=seminar.called_off_at,
@@ -42,7 +42,7 @@ def state(seminar: Seminar, slots: Sequence[SeminarSlot], now: datetime) -> Semi
 
 
 def row(seminar: Seminar, slots: Sequence[SeminarSlot], now: datetime) -> SeminarRow:
-    """For lists."""
+    """Return a seminar as a list row."""
     return SeminarRow(
         slug=seminar.slug,
         title=seminar.title,
@@ -59,7 +59,7 @@ def view(
     slots: Sequence[SeminarSlot],
     sign_ups: Sequence[SeminarSignUp],
 ) -> SeminarView:
-    """For its page: a firm sees what it has said, the editor what belongs to the desk."""
+    """Return a seminar's full view, with a firm's own sign-ups or the editor-only fields."""
     reader = work.actor
     is_its_editor = is_editor(reader, seminar.utility)
     said = remarks.said(work.session, seminar.seminar_id)
@@ -108,7 +108,7 @@ def _desk(
 
 
 def own(sign_up: SeminarSignUp, every: Sequence[SeminarSignUp]) -> OwnSignUp:
-    """What a firm has said; `every` sign-up tells how many wait before it."""
+    """Return the view of a sign-up. `every` sign-up is needed for its waiting list position."""
     ahead = (
         each.slot == sign_up.slot and each.seated_at is None for each in _until(sign_up, every)
     )
@@ -123,7 +123,7 @@ def own(sign_up: SeminarSignUp, every: Sequence[SeminarSignUp]) -> OwnSignUp:
 
 
 def _until(last: SeminarSignUp, every: Sequence[SeminarSignUp]) -> Sequence[SeminarSignUp]:
-    """Those that came before, and the sign-up itself."""
+    """Return the sign-ups up to and including `last`."""
     return [each for each in every if each.sign_up_id <= last.sign_up_id]
 
 

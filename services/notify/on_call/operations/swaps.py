@@ -1,4 +1,4 @@
-"""Colleagues swap shifts: one asks, the other answers."""
+"""Operations on shift swaps between colleagues."""
 
 from __future__ import annotations
 
@@ -29,13 +29,13 @@ from services.notify.on_call.views import duty_officers, given_shifts, swap_view
 LONGEST = timedelta(days=366)
 PAGE = "/vaktplan"
 NEWS = {"accept": "swap_accepted", "decline": "swap_declined"}
-"""What the one who asked is told."""
+"""The message sent to the requester, by answer."""
 
 
 def ask_swap(request: AskSwap, work: Work) -> SwapView:
-    """The colleague is told, and nothing changes until they answer.
+    """Request a swap and notify the colleague. The roster is unchanged until they accept.
 
-    Refuses RoleMissing, BadInterval, NotADutyOfficer, ShiftNotHeld.
+    Raises RoleMissing, BadInterval, NotADutyOfficer, ShiftNotHeld.
     """
     ensure_role(work.actor, *DUTY)
     wanted = (request.return_line, request.return_starts_at, request.return_ends_at)
@@ -64,9 +64,9 @@ def ask_swap(request: AskSwap, work: Work) -> SwapView:
 
 
 def answer_swap(request: AnswerSwap, work: Work) -> Nothing:
-    """With a yes each has the other's shift, unless somebody else has it by now.
+    """Accept, decline or withdraw a swap. Accepting exchanges the shifts if both still hold them.
 
-    Refuses RoleMissing, RosterEntryNotFound, ShiftNotHeld, NotADutyOfficer.
+    Raises RoleMissing, RosterEntryNotFound, ShiftNotHeld, NotADutyOfficer.
     """
     ensure_role(work.actor, *DUTY)
     roster.lock(work.session, work.actor.utility)
@@ -88,9 +88,9 @@ def answer_swap(request: AnswerSwap, work: Work) -> Nothing:
 
 
 def _ensure_possible(work: Work, swap: DutySwap) -> None:
-    """Each gives what is theirs, to one who can be rung.
+    """Check that each giver holds the shift and each taker is a reachable duty officer.
 
-    Refuses BadInterval, NotADutyOfficer, ShiftNotHeld.
+    Raises BadInterval, NotADutyOfficer, ShiftNotHeld.
     """
     plan = roster.roster(work.session, swap.utility, work.now)
     mobiles = contacts.mobiles_on_duty(work.session, swap.utility)
@@ -120,7 +120,7 @@ def _exchange(work: Work, swap: DutySwap) -> None:
 
 
 def _end_others(work: Work, swap: DutySwap) -> None:
-    """Colleagues who were asked to take the same time need not answer."""
+    """Withdraw the requester's other open swaps for an overlapping period on the same tier."""
     for each in roster.list_swaps(work.session, swap.utility, work.now):
         is_same = (each.asked_by, each.line) == (swap.asked_by, swap.line)
         if is_same and each.starts_at < swap.ends_at and swap.starts_at < each.ends_at:
@@ -154,7 +154,9 @@ def _tell(work: Work, key: str, swap: DutySwap, *, to: str) -> None:
 
 
 def _in_return(swap: DutySwap, key: str, name: str, language: Language) -> str:
-    """Who takes which shift for it, as one sentence more; nothing when nothing was wanted."""
+    """Return a sentence about the shift offered in exchange, or an empty string if there is
+    none.
+    """
     if swap.return_starts_at is None or swap.return_ends_at is None:
         return ""
     starts, ends = (

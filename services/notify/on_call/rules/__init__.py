@@ -1,1 +1,1 @@
-"""On call: pure rules."""
+"""Pure rules for rosters and escalation."""

@@ -1,4 +1,4 @@
-"""Whom an unacknowledged incident rings next, how, and when."""
+"""Escalation rules: which phone an unacknowledged incident pages next, how, and when."""
 
 from __future__ import annotations
 
@@ -14,35 +14,36 @@ ESCALATE_AFTER = {
     3: timedelta(minutes=60),
     4: timedelta(minutes=60),
 }
-"""By severity, 1 the gravest: how long one person has before the next is rung, unless the utility
-has a plan of its own."""
+"""The default time to acknowledge before the next person is paged, by severity (1 is highest)."""
 CRITICAL = 1
 LONGEST_CRITICAL = timedelta(minutes=15)
-"""More than that nobody may have for a critical incident, whatever the utility's plan says."""
+"""The longest wait that a plan may set for a step of a critical incident."""
 AFTER_A_CALL = timedelta(seconds=30)
-"""A critical incident waits no longer once a call about it has ended and nobody took it."""
+"""How soon a critical incident escalates after a call ends without an acknowledgement."""
 MOST_HURRIED = 12
-"""So many rings come early when a phone is not reached; then each has its whole time, so that busy
-lines do not use up a night's rings in minutes."""
+"""The number of steps that escalate early when a phone is not reached.
+
+Later steps wait their full time, so that busy phones do not use up all steps within minutes.
+"""
 MOST_STEPS = 96
-"""After so many rings the incident only stands in the duty centre's list."""
+"""The number of escalation steps after which paging stops. The incident stays in the list."""
 NOBODY_YET = timedelta(minutes=1)
-"""With nobody to ring: how often to look whether there is somebody."""
+"""The retry interval when the utility has no phone to page."""
 
 
 @dataclass(frozen=True)
 class Step:
-    """Tell whoever has the line, and wait for an answer."""
+    """One step of an escalation plan: page an on-call tier and wait for an acknowledgement."""
 
     line: Line
     calls: bool
-    """Called and texted; otherwise only texted."""
+    """True to call and send an SMS; False for SMS only."""
     wait: timedelta
 
 
 @dataclass(frozen=True)
 class Plan:
-    """Steps that are gone through so many times before the phones kept for the worst are rung."""
+    """An escalation plan: `steps`, repeated `times`, before the fallback phones are called."""
 
     steps: tuple[Step, ...]
     times: int = 1
@@ -50,7 +51,7 @@ class Plan:
 
 @dataclass(frozen=True)
 class Ring:
-    """One phone that is told, and how long it has to answer."""
+    """An escalation step resolved to a phone number, with its time to acknowledge."""
 
     phone: str
     calls: bool
@@ -58,15 +59,15 @@ class Ring:
 
 
 def usual_plan(severity: int) -> Plan:
-    """Every line is called in turn: for a utility that has no plan of its own."""
+    """Return the default plan, which calls each on-call tier in turn."""
     return Plan(tuple(Step(line, calls=True, wait=ESCALATE_AFTER[severity]) for line in LINES))
 
 
 def rings(plan: Plan, on_call: Mapping[Line, str], phones: Sequence[str]) -> list[Ring]:
-    """One round: the plan's steps for those on call, then the other phones one by one.
+    """Return one escalation sequence: the plan's steps, then each fallback phone.
 
-    `on_call` has the phone of each line; a line nobody has is passed over. Without other phones
-    those on call whom the plan leaves out are rung.
+    `on_call` maps tiers to phones; unstaffed tiers are skipped. Without fallback phones, the tiers
+    that the plan omits are called instead.
     """
     known = [step for step in plan.steps if step.line in on_call]
     steps = [Ring(on_call[step.line], step.calls, step.wait) for step in known] * plan.times
@@ -76,7 +77,9 @@ def rings(plan: Plan, on_call: Mapping[Line, str], phones: Sequence[str]) -> lis
 
 
 def ring_at(round_: Sequence[Ring], step: int) -> Ring | None:
-    """The ring of a step (0 is the first), round and round; None when there is nobody to ring."""
+    """Return step number `step` (from 0), cycling; None if there are no phones or `MAX_STEPS` is
+    reached.
+    """
     if not round_ or step >= MOST_STEPS:
         return None
     return round_[step % len(round_)]

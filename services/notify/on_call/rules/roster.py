@@ -1,6 +1,6 @@
-"""Who is on call: people who take turns by Oslo's clocks, and who takes over for a while.
+"""Compute who is on call from rotations and overrides, in Oslo time.
 
-At every instant a line has one holder, or a gap that is shown.
+At every instant, each tier has exactly one holder or an explicit gap.
 """
 
 from __future__ import annotations
@@ -15,34 +15,34 @@ from services.chassis.clock import OSLO
 from services.chassis.norway.calendar import at_local_time
 
 Line = Literal["first", "second", "leader"]
-"""The person on call, the one behind (bakvakt), and the leader for when neither answers."""
+"""The on-call tiers: first responder, backup (bakvakt) and duty leader."""
 LINES: tuple[Line, ...] = ("first", "second", "leader")
 Fault = Literal["nobody", "unreachable", "twice"]
 
 
 @dataclass(frozen=True)
 class Rotation:
-    """People who take turns, from a hand-over until the next rotation of the line begins."""
+    """People who take turns on a tier, from `begins_on` until its next rotation starts."""
 
     begins_on: date
     hand_over: time
-    """Of every turn, on Oslo's clocks."""
+    """The time of day at which shifts change, in Oslo time."""
     days: int
-    """How long a turn lasts: 1 or 7."""
+    """The length of a shift in days: 1 or 7."""
     people: tuple[str, ...]
-    """In the order of their turns; empty when the line is not manned."""
+    """Person ids in shift order; empty if the tier is unstaffed."""
 
     @property
     def begins_at(self) -> datetime:
-        """The first hand-over."""
+        """The start of the rotation's first shift."""
         return self.begins(0)
 
     def begins(self, turn: int) -> datetime:
-        """When a turn begins; 0 is the first."""
+        """Return the start of shift number `turn`, counted from 0."""
         return at_local_time(self.begins_on + timedelta(days=turn * self.days), self.hand_over)
 
     def turn_at(self, at: datetime) -> int:
-        """The turn that is going on."""
+        """Return the number of the shift in progress at `at`."""
         today = at.astimezone(OSLO).date()
         before_hand_over = at < at_local_time(today, self.hand_over)
         return ((today - self.begins_on).days - before_hand_over) // self.days
@@ -50,7 +50,7 @@ class Rotation:
 
 @dataclass(frozen=True)
 class Override:
-    """Somebody takes the line over for a while, whoever's turn it is."""
+    """A temporary assignment of a tier that takes precedence over the rotation."""
 
     starts_at: datetime
     ends_at: datetime
@@ -59,7 +59,7 @@ class Override:
 
 @dataclass(frozen=True)
 class Shift:
-    """Who has the line from one instant until another; nobody in a gap."""
+    """A period on one tier and its holder; `person` is None for a gap."""
 
     starts_at: datetime
     ends_at: datetime
@@ -79,40 +79,43 @@ class GivenShift:
 
 @dataclass(frozen=True)
 class Roster:
-    """All that decides who is on call at a utility; overrides in the order they were made."""
+    """A utility's rotations and overrides by tier, with overrides in creation order."""
 
     rotations: Mapping[Line, Sequence[Rotation]] = field(default_factory=dict)
     overrides: Mapping[Line, Sequence[Override]] = field(default_factory=dict)
 
     @property
     def lines(self) -> list[Line]:
-        """Those somebody has planned."""
+        """The tiers that have a rotation or an override."""
         return [line for line in LINES if self.rotations.get(line) or self.overrides.get(line)]
 
     def shifts(self, line: Line, start: datetime, end: datetime) -> list[Shift]:
-        """Who has the line between two instants, without a hole; the latest override counts."""
+        """Return contiguous shifts, including gaps, for a tier and period.
+
+        The newest override wins.
+        """
         found = list(_turns(self.rotations.get(line, ()), start, end))
         for override in self.overrides.get(line, ()):
             found = _taken_over(found, override)
         return found
 
     def holders(self, at: datetime) -> dict[Line, str]:
-        """Who is on call at that instant, by line."""
+        """Return the person on call at `at`, by tier."""
         instant = at + timedelta(microseconds=1)
         now = {line: self.shifts(line, at, instant)[0].person for line in self.lines}
         return {line: person for line, person in now.items() if person}
 
     def phones(self, at: datetime, mobiles: Mapping[str, str]) -> dict[Line, str]:
-        """The mobile of whoever has each line then; a line whose holder has none is left out."""
+        """Return the on-call mobile numbers at `at`, by tier, omitting holders without one."""
         held = self.holders(at)
         return {line: mobiles[person] for line, person in held.items() if person in mobiles}
 
     def holds(self, person: str, line: Line, start: datetime, end: datetime) -> bool:
-        """True when the person has the line all that time."""
+        """Return whether the person holds the tier for the whole period."""
         return all(shift.person == person for shift in self.shifts(line, start, end))
 
     def double_booked_by(self, swap: Sequence[GivenShift]) -> list[str]:
-        """Who would have another line during a shift that the swap gives them."""
+        """Return the people who would hold two tiers at once after the swap."""
         overrides = {line: list(self.overrides.get(line, ())) for line in LINES}
         for each in swap:
             overrides[each.line].append(Override(each.starts_at, each.ends_at, each.taker))
@@ -130,7 +133,7 @@ class Roster:
 
 
 def _turns(rotations: Sequence[Rotation], start: datetime, end: datetime) -> Iterator[Shift]:
-    """As the rotations say, the first and the last shift cut off where the time asked for ends."""
+    """Yield the shifts that the rotations produce, clipped to the period."""
     ordered = sorted(rotations, key=lambda each: each.begins_at)
     at = start
     for rotation, following in zip_longest(ordered, ordered[1:]):
@@ -159,13 +162,13 @@ def _taken_over(shifts: list[Shift], override: Override) -> list[Shift]:
 
 
 def next_holder(shifts: Sequence[Shift]) -> Shift | None:
-    """The first shift that is not the present holder's; None when they go on."""
+    """Return the first shift with another holder than the current one, or None."""
     return next((shift for shift in shifts if shift.person != shifts[0].person), None)
 
 
 @dataclass(frozen=True)
 class Handover:
-    """A time that had one holder, and by another plan has another; None where there is none."""
+    """A period whose holder differs between two rosters. None means unstaffed."""
 
     starts_at: datetime
     ends_at: datetime
@@ -174,7 +177,7 @@ class Handover:
 
 
 def handovers(before: Sequence[Shift], after: Sequence[Shift]) -> list[Handover]:
-    """What changes hands between two plans of one line for the same time."""
+    """Return the periods whose holder differs between two shift lists for the same tier."""
     return [
         Handover(start, end, one.person, other.person)
         for one in before
@@ -186,10 +189,10 @@ def handovers(before: Sequence[Shift], after: Sequence[Shift]) -> list[Handover]
 
 @dataclass(frozen=True)
 class Flaw:
-    """A time in which the roster does not hold what it promises."""
+    """A period in which the roster has a gap, an unreachable holder or a double booking."""
 
     fault: Fault
-    """`nobody` is on call, the one who is cannot be rung, or has two lines at once."""
+    """The kind of problem: unstaffed (`nobody`), `unreachable`, or two tiers at once (`twice`)."""
     line: Line
     starts_at: datetime
     ends_at: datetime
@@ -197,9 +200,9 @@ class Flaw:
 
 
 def flaws(lines: Mapping[Line, Sequence[Shift]], reachable: Collection[str]) -> list[Flaw]:
-    """Gaps, people who cannot be rung and double bookings, by time.
+    """Return gaps, unreachable holders and double bookings in time order.
 
-    One that goes on from turn to turn is one.
+    The same problem in consecutive shifts is merged into one.
     """
     found = [
         Flaw(

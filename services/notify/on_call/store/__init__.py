@@ -1,1 +1,1 @@
-"""On call: database queries."""
+"""Database queries for rosters, fallback phones and escalation plans."""

@@ -1,4 +1,4 @@
-"""Whom incidents ring at a utility, and the plans it has chosen."""
+"""Queries for escalation plans and the phone sequences that they produce."""
 
 from __future__ import annotations
 
@@ -26,7 +26,7 @@ from services.notify.on_call.store import roster
 def rounds(
     session: Session, utilities: Iterable[str], at: datetime
 ) -> dict[tuple[str, int], list[Ring]]:
-    """By utility and severity, the phones an incident rings in turn, as people are on call then."""
+    """Return the escalation sequence at `at` for each utility and severity."""
     found = {}
     for utility in utilities:
         mobiles = contacts.mobiles_on_duty(session, utility)
@@ -38,14 +38,14 @@ def rounds(
 
 
 def plans(session: Session, utility: str) -> dict[int, Plan]:
-    """The plan of each severity: the utility's own, else the usual one."""
+    """Return the plan for each severity: the utility's own, or else the default."""
     chosen = select(EscalationPlan).where(EscalationPlan.utility == utility)
     own = {row.severity: _read(row) for row in session.scalars(chosen)}
     return {severity: usual_plan(severity) for severity in ESCALATE_AFTER} | own
 
 
 def set_plan(session: Session, utility: str, severity: int, plan: Plan) -> None:
-    """Ring so from now on."""
+    """Store the utility's plan for a severity."""
     steps: list[Any] = [
         {"line": step.line, "calls": step.calls, "minutes": step.wait // timedelta(minutes=1)}
         for step in plan.steps

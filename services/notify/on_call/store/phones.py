@@ -1,4 +1,4 @@
-"""The phones that are rung when nobody on the roster takes it, and what the lifeline was told."""
+"""Queries for a utility's fallback phones and the state of its published schedule."""
 
 from __future__ import annotations
 
@@ -14,18 +14,18 @@ from services.notify.on_call.model import OnCallPhones
 
 
 def phones(session: Session, utility: str) -> list[str]:
-    """In the order they are rung; empty when nobody has been named."""
+    """Return the fallback phones in calling order; empty if none are set."""
     named = select(OnCallPhones.phones).where(OnCallPhones.utility == utility)
     return list(session.scalar(named) or ())
 
 
 def phones_version(session: Session, utility: str) -> str:
-    """Another one when others are named."""
+    """Return a version hash of the fallback phones."""
     return version_of({"phones": phones(session, utility)})
 
 
 def set_phones(session: Session, utility: str, wanted: Sequence[str], at: datetime) -> None:
-    """Ring these from now on."""
+    """Replace the utility's fallback phones."""
     fresh = insert(OnCallPhones).values(
         utility=utility, revision=0, phones=list(wanted), changed_at=at
     )
@@ -38,7 +38,10 @@ def set_phones(session: Session, utility: str, wanted: Sequence[str], at: dateti
 
 
 def next_revision(session: Session, utility: str, told_until: datetime | None, at: datetime) -> int:
-    """The number of what is told now; who tells next waits for this transaction."""
+    """Increment and return the schedule's revision.
+
+    The row lock serialises concurrent publishers.
+    """
     fresh = insert(OnCallPhones).values(
         utility=utility, revision=1, phones=[], changed_at=at, told_until=told_until
     )
@@ -54,6 +57,6 @@ def next_revision(session: Session, utility: str, told_until: datetime | None, a
 
 
 def running_out(session: Session, before: datetime) -> Sequence[str]:
-    """Utilities whose roster was told no further than that."""
+    """Return the utilities whose published schedule ends before `before`."""
     told = select(OnCallPhones.utility).where(OnCallPhones.told_until < before)
     return session.scalars(told.order_by(OnCallPhones.utility)).all()

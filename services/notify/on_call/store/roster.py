@@ -1,4 +1,4 @@
-"""A utility's roster, and the people on it."""
+"""Queries for a utility's rotations, overrides and swaps."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ from services.notify.on_call.rules.roster import Line, Override, Roster, Rotatio
 
 
 def roster(session: Session, utility: str, since: datetime) -> Roster:
-    """All that decides who is on call at the utility from that instant on."""
+    """Load the utility's roster, omitting overrides that ended before `since`."""
     rotations: defaultdict[Line, list[Rotation]] = defaultdict(list)
     for row in session.scalars(select(DutyRotation).where(DutyRotation.utility == utility)):
         turns = Rotation(row.begins_on, row.hand_over, row.days, tuple(row.people))
@@ -29,7 +29,7 @@ def roster(session: Session, utility: str, since: datetime) -> Roster:
 
 
 def list_rotations(session: Session, utility: str, today: date) -> list[DutyRotation]:
-    """Those that count today or later, by line and time."""
+    """Return the current and future rotations, by tier and start date."""
     rows = session.scalars(
         select(DutyRotation)
         .where(DutyRotation.utility == utility)
@@ -40,7 +40,7 @@ def list_rotations(session: Session, utility: str, today: date) -> list[DutyRota
 
 
 def rotations_version(session: Session, utility: str) -> str:
-    """Another one as soon as somebody plans other turns, on any line."""
+    """Return a version hash of the rotations of all tiers."""
     rows = session.scalars(select(DutyRotation).where(DutyRotation.utility == utility))
     planned = {f"{row.line} {row.begins_on}": [row.hand_over, row.days, row.people] for row in rows}
     return version_of(planned)
@@ -49,12 +49,12 @@ def rotations_version(session: Session, utility: str) -> str:
 def get_rotation(
     session: Session, utility: str, line: Line, begins_on: date
 ) -> DutyRotation | None:
-    """The rotation of the line that begins on that day."""
+    """Return the tier's rotation that starts on the given date, or None."""
     return session.get(DutyRotation, (utility, line, begins_on))
 
 
 def list_overrides(session: Session, utility: str, since: datetime) -> Sequence[DutyOverride]:
-    """Those not over by then, in the order they were made."""
+    """Return the overrides that end after `since`, in creation order."""
     return session.scalars(
         select(DutyOverride)
         .where(DutyOverride.utility == utility, DutyOverride.ends_at > since)
@@ -63,7 +63,7 @@ def list_overrides(session: Session, utility: str, since: datetime) -> Sequence[
 
 
 def list_swaps(session: Session, utility: str, at: datetime) -> Sequence[DutySwap]:
-    """Those that wait for an answer which can still be given, oldest first."""
+    """Return the unanswered swaps that have not expired, oldest first."""
     return session.scalars(
         select(DutySwap)
         .where(DutySwap.utility == utility, DutySwap.state == "asked", DutySwap.ends_at > at)
@@ -72,7 +72,7 @@ def list_swaps(session: Session, utility: str, at: datetime) -> Sequence[DutySwa
 
 
 def lock_swap(session: Session, utility: str, swap_id: str) -> DutySwap | None:
-    """One of the utility's, locked until the transaction ends."""
+    """Lock and return one of the utility's swaps, or None."""
     return session.scalars(
         select(DutySwap)
         .where(DutySwap.id == swap_id, DutySwap.utility == utility)
@@ -81,19 +81,19 @@ def lock_swap(session: Session, utility: str, swap_id: str) -> DutySwap | None:
 
 
 def lock(session: Session, utility: str) -> None:
-    """Let those who change a utility's roster follow each other."""
+    """Take the advisory lock that serialises changes to a utility's roster."""
     key = f"roster:{utility}"
     session.execute(select(func.pg_advisory_xact_lock(func.hashtextextended(key, 0))))
 
 
 def names(session: Session, people: Collection[str]) -> dict[str, str]:
-    """What they are called; empty for one who was erased."""
+    """Return people's names by id. An erased person's name is empty."""
     found = select(Contact.person_id, Contact.name).where(Contact.person_id.in_(people))
     return {row[0]: row[1] for row in session.execute(found)}
 
 
 def utilities_of(session: Session, person_id: str, since: datetime) -> list[str]:
-    """Where the person is on a roster."""
+    """Return the utilities whose roster includes the person."""
     rotating = select(DutyRotation.utility).where(
         DutyRotation.people.op("@>")(literal([person_id], JSONB))
     )

@@ -1,4 +1,4 @@
-"""Pictures and attachments of what staff publish."""
+"""Operations on the pictures and attachments of published pages."""
 
 from __future__ import annotations
 
@@ -21,25 +21,28 @@ from services.notify.publishing.pages import lock_page
 
 
 def get_public_file(request: GetPublicFile, work: Work) -> PublicFileView:
-    """With its words, and whether readers may have it. Refuses RoleMissing, PublicFileNotFound."""
+    """Return a file's captions and inspection state. Raises RoleMissing, PublicFileNotFound."""
     return _view(work, _find(work, request.document_id))
 
 
 def put_picture(request: PutPicture, work: Work) -> PublicFileView:
-    """Readers see it with its page as soon as it has passed inspection.
+    """Add a picture to a page or update its captions. Readers see it once it passes inspection.
 
-    Refuses RoleMissing, PublicFileNotFound for one of another page, and as the page does.
+    Raises RoleMissing, PublicFileNotFound if it is on another page, or the page's not-found error.
     """
     return _put(request, work, "picture", request.alt.written(), request.credit)
 
 
 def put_attachment(request: PutAttachment, work: Work) -> PublicFileView:
-    """The same for a file to download."""
+    """Add an attachment to a page or update its name. Raises the same errors as `put_picture`."""
     return _put(request, work, "attachment", {}, "")
 
 
 def remove_public_file(request: RemovePublicFile, work: Work) -> Nothing:
-    """Off its page at once; documents erases it. Refuses RoleMissing, PublicFileNotFound."""
+    """Remove a file from its page; the documents service erases it.
+
+    Raises RoleMissing, PublicFileNotFound.
+    """
     file = _find(work, request.document_id)
     since = lock_page(work.session, file.utility, file.shown_on)
     work.session.delete(file)

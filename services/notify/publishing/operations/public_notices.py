@@ -1,4 +1,4 @@
-"""Public notices (driftsmeldinger): written from templates, released, followed up."""
+"""Operations that draft, release and follow up public notices (driftsmeldinger)."""
 
 from __future__ import annotations
 
@@ -43,7 +43,7 @@ from services.notify.settings import notice_lists
 
 
 def list_public_notices(request: ListPublicNotices, work: Work) -> PublicNotices:
-    """Newest first; there are no drafts for those who do not write them."""
+    """List notices, newest first. Only staff who write notices see drafts."""
     writes = speaks_to_the_public(work.actor, request.utility)
     if request.which == "drafts" and not writes:
         return PublicNotices(items=[])
@@ -62,9 +62,10 @@ def list_public_notices(request: ListPublicNotices, work: Work) -> PublicNotices
 
 
 def get_public_notice(request: GetPublicNotice, work: Work) -> PublicNotices:
-    """All that was published of its matter, newest first; a draft by itself, to those who write.
+    """Return all published notices on the same matter, newest first, or a single draft to its
+    staff.
 
-    Refuses PublicNoticeNotFound.
+    Raises PublicNoticeNotFound.
     """
     found = store.get(work.session, request.utility, request.notice_id, work.now)
     writes = speaks_to_the_public(work.actor, request.utility)
@@ -79,10 +80,10 @@ def get_public_notice(request: GetPublicNotice, work: Work) -> PublicNotices:
 
 
 def write_public_notice(request: WritePublicNotice, work: Work) -> PublicNoticeView:
-    """A draft in the words of its template, new or written anew; the last to write answers for it.
+    """Create or update a draft from its template. The actor becomes its author.
 
-    Refuses RoleMissing, PublicNoticeNotFound, PublicNoticeMisplaced, IncidentNotFound, Overtaken,
-    and InvalidRequest for times.
+    Raises RoleMissing, PublicNoticeNotFound, PublicNoticeMisplaced, IncidentNotFound, Overtaken,
+    and InvalidRequest for invalid times.
     """
     ensure_role(work.actor, *PUBLIC_VOICES)
     draft = _draft(work, request.notice_id) if request.notice_id else _new_draft(request, work)
@@ -115,10 +116,10 @@ def write_public_notice(request: WritePublicNotice, work: Work) -> PublicNoticeV
 
 
 def publish_public_notice(request: PublishPublicNotice, work: Work) -> PublicNoticeView:
-    """From now on anybody reads it, and what was told before of the matter is history.
+    """Publish and mail a draft, superseding the previous notice on the matter.
 
-    Refuses RoleMissing, PublicNoticeNotFound, PublicNoticeOvertaken, SecondPersonNeeded, and
-    InvalidRequest when its time has passed.
+    Raises RoleMissing, PublicNoticeNotFound, PublicNoticeOvertaken, SecondPersonNeeded, and
+    InvalidRequest if its end time has passed.
     """
     ensure_role(work.actor, *PUBLIC_VOICES)
     draft = _draft(work, request.notice_id)
@@ -147,9 +148,9 @@ def publish_public_notice(request: PublishPublicNotice, work: Work) -> PublicNot
 
 
 def discard_public_notice(request: DiscardPublicNotice, work: Work) -> Nothing:
-    """A draft is gone; that it was written stays in the trail.
+    """Delete a draft. Its audit log entries remain.
 
-    Refuses RoleMissing, and PublicNoticeNotFound (also for a published one).
+    Raises RoleMissing, and PublicNoticeNotFound (also for a published notice).
     """
     ensure_role(work.actor, *PUBLIC_VOICES)
     draft = _draft(work, request.notice_id)
@@ -159,7 +160,7 @@ def discard_public_notice(request: DiscardPublicNotice, work: Work) -> Nothing:
 
 
 def _draft(work: Work, notice_id: str) -> PublicNotice:
-    """Locked; what is published is changed by nobody."""
+    """Lock and return a draft. Raises PublicNoticeNotFound, also for a published notice."""
     found = store.lock(work.session, work.actor.utility, notice_id)
     if found is None or found.published_at is not None:
         raise PublicNoticeNotFound
@@ -167,7 +168,7 @@ def _draft(work: Work, notice_id: str) -> PublicNotice:
 
 
 def _published(work: Work, notice_id: str) -> PublicNotice:
-    """Locked, so that two things told of one matter follow each other."""
+    """Lock and return a published notice, which serialises follow-ups on its matter."""
     found = store.lock(work.session, work.actor.utility, notice_id)
     if found is None or found.published_at is None:
         raise PublicNoticeNotFound
@@ -200,7 +201,7 @@ def _words(
     starts_at: datetime | None,
     ends_at: datetime | None,
 ) -> Words:
-    """As they stand now: that the water is back also says where it must still be boiled."""
+    """Generate the notice's text. A "water is back" notice also lists current boil-water areas."""
     boiling = (
         store.areas_to_boil(work.session, work.actor.utility, work.now)
         if kind == "water_back"
@@ -210,7 +211,9 @@ def _words(
 
 
 def _send_by_mail(work: Work, notice: PublicNotice, *, to_firms: bool) -> None:
-    """To the utility's own lists, whose members the portal does not know, and to its firms."""
+    """Mail the notice to the utility's external mailing lists and, optionally, its approved
+    firms.
+    """
     utility = notice.utility
     lists = [Recipient(f"list:{each}", "nb", email=each) for each in notice_lists(utility)]
     firms = contacts.approved_firms(work.session, utility) if to_firms else []
@@ -230,14 +233,14 @@ def _send_by_mail(work: Work, notice: PublicNotice, *, to_firms: bool) -> None:
 
 
 def _chain(notice: PublicNotice) -> str:
-    """Its part of the trail."""
+    """Return the name of the notice's audit chain."""
     return f"public_notice:{notice.notice_id}"
 
 
 def _view(
     notice: PublicNotice, holds: bool, writer: Actor | None, may_release: Sequence[Colleague] = ()
 ) -> PublicNoticeView:
-    """For the public, or with what belongs to the desk for one who writes notices."""
+    """Return the view of a notice, with the staff-only fields if `writer` is given."""
     return PublicNoticeView(
         notice_id=notice.notice_id,
         matter=notice.matter,

@@ -1,1 +1,1 @@
-"""Seminars: RPC operations."""
+"""Request handlers for seminars."""

@@ -1,4 +1,4 @@
-"""Invitations to seminars."""
+"""Operations on seminar invitations."""
 
 from __future__ import annotations
 
@@ -20,9 +20,9 @@ from services.notify.seminars.store import invitations
 
 
 def invite_to_seminar(request: InviteToSeminar, work: Work) -> SeminarView:
-    """Each firm once, however often it is asked: later only those who have become approved since.
+    """Invite the eligible firms that have not been invited yet. Safe to repeat.
 
-    Refuses RoleMissing, SeminarNotFound, and SignUpClosed when nobody could answer.
+    Raises RoleMissing, SeminarNotFound, and SignUpClosed unless sign-up is open.
     """
     ensure_role(work.actor, PLANNER)
     seminar = LockedSeminar.load(work, request.slug)
@@ -37,7 +37,7 @@ def invite_to_seminar(request: InviteToSeminar, work: Work) -> SeminarView:
 
 
 def get_seminar_mail(request: GetSeminarMail, work: Work) -> SeminarMail:
-    """Wanted until the firm says no."""
+    """Return whether the caller's firm receives invitations, which is the default."""
     del request
     actor = work.actor
     said_no = invitations.has_said_no(work.session, actor.utility, actor.firm_id)
@@ -45,7 +45,7 @@ def get_seminar_mail(request: GetSeminarMail, work: Work) -> SeminarMail:
 
 
 def choose_seminar_mail(request: ChooseSeminarMail, work: Work) -> SeminarMail:
-    """For all of the firm, at this utility. Refuses RoleMissing."""
+    """Opt the caller's firm in to or out of this utility's invitations. Raises RoleMissing."""
     actor = work.actor
     if not actor.firm_id or not actor.has(*SIGNS_UP):
         raise RoleMissing(needs=SIGNS_UP[0])
@@ -57,7 +57,7 @@ def choose_seminar_mail(request: ChooseSeminarMail, work: Work) -> SeminarMail:
 
 
 def end_seminar_mail(request: EndSeminarMail, work: Work) -> Nothing:
-    """A second press changes nothing. Refuses InvitationLinkUnknown."""
+    """Unsubscribe a firm by its link's token; idempotent. Raises InvitationLinkUnknown."""
     whose = whose_invitations(request.secret)
     if whose is None:
         raise InvitationLinkUnknown

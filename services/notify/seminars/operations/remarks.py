@@ -1,4 +1,4 @@
-"""Questions before a seminar and feedback after it, followed up until each is settled."""
+"""Operations on seminar remarks: questions asked beforehand and feedback given afterwards."""
 
 from __future__ import annotations
 
@@ -23,9 +23,9 @@ from services.notify.seminars.store import remarks, seminars
 
 
 def give_feedback(request: GiveFeedback, work: Work) -> SeminarView:
-    """By anybody of a firm that had seats; what is settled stays, and one may say more.
+    """Store feedback from a member of a firm that had seats. It replaces their unhandled feedback.
 
-    Refuses SeminarNotFound, SeminarNotHeld.
+    Raises SeminarNotFound, SeminarNotHeld.
     """
     actor, seminar = work.actor, LockedSeminar.load(work, request.slug)
     had_seats = any(each.firm_id == actor.firm_id and each.seated_at for each in seminar.sign_ups)
@@ -58,7 +58,7 @@ def give_feedback(request: GiveFeedback, work: Work) -> SeminarView:
 
 
 def list_remarks(request: ListRemarks, work: Work) -> Remarks:
-    """What waits first. Refuses RoleMissing, SeminarNotFound."""
+    """List a seminar's remarks, open ones first. Raises RoleMissing, SeminarNotFound."""
     ensure_role(work.actor, PLANNER)
     seminar = seminars.get(work.session, work.actor.utility, request.slug)
     if seminar is None:
@@ -69,9 +69,9 @@ def list_remarks(request: ListRemarks, work: Work) -> Remarks:
 
 
 def answer_remark(request: AnswerRemark, work: Work) -> RemarkView:
-    """Whoever said it has the answer by mail; without one it is only off the list.
+    """Close a remark, and mail the answer to its author if there is one.
 
-    Refuses RoleMissing, SeminarNotFound, RemarkNotFound.
+    Raises RoleMissing, SeminarNotFound, RemarkNotFound.
     """
     ensure_role(work.actor, PLANNER)
     seminar = LockedSeminar.load(work, request.slug)

@@ -1,4 +1,4 @@
-"""Seminars (fagdager): planned, published, called off."""
+"""Operations that plan, publish and cancel seminars (fagdager)."""
 
 from __future__ import annotations
 
@@ -33,7 +33,7 @@ from services.notify.seminars.store import seminars
 
 
 def list_seminars(request: ListSeminars, work: Work) -> SeminarList:
-    """There are no drafts but for an editor of the utility."""
+    """List a page of seminars. Only the utility's editors see drafts."""
     if request.which == "drafts" and not is_editor(work.actor, request.utility):
         return SeminarList(items=[])
     found = seminars.list_page(
@@ -53,7 +53,7 @@ def list_seminars(request: ListSeminars, work: Work) -> SeminarList:
 
 
 def get_seminar(request: GetSeminar, work: Work) -> SeminarView:
-    """Public when published; an editor of the utility sees drafts. Refuses SeminarNotFound."""
+    """Return a published seminar, or a draft to the utility's editors. Raises SeminarNotFound."""
     session, reader = work.session, work.actor
     found = seminars.get(session, request.utility, request.slug)
     if found is None or not (found.published_at or is_editor(reader, request.utility)):
@@ -64,10 +64,10 @@ def get_seminar(request: GetSeminar, work: Work) -> SeminarView:
 
 
 def write_seminar(request: WriteSeminar, work: Work) -> SeminarView:
-    """A new draft, or a seminar that is changed and stays as public as it was.
+    """Create a draft or update a seminar, without changing whether it is published.
 
-    Who has signed up is told of another time or place. Refuses RoleMissing, SeminarNotFound,
-    Overtaken, SlotInUse, and InvalidRequest for a plan that does not hold.
+    Firms that signed up are notified of a new time or venue. Raises RoleMissing, SeminarNotFound,
+    Overtaken, SlotInUse, and InvalidRequest for an invalid plan.
     """
     ensure_role(work.actor, PLANNER)
     texts = request.model_dump(include={"title", "about"})
@@ -94,7 +94,7 @@ def write_seminar(request: WriteSeminar, work: Work) -> SeminarView:
 
 
 def publish_seminar(request: PublishSeminar, work: Work) -> SeminarView:
-    """From now on anybody reads it. Refuses RoleMissing and SeminarNotFound."""
+    """Publish a seminar; idempotent. Raises RoleMissing and SeminarNotFound."""
     ensure_role(work.actor, PLANNER)
     seminar = LockedSeminar.load(work, request.slug)
     row = seminar.row
@@ -106,9 +106,9 @@ def publish_seminar(request: PublishSeminar, work: Work) -> SeminarView:
 
 
 def thank_for_seminar(request: ThankForSeminar, work: Work) -> SeminarView:
-    """Those who came are told once; the words on the page may be changed afterwards.
+    """Store the thank-you note and mail it to attendees. Later edits change only the page.
 
-    Refuses RoleMissing, SeminarNotFound, SeminarNotHeld, Overtaken, and InvalidRequest without
+    Raises RoleMissing, SeminarNotFound, SeminarNotHeld, Overtaken, and InvalidRequest without
     bokmål.
     """
     ensure_role(work.actor, PLANNER)
@@ -142,8 +142,10 @@ def thank_for_seminar(request: ThankForSeminar, work: Work) -> SeminarView:
 
 
 def call_off_seminar(request: CallOffSeminar, work: Work) -> Nothing:
-    """Who has signed up is told why; a draft is gone. Refuses RoleMissing, SeminarNotFound,
-    SeminarOver."""
+    """Cancel a seminar and send the reason to firms that signed up, or delete a draft.
+
+    Raises RoleMissing, SeminarNotFound, SeminarOver.
+    """
     ensure_role(work.actor, PLANNER)
     seminar = LockedSeminar.load(work, request.slug)
     row, state = seminar.row, seminar.state

@@ -1,4 +1,4 @@
-"""Firms sign up for seminars."""
+"""Operations on seminar sign-ups and attendance."""
 
 from __future__ import annotations
 
@@ -22,9 +22,9 @@ from services.notify.seminars.store import seminars
 
 
 def sign_up_for_seminar(request: SignUpForSeminar, work: Work) -> SeminarView:
-    """The firm's people get seats together, or wait for them together.
+    """Sign a firm up for a slot. Its whole group is either seated or put on the waiting list.
 
-    Refuses RoleMissing, SeminarNotFound, ApprovedFirmsOnly, SlotForOthers, SignUpClosed, SlotFull,
+    Raises RoleMissing, SeminarNotFound, ApprovedFirmsOnly, SlotForOthers, SignUpClosed, SlotFull,
     and InvalidRequest for more people than the slot has seats, or more names than people.
     """
     seminar = _for_firm(work, request.slug)
@@ -44,14 +44,17 @@ def sign_up_for_seminar(request: SignUpForSeminar, work: Work) -> SeminarView:
 
 
 def withdraw_sign_up(request: WithdrawSignUp, work: Work) -> SeminarView:
-    """Its seats go to those who wait. Refuses RoleMissing, SeminarNotFound, SignUpClosed."""
+    """Withdraw a sign-up and pass its seats on.
+
+    Raises RoleMissing, SeminarNotFound, SignUpClosed.
+    """
     seminar = _for_firm(work, request.slug)
     seminar.withdraw(seminar.slot(request.slot))
     return seminar.view()
 
 
 def list_own_seminars(request: ListOwnSeminars, work: Work) -> OwnSeminars:
-    """Those that were called off too: whoever planned with them must see it."""
+    """List the seminars in which the caller's firm has seats, including cancelled ones."""
     actor, session = work.actor, work.session
     found = seminars.list_of_firm(
         session, actor.utility, actor.firm_id, request.after, request.before
@@ -68,7 +71,7 @@ def list_own_seminars(request: ListOwnSeminars, work: Work) -> OwnSeminars:
 
 
 def list_sign_ups(request: ListSignUps, work: Work) -> SignUpList:
-    """With whom to ask at each firm. Refuses RoleMissing, SeminarNotFound."""
+    """List sign-ups with each firm's contact person. Raises RoleMissing, SeminarNotFound."""
     ensure_role(work.actor, PLANNER)
     seminar = seminars.get(work.session, work.actor.utility, request.slug)
     if seminar is None:
@@ -95,8 +98,7 @@ def list_sign_ups(request: ListSignUps, work: Work) -> SignUpList:
 
 
 def record_attendance(request: RecordAttendance, work: Work) -> SeminarView:
-    """Counted at the door, and corrected as often as it takes. Refuses RoleMissing,
-    SeminarNotFound."""
+    """Record or correct a slot's attendance. Raises RoleMissing, SeminarNotFound."""
     ensure_role(work.actor, PLANNER)
     seminar = LockedSeminar.load(work, request.slug)
     slot = seminar.slot(request.slot)
@@ -106,7 +108,7 @@ def record_attendance(request: RecordAttendance, work: Work) -> SeminarView:
 
 
 def _for_firm(work: Work, slug: str) -> LockedSeminar:
-    """A published one, for somebody who may speak for a firm."""
+    """Lock a published seminar, after checking that the actor may sign up a firm."""
     _ensure_speaks_for_firm(work.actor)
     seminar = LockedSeminar.load(work, slug)
     if seminar.state == "draft":

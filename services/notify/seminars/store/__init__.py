@@ -1,1 +1,1 @@
-"""Seminars: database queries."""
+"""Database queries for seminars, invitations and remarks."""

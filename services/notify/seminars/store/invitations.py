@@ -1,4 +1,4 @@
-"""Whom a seminar is for, and who has been invited."""
+"""Queries for the firms to invite to a seminar, and for opt-outs."""
 
 from __future__ import annotations
 
@@ -22,8 +22,11 @@ def to_invite(
     slots: Sequence[SeminarSlot],
     sign_ups: Sequence[SeminarSignUp],
 ) -> list[Recipient]:
-    """Approved firms of the slots' professions who have neither had an invitation, nor signed up,
-    nor said no to invitations. A firm whose professions nobody has told is asked too."""
+    """Return the approved firms of the slots' professions that are still to be invited.
+
+    Firms that were invited, signed up or opted out are excluded. Firms with unknown professions are
+    included.
+    """
     found = select(FirmContact.firm_id).where(*_wants_mail(seminar.utility))
     if all(slot.professions for slot in slots):
         wanted = {code for slot in slots for code in slot.professions}
@@ -40,7 +43,9 @@ def unanswered(
     sign_ups: Sequence[SeminarSignUp],
     invited_before: datetime,
 ) -> list[Recipient]:
-    """Firms that were invited before then and have neither signed up nor said no."""
+    """Return the firms invited before `invited_before` that have neither signed up nor opted
+    out.
+    """
     asked = invited(session, seminar, before=invited_before)
     silent = {*asked} - {each.firm_id for each in sign_ups}
     found = select(FirmContact.firm_id).where(
@@ -50,7 +55,7 @@ def unanswered(
 
 
 def _wants_mail(utility: str) -> tuple[ColumnElement[bool], ...]:
-    """Approved there, and has not said no to invitations."""
+    """Return SQL conditions for the utility's approved firms that have not opted out."""
     approved = select(FirmStanding.firm_id).where(
         FirmStanding.utility == utility, FirmStanding.status == "approved"
     )
@@ -59,31 +64,31 @@ def _wants_mail(utility: str) -> tuple[ColumnElement[bool], ...]:
 
 
 def cause(seminar: Seminar) -> str:
-    """What its invitations are about, whenever they are sent."""
+    """Return the prefix of the delivery cause that all of a seminar's invitations share."""
     return f"seminar_invitation:{seminar.seminar_id}:"
 
 
 def invited(
     session: Session, seminar: Seminar, *, before: datetime | None = None
 ) -> Collection[str]:
-    """The firms that have had one; `before` leaves out those that had it later."""
+    """Return the ids of the invited firms, optionally only those invited before `before`."""
     keys = deliveries.keys_of_told(session, [cause(seminar)], before=before)
     return {key.removeprefix("firm:") for key in keys}
 
 
 def has_said_no(session: Session, utility: str, firm_id: str) -> bool:
-    """True for a firm that wants no invitations from the utility."""
+    """Return whether the firm has opted out of the utility's invitations."""
     return session.get(SeminarOptOut, (utility, firm_id)) is not None
 
 
 def say_no(session: Session, utility: str, firm_id: str) -> None:
-    """Once is enough."""
+    """Opt a firm out of invitations; idempotent."""
     firm = {"utility": utility, "firm_id": firm_id}
     session.execute(insert(SeminarOptOut).values(firm).on_conflict_do_nothing())
 
 
 def want(session: Session, utility: str, firm_id: str) -> None:
-    """Invitations come again."""
+    """Remove a firm's opt-out from invitations."""
     session.execute(
         delete(SeminarOptOut).where(
             SeminarOptOut.utility == utility, SeminarOptOut.firm_id == firm_id

@@ -1,4 +1,4 @@
-"""What was asked before a seminar and said of it afterwards."""
+"""Queries for seminar questions and feedback."""
 
 from __future__ import annotations
 
@@ -11,7 +11,7 @@ from services.notify.seminars.model import SeminarRemark, SeminarSignUp
 
 
 def said(session: Session, seminar_id: str) -> Sequence[SeminarRemark]:
-    """Feedback, and the questions somebody has answered, in the order they came."""
+    """Return the stored remarks (feedback and handled questions) in order of arrival."""
     found = select(SeminarRemark).where(SeminarRemark.seminar_id == seminar_id)
     return session.scalars(found.order_by(SeminarRemark.remark_id)).all()
 
@@ -19,8 +19,7 @@ def said(session: Session, seminar_id: str) -> Sequence[SeminarRemark]:
 def with_questions(
     session: Session, seminar_id: str, sign_ups: Sequence[SeminarSignUp]
 ) -> list[SeminarRemark]:
-    """The same with the questions nobody has answered, which stand in the sign-ups; they are stored
-    as remarks when they are."""
+    """Return the stored remarks, plus unsaved ones for the open questions in the sign-ups."""
     known = {each.remark_id: each for each in said(session, seminar_id)}
     asked = [each for each in sign_ups if each.questions and each.sign_up_id not in known]
     every = [*known.values(), *map(_question, asked)]

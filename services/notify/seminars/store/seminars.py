@@ -1,4 +1,4 @@
-"""Seminars with their slots and sign-ups."""
+"""Queries for seminars, slots and sign-ups."""
 
 from __future__ import annotations
 
@@ -19,19 +19,22 @@ _IS_PUBLIC = Seminar.published_at.is_not(None)
 
 
 def get(session: Session, utility: str, slug: str) -> Seminar | None:
-    """One seminar."""
+    """Return a seminar by slug, or None."""
     found = select(Seminar).where(Seminar.utility == utility, Seminar.slug == slug)
     return session.scalars(found).one_or_none()
 
 
 def lock(session: Session, utility: str, slug: str) -> Seminar | None:
-    """One seminar, locked until the transaction ends: whoever changes it or signs up waits here."""
+    """Lock and return a seminar, or None. The lock serialises edits and sign-ups."""
     found = select(Seminar).where(Seminar.utility == utility, Seminar.slug == slug)
     return session.scalars(found.with_for_update()).one_or_none()
 
 
 def lock_public_since(session: Session, utility: str, slug: str) -> datetime | None:
-    """Since when anybody may read the locked seminar; None for a draft. Raises SeminarNotFound."""
+    """Lock a seminar and return its publication time, or None for a draft.
+
+    Raises SeminarNotFound.
+    """
     seminar = lock(session, utility, slug)
     if seminar is None:
         raise SeminarNotFound
@@ -39,7 +42,7 @@ def lock_public_since(session: Session, utility: str, slug: str) -> datetime | N
 
 
 def slots_of(session: Session, seminars: Collection[str]) -> Mapping[str, list[SeminarSlot]]:
-    """Of each seminar, in their order."""
+    """Return the slots of each seminar in order, by seminar id."""
     found = select(SeminarSlot).where(SeminarSlot.seminar_id.in_(seminars))
     slots: defaultdict[str, list[SeminarSlot]] = defaultdict(list)
     for slot in session.scalars(found.order_by(SeminarSlot.number)):
@@ -48,26 +51,28 @@ def slots_of(session: Session, seminars: Collection[str]) -> Mapping[str, list[S
 
 
 def sign_ups_of(session: Session, seminar_id: str) -> list[SeminarSignUp]:
-    """In the order they came."""
+    """Return a seminar's sign-ups in order of arrival."""
     found = select(SeminarSignUp).where(SeminarSignUp.seminar_id == seminar_id)
     return list(session.scalars(found.order_by(SeminarSignUp.sign_up_id)))
 
 
 def addresses(session: Session, utility: str, begin: str) -> set[str]:
-    """What the utility's seminars are called in addresses, of those that begin so."""
+    """Return the utility's seminar slugs that start with `begin`."""
     found = select(Seminar.slug).where(Seminar.utility == utility, Seminar.slug.startswith(begin))
     return set(session.scalars(found))
 
 
 def discard(session: Session, seminar: Seminar) -> None:
-    """Nobody has heard of it, so nothing but its slots hangs on it."""
+    """Delete a draft seminar and its slots. A draft has no other dependent rows."""
     session.execute(delete(SeminarSlot).where(SeminarSlot.seminar_id == seminar.seminar_id))
     session.delete(seminar)
 
 
 def hand_over(session: Session, utility: str, gone: str, into: Mapping[str, str]) -> None:
-    """A firm's sign-ups are another's, save where that one has signed up itself; `into` has its
-    `firm_id`, `firm_name` and `firm_orgnr`."""
+    """Move a merged firm's sign-ups to the surviving firm, except for slots where it has its own.
+
+    `into` holds the surviving firm's `firm_id`, `firm_name` and `firm_orgnr`.
+    """
     theirs = aliased(SeminarSignUp)
     has_own = exists().where(
         theirs.seminar_id == SeminarSignUp.seminar_id,
@@ -84,7 +89,7 @@ def hand_over(session: Session, utility: str, gone: str, into: Mapping[str, str]
 
 
 def to_remind(session: Session, now: datetime) -> list[tuple[Seminar, SeminarSlot]]:
-    """Slots that begin within a day and whose firms have not been reminded."""
+    """Lock and return the slots that start within a day and have had no reminder."""
     due = (
         SeminarSlot.reminded_at.is_(None),
         SeminarSlot.starts_at.between(now, now + REMINDED_BEFORE),
@@ -99,7 +104,9 @@ def to_remind(session: Session, now: datetime) -> list[tuple[Seminar, SeminarSlo
 
 
 def list_closing(session: Session, first: date, last: date) -> Sequence[Seminar]:
-    """Those one can still sign up for whose last day to do so lies between the two."""
+    """Return the published, uncancelled seminars whose sign-up deadline is between the two
+    dates.
+    """
     closing = select(Seminar).where(
         _IS_PUBLIC, Seminar.called_off_at.is_(None), Seminar.answer_by.between(first, last)
     )
@@ -109,7 +116,7 @@ def list_closing(session: Session, first: date, last: date) -> Sequence[Seminar]
 def list_of_firm(
     session: Session, utility: str, firm_id: str, after: date, before: date
 ) -> Sequence[Seminar]:
-    """Those between the days in which the firm has seats, by day."""
+    """Return the seminars between the dates in which the firm has seats, by date."""
     seated = select(SeminarSignUp.seminar_id).where(
         SeminarSignUp.firm_id == firm_id, SeminarSignUp.seated_at.is_not(None)
     )
@@ -122,7 +129,7 @@ def list_of_firm(
 
 
 def forget_guests(session: Session, before: date) -> int:
-    """Names and needs of seminars held before that day; how many firms had told of them."""
+    """Erase attendee names and needs for seminars before a date; return the number of sign-ups."""
     held = select(Seminar.seminar_id).where(Seminar.day < before)
     told = or_(SeminarSignUp.names != literal([], JSONB), SeminarSignUp.needs != "")
     forgotten = session.execute(
@@ -138,7 +145,7 @@ def forget_guests(session: Session, before: date) -> int:
 def list_page(
     session: Session, utility: str, *, which: WhichSeminars, today: date, cursor: str, limit: int
 ) -> Sequence[Seminar]:
-    """By day, those held the latest first; `cursor` is the last slug of the page before."""
+    """List seminars by date, past ones latest first. `cursor` is the previous page's last slug."""
     chosen: Mapping[WhichSeminars, ColumnElement[bool]] = {
         "coming": and_(_IS_PUBLIC, Seminar.day >= today),
         "held": and_(_IS_PUBLIC, Seminar.day < today, Seminar.called_off_at.is_(None)),

@@ -12,7 +12,7 @@ from prometheus_client import CONTENT_TYPE_LATEST, generate_latest
 
 from services.chassis.settings import settings
 
-REST_SECONDS = 60.0
+SHUTDOWN_POLL_SECONDS = 60.0
 """Shutdown poll interval of the server; long because it never shuts down and requests wake it."""
 Check = Callable[[], None]
 """A readiness check, which raises an exception if its component is not ready."""
@@ -57,5 +57,7 @@ def serve(port: int, checks: Mapping[str, Check]) -> WSGIServer | None:
         return [body]
 
     server = make_server(settings().metrics_host, port, application, handler_class=_Quiet)
-    threading.Thread(target=server.serve_forever, args=(REST_SECONDS,), daemon=True).start()
+    threading.Thread(
+        target=server.serve_forever, args=(SHUTDOWN_POLL_SECONDS,), daemon=True
+    ).start()
     return server

@@ -15,8 +15,8 @@ from services.chassis.messages import Busy
 P = ParamSpec("P")
 T = TypeVar("T")
 
-AT_ONCE = 2
-LONGEST_QUEUE = 50
+CONCURRENCY = 2
+MAX_PENDING = 50
 NICENESS = 10
 
 _run: Callable[..., Any] | None = None
@@ -34,21 +34,21 @@ def outside(function: Callable[P, T], /, *args: P.args, **kwargs: P.kwargs) -> T
     """Call a function off the event loop. Raises Busy if 50 calls are already pending."""
     global _waiting, _slots  # noqa: PLW0603 - counts the queue of this process
     if _slots is None:
-        _slots = threading.Semaphore(AT_ONCE)
-    if _waiting >= LONGEST_QUEUE:
+        _slots = threading.Semaphore(CONCURRENCY)
+    if _waiting >= MAX_PENDING:
         raise Busy(retry_after=2)
     _waiting += 1
     try:
         with _slots:
             if _run is None:
                 return function(*args, **kwargs)
-            result: T = _run(_yielding, function, *args, **kwargs)
+            result: T = _run(_at_low_priority, function, *args, **kwargs)
             return result
     finally:
         _waiting -= 1
 
 
-def _yielding(function: Callable[P, T], /, *args: P.args, **kwargs: P.kwargs) -> T:
+def _at_low_priority(function: Callable[P, T], /, *args: P.args, **kwargs: P.kwargs) -> T:
     """Call a function at low priority. On Linux, pid 0 affects only the calling thread."""
     os.setpriority(os.PRIO_PROCESS, 0, NICENESS)
     return function(*args, **kwargs)

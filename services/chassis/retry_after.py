@@ -8,7 +8,7 @@ import requests
 
 from services.chassis import clock
 
-LONGEST_SECONDS = 300.0
+MAX_SECONDS = 300.0
 
 
 def pause_after(problem: Exception, shortest: float) -> float:
@@ -22,4 +22,4 @@ def pause_after(problem: Exception, shortest: float) -> float:
             seconds = (parsedate_to_datetime(header) - clock.now()).total_seconds()
     except (ValueError, TypeError):
         return shortest
-    return min(max(seconds, shortest), LONGEST_SECONDS)
+    return min(max(seconds, shortest), MAX_SECONDS)

@@ -23,7 +23,7 @@ TYPE = "service+jwt"
 LIFETIME_SECONDS = 300
 ISSUER = "identity"
 REREAD_SECONDS = 1.0
-MOST_REMEMBERED = 500
+CACHE_SIZE = 500
 SIGNED_AUDIENCES = ("contractor", "operator", "system")
 _REFUSED_HEADERS = {"jku", "jwk", "x5u", "x5c", "x5t", "crit", "b64"}
 SignedAudience = Literal["contractor", "operator", "system"]
@@ -79,7 +79,7 @@ class TokenVerifier:
         self._path = path
         self._known: dict[str, Any] = {}
         self._reread_at = float("-inf")
-        self._proven = lru_cache(maxsize=MOST_REMEMBERED)(self._prove)
+        self._proven = lru_cache(maxsize=CACHE_SIZE)(self._prove)
 
     def verify(self, token: str) -> Actor:
         """Return the token's actor. Raises TokenRefused unless the token is valid and unexpired.

@@ -87,10 +87,10 @@ def _locked_heads(session: Session, chains: Collection[str]) -> dict[str, tuple[
 
 def _fingerprint(entry: Mapping[str, Any]) -> str:
     """Return the SHA-256 of an entry's content and the previous entry's hash."""
-    said = [
+    values = [
         entry["at"].astimezone(UTC).isoformat() if name == "at" else entry[name] for name in _HASHED
     ]
-    written = json.dumps(said, sort_keys=True, ensure_ascii=False, separators=(",", ":"))
+    written = json.dumps(values, sort_keys=True, ensure_ascii=False, separators=(",", ":"))
     return hashlib.sha256(written.encode()).hexdigest()
 
 
@@ -127,5 +127,5 @@ def faults(session: Session, chain: str) -> Iterator[tuple[int, str]]:
         if position:
             yield position, "the chain has no head"
     elif (head.position, head.hash) != (position, previous):
-        says = f"the chain ends at {position}, its head says {head.position}"
-        yield min(position, head.position) + 1, says
+        mismatch = f"the chain ends at {position}, its head says {head.position}"
+        yield min(position, head.position) + 1, mismatch

@@ -10,10 +10,10 @@ from datetime import datetime
 from services.chassis.messages import FieldError, InvalidRequest
 
 
-def write(*place: str | datetime) -> str:
+def write(*sort_key: str | datetime) -> str:
     """Encode the sort key of a page's last row as a cursor."""
-    words = [part if isinstance(part, str) else part.isoformat() for part in place]
-    return base64.urlsafe_b64encode(json.dumps(words).encode()).decode()
+    values = [part if isinstance(part, str) else part.isoformat() for part in sort_key]
+    return base64.urlsafe_b64encode(json.dumps(values).encode()).decode()
 
 
 def read(cursor: str, parts: int) -> list[str] | None:
@@ -21,18 +21,22 @@ def read(cursor: str, parts: int) -> list[str] | None:
     if not cursor:
         return None
     try:
-        words = json.loads(base64.urlsafe_b64decode(cursor.encode()))
+        values = json.loads(base64.urlsafe_b64decode(cursor.encode()))
     except (ValueError, binascii.Error):
-        words = None
-    if isinstance(words, list) and len(words) == parts and all(isinstance(w, str) for w in words):
-        return words
+        values = None
+    if (
+        isinstance(values, list)
+        and len(values) == parts
+        and all(isinstance(v, str) for v in values)
+    ):
+        return values
     raise refused()
 
 
 def read_time(cursor: str) -> tuple[datetime, str] | None:
     """Decode a (timestamp, key) cursor, or return None if it is empty. Raises InvalidRequest."""
-    words = read(cursor, 2)
-    return (instant(words[0]), words[1]) if words else None
+    values = read(cursor, 2)
+    return (instant(values[0]), values[1]) if values else None
 
 
 def instant(written: str) -> datetime:

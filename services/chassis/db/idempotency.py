@@ -39,23 +39,23 @@ def claim(work: Work, operation: str, key: str, body: bytes) -> Claim:
     actor = work.actor
     asked = "\0".join((actor.key, actor.utility, actor.firm_id, operation, key))
     scope = hashlib.sha256(asked.encode()).hexdigest()
-    said = keyed_hash("idempotency", body.decode())
-    won = work.session.connection().exec_driver_sql(
-        _CLAIM, {"scope": scope, "body": said, "at": work.now}, PLANNED
+    body_hash = keyed_hash("idempotency", body.decode())
+    inserted = work.session.connection().exec_driver_sql(
+        _CLAIM, {"scope": scope, "body": body_hash, "at": work.now}, PLANNED
     )
-    if won.rowcount:
+    if inserted.rowcount:
         return Claim(scope)
     earlier_body, reply = work.session.execute(
         select(Idempotency.body, Idempotency.reply).where(Idempotency.scope == scope)
     ).one()
-    if not same(earlier_body, said):
+    if not same(earlier_body, body_hash):
         raise KeyReused
     if reply is None:
         raise AlreadyDone
     return Claim(scope, json.dumps(reply, ensure_ascii=False))
 
 
-def keep(work: Work, held: Claim, reply: str) -> None:
+def store_reply(work: Work, held: Claim, reply: str) -> None:
     """Store the JSON reply for a claimed key, in the same transaction as the command's effect."""
     work.pending.scope, work.pending.reply = held.scope, reply
 

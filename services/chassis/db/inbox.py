@@ -13,7 +13,7 @@ from services.chassis.db.tables import Inbox
 from services.chassis.messages import Envelope
 from services.chassis.settings import settings
 
-LONGEST_DELAY_SECONDS = 120
+MAX_DELAY_SECONDS = 120
 LEASE_SECONDS = 2
 """Time that an attempt has to lock its event; after that, the row lock excludes other workers."""
 
@@ -128,7 +128,7 @@ def claim_next(session: Session, at: datetime, *, crashed: bool) -> tuple[str, i
         {
             "now": at,
             "first": settings().inbox_first_delay,
-            "longest": LONGEST_DELAY_SECONDS,
+            "longest": MAX_DELAY_SECONDS,
             "lease": LEASE_SECONDS,
             "most": settings().inbox_attempts,
             "crashed": crashed,
@@ -150,7 +150,7 @@ def has_crashed(session: Session, at: datetime) -> bool:
     return session.scalar(due.limit(1)) is not None
 
 
-def held(session: Session, event_id: str) -> Inbox | None:
+def lock_unhandled(session: Session, event_id: str) -> Inbox | None:
     """Lock an event for handling; return None if it is already handled or locked."""
     return session.scalars(
         select(Inbox)
@@ -161,13 +161,13 @@ def held(session: Session, event_id: str) -> Inbox | None:
 
 def pause_after(attempts: int) -> float:
     """Return the retry delay in seconds, which quadruples with each attempt up to two minutes."""
-    return min(settings().inbox_first_delay * 4.0 ** (attempts - 1), LONGEST_DELAY_SECONDS)
+    return min(settings().inbox_first_delay * 4.0 ** (attempts - 1), MAX_DELAY_SECONDS)
 
 
 def note_failure(session: Session, event_id: str, problem: str, at: datetime) -> bool:
     """Record a failed attempt and schedule a retry; return True if the event was parked instead."""
     delay = settings().inbox_first_delay * func.power(4, Inbox.attempts - 1)
-    pause = func.make_interval(0, 0, 0, 0, 0, 0, func.least(delay, LONGEST_DELAY_SECONDS))
+    pause = func.make_interval(0, 0, 0, 0, 0, 0, func.least(delay, MAX_DELAY_SECONDS))
     parked = session.execute(
         update(Inbox)
         .where(Inbox.event_id == event_id, Inbox.handled_at.is_(None))
@@ -209,7 +209,7 @@ def count_unhandled(session: Session) -> Unhandled:
     return Unhandled(*session.connection().exec_driver_sql(_COUNT).one())
 
 
-def forget(session: Session, aggregate: str, email: str = "") -> None:
+def erase_payloads(session: Session, aggregate: str, email: str = "") -> None:
     """Erase the payloads of an aggregate's handled events; the rows remain for deduplication.
 
     With `email`, payloads with that address are erased too. Unhandled events are left intact.

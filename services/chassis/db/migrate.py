@@ -51,12 +51,12 @@ def is_current(service: str, url: str) -> bool:
     try:
         cursor = connection.cursor()
         cursor.execute("SELECT version_num FROM alembic_version")
-        stands = {revision for (revision,) in cursor.fetchall()}
+        applied = {revision for (revision,) in cursor.fetchall()}
     except psycopg2.errors.UndefinedTable:
         return False
     finally:
         connection.close()
-    return stands == {"_".join(name.split("_")[:2]) for name in last}
+    return applied == {"_".join(name.split("_")[:2]) for name in last}
 
 
 def migrate(service: str, url: str) -> None:

@@ -15,7 +15,7 @@ from services.chassis.db.tables import Audit
 from services.chassis.messages import Actor
 from services.chassis.messages.own_data import ExportMineRequest, OwnEntries, OwnEntry
 
-MOST_BYTES = 256 * 1024
+MAX_PAGE_BYTES = 256 * 1024
 """Size limit of a page; the entry that reaches it is the page's last."""
 NAMED = ("key", "at", "about")
 Rows = Select[*tuple[Any, ...]]
@@ -59,14 +59,14 @@ def page(
     session: Session, actor: Actor, sections: Sequence[Section], request: ExportMineRequest
 ) -> OwnEntries:
     """Return the next page of the actor's data. Raises InvalidRequest for an invalid cursor."""
-    start, key = _place(request.cursor, len(sections))
+    start, key = _position(request.cursor, len(sections))
     items: list[OwnEntry] = []
     weight, last = 0, ""
     for number in range(start, len(sections)):
         section = sections[number]
         wanted = request.limit - len(items) + 1
         for row in section.after(session, actor, key if number == start else "", wanted):
-            if len(items) == request.limit or weight >= MOST_BYTES:
+            if len(items) == request.limit or weight >= MAX_PAGE_BYTES:
                 return OwnEntries(items=items, next=last)
             entry = _entry(section.what, row)
             items.append(entry)
@@ -75,13 +75,13 @@ def page(
     return OwnEntries(items=items, next=None)
 
 
-def _place(cursor: str, sections: int) -> tuple[int, str]:
-    words = cursors.read(cursor, 2)
-    if words is None:
+def _position(cursor: str, sections: int) -> tuple[int, str]:
+    values = cursors.read(cursor, 2)
+    if values is None:
         return 0, ""
-    if not words[0].isdecimal() or int(words[0]) >= sections:
+    if not values[0].isdecimal() or int(values[0]) >= sections:
         raise cursors.refused()
-    return int(words[0]), words[1]
+    return int(values[0]), values[1]
 
 
 def _entry(what: str, row: Any) -> OwnEntry:

@@ -85,7 +85,7 @@ class Pending:
                 "entries": _as_json(chained),
                 "heads": _as_json(heads),
                 "events": _as_json([{**row, "n": n} for n, row in enumerate(self.events)]),
-                "relay_rests": relay.RESTS,
+                "relay_rests": relay.SLEEP_LOCK,
                 "reply": self.reply,
                 "scope": self.scope,
             },

@@ -9,18 +9,18 @@ from sqlalchemy.orm import Session
 
 from services.chassis.db.tables import Idempotency, Inbox, Outbox
 
-KEEP_KEYS = timedelta(days=7)
+KEY_RETENTION = timedelta(days=7)
 """Retention of idempotency keys: longer than any client retries a request."""
-KEEP_EVENTS = timedelta(days=30)
+EVENT_RETENTION = timedelta(days=30)
 """Retention of processed events: longer than any queue holds one, so duplicates are detected."""
 
 
 def tidy(session: Session, at: datetime) -> int:
     """Delete expired idempotency keys, inbox events and outbox events; return the row count."""
     statements = (
-        delete(Idempotency).where(Idempotency.at < at - KEEP_KEYS),
-        delete(Inbox).where(Inbox.handled_at < at - KEEP_EVENTS),
-        delete(Outbox).where(Outbox.published_at < at - KEEP_EVENTS),
+        delete(Idempotency).where(Idempotency.at < at - KEY_RETENTION),
+        delete(Inbox).where(Inbox.handled_at < at - EVENT_RETENTION),
+        delete(Outbox).where(Outbox.published_at < at - EVENT_RETENTION),
     )
     dropped = 0
     for statement in statements:

@@ -20,7 +20,7 @@ from services.chassis.messages.trail import (
 
 TRIES = ("login_refused", "trail_read", "data_exported", "document_read")
 """Tag prefixes of the "tries" stream: failed logins, reads and exports, as opposed to changes."""
-MOST_CHECKED = 3000
+MAX_VERIFIED = 3000
 """Maximum entries verified per page, across its chains; the longest chains stay unchecked."""
 Names = Callable[[Session, str, Sequence[str]], Mapping[str, str]]
 """A service's function that maps audit chains to display names, omitting unknown chains."""
@@ -110,7 +110,7 @@ def _states(
         length = lengths.get(chain, 0)
         checked += length
         known = {"chain": chain, "name": names.get(chain, ""), "length": length}
-        if checked > MOST_CHECKED and not alone:
+        if checked > MAX_VERIFIED and not alone:
             states.append(Chain(**known, state="unchecked"))
             continue
         broken = audit.broken_at(session, chain)

@@ -19,7 +19,7 @@ from services.chassis.ids import new_id
 from services.chassis.messages import Actor, Envelope, Refusal
 from services.chassis.settings import KEEPALIVES, settings
 
-RESTED_SECONDS = 1.0
+PING_AFTER_IDLE_SECONDS = 1.0
 
 
 @contextmanager
@@ -102,7 +102,7 @@ def _ensure_alive(made: Engine, connection: Any, record: ConnectionPoolEntry, _l
     threshold, and a connection lost within it fails like any other database error. Raises
     InvalidatePoolError, which discards all older connections.
     """
-    if clock.monotonic() - record.info.get("used_at", clock.monotonic()) < RESTED_SECONDS:
+    if clock.monotonic() - record.info.get("used_at", clock.monotonic()) < PING_AFTER_IDLE_SECONDS:
         return
     try:
         made.dialect.do_ping(connection)

@@ -115,8 +115,8 @@ class Work:
         """Dry-run `act` and return the last `event` it would publish; its exceptions propagate."""
         with self.savepoint(undo=True):
             act()
-            told = [each for each in self.pending.events if each["type"] == event.type_name()]
-        return event.model_validate(told[-1]["data"])
+            emitted = [each for each in self.pending.events if each["type"] == event.type_name()]
+        return event.model_validate(emitted[-1]["data"])
 
     def commit(self) -> None:
         """Write the buffered rows and commit atomically. Only `transaction.begin` calls this."""

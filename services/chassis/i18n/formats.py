@@ -100,8 +100,8 @@ def show_number(
 
 def show_relative(instant: datetime, language: Language = "nb", now: datetime | None = None) -> str:
     """Format relative to now: `for 3 timer siden`. Raises ValueError for a naive datetime."""
-    away = _local(instant).astimezone(UTC) - _local(now or clock.now()).astimezone(UTC)
-    return str(format_timedelta(away, add_direction=True, locale=_LOCALES[language]))
+    delta = _local(instant).astimezone(UTC) - _local(now or clock.now()).astimezone(UTC)
+    return str(format_timedelta(delta, add_direction=True, locale=_LOCALES[language]))
 
 
 def _local(instant: datetime) -> datetime:

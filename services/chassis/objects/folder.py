@@ -19,12 +19,12 @@ from services.chassis.objects import keys
 from services.chassis.objects.failures import Reason, StoreFailed, report
 from services.chassis.objects.keys import safe
 from services.chassis.objects.port import CHUNK, DAYS_TO_FINISH, Listed, NoSuchObject, Stored
-from services.chassis.objects.stream import Passing
+from services.chassis.objects.stream import MeasuredChunks
 
 PRIVATE_FOLDER = 0o700
 SUFFIX = ".object"
 INCOMING = ".incoming"
-TRIES_TO_SETTLE = 20
+RENAME_ATTEMPTS = 20
 """Attempts to move a file into place while concurrent deletes remove its empty folder."""
 _REASONS: dict[int | None, Reason] = {
     errno.ENOSPC: "full",
@@ -46,11 +46,11 @@ class FolderStore:
     def put(self, key: str, chunks: Iterable[bytes], size: int | None = None) -> Stored:
         """Write an object to a temporary file, sync it and rename it into place."""
         target = self._path(key)
-        passing = Passing(chunks, size)
+        measured = MeasuredChunks(chunks, size)
         arriving = self._incoming / new_id()
         try:
             with arriving.open("xb") as file:
-                for chunk in passing:
+                for chunk in measured:
                     file.write(chunk)
                 file.flush()
                 os.fsync(file.fileno())
@@ -61,7 +61,7 @@ class FolderStore:
             raise report(StoreFailed(_REASONS[error.errno], error.strerror or "")) from None
         finally:
             arriving.unlink(missing_ok=True)
-        return passing.stored
+        return measured.stored
 
     def get(self, key: str, start: int = 0, length: int | None = None) -> Iterator[bytes]:
         """Stream an object's bytes from its file. Raises NoSuchObject."""
@@ -108,7 +108,7 @@ class FolderStore:
         return self._root / f"{safe(key)}{SUFFIX}"
 
     def _settle(self, arriving: Path, target: Path) -> None:
-        for tries_left in reversed(range(TRIES_TO_SETTLE)):
+        for tries_left in reversed(range(RENAME_ATTEMPTS)):
             try:
                 self._make_folder(target.parent)
                 arriving.replace(target)
@@ -117,17 +117,17 @@ class FolderStore:
                 # A concurrent delete removed the empty folder during or after its creation.
                 if not tries_left:
                     raise
-        _keep(target.parent)
+        _fsync_folder(target.parent)
 
     def _make_folder(self, folder: Path) -> None:
         if folder.is_dir():
             return
         self._make_folder(folder.parent)
         folder.mkdir(exist_ok=True, mode=PRIVATE_FOLDER)
-        _keep(folder.parent)
+        _fsync_folder(folder.parent)
 
 
-def _keep(folder: Path) -> None:
+def _fsync_folder(folder: Path) -> None:
     """Fsync a folder, so that its entries survive a power cut."""
     descriptor = os.open(folder, os.O_RDONLY | os.O_DIRECTORY)
     try:

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import re
 
-LONGEST = 200
+MAX_KEY_LENGTH = 200
 CONTENTS = "sha256"
 """Key prefix of content-addressed objects, which are named by their SHA-256."""
 LAST_BACKUP = "backups/last"
@@ -23,7 +23,7 @@ class UnsafeKey(ValueError):
 
 def safe(key: str) -> str:
     """Validate and return an object key. Raises UnsafeKey, which never includes the key."""
-    if len(key) > LONGEST or not _KEY.fullmatch(key):
+    if len(key) > MAX_KEY_LENGTH or not _KEY.fullmatch(key):
         raise UnsafeKey("not a key of an object")
     return key
 

@@ -22,7 +22,7 @@ from services.chassis.objects.keys import safe
 from services.chassis.objects.port import CHUNK, DAYS_TO_FINISH, Listed, NoSuchObject, Stored
 from services.chassis.objects.s3_address import DEFAULT_REGION, S3Address
 from services.chassis.objects.s3_client import CLIENT_ERRORS, connect, translate
-from services.chassis.objects.stream import Passing, Readable
+from services.chassis.objects.stream import MeasuredChunks, Readable
 
 log = logger(__name__)
 PART = 8 * 1024 * 1024
@@ -46,17 +46,17 @@ class S3Store:
 
     def put(self, key: str, chunks: Iterable[bytes], size: int | None = None) -> Stored:
         """Upload an object, in parts if it is large."""
-        passing = Passing(chunks, size)
+        measured = MeasuredChunks(chunks, size)
         with self._client() as client:
             client.put_object(
                 self._bucket,
                 safe(key),
-                cast(BinaryIO, Readable(passing)),
+                cast(BinaryIO, Readable(measured)),
                 length=-1 if size is None else size,
                 part_size=PART,
                 num_parallel_uploads=1,  # each holds a part in memory
             )
-        return passing.stored
+        return measured.stored
 
     def get(self, key: str, start: int = 0, length: int | None = None) -> Iterator[bytes]:
         """Stream an object's bytes from S3. Raises NoSuchObject."""

@@ -8,7 +8,7 @@ from collections.abc import Iterable, Iterator
 from services.chassis.objects.port import Stored, WrongSize
 
 
-class Passing:
+class MeasuredChunks:
     """An iterable of chunks that counts and hashes them as they are read.
 
     If `size` is given, the last chunk is withheld until the count is verified, so a store cannot
@@ -46,10 +46,10 @@ class Passing:
 
 def measure(chunks: Iterable[bytes]) -> Stored:
     """Consume the chunks and return their total size and SHA-256."""
-    passing = Passing(chunks)
-    for _ in passing:
+    measured = MeasuredChunks(chunks)
+    for _ in measured:
         pass
-    return passing.stored
+    return measured.stored
 
 
 class Readable:

@@ -2,5 +2,5 @@
 
 import zlib
 
-RESTS = zlib.crc32(b"relay rests")
+SLEEP_LOCK = zlib.crc32(b"relay rests")
 """Advisory lock held by an idle relay; a transaction that finds it taken sends a NOTIFY."""

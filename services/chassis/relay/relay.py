@@ -23,13 +23,13 @@ from services.chassis import clock, faults
 from services.chassis.logging import logger
 from services.chassis.messages import events_exchange
 from services.chassis.metrics import OUTBOX_PUBLISHED, OUTBOX_WAITING, RELAY_ACTIVE
-from services.chassis.relay import RESTS
+from services.chassis.relay import SLEEP_LOCK
 from services.chassis.settings import KEEPALIVES
 
 log = logger(__name__)
 BATCH = 100
-SHORTEST_PAUSE_SECONDS, LONGEST_PAUSE_SECONDS = 0.05, 0.4
-LONGEST_REST_SECONDS = 5.0
+MIN_PAUSE_SECONDS, MAX_PAUSE_SECONDS = 0.05, 0.4
+MAX_SLEEP_SECONDS = 5.0
 """Maximum sleep between polls: during an upgrade, the previous release may not send NOTIFY."""
 HEARTBEAT_SECONDS = 1.0
 """How often a sleeping relay services the broker connection and checks for shutdown."""
@@ -108,15 +108,13 @@ class Relay:
             self.prepare(database)
             RELAY_ACTIVE.set(1)
             log.info("relay_active", service=self._service)
-            pause = SHORTEST_PAUSE_SECONDS
+            pause = MIN_PAUSE_SECONDS
             while not self._stopping.is_set():
                 published = self.publish_waiting(database, channel)
                 self._round_at = clock.monotonic()
-                if not published and pause >= LONGEST_PAUSE_SECONDS:
+                if not published and pause >= MAX_PAUSE_SECONDS:
                     published = self.rest(database, broker, channel)
-                pause = (
-                    SHORTEST_PAUSE_SECONDS if published else min(pause * 2, LONGEST_PAUSE_SECONDS)
-                )
+                pause = MIN_PAUSE_SECONDS if published else min(pause * 2, MAX_PAUSE_SECONDS)
                 broker.sleep(pause)
 
     def prepare(self, database: Connection) -> None:
@@ -132,13 +130,13 @@ class Relay:
         A transaction that commits an event either takes the sleep lock in shared mode, which
         prevents the relay from sleeping, or finds it taken and sends a NOTIFY. No event is missed.
         """
-        lock = {"n": RESTS}
+        lock = {"n": SLEEP_LOCK}
         if not database.scalar(text("SELECT pg_try_advisory_lock(:n)"), lock):
             return 0
         connection: Any = database.connection.driver_connection
         connection.notifies.clear()
         published = self.publish_waiting(database, channel)
-        until = clock.monotonic() + LONGEST_REST_SECONDS
+        until = clock.monotonic() + MAX_SLEEP_SECONDS
         while not (published or self._stopping.is_set() or clock.monotonic() > until):
             self._round_at = clock.monotonic()
             broker.process_data_events(time_limit=0)

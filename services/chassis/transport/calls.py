@@ -101,12 +101,12 @@ class CallConsumer(RpcConsumer):
             elif call.late:
                 self._drop(message, "late")
             else:
-                self._hand_on(call, message)
+                self._dispatch(call, message)
         except Exception:
             log.exception("call_not_handled")
             self._drop(message, "failed")
 
-    def _hand_on(self, call: Call, message: Any) -> None:
+    def _dispatch(self, call: Call, message: Any) -> None:
         for provider in self._providers:
             if provider.method_name == call.method:
                 traffic.note_call()
@@ -130,6 +130,6 @@ class CallConsumer(RpcConsumer):
             log.warning("reply_not_sent", operation=call.method, problem=type(problem).__name__)
         self.queue_consumer.ack_message(message)
 
-    def give_back(self, message: Any) -> None:
+    def requeue(self, message: Any) -> None:
         """Requeue a call for another process because this container is stopping."""
         self.queue_consumer.requeue_message(message)

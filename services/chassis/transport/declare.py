@@ -16,7 +16,7 @@ log = logger(__name__)
 
 CONNECTION_ATTEMPTS, SECONDS_BETWEEN_ATTEMPTS = 6000, 0.3
 """Retry for half an hour: the broker starts at the same time, and slowly on a busy machine."""
-UNHEARD = "unheard"
+DISCARD_QUEUE = "unheard"
 """A zero-length queue that makes events without a service subscriber routable.
 
 The relay blocks on an unroutable event, and the gateways that consume these may not be running.
@@ -47,19 +47,19 @@ def declare(channel: BlockingChannel) -> None:
         channel.queue_declare(queue, durable=True, arguments=topology.quorum(source))
         for event_type in types:
             channel.queue_bind(queue, events_exchange(source), event_type)
-    declare_unheard(channel)
+    declare_discard_queue(channel)
 
 
-def declare_unheard(channel: BlockingChannel) -> None:
+def declare_discard_queue(channel: BlockingChannel) -> None:
     """Bind every event that no service subscribes to to the zero-length queue."""
-    channel.queue_declare(UNHEARD, durable=True, arguments={"x-max-length": 0})
-    heard = {
+    channel.queue_declare(DISCARD_QUEUE, durable=True, arguments={"x-max-length": 0})
+    subscribed = {
         spec.event for service in topology.SERVICES for spec in topology.subscriptions(service)
     }
     for service in topology.SERVICES:
         for event in events_of(service):
-            if not event.audit_only and event not in heard:
-                channel.queue_bind(UNHEARD, events_exchange(service), event.type_name())
+            if not event.audit_only and event not in subscribed:
+                channel.queue_bind(DISCARD_QUEUE, events_exchange(service), event.type_name())
 
 
 def declare_gateways(channel: BlockingChannel) -> None:

@@ -54,7 +54,7 @@ class OperationEntrypoint(Entrypoint):
         try:
             self.container.spawn_worker(self, (call,), {}, handle_result=answer)
         except ContainerBeingKilled:
-            self.consumer.give_back(message)
+            self.consumer.requeue(message)
 
 
 class ListenEntrypoint(Entrypoint):

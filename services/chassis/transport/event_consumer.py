@@ -17,12 +17,12 @@ from services.chassis.messages import Envelope
 from services.chassis.metrics import EVENTS_REJECTED
 from services.chassis.settings import settings
 from services.chassis.transport import topology
-from services.chassis.transport.event_handler import DatabaseAway, EventHandler
-from services.chassis.transport.loops import LONGEST_GOODBYE_SECONDS
+from services.chassis.transport.event_handler import DatabaseUnavailable, EventHandler
+from services.chassis.transport.loops import SHUTDOWN_TIMEOUT_SECONDS
 from services.chassis.transport.raw_consumer import RawQueueConsumer
 
 log = logger(__name__)
-LONGEST_PAUSE_SECONDS = 5.0
+MAX_PAUSE_SECONDS = 5.0
 
 
 class EventConsumer(SharedExtension):
@@ -57,7 +57,7 @@ class EventConsumer(SharedExtension):
         if not self._needed or self._finished:
             return
         self._finished = True
-        with Timeout(LONGEST_GOODBYE_SECONDS, False):
+        with Timeout(SHUTDOWN_TIMEOUT_SECONDS, False):
             for lane in self._lanes:
                 lane.acquire()
         self.queue_consumer.unregister_provider(self)
@@ -90,10 +90,10 @@ class EventConsumer(SharedExtension):
         while message.channel is not None and message.channel.connection:
             try:
                 self.handler.take(envelope, redelivered=message.delivery_info["redelivered"])
-            except DatabaseAway as away:
-                log.warning("event_waits_for_database", problem=type(away.__cause__).__name__)
+            except DatabaseUnavailable as outage:
+                log.warning("event_waits_for_database", problem=type(outage.__cause__).__name__)
                 eventlet.sleep(pause)
-                pause = min(pause * 2, LONGEST_PAUSE_SECONDS)
+                pause = min(pause * 2, MAX_PAUSE_SECONDS)
             else:
                 return True
         return False

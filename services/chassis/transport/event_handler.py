@@ -27,7 +27,7 @@ from services.chassis.transport.specs import ListenerSpec
 log = logger(__name__)
 BACKLOG = "inbox"
 """Name of the loop that handles events from the inbox table, for use with `wake`."""
-LOOK_SECONDS = 60.0
+POLL_SECONDS = 60.0
 """Fallback poll interval; housekeeping detects other processes' leftovers within seconds."""
 
 
@@ -41,7 +41,7 @@ class EventHandler(SharedExtension):
 
     def setup(self) -> None:
         """Create the loop that handles events waiting in the inbox table."""
-        self._backlog = Loop(BACKLOG, LOOK_SECONDS, self._handle_waiting)
+        self._backlog = Loop(BACKLOG, POLL_SECONDS, self._handle_waiting)
 
     def start(self) -> None:
         """Start the inbox loop, which works even while the broker is down."""
@@ -72,13 +72,13 @@ class EventHandler(SharedExtension):
             self._store(envelope)
             return
         try:
-            with self._gate.beside_others(), begin(self._self_as_actor()) as work:
+            with self._gate.shared(), begin(self._self_as_actor()) as work:
                 arrival = inbox.arrive(work.session, envelope, work.now)
                 if arrival == "new":
                     self._react(envelope, work)
         except Exception as problem:
-            if is_database_away(problem):
-                raise DatabaseAway from problem
+            if is_database_unavailable(problem):
+                raise DatabaseUnavailable from problem
             self._store(envelope, problem)
         else:
             if arrival == "behind":
@@ -105,23 +105,23 @@ class EventHandler(SharedExtension):
                 if problem is not None:
                     parked = _note_failure(work, envelope.id, problem)
         except Exception as failure:
-            if is_database_away(failure):
-                raise DatabaseAway from failure
+            if is_database_unavailable(failure):
+                raise DatabaseUnavailable from failure
             raise
         if problem is None:
             self._backlog.wake_up()
         else:
-            self._look_again(envelope.id, 1, problem, parked=parked)
+            self._schedule_retry(envelope.id, 1, problem, parked=parked)
 
     def _handle_waiting(self) -> int:
         """Handle the next due inbox event, in isolation if its last attempt crashed the process."""
-        with self._gate.beside_others():
+        with self._gate.shared():
             if self._try_next(crashed=False):
                 return 1
         with begin(self._self_as_actor()) as work:
             if not inbox.has_crashed(work.session, work.now):
                 return 0
-        with self._gate.alone():
+        with self._gate.exclusive():
             return self._try_next(crashed=True)
 
     def _try_next(self, *, crashed: bool) -> int:
@@ -132,17 +132,17 @@ class EventHandler(SharedExtension):
         event_id, attempts = claimed
         try:
             with begin(self._self_as_actor()) as work:
-                row = inbox.held(work.session, event_id)
+                row = inbox.lock_unhandled(work.session, event_id)
                 if row is not None:
                     self._react(Envelope.model_validate(row.envelope), work)
                     row.handled_at = clock.now()
         except Exception as problem:
             with begin(self._self_as_actor()) as work:
                 parked = _note_failure(work, event_id, problem)
-            self._look_again(event_id, attempts, problem, parked=parked)
+            self._schedule_retry(event_id, attempts, problem, parked=parked)
         return 1
 
-    def _look_again(
+    def _schedule_retry(
         self, event_id: str, attempts: int, problem: Exception, *, parked: bool
     ) -> None:
         """Log a failed attempt and, unless the event is parked, schedule a wake-up for its
@@ -170,11 +170,11 @@ def _note_failure(work: Work, event_id: str, problem: Exception) -> bool:
     return inbox.note_failure(work.session, event_id, type(problem).__name__, work.now)
 
 
-class DatabaseAway(Exception):
+class DatabaseUnavailable(Exception):
     """The database is unavailable, so events can be neither handled nor stored."""
 
 
-def is_database_away(problem: Exception) -> bool:
+def is_database_unavailable(problem: Exception) -> bool:
     """Return whether an exception means that the database is unavailable, not that a query is
     bad.
     """

@@ -8,7 +8,7 @@ from contextlib import contextmanager
 import eventlet
 from eventlet.semaphore import Semaphore
 
-LOOK_AGAIN_SECONDS = 0.01
+POLL_SECONDS = 0.01
 
 
 class Gate:
@@ -19,7 +19,7 @@ class Gate:
         self._entrance = Semaphore(1)
 
     @contextmanager
-    def beside_others(self) -> Iterator[None]:
+    def shared(self) -> Iterator[None]:
         """Hold the lock in shared mode, waiting for any exclusive holder."""
         with self._entrance:
             self._inside += 1
@@ -29,9 +29,9 @@ class Gate:
             self._inside -= 1
 
     @contextmanager
-    def alone(self) -> Iterator[None]:
+    def exclusive(self) -> Iterator[None]:
         """Hold the lock exclusively, waiting for all shared holders to finish."""
         with self._entrance:
             while self._inside:
-                eventlet.sleep(LOOK_AGAIN_SECONDS)
+                eventlet.sleep(POLL_SECONDS)
             yield

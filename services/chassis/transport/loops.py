@@ -20,8 +20,8 @@ from services.chassis.transport.specs import PumpSpec, SweepSpec
 from services.chassis.wake import on_wake
 
 log = logger(__name__)
-LONGEST_PAUSE_SECONDS = 5.0
-LONGEST_GOODBYE_SECONDS = 20.0
+MAX_PAUSE_SECONDS = 5.0
+SHUTDOWN_TIMEOUT_SECONDS = 20.0
 
 
 class Pool:
@@ -104,7 +104,7 @@ class Loop:
     def wait(self) -> None:
         """Wait, with a timeout, for the current iteration to finish."""
         if self._running:
-            with Timeout(LONGEST_GOODBYE_SECONDS, False):
+            with Timeout(SHUTDOWN_TIMEOUT_SECONDS, False):
                 self._ended.wait()
 
     def run(self) -> None:
@@ -125,7 +125,7 @@ class Loop:
                 pause = 0.0
             except Exception as problem:
                 log.warning("round_failed", loop=self.name, problem=type(problem).__name__)
-                found, pause = 0, min(max(0.2, pause * 2), LONGEST_PAUSE_SECONDS)
+                found, pause = 0, min(max(0.2, pause * 2), MAX_PAUSE_SECONDS)
             rest = self._pace if found else max(self._every, pause)
             if rest:
                 self._sleep(rest)

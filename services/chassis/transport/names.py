@@ -8,7 +8,7 @@ from dns.exception import DNSException
 from eventlet.support import greendns
 
 
-def look_up_anew() -> None:
+def clear_dns_cache() -> None:
     """Clear the DNS cache.
 
     A replaced broker has a new address, and container networks let the old one be cached for ten

@@ -11,8 +11,8 @@ from amqp.exceptions import AMQPError
 from eventlet.timeout import Timeout
 from nameko.messaging import QueueConsumer
 
-LONGEST_PAUSE_SECONDS = 2.0
-LONGEST_SETUP_SECONDS = 5.0
+MAX_PAUSE_SECONDS = 2.0
+SETUP_TIMEOUT_SECONDS = 5.0
 _consuming = False
 
 
@@ -26,7 +26,7 @@ def ensure_consuming() -> None:
         raise NotConsuming
 
 
-class BrokerSilent(OSError):
+class ConsumerSetupTimeout(OSError):
     """Consumer setup timed out after connecting, which a just-started broker can cause."""
 
 
@@ -61,12 +61,12 @@ class RawQueueConsumer(QueueConsumer):
                 self.connect_max_retries,
                 interval_start=0.2,
                 interval_step=0.4,
-                interval_max=LONGEST_PAUSE_SECONDS,
+                interval_max=MAX_PAUSE_SECONDS,
             )
-            self._setting_up = Timeout(LONGEST_SETUP_SECONDS, BrokerSilent())
+            self._setting_up = Timeout(SETUP_TIMEOUT_SECONDS, ConsumerSetupTimeout())
             try:
                 yield connection
-            except BrokerSilent:
+            except ConsumerSetupTimeout:
                 connection.collect()
                 raise
             finally:

@@ -41,12 +41,12 @@ def _database() -> None:
         connection.execute(text("SELECT 1"))
 
 
-def _keep_house() -> int:
+def _housekeeping() -> int:
     """Update inbox metrics, park events that always crash, and wake the inbox loop for the rest.
 
     Also clears the DNS cache.
     """
-    names.look_up_anew()
+    names.clear_dns_cache()
     with begin(Actor.system(settings().service)) as work:
         unhandled = count_unhandled(work.session)
         parked = park_spent(work.session, work.now) if unhandled.waiting else 0
@@ -59,9 +59,9 @@ def _keep_house() -> int:
     return 0
 
 
-def _prepare(table_of_contents: type, service: str) -> None:
+def _prepare(service_type: type, service: str) -> None:
     """Run the service's `at_start` tasks; a failure ends the process before it accepts calls."""
-    for spec in declared(table_of_contents, StartSpec):
+    for spec in declared(service_type, StartSpec):
         with begin(Actor.system(service)) as work:
             spec.run(work)
 
@@ -74,10 +74,10 @@ def _tidy() -> int:
 def main(named: str) -> None:
     """Run a service, given its name or module; on SIGTERM, finish the work in progress."""
     module = importlib.import_module(named if "." in named else f"services.{named}.service")
-    table_of_contents = service_class(module)
-    service: str = table_of_contents.name  # type: ignore[attr-defined]  # nameko's convention
+    service_type = service_class(module)
+    service: str = service_type.name  # type: ignore[attr-defined]  # nameko's convention
     set_up(service)
-    offload.use(tpool.execute, Semaphore(offload.AT_ONCE))
+    offload.use(tpool.execute, Semaphore(offload.CONCURRENCY))
     runner = ServiceRunner(
         {
             "AMQP_URI": settings().amqp_uri,
@@ -86,9 +86,9 @@ def main(named: str) -> None:
             "max_workers": settings().workers,
         }
     )
-    runner.add_service(table_of_contents)
-    _prepare(table_of_contents, service)
-    house = Loop("house", 5, _keep_house)
+    runner.add_service(service_type)
+    _prepare(service_type, service)
+    house = Loop("house", 5, _housekeeping)
     tidying = Loop("tidying", 600, _tidy)
 
     def leave(_signal: int, _frame: Any) -> None:

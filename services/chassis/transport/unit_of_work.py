@@ -153,5 +153,5 @@ class UnitOfWork(DependencyProvider):
                     idempotency.release(work, claim)
                 raise
             if not spec.request.secret_reply:
-                idempotency.keep(work, claim, reply)
+                idempotency.store_reply(work, claim, reply)
         return reply

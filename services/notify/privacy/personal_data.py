@@ -159,7 +159,7 @@ def forget(session: Session, person_id: str, revision: int, at: datetime) -> Non
         _forget_address(session, email, at)
     issues.forget_reporter(session, person_id, email or "")
     preferences.forget(session, person_id)
-    inbox.forget(session, person_id, email or "")
+    inbox.erase_payloads(session, person_id, email or "")
 
 
 def _forget_address(session: Session, email: str, at: datetime) -> None:

@@ -30,7 +30,7 @@ def _end(pid: int) -> None:
 def test_one_that_died_while_it_rested_is_replaced(
     desk: Desk, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr(engines, "RESTED_SECONDS", 0)
+    monkeypatch.setattr(engines, "PING_AFTER_IDLE_SECONDS", 0)
     before = _backend()
     _end(before)
     assert _backend() != before
@@ -40,7 +40,7 @@ def test_one_that_died_a_moment_after_its_use_fails_once_and_takes_the_pool_alon
     desk: Desk, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     """What asking every time would have caught: the caller is told to come back."""
-    monkeypatch.setattr(engines, "RESTED_SECONDS", 60)
+    monkeypatch.setattr(engines, "PING_AFTER_IDLE_SECONDS", 60)
     before = _backend()
     _end(before)
     with pytest.raises(OperationalError):

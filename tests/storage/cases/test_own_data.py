@@ -127,7 +127,7 @@ def test_a_heavy_page_ends_early_and_loses_nothing(
     desk: Desk, case: CaseView, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     whole = taken_out(desk, FIRM)
-    monkeypatch.setattr(own_data, "MOST_BYTES", 50)
+    monkeypatch.setattr(own_data, "MAX_PAGE_BYTES", 50)
     assert 0 < len(desk.ask(ExportMine(limit=200), FIRM).items) < len(whole)
     assert taken_out(desk, FIRM) == whole
 
@@ -226,7 +226,7 @@ def test_a_chain_that_was_tampered_with_is_seen_where_it_breaks(desk: Desk, case
 def test_long_chains_are_checked_when_asked_for_alone(
     desk: Desk, case: CaseView, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr("services.chassis.db.trail.MOST_CHECKED", 2)
+    monkeypatch.setattr("services.chassis.db.trail.MAX_VERIFIED", 2)
     [beside] = desk.ask(ListTrail(limit=100), AUDITOR).chains
     [alone] = desk.ask(ListTrail(chain=f"case:{case.case_id}", limit=100), AUDITOR).chains
     assert (beside.state, alone.state) == ("unchecked", "whole")

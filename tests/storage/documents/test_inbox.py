@@ -53,7 +53,7 @@ def test_what_another_has_handled_is_neither_taken_again_nor_parked() -> None:
     heard("handled", attempts=SPENT, handled_at=NOON)
     heard("waiting", attempts=SPENT)
     with begin(SYSTEM) as work:
-        assert inbox.held(work.session, "handled") is None
+        assert inbox.lock_unhandled(work.session, "handled") is None
         assert not inbox.note_failure(work.session, "handled", "ValueError", NOON)
 
 
@@ -62,6 +62,6 @@ def test_of_somebody_erased_only_what_is_handled_is_emptied() -> None:
     heard("waiting")
     heard("another's", handled_at=NOON, aggregate="ola")
     with begin(SYSTEM) as work:
-        inbox.forget(work.session, "kari")
+        inbox.erase_payloads(work.session, "kari")
         rows = work.session.scalars(select(Inbox))
         assert [row.event_id for row in rows if not row.envelope["data"]] == ["handled"]

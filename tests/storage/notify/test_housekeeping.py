@@ -104,7 +104,7 @@ def test_a_parked_event_is_replayed_once(desk: Desk) -> None:
     envelope = desk.told(code_issued())
     with begin(SYSTEM) as work:
         inbox.store(work.session, envelope, work.now)
-        row = inbox.held(work.session, envelope.id)
+        row = inbox.lock_unhandled(work.session, envelope.id)
         assert row is not None
         row.parked_at, row.attempts, row.problem = work.now, 6, "NotHeardOfYet"
     (parked,) = desk.ask(ListParked(), ADMINISTRATOR).items

@@ -11,7 +11,7 @@ eventlet.monkey_patch()
 import socket
 import dns.message, dns.rrset
 from eventlet.support import greendns
-from services.chassis.transport.names import look_up_anew
+from services.chassis.transport.names import clear_dns_cache
 
 address = "10.0.0.1"
 server = socket.socket(socket.AF_INET, socket.SOCK_DGRAM)
@@ -33,7 +33,7 @@ eventlet.spawn(answer)
 print(found())
 address = "10.0.0.2"
 print(found())
-look_up_anew()
+clear_dns_cache()
 print(found())
 """
 

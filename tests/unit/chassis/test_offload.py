@@ -51,12 +51,12 @@ def test_of_two_hundred_two_work_fifty_wait_at_most_and_the_rest_are_told() -> N
     people = [threading.Thread(target=work.ask) for _ in range(200)]
     for person in people:
         person.start()
-    told = 200 - offload.LONGEST_QUEUE
+    told = 200 - offload.MAX_PENDING
     until(lambda: len(work.said) == told, what="those too many told at once")
-    assert work.at_once == offload.AT_ONCE
+    assert work.at_once == offload.CONCURRENCY
     work.go.set()
     for person in people:
         person.join(10)
-    assert work.most_at_once == offload.AT_ONCE == 2
-    assert work.said.count("done") == offload.LONGEST_QUEUE
+    assert work.most_at_once == offload.CONCURRENCY == 2
+    assert work.said.count("done") == offload.MAX_PENDING
     assert work.said.count("come back in 2") == told

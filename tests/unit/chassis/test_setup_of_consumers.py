@@ -11,7 +11,7 @@ import pytest
 from eventlet.event import Event
 
 from services.chassis.transport import raw_consumer
-from services.chassis.transport.raw_consumer import BrokerSilent, RawQueueConsumer
+from services.chassis.transport.raw_consumer import ConsumerSetupTimeout, RawQueueConsumer
 
 
 class Connection:
@@ -37,7 +37,7 @@ class Connection:
 def connection(monkeypatch: pytest.MonkeyPatch) -> Connection:
     """What the consumer connects by; five hundredths of a second are long here."""
     made = Connection()
-    monkeypatch.setattr(raw_consumer, "LONGEST_SETUP_SECONDS", 0.05)
+    monkeypatch.setattr(raw_consumer, "SETUP_TIMEOUT_SECONDS", 0.05)
     monkeypatch.setattr(RawQueueConsumer, "create_connection", lambda _: made)
     monkeypatch.setattr(RawQueueConsumer, "connect_max_retries", None)
     return made
@@ -53,7 +53,7 @@ def patience() -> Any:
 def test_setting_up_is_given_up(connection: Connection) -> None:
     with (
         patience(),
-        pytest.raises(BrokerSilent),
+        pytest.raises(ConsumerSetupTimeout),
         RawQueueConsumer().establish_connection(),
     ):
         Event().wait()  # for `basic.consume-ok`
@@ -72,4 +72,6 @@ def test_a_consumer_that_is_ready_waits_for_messages_as_long_as_it_takes(
 
 
 def test_kombus_loop_takes_it_for_a_lost_connection_and_begins_anew() -> None:
-    assert issubclass(BrokerSilent, kombu.connection.Connection("amqp://").connection_errors)
+    assert issubclass(
+        ConsumerSetupTimeout, kombu.connection.Connection("amqp://").connection_errors
+    )

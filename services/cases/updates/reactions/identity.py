@@ -97,7 +97,7 @@ def on_person_erased(event: PersonErased, work: Work) -> None:
     erased = {"name": "", "staff_of": [], "staff_roles": [], "works_for": [], "active": False}
     identity.upsert_person(work.session, event.person_id, event.revision, erased)
     erasure.erase_person(work.session, event.person_id)
-    inbox.forget(work.session, event.person_id)
+    inbox.erase_payloads(work.session, event.person_id)
 
 
 def on_utility_configured(event: UtilityConfigured, work: Work) -> None:

@@ -96,7 +96,7 @@ def on_person_erased(event: PersonErased, work: Work) -> None:
     Journal entries retain the name, as archiving rules require.
     """
     uploads.erase_uploader_name(work.session, event.person_id)
-    inbox.forget(work.session, event.person_id)
+    inbox.erase_payloads(work.session, event.person_id)
 
 
 def on_session_ended(event: SessionEnded, work: Work) -> None:

@@ -11,7 +11,7 @@ from sqlalchemy import SQLColumnExpression, delete, func, or_, select, update
 from sqlalchemy.orm import Session
 
 from services.chassis.db.tables import Audit, Outbox
-from services.chassis.db.tidying import KEEP_EVENTS
+from services.chassis.db.tidying import EVENT_RETENTION
 from services.identity.login.model.factors import (
     Passkey,
     PasswordReset,
@@ -145,7 +145,7 @@ def forget_told_late(session: Session, at: datetime) -> int:
     """Clear outbox events about erased people that were published after the erasure; return the
     count.
     """
-    lately = select(Person.person_id).where(Person.erased_at > at - KEEP_EVENTS)
+    lately = select(Person.person_id).where(Person.erased_at > at - EVENT_RETENTION)
     late = Outbox.aggregate.in_(lately), Outbox.published_at.is_not(None), Outbox.data != {}
     emptied = session.execute(update(Outbox).where(*late).values(data={}).returning(Outbox.id))
     return len(emptied.all())

@@ -57,7 +57,7 @@ def test_what_follows_an_unhandled_event_of_its_aggregate_waits_with_it(database
     with begin(SYSTEM) as work:
         later = work.now + timedelta(minutes=5)
         assert inbox.claim_next(work.session, later, crashed=False) == (first.id, 2)
-        row = inbox.held(work.session, second.id)
+        row = inbox.lock_unhandled(work.session, second.id)
         assert row is not None
         assert Envelope.model_validate(row.envelope) == second
 

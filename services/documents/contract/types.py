@@ -146,7 +146,7 @@ class DocumentView(Message):
     state: DocumentState
     reason: RejectionReason | None = None
     size: int
-    """In bytes; 0, and `sha256` empty, for a receipt whose PDF nobody has opened yet."""
+    """The size in bytes. 0, with an empty `sha256`, for a receipt that is not rendered yet."""
     sha256: str
     media_type: str | None = None
     direction: Direction

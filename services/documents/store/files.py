@@ -56,10 +56,10 @@ def store_content(content: bytes) -> str:
 def last_backup() -> datetime | None:
     """Return the time of the latest backup, which the backup job writes to the object store."""
     try:
-        told = json.loads(b"".join(objects().get(LAST_BACKUP)))
+        backup = json.loads(b"".join(objects().get(LAST_BACKUP)))
     except NoSuchObject:
         return None
-    return datetime.fromisoformat(told["at"])
+    return datetime.fromisoformat(backup["at"])
 
 
 def lock_content(session: Session, sha256: str) -> None:

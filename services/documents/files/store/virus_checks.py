@@ -56,8 +56,8 @@ def find_next(session: Session, signatures: str, after: str) -> str | None:
 def delete_unused(session: Session, now: datetime) -> int:
     """Delete old scan results that no document refers to, and return the count."""
     old = VirusCheck.checked_at < now - UNUSED_RETENTION
-    forgotten = delete(VirusCheck).where(old, ~_was_accepted()).returning(VirusCheck.sha256)
-    return len(session.scalars(forgotten).all())
+    deleted = delete(VirusCheck).where(old, ~_was_accepted()).returning(VirusCheck.sha256)
+    return len(session.scalars(deleted).all())
 
 
 def _was_accepted() -> ColumnElement[bool]:

@@ -18,7 +18,7 @@ from pydantic import ValidationError
 from services.chassis.db.transaction import begin
 from services.chassis.db.work import Work
 from services.chassis.messages import Actor, Refusal
-from services.identity.accounts.invitation import offer_place
+from services.identity.accounts.invitation import create_invitation
 from services.identity.catalogue.trades import offered
 from services.identity.contract.operations.utilities import ConfigureUtility
 from services.identity.contract.types.enums import Language
@@ -42,56 +42,64 @@ def arguments() -> argparse.ArgumentParser:
     own = identity_settings()
     parser = argparse.ArgumentParser(
         prog="python -m services.identity.set_up",
-        description="Make or change a utility, and let in its first administrator.",
+        description="Create or update a utility and invite its first administrator.",
     )
-    say = parser.add_argument
-    say("--utility", default=own.utility, help=f"its short name, a-z ({own.utility})")
-    say("--name", help="as people know it: 'Nordvik Vann'")
-    say("--short-name", help="where there is little room")
-    say("--duty-phone", help="rung in an emergency, shown on every page")
-    say("--language", choices=LANGUAGES, help="its own; all three are offered")
-    say("--contractor-url", help=f"where firms log in ({own.public_url})")
-    say("--operator-url", help=f"where its people log in ({own.operator_url})")
-    say(
+    add = parser.add_argument
+    add(
+        "--utility", default=own.utility, help=f"utility code, a-z and 0-9 (default: {own.utility})"
+    )
+    add("--name", help="display name, such as 'Nordvik Vann'")
+    add("--short-name", help="abbreviated display name")
+    add("--duty-phone", help="emergency number, shown on every page")
+    add("--language", choices=LANGUAGES, help="default language; all three are offered")
+    add("--contractor-url", help=f"contractor portal URL (default: {own.public_url})")
+    add("--operator-url", help=f"operator portal URL (default: {own.operator_url})")
+    add(
         "--professions",
         nargs="+",
         choices=sorted(offered([])),
-        help="what firms may call themselves there (all)",
+        help="professions that firms may select (default: all)",
     )
-    say(
+    add(
         "--training",
         action="store_true",
         default=None,
-        help="where everybody may practise",
+        help="make this the training utility, which hosts practice sandboxes",
     )
-    say("--administrator", metavar="E-MAIL", help="who sets up the rest; gets a link for one use")
+    add(
+        "--administrator",
+        metavar="E-MAIL",
+        help="first administrator, who is sent a single-use invitation link",
+    )
     return parser
 
 
-def set_up(asked: argparse.Namespace) -> list[str]:
+def set_up(args: argparse.Namespace) -> list[str]:
     """Apply the arguments in one transaction and return the lines to print. Raises CannotSetUp."""
-    if not CODE.fullmatch(asked.utility):
-        raise CannotSetUp("--utility is 2 to 30 letters and digits, a-z first.")
-    with begin(Actor.system("Entreprenørportalen", asked.utility)) as work:
-        view = _wanted(work, asked)
-        if view.training and asked.administrator:
-            raise CannotSetUp("Nobody works at a utility for training: leave --administrator out.")
+    if not CODE.fullmatch(args.utility):
+        raise CannotSetUp(
+            "--utility must be 2 to 30 characters (a-z, 0-9), starting with a letter."
+        )
+    with begin(Actor.system("Entreprenørportalen", args.utility)) as work:
+        view = _merged_view(work, args)
+        if view.training and args.administrator:
+            raise CannotSetUp("A training utility has no staff: leave --administrator out.")
         configure_utility(ConfigureUtility(view=view), work)
-        told = [f"{view.name} is set up: {view.contractor_url}, {view.operator_url}"]
-        if asked.administrator:
-            told += _invite_administrator(work, asked.administrator, view)
-    return told
+        output = [f"{view.name} is set up: {view.contractor_url}, {view.operator_url}"]
+        if args.administrator:
+            output += _invite_administrator(work, args.administrator, view)
+    return output
 
 
-def _wanted(work: Work, asked: argparse.Namespace) -> UtilityView:
+def _merged_view(work: Work, args: argparse.Namespace) -> UtilityView:
     """Merge the arguments into the utility's current configuration and validate the result."""
-    found = utilities.find(work.session, asked.utility, lock=True)
-    known = configured_view(found).model_dump() if found else _new(asked.utility)
-    said = {name: value for name, value in vars(asked).items() if value is not None}
-    said.pop("administrator", None)
-    if language := said.pop("language", None):
-        said["languages"] = [language, *(other for other in LANGUAGES if other != language)]
-    values = {**known, **said}
+    found = utilities.find(work.session, args.utility, lock=True)
+    known = configured_view(found).model_dump() if found else _defaults(args.utility)
+    given = {name: value for name, value in vars(args).items() if value is not None}
+    given.pop("administrator", None)
+    if language := given.pop("language", None):
+        given["languages"] = [language, *(other for other in LANGUAGES if other != language)]
+    values = {**known, **given}
     missing = [name for name in ("name", "duty_phone", *ADDRESSES) if not values.get(name)]
     if missing:
         raise CannotSetUp(f"A new utility needs {' and '.join(map(_option, missing))}.")
@@ -100,12 +108,12 @@ def _wanted(work: Work, asked: argparse.Namespace) -> UtilityView:
         view = UtilityView.model_validate(values)
     except ValidationError as wrong:
         options = sorted({_option(str(error["loc"][0])) for error in wrong.errors()})
-        raise CannotSetUp(f"Not understood: {', '.join(options)}.") from None
-    _ensure_own_addresses(work, view)
+        raise CannotSetUp(f"Invalid value: {', '.join(options)}.") from None
+    _ensure_unique_hosts(work, view)
     return view
 
 
-def _new(utility: str) -> dict[str, Any]:
+def _defaults(utility: str) -> dict[str, Any]:
     """Return the defaults for a new utility.
 
     Only the primary one gets the installation's portal URLs.
@@ -116,7 +124,7 @@ def _new(utility: str) -> dict[str, Any]:
     return {"contractor_url": own.url_of("contractor"), "operator_url": own.url_of("operator")}
 
 
-def _ensure_own_addresses(work: Work, view: UtilityView) -> None:
+def _ensure_unique_hosts(work: Work, view: UtilityView) -> None:
     """Raise CannotSetUp unless each host name belongs to exactly one portal of one utility."""
     own = [urlsplit(getattr(view, name)).netloc.lower() for name in ADDRESSES]
     others = {
@@ -127,21 +135,25 @@ def _ensure_own_addresses(work: Work, view: UtilityView) -> None:
     }
     taken = [host for host in own if host in others]
     if taken:
-        raise CannotSetUp(f"{taken[0]} is an address of {others[taken[0]]}.")
+        raise CannotSetUp(f"{taken[0]} is already used by {others[taken[0]]}.")
     if own[0] == own[1]:
-        raise CannotSetUp("Firms and the utility's people log in at different addresses.")
+        raise CannotSetUp("The contractor and operator portals need different addresses.")
 
 
 def _invite_administrator(work: Work, email: str, view: UtilityView) -> list[str]:
     """Invite the administrator and return the link to print, since email may not work yet."""
     if staff.is_staff(work.session, email, view.utility):
-        return [f"{email} works there already: no link was made."]
+        return [f"{email} is already on the staff; no invitation was created."]
     try:
-        invitation, token = offer_place(work, email, ["administrator"], view.languages[0], None)
+        invitation, token = create_invitation(
+            work, email, ["administrator"], view.languages[0], None
+        )
     except Refusal as refusal:
-        raise CannotSetUp(f"No link can be made now: {refusal.code}, {refusal.facts}.") from None
+        raise CannotSetUp(
+            f"Could not create the invitation: {refusal.code}, {refusal.facts}."
+        ) from None
     return [
-        f"{email} opens this link before {invitation.expires_at:%Y-%m-%d %H:%M} UTC, once:",
+        f"Single-use link for {email}, valid until {invitation.expires_at:%Y-%m-%d %H:%M} UTC:",
         f"{view.operator_url.rstrip('/')}/invitasjon/{token}",
     ]
 
@@ -150,14 +162,14 @@ def _option(name: str) -> str:
     return f"--{name.replace('_', '-')}"
 
 
-def main(typed: Sequence[str] | None = None) -> int:
+def main(argv: Sequence[str] | None = None) -> int:
     """Run the command, printing any error as one sentence; return the exit status."""
     try:
-        told = set_up(arguments().parse_args(typed))
-    except CannotSetUp as obstacle:
-        sys.stderr.write(f"{obstacle}\n")
+        output = set_up(arguments().parse_args(argv))
+    except CannotSetUp as error:
+        sys.stderr.write(f"{error}\n")
         return 1
-    sys.stdout.write("\n".join(told) + "\n")
+    sys.stdout.write("\n".join(output) + "\n")
     return 0
 
 

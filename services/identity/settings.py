@@ -84,7 +84,7 @@ def identity_settings() -> IdentitySettings:
     return IdentitySettings()
 
 
-def usual_inactivity() -> InactivityTimes:
+def default_inactivity() -> InactivityTimes:
     """Return the default account inactivity periods, for utilities that have not set their own."""
     found = identity_settings()
     return InactivityTimes(

@@ -6,7 +6,7 @@ from collections.abc import Mapping
 from datetime import datetime
 
 from services.chassis import clock
-from services.identity.domain.lifetimes import FRESH
+from services.identity.domain.lifetimes import STEP_UP_WINDOW
 
 _OPENED: dict[tuple[str, str], tuple[datetime, dict[str, str]]] = {}
 """Portal and e-mail -> when somebody logged in last, and the cookies of that session."""
@@ -24,4 +24,4 @@ def shared(url: str, email: str) -> dict[str, str]:
     The session may have ended since.
     """
     opened_at, cookies = _OPENED.get((url, email), (clock.now(), {}))
-    return dict(cookies) if clock.now() - opened_at < FRESH / 2 else {}
+    return dict(cookies) if clock.now() - opened_at < STEP_UP_WINDOW / 2 else {}

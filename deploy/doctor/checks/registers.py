@@ -28,7 +28,7 @@ def check_firm_register() -> Iterator[Problem]:
     except _FAILURES as error:
         yield Problem("no_answer", {"url": url, "reason": _reason(error)})
         return
-    if not enhetsregisteret.ask(orgnr).found:
+    if not enhetsregisteret.look_up(orgnr).found:
         yield Problem("look_up_failed", {"url": url})
 
 

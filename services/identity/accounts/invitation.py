@@ -15,10 +15,10 @@ from services.identity.contract.events.invitations import (
 )
 from services.identity.contract.types.enums import Language
 from services.identity.contract.types.invitations import InvitationRow, Joined
-from services.identity.domain.roles import INVITATION, state_of_invitation
+from services.identity.domain.roles import INVITATION_LIFETIME, state_of_invitation
 from services.identity.model.firms import FirmAtUtility
 from services.identity.model.people import Invitation, Person
-from services.identity.people.access_changes import Standing
+from services.identity.people.access_changes import MembershipEditor
 from services.identity.people.views import warnings_of
 from services.identity.store import (
     firms,
@@ -30,10 +30,10 @@ from services.identity.store import (
     utilities,
 )
 
-OPEN_TO_PEOPLE = ("waiting", "approved")
+JOINABLE_STATUSES = ("waiting", "approved")
 
 
-def offer_place(
+def create_invitation(
     work: Work, email: str, roles: Sequence[str], language: Language, firm: FirmAtUtility | None
 ) -> tuple[Invitation, str]:
     """Email an invitation to `firm`, or to the utility's staff if None; return it with its token.
@@ -74,12 +74,12 @@ def send_link(work: Work, invitation: Invitation, firm: FirmAtUtility | None) ->
     token = ids.secret()
     invitation.token_hash = invitations.token_hash(token)
     invitation.sent_at, invitation.undelivered_at = work.now, None
-    invitation.expires_at = work.now + INVITATION
+    invitation.expires_at = work.now + INVITATION_LIFETIME
     sent = InvitationSent(
         invitation_id=invitation.invitation_id,
         person_id=invitation.person_id,
         firm_id=invitation.firm_id or "",
-        place=firm.name if firm else place_name(work, invitation),
+        place=firm.name if firm else organisation_name(work, invitation),
         roles=list(invitation.roles),
         inviter=work.actor.name,
         portal="contractor" if firm else "operator",
@@ -103,22 +103,24 @@ def join(work: Work, invitation: Invitation, person: Person) -> Joined:
     invitation.name = invitation.mobile = invitation.password = None
     if firm_id:
         _, known = firms.get(session, firm_id, utility)
-        if known.status not in OPEN_TO_PEOPLE:
+        if known.status not in JOINABLE_STATUSES:
             raise FirmNotOpen(status=known.status)
         if not users.is_member(session, person.email, firm_id, utility):
             people.join_firm(session, person.person_id, firm_id, utility, invitation.roles)
-            place = users.lock_place(session, person.person_id, firm_id, utility)
-            Standing(work, place).publish("joined")
+            member = users.lock_member(session, person.person_id, firm_id, utility)
+            MembershipEditor(work, member).publish("joined")
     elif not staff.is_staff(session, person.email, utility):
-        people.take_post(session, person.person_id, utility, invitation.roles)
-        Standing(work, staff.lock_post(session, person.person_id, utility)).publish("joined")
+        people.join_staff(session, person.person_id, utility, invitation.roles)
+        MembershipEditor(work, staff.lock_member(session, person.person_id, utility)).publish(
+            "joined"
+        )
     accepted = InvitationAccepted(
         invitation_id=invitation.invitation_id, person_id=person.person_id
     )
     work.emit(accepted, utility=utility)
     return Joined(
         portal="contractor" if firm_id else "operator",
-        place=place_name(work, invitation),
+        place=organisation_name(work, invitation),
         firm_id=firm_id or "",
         utility=utility,
     )
@@ -133,7 +135,7 @@ def invitation_row(work: Work, invitation: Invitation) -> InvitationRow:
         email=invitation.email,
         roles=invitation.roles,
         firm_id=invitation.firm_id or "",
-        firm_name=place_name(work, invitation),
+        firm_name=organisation_name(work, invitation),
         invited_by=invitation.inviter_name,
         sent_at=invitation.sent_at,
         expires_at=invitation.expires_at,
@@ -148,7 +150,7 @@ def invitation_row(work: Work, invitation: Invitation) -> InvitationRow:
     )
 
 
-def place_name(work: Work, invitation: Invitation) -> str:
+def organisation_name(work: Work, invitation: Invitation) -> str:
     """Return the name of the firm or utility that the invitation is for."""
     if invitation.firm_id is None:
         return utilities.get(work.session, invitation.utility).name

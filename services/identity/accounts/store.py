@@ -24,66 +24,70 @@ from services.identity.model.firms import Utility
 from services.identity.model.people import Membership, Person, Staff
 from services.identity.people.store.personal_data import lock_people
 
-Time = Literal["warn_days", "rest_days", "erase_days"]
-SHORTEST: dict[Time, int] = {"warn_days": 90, "rest_days": 14, "erase_days": 30}
+Period = Literal["warn_days", "rest_days", "erase_days"]
+MIN_DAYS: dict[Period, int] = {"warn_days": 90, "rest_days": 14, "erase_days": 30}
 """Minimum inactivity periods in days that a utility may configure."""
 
 
-def find_unused(session: Session, now: datetime, usual: InactivityTimes) -> list[Person]:
+def find_unused(session: Session, now: datetime, defaults: InactivityTimes) -> list[Person]:
     """Lock and return active accounts that are due an inactivity warning."""
     seen = func.coalesce(Person.seen_at, Person.created_at)
     waiting = (Person.active, Person.warned_at.is_(None))
-    return lock_people(session, *waiting, _passed(seen, "warn_days", now, usual))
+    return lock_people(session, *waiting, _period_elapsed(seen, "warn_days", now, defaults))
 
 
-def find_warned(session: Session, now: datetime, usual: InactivityTimes) -> list[Person]:
+def find_warned(session: Session, now: datetime, defaults: InactivityTimes) -> list[Person]:
     """Lock and return warned accounts that are due for deactivation."""
-    return lock_people(session, Person.active, _passed(Person.warned_at, "rest_days", now, usual))
+    return lock_people(
+        session, Person.active, _period_elapsed(Person.warned_at, "rest_days", now, defaults)
+    )
 
 
-def find_deactivated(session: Session, now: datetime, usual: InactivityTimes) -> list[Person]:
+def find_deactivated(session: Session, now: datetime, defaults: InactivityTimes) -> list[Person]:
     """Lock and return deactivated accounts that are due for erasure."""
-    return lock_people(session, _passed(Person.deactivated_at, "erase_days", now, usual))
+    return lock_people(session, _period_elapsed(Person.deactivated_at, "erase_days", now, defaults))
 
 
-def rest_days_of(session: Session, person: Person, usual: InactivityTimes) -> int:
+def days_until_deactivation(session: Session, person: Person, defaults: InactivityTimes) -> int:
     """Return the number of days between this account's inactivity warning and its deactivation."""
-    days = select(_longest("rest_days", usual)).where(Person.person_id == person.person_id)
+    days = select(_longest_period("rest_days", defaults)).where(
+        Person.person_id == person.person_id
+    )
     return int(session.execute(days).scalar_one())
 
 
-def _passed(
+def _period_elapsed(
     since: SQLColumnExpression[datetime] | SQLColumnExpression[datetime | None],
-    time: Time,
+    period: Period,
     now: datetime,
-    usual: InactivityTimes,
+    defaults: InactivityTimes,
 ) -> ColumnElement[bool]:
     """Build the SQL condition that the person's inactivity period has elapsed since `since`.
 
     The extra bound on the minimum period lets the query use the index.
     """
-    days = func.make_interval(0, 0, 0, _longest(time, usual))
-    return and_(since < now - timedelta(days=SHORTEST[time]), since < literal(now) - days)
+    days = func.make_interval(0, 0, 0, _longest_period(period, defaults))
+    return and_(since < now - timedelta(days=MIN_DAYS[period]), since < literal(now) - days)
 
 
-def _longest(time: Time, usual: InactivityTimes) -> ColumnElement[int]:
+def _longest_period(period: Period, defaults: InactivityTimes) -> ColumnElement[int]:
     """Build the SQL expression for the longest period among the person's utilities, or the
     default.
     """
-    own = cast(Utility.chosen_inactivity[time].astext, Integer)
-    places = (
+    own = cast(Utility.chosen_inactivity[period].astext, Integer)
+    utility_queries = (
         select(table.utility).where(table.person_id == Person.person_id).correlate(Person)
         for table in (Membership, Staff)
     )
     longest: ScalarSelect[int] = (
-        select(func.max(func.coalesce(own, _of(time, usual))))
-        .where(or_(*(Utility.utility.in_(place) for place in places)))
+        select(func.max(func.coalesce(own, _days_of(period, defaults))))
+        .where(or_(*(Utility.utility.in_(query) for query in utility_queries)))
         .correlate(Person)
         .scalar_subquery()
     )
-    return func.coalesce(longest, _of(time, usual))
+    return func.coalesce(longest, _days_of(period, defaults))
 
 
-def _of(time: Time, usual: InactivityTimes) -> int:
-    days: int = getattr(usual, time)
+def _days_of(period: Period, defaults: InactivityTimes) -> int:
+    days: int = getattr(defaults, period)
     return days

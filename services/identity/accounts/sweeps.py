@@ -21,7 +21,7 @@ from services.identity.login.store import (
 )
 from services.identity.people.account import Account
 from services.identity.people.store import personal_data
-from services.identity.settings import usual_inactivity
+from services.identity.settings import default_inactivity
 from services.identity.store import guards, invitations, registrations, sends, staff
 
 
@@ -30,19 +30,19 @@ def deactivate_inactive(work: Work) -> int:
 
     The periods are those of each person's utilities.
     """
-    personal_data.forget_told_late(work.session, work.now)
-    usual = usual_inactivity()
-    erased = store.find_deactivated(work.session, work.now, usual)
+    personal_data.scrub_late_events(work.session, work.now)
+    defaults = default_inactivity()
+    erased = store.find_deactivated(work.session, work.now, defaults)
     for person in erased:
         Account(work, person).erase(personal_data.utility_of(work.session, person.person_id))
-    deactivated = store.find_warned(work.session, work.now, usual)
+    deactivated = store.find_warned(work.session, work.now, defaults)
     for person in deactivated:
         Account(work, person).deactivate(personal_data.utility_of(work.session, person.person_id))
-    unused = store.find_unused(work.session, work.now, usual)
+    unused = store.find_unused(work.session, work.now, defaults)
     for person in unused:
         person.warned_at = work.now
-        days = store.rest_days_of(work.session, person, usual)
-        Account(work, person).tell_owner(
+        days = store.days_until_deactivation(work.session, person, defaults)
+        Account(work, person).notify_owner(
             InactivityWarned,
             utility=personal_data.utility_of(work.session, person.person_id),
             rests_at=work.now + timedelta(days=days),
@@ -54,23 +54,23 @@ def erase_due(work: Work) -> int:
     """Delete expired codes, login attempts, counters, cached lookups and sessions; return the
     count.
     """
-    forgetting = (
-        addresses.forget_over,
-        codes.forget_expired,
-        attempts.forget_over,
-        passkeys.forget_challenges,
-        mobile_changes.forget_over,
-        resets.forget_over,
-        devices.forget_unseen,
-        registrations.forget_over,
-        sends.forget_old,
-        guards.forget_quiet,
-        sessions.forget_old,
-        enhetsregisteret.forget_old,
-        api_keys.forget_old,
-        provider_logins.forget_over,
-        invitations.forget_half_joined,
-        invitations.forget_over,
-        staff.forget_phone_releases,
+    purges = (
+        addresses.purge_expired,
+        codes.purge_expired,
+        attempts.purge_expired,
+        passkeys.purge_challenges,
+        mobile_changes.purge_expired,
+        resets.purge_expired,
+        devices.purge_expired,
+        registrations.purge_expired,
+        sends.purge_old,
+        guards.purge_idle,
+        sessions.purge_old,
+        enhetsregisteret.purge_old,
+        api_keys.purge_old,
+        provider_logins.purge_expired,
+        invitations.clear_unverified_details,
+        invitations.purge_expired,
+        staff.purge_phone_releases,
     )
-    return sum(forget(work.session, work.now) for forget in forgetting)
+    return sum(purge(work.session, work.now) for purge in purges)

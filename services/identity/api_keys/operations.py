@@ -21,11 +21,11 @@ from services.identity.contract.operations.api_keys import (
 from services.identity.contract.types.api_keys import ApiKeys, ApiKeyView, NewApiKey
 from services.identity.contract.types.login import CheckedSession
 from services.identity.domain.api_keys import (
-    SEEN_EVERY,
-    TOLD_EVERY,
-    WARNED_BEFORE,
-    ensure_may_keep_keys,
-    ensure_room,
+    AUDIT_INTERVAL,
+    EXPIRY_WARNING,
+    LAST_USED_INTERVAL,
+    ensure_below_key_limit,
+    ensure_may_manage_keys,
 )
 from services.identity.model.firms import ApiKey
 from services.identity.people.actors import machine, signer
@@ -38,12 +38,14 @@ def create_api_key(request: CreateApiKey, work: Work) -> NewApiKey:
 
     Raises RoleMissing, StepUpNeeded, FirmNotFound, FirmNotOpen (not approved), TooManyApiKeys.
     """
-    ensure_may_keep_keys(work.actor)
+    ensure_may_manage_keys(work.actor)
     ensure_stepped_up(work)
     _firm, known = firms.get(work.session, work.actor.firm_id, work.actor.utility, lock=True)
     if known.status != "approved":
         raise FirmNotOpen(status=known.status)
-    ensure_room(len(store.for_firm(work.session, known.firm_id, known.utility, work.now)))
+    ensure_below_key_limit(
+        len(store.for_firm(work.session, known.firm_id, known.utility, work.now))
+    )
     secret = store.new_secret()
     key = ApiKey(
         key_id=ids.new_id(),
@@ -69,14 +71,14 @@ def create_api_key(request: CreateApiKey, work: Work) -> NewApiKey:
             expires_at=key.expires_at,
         )
     )
-    return NewApiKey(**dict(_view(key, work.now)), secret=secret)
+    return NewApiKey(**dict(_key_view(key, work.now)), secret=secret)
 
 
 def list_api_keys(_request: ListApiKeys, work: Work) -> ApiKeys:
     """List the firm's active API keys at the current utility. Raises RoleMissing."""
-    ensure_may_keep_keys(work.actor)
+    ensure_may_manage_keys(work.actor)
     found = store.for_firm(work.session, work.actor.firm_id, work.actor.utility, work.now)
-    return ApiKeys(items=[_view(key, work.now) for key in found])
+    return ApiKeys(items=[_key_view(key, work.now) for key in found])
 
 
 def revoke_api_key(request: RevokeApiKey, work: Work) -> Nothing:
@@ -84,7 +86,7 @@ def revoke_api_key(request: RevokeApiKey, work: Work) -> Nothing:
 
     Raises RoleMissing, ApiKeyNotFound (also for another firm's key).
     """
-    ensure_may_keep_keys(work.actor)
+    ensure_may_manage_keys(work.actor)
     actor = work.actor
     key = store.lock(work.session, request.key_id, actor.firm_id, actor.utility, work.now)
     key.ended_at = work.now
@@ -122,17 +124,17 @@ def _record_use(work: Work, key: ApiKey, address: str) -> None:
     """Update `last_used_at` at most once a minute; audit a new IP address or the day's first
     use.
     """
-    if key.last_used_at is None or work.now - key.last_used_at >= SEEN_EVERY:
+    if key.last_used_at is None or work.now - key.last_used_at >= LAST_USED_INTERVAL:
         key.last_used_at = work.now
-    told_lately = key.told_at is not None and work.now - key.told_at < TOLD_EVERY
-    if told_lately and key.last_address == address:
+    audited_recently = key.told_at is not None and work.now - key.told_at < AUDIT_INTERVAL
+    if audited_recently and key.last_address == address:
         return
     key.last_address, key.told_at = address, work.now
     used = ApiKeyUsed(key_id=key.key_id, firm_id=key.firm_id, name=key.name, address=address)
     work.emit(used, utility=key.utility)
 
 
-def _view(key: ApiKey, at: datetime) -> ApiKeyView:
+def _key_view(key: ApiKey, at: datetime) -> ApiKeyView:
     """Build the view of an API key, which omits the secret."""
     return ApiKeyView(
         key_id=key.key_id,
@@ -142,6 +144,6 @@ def _view(key: ApiKey, at: datetime) -> ApiKeyView:
         created_at=key.created_at,
         created_by=key.created_by,
         expires_at=key.expires_at,
-        expires_soon=key.expires_at <= at + WARNED_BEFORE,
+        expires_soon=key.expires_at <= at + EXPIRY_WARNING,
         last_used_at=key.last_used_at,
     )

@@ -15,8 +15,8 @@ from services.identity.contract.types.api_keys import API_KEY_BEGINS
 from services.identity.model.firms import ApiKey, Firm, FirmAtUtility
 
 SHOWN_CHARACTERS = 8
-REMEMBERED = timedelta(days=365)
-MOST_AT_ONCE = 200
+RETENTION = timedelta(days=365)
+BATCH_SIZE = 200
 
 
 def new_secret() -> str:
@@ -34,7 +34,7 @@ def prefix_of(secret: str) -> str:
     return secret[: len(API_KEY_BEGINS) + SHOWN_CHARACTERS]
 
 
-def living(at: datetime) -> ColumnElement[bool]:
+def is_active(at: datetime) -> ColumnElement[bool]:
     """Build the SQL condition that a key is neither revoked nor expired."""
     return ApiKey.ended_at.is_(None) & (ApiKey.expires_at > at)
 
@@ -43,7 +43,7 @@ def for_firm(session: Session, firm_id: str, utility: str, at: datetime) -> Sequ
     """Return the firm's active keys at the utility, newest first."""
     return session.scalars(
         select(ApiKey)
-        .where(ApiKey.firm_id == firm_id, ApiKey.utility == utility, living(at))
+        .where(ApiKey.firm_id == firm_id, ApiKey.utility == utility, is_active(at))
         .order_by(ApiKey.created_at.desc(), ApiKey.key_id.desc())
     ).all()
 
@@ -56,7 +56,7 @@ def lock(session: Session, key_id: str, firm_id: str, utility: str, at: datetime
             ApiKey.key_id == key_id,
             ApiKey.firm_id == firm_id,
             ApiKey.utility == utility,
-            living(at),
+            is_active(at),
         )
         .with_for_update()
         .execution_options(populate_existing=True)
@@ -82,7 +82,7 @@ def get_by_secret(
         )
         .where(
             ApiKey.secret_hash == secret_hash(secret),
-            living(at),
+            is_active(at),
             FirmAtUtility.status == "approved",
         )
     ).one_or_none()
@@ -95,14 +95,14 @@ def lock_expiring(session: Session, at: datetime, within: timedelta) -> Sequence
     """Lock and return active keys that expire soon and have had no expiry warning."""
     return session.scalars(
         select(ApiKey)
-        .where(living(at), ApiKey.expires_at <= at + within, ApiKey.warned_at.is_(None))
+        .where(is_active(at), ApiKey.expires_at <= at + within, ApiKey.warned_at.is_(None))
         .order_by(ApiKey.expires_at)
-        .limit(MOST_AT_ONCE)
+        .limit(BATCH_SIZE)
         .with_for_update(skip_locked=True)
     ).all()
 
 
-def forget_old(session: Session, at: datetime) -> int:
+def purge_old(session: Session, at: datetime) -> int:
     """Delete keys that expired over a year ago. Their audit log entries remain."""
-    gone = delete(ApiKey).where(ApiKey.expires_at < at - REMEMBERED)
+    gone = delete(ApiKey).where(ApiKey.expires_at < at - RETENTION)
     return len(session.execute(gone.returning(ApiKey.key_id)).all())

@@ -5,12 +5,12 @@ from __future__ import annotations
 from services.chassis.db.work import Work
 from services.identity.api_keys import store
 from services.identity.contract.events.api_keys import ApiKeyExpiring
-from services.identity.domain.api_keys import WARNED_BEFORE
+from services.identity.domain.api_keys import EXPIRY_WARNING
 
 
 def warn_of_expiring_keys(work: Work) -> int:
     """Warn the firm once, two weeks before an API key expires; return the number of warnings."""
-    expiring = store.lock_expiring(work.session, work.now, WARNED_BEFORE)
+    expiring = store.lock_expiring(work.session, work.now, EXPIRY_WARNING)
     for key in expiring:
         key.warned_at = work.now
         event = ApiKeyExpiring(

@@ -8,9 +8,9 @@ from pathlib import Path
 
 _FILE = Path(__file__).with_name("common_passwords.txt")
 _NOT_LETTER = re.compile(r"[\W\d_]+")
-_DRESSING = re.compile(r"^[\W\d_]+|[\W\d_]+$")
+_AFFIXES = re.compile(r"^[\W\d_]+|[\W\d_]+$")
 _DIGITS_FOR_LETTERS = str.maketrans("01345789@$€!|", "oieastbgaseil")
-_ROWS = (
+_KEYBOARD_ROWS = (
     "1234567890",
     "qwertyuiopå",
     "asdfghjkløæ",
@@ -20,7 +20,7 @@ _ROWS = (
     "1qaz2wsx3edc4rfv5tgb6yhn7ujm",
     "qazwsxedcrfvtgbyhnujm",
 )
-_SHORTEST_RUN = 4
+_MIN_RUN_LENGTH = 4
 
 
 @lru_cache(maxsize=1)
@@ -37,11 +37,11 @@ def is_common(password: str) -> bool:
     Leading and trailing digits or symbols, and substitutions such as `0` for `o`, are ignored. This
     covers millions of common variants.
     """
-    spoken = password.casefold()
-    if _is_walk(spoken):
+    folded = password.casefold()
+    if _is_keyboard_walk(folded):
         return True
-    undressed = _DRESSING.sub("", spoken).translate(_DIGITS_FOR_LETTERS)
-    return any(_is_made_of_words(_NOT_LETTER.sub("", text)) for text in (spoken, undressed))
+    stripped = _AFFIXES.sub("", folded).translate(_DIGITS_FOR_LETTERS)
+    return any(_is_made_of_words(_NOT_LETTER.sub("", text)) for text in (folded, stripped))
 
 
 def _is_made_of_words(letters: str) -> bool:
@@ -62,20 +62,20 @@ def _is_made_of_words(letters: str) -> bool:
 @lru_cache(maxsize=1)
 def _runs() -> tuple[str, ...]:
     """Return each keyboard row forwards and backwards, repeated so that a run can wrap around."""
-    return tuple(run for row in _ROWS for run in (row * 3, row[::-1] * 3))
+    return tuple(run for row in _KEYBOARD_ROWS for run in (row * 3, row[::-1] * 3))
 
 
-def _is_walk(spoken: str) -> bool:
+def _is_keyboard_walk(folded: str) -> bool:
     """Return whether the password consists of runs of at least four adjacent keys."""
-    rest = spoken
-    while len(rest) >= _SHORTEST_RUN:
+    rest = folded
+    while len(rest) >= _MIN_RUN_LENGTH:
         step = max(
-            (n for n in range(_SHORTEST_RUN, len(rest) + 1) if _on_a_row(rest[:n])), default=0
+            (n for n in range(_MIN_RUN_LENGTH, len(rest) + 1) if _on_a_row(rest[:n])), default=0
         )
         if not step:
             return False
         rest = rest[step:]
-    return len(rest) < _SHORTEST_RUN and len(rest) < len(spoken)
+    return len(rest) < _MIN_RUN_LENGTH and len(rest) < len(folded)
 
 
 def _on_a_row(piece: str) -> bool:

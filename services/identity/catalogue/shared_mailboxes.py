@@ -19,6 +19,6 @@ def words() -> frozenset[str]:
 
 
 def is_shared(email: str) -> bool:
-    """True for `post@`, `firmapost@`, `post.bergen@`, `info2@`; not for `per.post@`."""
+    """Return whether an address is a shared mailbox: `post@` or `info2@`, but not `per.post@`."""
     before = email.partition("@")[0].casefold()
     return before in words() or _SPLIT.split(before, maxsplit=1)[0] in words()

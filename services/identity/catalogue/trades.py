@@ -29,7 +29,8 @@ def trades() -> Trades:
             ListedProfession(code=code, title=title) for code, title in _read("professions").items()
         ],
         qualifications=[
-            QualificationType(code=code, **said) for code, said in _read("qualifications").items()
+            QualificationType(code=code, **fields)
+            for code, fields in _read("qualifications").items()
         ],
     )
 

@@ -17,7 +17,7 @@ class Acting:
     firm_id: str = ""
 
 
-def first_acting(firms: Sequence[Acting], utility: str, firm_id: str = "") -> Acting:
+def initial_firm(firms: Sequence[Acting], utility: str, firm_id: str = "") -> Acting:
     """Choose the firm for a new session, preferring the one selected at login if the user belongs
     to it.
 
@@ -33,7 +33,7 @@ def first_acting(firms: Sequence[Acting], utility: str, firm_id: str = "") -> Ac
     return Acting(utility)
 
 
-def may_enter(utility: str, *, vouched_by: str, given_by_login: Collection[str]) -> bool:
+def may_act_as_staff(utility: str, *, vouched_by: str, given_by_login: Collection[str]) -> bool:
     """Return whether a session may act as staff of the utility.
 
     `vouched_by` is the utility whose SSO provider opened the session, or empty for a password
@@ -43,7 +43,7 @@ def may_enter(utility: str, *, vouched_by: str, given_by_login: Collection[str])
     return utility == vouched_by if vouched_by else utility not in given_by_login
 
 
-def first_post(utilities: Sequence[str], utility: str) -> Acting:
+def initial_utility(utilities: Sequence[str], utility: str) -> Acting:
     """Choose the utility for a new staff session: the login's if the user works there, else their
     first.
 

@@ -9,25 +9,25 @@ from services.chassis.messages import Actor, RoleMissing
 from services.identity.contract.errors import TooManyApiKeys
 from services.identity.contract.types.enums import FirmRole
 
-MOST_KEYS = 20
+MAX_KEYS = 20
 """Maximum number of active API keys per firm and utility."""
-WARNED_BEFORE = timedelta(days=14)
-SEEN_EVERY = timedelta(minutes=1)
+EXPIRY_WARNING = timedelta(days=14)
+LAST_USED_INTERVAL = timedelta(minutes=1)
 """Minimum interval between updates of a key's last-used time."""
-TOLD_EVERY = timedelta(days=1)
+AUDIT_INTERVAL = timedelta(days=1)
 """Minimum interval between audit log entries for a key used from the same IP address."""
 
 
-def ensure_may_keep_keys(actor: Actor) -> None:
+def ensure_may_manage_keys(actor: Actor) -> None:
     """Raise RoleMissing unless the actor is a firm administrator, who alone may manage API keys."""
     if not actor.has("firm_admin"):
         raise RoleMissing
 
 
-def ensure_room(living: int) -> None:
+def ensure_below_key_limit(active: int) -> None:
     """Raise TooManyApiKeys if the firm already has the maximum number of active keys."""
-    if living >= MOST_KEYS:
-        raise TooManyApiKeys(most=MOST_KEYS)
+    if active >= MAX_KEYS:
+        raise TooManyApiKeys(most=MAX_KEYS)
 
 
 def role_of(scopes: Iterable[str]) -> FirmRole:

@@ -15,7 +15,7 @@ from services.identity.contract.types.import_columns import FIRM_COLUMNS
 from services.identity.contract.types.user_import import LineProblem
 from services.identity.domain.import_file import problems_of, read_table
 
-_MARKS = str.maketrans({"+": "|", ",": "|", "/": "|", ";": "|", "\n": "|"})
+_SEPARATORS = str.maketrans({"+": "|", ",": "|", "/": "|", ";": "|", "\n": "|"})
 
 
 @dataclass(frozen=True)
@@ -43,7 +43,7 @@ def read(
 
 def _line(number: int, cells: dict[str, str], words: Mapping[str, Sequence[str]]) -> Line:
     name = clean_line(cells.get("name", ""))
-    fields = cells.get("professions", "").translate(_MARKS).split("|")
+    fields = cells.get("professions", "").translate(_SEPARATORS).split("|")
     values = {
         "orgnr": cells.get("orgnr", ""),
         "name": name,

@@ -13,7 +13,7 @@ from services.chassis.tables import NoTable, match_columns, read_rows
 from services.identity.contract.errors import UnreadableFile
 from services.identity.contract.types.user_import import MOST_LINES, LineProblem
 
-_TELLABLE = ("min_length", "max_length")
+_REPORTED_FACTS = ("min_length", "max_length")
 
 
 def read_table(
@@ -44,7 +44,7 @@ def problems_of(wrong: ValidationError) -> list[LineProblem]:
         str(error["loc"][0]): LineProblem(
             field=str(error["loc"][0]),
             code=error["type"],
-            facts={k: v for k, v in error.get("ctx", {}).items() if k in _TELLABLE},
+            facts={k: v for k, v in error.get("ctx", {}).items() if k in _REPORTED_FACTS},
         )
         for error in wrong.errors(include_input=False, include_url=False)
     }

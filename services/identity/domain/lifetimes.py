@@ -12,7 +12,7 @@ ATTEMPT = timedelta(minutes=15)
 """Time allowed between the password and the second factor; also the enrolment link's lifetime."""
 REGISTRATION = timedelta(hours=24)
 """Time allowed to verify a registration's mobile and email before the registration is deleted."""
-SEEN_EVERY = timedelta(minutes=1)
+IDLE_REFRESH_INTERVAL = timedelta(minutes=1)
 """Minimum interval between extensions of a session's idle timeout."""
 TOTP_SETUP = timedelta(minutes=15)
 """How long an unconfirmed TOTP key is reused while the authenticator app is being set up."""
@@ -21,9 +21,9 @@ PASSWORD_RESET = timedelta(minutes=30)
 MOBILE_CHANGE = timedelta(minutes=15)
 KNOWN_DEVICE = timedelta(days=400)
 """How long an unused browser remains a known device; the maximum lifetime of a cookie."""
-FRESH = timedelta(minutes=10)
+STEP_UP_WINDOW = timedelta(minutes=10)
 """How long after a second-factor check sensitive operations need no step-up (ASVS 7.5)."""
-HOLD = timedelta(hours=24)
+MOBILE_CHANGE_HOLD = timedelta(hours=24)
 """How long sensitive operations are blocked after a mobile change, so the owner can see the
 notice.
 """
@@ -41,9 +41,9 @@ SESSION: dict[Portal, SessionLimits] = {
     "contractor": SessionLimits(idle=timedelta(minutes=30), total=timedelta(hours=12)),
     "operator": SessionLimits(idle=timedelta(minutes=15), total=timedelta(hours=8)),
 }
-WATCH = SessionLimits(idle=timedelta(hours=13), total=timedelta(hours=13))
+DUTY_SHIFT = SessionLimits(idle=timedelta(hours=13), total=timedelta(hours=13))
 """Session limits for duty officers: a twelve-hour shift plus handover (decision 25)."""
-NEVER_LEFT_OPEN: frozenset[StaffRole] = frozenset({"administrator", "approver", "firm_registrar"})
+PRIVILEGED_ROLES: frozenset[StaffRole] = frozenset({"administrator", "approver", "firm_registrar"})
 """Privileged roles that always get the short idle timeout, even for a duty officer."""
 
 
@@ -51,10 +51,10 @@ def session_limits(portal: Portal, roles: Collection[str]) -> SessionLimits:
     """Return the portal's session limits, or shift-long limits for a duty officer without
     privileged roles.
     """
-    keeps_watch = "duty_officer" in roles and not NEVER_LEFT_OPEN & set(roles)
-    return WATCH if portal == "operator" and keeps_watch else SESSION[portal]
+    on_duty = "duty_officer" in roles and not PRIVILEGED_ROLES & set(roles)
+    return DUTY_SHIFT if portal == "operator" and on_duty else SESSION[portal]
 
 
-def fresh_until(opened_at: datetime, stepped_up_at: datetime | None) -> datetime:
+def step_up_expiry(opened_at: datetime, stepped_up_at: datetime | None) -> datetime:
     """Return the time at which the login or latest step-up stops covering sensitive operations."""
-    return (stepped_up_at or opened_at) + FRESH
+    return (stepped_up_at or opened_at) + STEP_UP_WINDOW

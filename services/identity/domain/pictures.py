@@ -6,7 +6,7 @@ import base64
 import binascii
 import hashlib
 
-BEGINNINGS = {b"\x89PNG\r\n\x1a\n": "image/png", b"\xff\xd8\xff": "image/jpeg"}
+MAGIC_BYTES = {b"\x89PNG\r\n\x1a\n": "image/png", b"\xff\xd8\xff": "image/jpeg"}
 WEBP = (b"RIFF", b"WEBP")
 
 
@@ -20,7 +20,7 @@ def media_type_of(picture: str) -> str | None:
         return None
     if (content[:4], content[8:12]) == WEBP:
         return "image/webp"
-    return next((kind for begins, kind in BEGINNINGS.items() if content.startswith(begins)), None)
+    return next((kind for begins, kind in MAGIC_BYTES.items() if content.startswith(begins)), None)
 
 
 def name_of(picture: str | None) -> str:

@@ -11,7 +11,7 @@ REMINDERS = (60, 14)
 """When to send expiry reminders, in days before the last valid day."""
 
 
-def counts(state: str, expires_on: date | None, today: date) -> bool:
+def is_valid(state: str, expires_on: date | None, today: date) -> bool:
     """Return whether a qualification is verified and unexpired.
 
     It is still valid on `expires_on`.
@@ -30,7 +30,7 @@ def reminder_due(expires_on: date, reminded: int | None, today: date) -> int | N
     return due if due is not None and (reminded is None or due < reminded) else None
 
 
-def ensure_sensible(
+def validate_qualification(
     kind: QualificationType | None,
     holder: str,
     issued_on: date,

@@ -8,13 +8,13 @@ from services.chassis.messages import Actor, RoleMissing
 from services.identity.contract.errors import OwnAccount
 from services.identity.contract.types.invitations import InvitationState
 
-INVITATION = timedelta(hours=48)
+INVITATION_LIFETIME = timedelta(hours=48)
 """Lifetime of an invitation link."""
-RELEASE = timedelta(hours=24)
+PHONE_RELEASE_LIFETIME = timedelta(hours=24)
 """How long a staff lost-phone request waits for a second administrator."""
-OF_FIRMS = ("administrator", "firm_registrar")
+FIRM_MANAGERS = ("administrator", "firm_registrar")
 HANDLERS = ("caseworker", "approver", "zone_operator", "duty_officer")
-READERS = (*OF_FIRMS, "auditor")
+READERS = (*FIRM_MANAGERS, "auditor")
 
 
 def ensure_registrar(actor: Actor) -> None:
@@ -39,7 +39,7 @@ def ensure_may_administer_users(actor: Actor) -> None:
     """Raise RoleMissing unless the actor is a firm administrator, utility administrator or
     registrar.
     """
-    needed = ("firm_admin",) if actor.audience == "contractor" else OF_FIRMS
+    needed = ("firm_admin",) if actor.audience == "contractor" else FIRM_MANAGERS
     if not actor.has(*needed):
         raise RoleMissing
 
@@ -63,7 +63,7 @@ def ensure_administrator(actor: Actor) -> None:
         raise RoleMissing
 
 
-def ensure_somebody_else(actor: Actor, *people: str) -> None:
+def ensure_not_self(actor: Actor, *people: str) -> None:
     """Raise OwnAccount if the actor's id is among `people`."""
     if actor.user_id in people:
         raise OwnAccount

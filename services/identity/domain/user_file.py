@@ -20,7 +20,7 @@ ROLES = {
     "reader": ("reader", "leser", "lesar"),
 }
 LANGUAGES = {"nb": ("nb", "bokmal", "norsk"), "nn": ("nn", "nynorsk"), "en": ("en", "english")}
-_ROLE_MARKS = str.maketrans({"+": "|", ",": "|", "/": "|", ";": "|", "\n": "|"})
+_ROLE_SEPARATORS = str.maketrans({"+": "|", ",": "|", "/": "|", ";": "|", "\n": "|"})
 
 
 @dataclass(frozen=True)
@@ -45,8 +45,8 @@ def _line(number: int, cells: dict[str, str]) -> Line:
         "email": cells.get("email", "").strip(),
         "name": clean_line(cells.get("name", "")),
         "orgnr": cells.get("orgnr", ""),
-        "roles": [_word(ROLES, role) for role in _parts(cells.get("roles", ""))],
-        "language": _word(LANGUAGES, cells.get("language", "")) or "nb",
+        "roles": [_code_of(ROLES, role) for role in _parts(cells.get("roles", ""))],
+        "language": _code_of(LANGUAGES, cells.get("language", "")) or "nb",
     }
     try:
         user = ImportedUser.model_validate(values)
@@ -58,9 +58,9 @@ def _line(number: int, cells: dict[str, str]) -> Line:
 
 
 def _parts(roles: str) -> list[str]:
-    return [part for part in roles.translate(_ROLE_MARKS).split("|") if part.strip()]
+    return [part for part in roles.translate(_ROLE_SEPARATORS).split("|") if part.strip()]
 
 
-def _word(words: dict[str, tuple[str, ...]], written: str) -> str:
+def _code_of(words: dict[str, tuple[str, ...]], written: str) -> str:
     """Map a cell value to its contract code; return an unrecognised value unchanged."""
     return word_of(words, written) or written.strip()

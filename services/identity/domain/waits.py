@@ -10,11 +10,11 @@ from __future__ import annotations
 from datetime import timedelta
 
 WINDOW = timedelta(hours=1)
-MOST_IN_WINDOW = 10
-MOST_IN_ROW = 100
+MAX_IN_WINDOW = 10
+MAX_CONSECUTIVE = 100
 FREE_FAILURES = 4
 FIRST_WAIT_SECONDS = 30
-LONGEST_WAIT_SECONDS = 900
+MAX_WAIT_SECONDS = 900
 
 
 def wait_after(in_row: int) -> timedelta:
@@ -25,4 +25,4 @@ def wait_after(in_row: int) -> timedelta:
     if beyond <= 0:
         return timedelta(0)
     doubled = FIRST_WAIT_SECONDS * 2 ** min(beyond - 1, 10)
-    return timedelta(seconds=min(doubled, LONGEST_WAIT_SECONDS))
+    return timedelta(seconds=min(doubled, MAX_WAIT_SECONDS))

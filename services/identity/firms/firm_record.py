@@ -49,9 +49,9 @@ from services.identity.model.firms import Firm, FirmAtUtility
 from services.identity.store import firms, people, sends
 
 E = TypeVar("E", bound=FirmEvent)
-FIRST_ROLES: tuple[FirmRole, ...] = ("firm_admin", "applicant")
+REGISTRANT_ROLES: tuple[FirmRole, ...] = ("firm_admin", "applicant")
 """Roles given to the user who registers a firm or applies to another utility."""
-MAY_ASK = (None, "rejected")
+MAY_APPLY = (None, "rejected")
 ADMITTED = ("approved", "suspended")
 LINK_PAGES: dict[FirmLinkPurpose, str] = {
     "address": "/foretak/epost",
@@ -91,7 +91,9 @@ class FirmRecord:
         return cls.load(work, firm_id, lock=True)
 
     @classmethod
-    def ask_admission(cls, work: Work, firm: Firm, utility: str, profile: dict[str, Any]) -> Self:
+    def apply_for_approval(
+        cls, work: Work, firm: Firm, utility: str, profile: dict[str, Any]
+    ) -> Self:
         """Put a firm in the utility's approval queue with this profile. The caller holds the firm's
         lock.
 
@@ -117,7 +119,7 @@ class FirmRecord:
         """
         firm, known = self.firm, self.known
         firm.revision += 1
-        said = {
+        fields = {
             "firm_id": firm.firm_id,
             "orgnr": firm.orgnr,
             "name": known.name,
@@ -130,7 +132,7 @@ class FirmRecord:
             "reason": known.reason,
             **facts,
         }
-        self.work.emit(event(**said), utility=known.utility)
+        self.work.emit(event(**fields), utility=known.utility)
 
     def decide(
         self, status: FirmStatus, *, instead_of: FirmStatus, reason: str = "", edition: str = ""
@@ -180,7 +182,7 @@ class FirmRecord:
         state = "approved" if approved else "refused"
         self.emit(FirmNameDecided, wanted=name, state=state, reason=reason)
 
-    def take_up(self, professions: list[str]) -> bool:
+    def set_professions(self, professions: list[str]) -> bool:
         """Set the firm's professions or queue them for approval; return whether they changed now.
 
         Professions give access to case types, so adding one to an admitted firm needs the
@@ -299,7 +301,7 @@ def profile_of(firm: FirmDetails, emails: FirmEmails, professions: Sequence[str]
 
 def ensure_may_register(work: Work, orgnr: str, utility: str) -> None:
     """Raise FirmKnown if the firm is already registered at the utility and was not rejected."""
-    if firms.status_of(work.session, orgnr, utility) not in MAY_ASK:
+    if firms.status_of(work.session, orgnr, utility) not in MAY_APPLY:
         raise FirmKnown
 
 
@@ -309,7 +311,7 @@ def registered_name(work: Work, orgnr: str) -> str:
     return answer.name if answer else ""
 
 
-def take_over_answer(work: Work, firm: Firm, answer: RegistryAnswer) -> None:
+def copy_registry_data(work: Work, firm: Firm, answer: RegistryAnswer) -> None:
     """Copy the main unit and address from an Enhetsregisteret lookup, and mark the firm as
     checked.
     """
@@ -324,7 +326,7 @@ def apply_registry_answer(work: Work, answer: RegistryAnswer) -> None:
     name that matches the register is approved automatically.
     """
     firm = firms.lock_by_orgnr(work.session, answer.orgnr)
-    take_over_answer(work, firm, answer)
+    copy_registry_data(work, firm, answer)
     for known in firms.at_every_utility(work.session, firm.firm_id, lock=True):
         renamed = known.wanted_name and is_registered(known.wanted_name, answer.name)
         if renamed:

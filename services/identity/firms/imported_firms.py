@@ -11,7 +11,7 @@ from services.identity.model.firms import FirmAtUtility
 from services.identity.store import firms
 
 
-def take_in(
+def upsert_imported_firm(
     work: Work, utility: str, orgnr: str, profile: dict[str, Any], *, approve: bool
 ) -> tuple[FirmRecord, Literal["new", "changed", "unchanged"]]:
     """Create an imported firm or update its profile; return the firm and the outcome.
@@ -28,16 +28,19 @@ def take_in(
     is_changed = any(getattr(known, name) != value for name, value in profile.items())
     for name, value in profile.items():
         setattr(known, name, value)
-    is_let_in = known.status == "waiting" and approve
-    if is_let_in:
+    is_newly_approved = known.status == "waiting" and approve
+    if is_newly_approved:
         known.status, known.decided_at, known.decided_by = "approved", work.now, work.actor.key
     work.session.add(known)
     work.session.flush()
     record = FirmRecord(work, firm, known)
-    if is_let_in:
+    if is_newly_approved:
         record.emit(FirmApproved)
     elif is_new:
         record.emit(FirmRegistered)
     elif is_changed:
         record.emit(FirmChanged)
-    return record, "new" if is_new else "changed" if is_let_in or is_changed else "unchanged"
+    return (
+        record,
+        "new" if is_new else "changed" if is_newly_approved or is_changed else "unchanged",
+    )

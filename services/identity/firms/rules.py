@@ -7,7 +7,7 @@ from services.identity.contract.errors import PrivatePerson
 from services.identity.contract.types.registration import is_persons
 
 
-def ensure_firms(number: str) -> None:
+def ensure_not_private_person(number: str) -> None:
     """Raise PrivatePerson for a national identity number, so the portal can link to the forms for
     individuals.
     """

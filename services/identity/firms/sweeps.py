@@ -33,7 +33,7 @@ def look_up_waiting() -> int:
     if orgnr is None:
         return 0
     if answer is None:
-        answer = enhetsregisteret.ask(orgnr)
+        answer = enhetsregisteret.look_up(orgnr)
     if answer.source == "unavailable":
         return 0
     with begin(SYSTEM) as work:
@@ -52,11 +52,11 @@ def remind_firms(work: Work) -> int:
         record, token = FirmRecord(work, firm, known), ids.secret()
         known.reminded_at = work.now
         known.confirm_hash = record.token_hash("confirmation", token)
-        ends = work.now + firms.REMINDER_GOOD
+        ends = work.now + firms.REMINDER_LIFETIME
         try:
             record.send_link("confirmation", known.email_post, token, ends)
         except TooManySends:
-            log.warning("reminder_held_back", firm_id=known.firm_id)
+            log.warning("reminder_rate_limited", firm_id=known.firm_id)
             continue
         sent += 1
     return sent
@@ -65,7 +65,7 @@ def remind_firms(work: Work) -> int:
 def remind_of_qualifications(work: Work) -> int:
     """Remind firms two months and two weeks before a qualification expires; return the count."""
     today, reminded = clock.today(), 0
-    for row, firm in qualifications.lock_ending(work.session, today):
+    for row, firm in qualifications.lock_expiring(work.session, today):
         due = reminder_due(row.expires_on, row.reminded, today) if row.expires_on else None
         if due is None or row.expires_on is None:
             continue

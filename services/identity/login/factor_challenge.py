@@ -83,7 +83,7 @@ class FactorChallenge:
             work=self.work,
             purpose="enrolment" if self.enrolling else self.purpose,
             bound_to=self.bound_to,
-            counts_against=self._counted(guards.codes_of(self.person.person_id)),
+            counts_against=self._throttle_key(guards.code_subject(self.person.person_id)),
             person_id=self.person.person_id,
             mobile=self.mobile or "",
             language=self.person.language,
@@ -131,27 +131,27 @@ class FactorChallenge:
 
     def _check_totp(self, code: str) -> None:
         session, now, person_id = self.work.session, self.work.now, self.person.person_id
-        with guards.counted_try(session, self._counted(guards.codes_of(person_id)), now):
+        with guards.counted_try(session, self._throttle_key(guards.code_subject(person_id)), now):
             totps.use(session, person_id, code, now)
 
     def _check_passkey(self, answer: str) -> None:
         """Verify a passkey with its own failure counter, so that code guessing cannot block passkey
         login.
         """
-        subject = self._counted(f"passkey:{self.person.person_id}")
+        subject = self._throttle_key(f"passkey:{self.person.person_id}")
         with guards.counted_try(self.work.session, subject, self.work.now):
             self.passkey.use(answer)
 
     def _check_recovery_code(self, code: str) -> None:
         session, now, person_id = self.work.session, self.work.now, self.person.person_id
-        with guards.counted_try(session, self._counted(guards.codes_of(person_id)), now):
+        with guards.counted_try(session, self._throttle_key(guards.code_subject(person_id)), now):
             factors.use_recovery_code(session, person_id, code, now)
         left = factors.recovery_codes_left(session, person_id)
-        Account(self.work, self.person).tell_owner(
+        Account(self.work, self.person).notify_owner(
             RecoveryCodeUsed, utility=self.utility, left=left, portal=self.portal
         )
 
-    def _counted(self, subject: str) -> str:
+    def _throttle_key(self, subject: str) -> str:
         """Return the throttling key: `subject` for the owner, or a separate key during SSO account
         linking.
         """

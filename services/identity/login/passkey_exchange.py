@@ -40,10 +40,17 @@ from services.identity.model.base import ChallengePurpose
 from services.identity.model.people import Person
 from services.identity.settings import identity_settings
 
-NOT_AN_ANSWER = (WebAuthnException, ValueError, TypeError, KeyError, AttributeError, LookupError)
+MALFORMED_RESPONSE_ERRORS = (
+    WebAuthnException,
+    ValueError,
+    TypeError,
+    KeyError,
+    AttributeError,
+    LookupError,
+)
 """Exceptions that the WebAuthn library and its parsers raise for a malformed response."""
 TIMEOUT_MS = int(PASSKEY_CHALLENGE.total_seconds() * 1000)
-LONGEST_CREDENTIAL_ID = 1023
+MAX_CREDENTIAL_ID_BYTES = 1023
 """Maximum length of a credential id in bytes (WebAuthn Level 3, 7.1)."""
 
 
@@ -93,7 +100,7 @@ class PasskeyExchange:
                 credential_public_key=base64url_to_bytes(key.public_key),
                 credential_current_sign_count=key.sign_count,
             )
-        except NOT_AN_ANSWER:
+        except MALFORMED_RESPONSE_ERRORS:
             raise PasskeyRefused from None
         if credential.response.user_handle not in (None, b"", self.person.person_id.encode()):
             raise PasskeyRefused
@@ -131,9 +138,9 @@ class PasskeyExchange:
                 expected_rp_id=self._host,
                 expected_origin=self._origin,
             )
-        except NOT_AN_ANSWER:
+        except MALFORMED_RESPONSE_ERRORS:
             raise PasskeyRefused from None
-        if len(verified.credential_id) > LONGEST_CREDENTIAL_ID:
+        if len(verified.credential_id) > MAX_CREDENTIAL_ID_BYTES:
             raise PasskeyRefused
         credential_id = bytes_to_base64url(verified.credential_id)
         session = self.work.session
@@ -160,7 +167,7 @@ class PasskeyExchange:
     ) -> PasskeyOptions:
         challenge = bytes_to_base64url(asked.challenge)
         now = self.work.now
-        passkeys.keep_challenge(self.work.session, self.purpose, self.bound_to, challenge, now)
+        passkeys.save_challenge(self.work.session, self.purpose, self.bound_to, challenge, now)
         return PasskeyOptions(public_key=json.loads(webauthn.options_to_json(asked)))
 
     def _take_challenge(self) -> bytes:

@@ -17,7 +17,7 @@ from services.identity.contract.events.sessions import SessionOpened
 from services.identity.contract.operations.origin import Caller
 from services.identity.contract.types.enums import Portal, Proof
 from services.identity.contract.types.login import LoginStep, OpenedSession
-from services.identity.domain.acting import Acting, first_acting, first_post
+from services.identity.domain.acting import Acting, initial_firm, initial_utility
 from services.identity.domain.lifetimes import ATTEMPT, session_limits
 from services.identity.login.factor_challenge import FactorChallenge
 from services.identity.login.model.sessions import LoginAttempt, LoginSession
@@ -27,11 +27,16 @@ from services.identity.login.store import attempts, devices, factors, sessions
 from services.identity.model.base import LoginStage
 from services.identity.model.people import Person
 from services.identity.people.account import Account
-from services.identity.people.memberships import Places, may_use_portal, open_places, opened_session
+from services.identity.people.memberships import (
+    Memberships,
+    may_use_portal,
+    opened_session,
+    usable_memberships,
+)
 from services.identity.settings import identity_settings
 from services.identity.store import people, sends
 
-LONGEST_DEVICE = 200
+MAX_DEVICE_LENGTH = 200
 
 
 @dataclass(frozen=True)
@@ -149,9 +154,11 @@ class PendingLogin:
 
     def _create_session(self, secret: str, device: str) -> LoginSession:
         attempt, now = self.attempt, self.work.now
-        places = open_places(self.work, attempt.person_id, attempt.vouched_by)
-        acting = self._first_place(places)
-        limits = session_limits(attempt.portal, people.roles_at(places.posts, acting.utility))
+        memberships = usable_memberships(self.work, attempt.person_id, attempt.vouched_by)
+        acting = self._initial_acting(memberships)
+        limits = session_limits(
+            attempt.portal, people.roles_at(memberships.positions, acting.utility)
+        )
         session = LoginSession(
             session_id=ids.new_id(),
             secret_hash=sessions.secret_hash(secret),
@@ -160,7 +167,7 @@ class PendingLogin:
             utility=acting.utility,
             firm_id=acting.firm_id,
             vouched_by=attempt.vouched_by,
-            device=device[:LONGEST_DEVICE],
+            device=device[:MAX_DEVICE_LENGTH],
             opened_at=now,
             seen_at=now,
             idle_until=now + limits.idle,
@@ -169,12 +176,14 @@ class PendingLogin:
         self.work.session.add(session)
         return session
 
-    def _first_place(self, places: Places) -> Acting:
+    def _initial_acting(self, memberships: Memberships) -> Acting:
         attempt = self.attempt
         if attempt.portal == "operator":
-            return first_post([post.utility for post in places.posts], attempt.utility)
-        firms = [Acting(place.firm.utility, place.firm.firm_id) for place in places.firms]
-        return first_acting(firms, attempt.utility, attempt.firm_id)
+            return initial_utility(
+                [position.utility for position in memberships.positions], attempt.utility
+            )
+        firms = [Acting(member.firm.utility, member.firm.firm_id) for member in memberships.firms]
+        return initial_firm(firms, attempt.utility, attempt.firm_id)
 
     def _recognise_device(self, session: LoginSession, known_as: str) -> str:
         """Return the device id to store in the browser's cookie (decision 0010).
@@ -186,9 +195,9 @@ class PendingLogin:
             return known_as
         first = not devices.any_known(work.session, person_id)
         name = known_as or ids.secret()
-        devices.remember(work.session, person_id, name, work.now)
+        devices.add(work.session, person_id, name, work.now)
         if not first:
-            Account(work, self.person).tell_owner(
+            Account(work, self.person).notify_owner(
                 DeviceSeen,
                 utility=session.utility,
                 device=session.device,

@@ -43,7 +43,7 @@ class PhoneCode:
             raise InvalidRequest(errors=[FieldError(field="mobile", code="mobile_invalid")])
         sends.claim_sms(self.work, self.mobile, self.cause)
         code = new_code()
-        codes.keep(self.work.session, self.purpose, self.bound_to, code, self.work.now)
+        codes.save(self.work.session, self.purpose, self.bound_to, code, self.work.now)
         self.work.emit(
             CodeIssued(
                 person_id=self.person_id,

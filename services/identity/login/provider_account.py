@@ -13,13 +13,18 @@ from services.identity.contract.types.enums import StaffRole
 from services.identity.login.model.sessions import ProviderAccount
 from services.identity.login.rules.oidc import LoginProvider
 from services.identity.login.store import at_rest, provider_logins, sessions
-from services.identity.login.store.oidc_client import Recheck, Renewed, Vouched, report_fault
+from services.identity.login.store.oidc_client import (
+    Recheck,
+    Renewed,
+    VerifiedIdentity,
+    report_fault,
+)
 from services.identity.model.people import Person
 from services.identity.people.account import Account, EndReason, end_session
 from services.identity.settings import identity_settings
 from services.identity.store import calendars, people
 
-LONGEST_NAME = 120
+MAX_NAME_LENGTH = 120
 
 
 class ProviderLink(Message):
@@ -41,8 +46,8 @@ def get_provider(utility: str) -> LoginProvider:
     raise NoLoginProvider
 
 
-def let_in(
-    work: Work, provider: LoginProvider, vouched: Vouched
+def provision(
+    work: Work, provider: LoginProvider, identity: VerifiedIdentity
 ) -> tuple[Person, ProviderLink | None]:
     """Find or create the person for an SSO login and apply the roles in the claims.
 
@@ -51,16 +56,16 @@ def let_in(
     second factor. Raises ProviderDenied.
     """
     account = provider_logins.lock_account(
-        work.session, provider.issuer, str(vouched.claims["sub"]), provider.utility
+        work.session, provider.issuer, str(identity.claims["sub"]), provider.utility
     )
-    link = _read_claims(work, provider, vouched, account)
+    link = _read_claims(work, provider, identity, account)
     if account is None:
-        email = _read_email(provider, vouched)
+        email = _read_email(provider, identity)
         owner = people.find_by_email(work.session, email)
         if owner is not None:
             _ensure_active(owner)
             return owner, link
-        name = str(vouched.claims.get("name") or email)[:LONGEST_NAME]
+        name = str(identity.claims.get("name") or email)[:MAX_NAME_LENGTH]
         person = people.create(work.session, work.now, email=email, name=name, language="nb")
     else:
         person = people.lock(work.session, account.person_id)
@@ -72,23 +77,23 @@ def let_in(
 def link_account(work: Work, person: Person, link: ProviderLink) -> None:
     """Link the SSO identity to the person and set their staff roles from its claims."""
     _update(work, person, link)
-    vouched = ProviderVouched(
+    event = ProviderVouched(
         person_id=person.person_id,
         issuer=link.issuer,
         roles=link.roles,
         proved_twice=link.proved_twice,
     )
-    work.emit(vouched, utility=link.utility)
+    work.emit(event, utility=link.utility)
 
 
 def apply_recheck(work: Work, account: ProviderAccount, result: Recheck) -> None:
     """Apply the provider's response to a refresh. Only a stated removal removes the position."""
     if result == "removed":
-        let_out(work, account, "gone")
+        deprovision(work, account, "gone")
     elif isinstance(result, Renewed):
         owner = token_owner(account.issuer, account.subject)
         account.sealed_token = at_rest.encrypt(owner, result.refresh_token)
-    elif isinstance(result, Vouched) and result.claims["sub"] == account.subject:
+    elif isinstance(result, VerifiedIdentity) and result.claims["sub"] == account.subject:
         with suppress(ProviderDenied):  # the sessions have been ended
             link = _read_claims(work, get_provider(account.utility), result, account)
             person = people.lock(work.session, account.person_id)
@@ -98,11 +103,11 @@ def apply_recheck(work: Work, account: ProviderAccount, result: Recheck) -> None
         _end_sessions(work, account, "expired")
 
 
-def let_out(work: Work, account: ProviderAccount, why: Literal["no_role", "gone"]) -> None:
+def deprovision(work: Work, account: ProviderAccount, why: Literal["no_role", "gone"]) -> None:
     """Remove the staff position, with its sessions, invitations and calendar addresses."""
-    people.leave_post(work.session, account.person_id, account.utility)
+    people.leave_staff(work.session, account.person_id, account.utility)
     _end_sessions(work, account, "locked")
-    calendars.end_at(work.session, account.person_id, account.utility, firm_id="")
+    calendars.delete_for_membership(work.session, account.person_id, account.utility, firm_id="")
     leaver = Account(work, people.get(work.session, account.person_id))
     leaver.withdraw_invitations(account.utility)
     leaver.publish(account.utility)
@@ -126,26 +131,27 @@ def _end_sessions(work: Work, account: ProviderAccount, why: EndReason) -> None:
             end_session(work, session, why)
 
 
-def _read_email(provider: LoginProvider, vouched: Vouched) -> str:
+def _read_email(provider: LoginProvider, identity: VerifiedIdentity) -> str:
     """Return the verified address. Raises ProviderDenied, with an alarm if a claim is absent."""
     try:
-        return provider.email_of(vouched.claims)
+        return provider.email_of(identity.claims)
     except ProviderDenied:
-        if vouched.claims.get("email_verified", vouched.claims.get("xms_edov")) is None:
+        if identity.claims.get("email_verified", identity.claims.get("xms_edov")) is None:
             problem = "the claims have no verified e-mail address"
             report_fault(provider.utility, "OIDC_PROVIDERS.verified_email", problem)
         raise
 
 
 def _ensure_roles_listed(
-    work: Work, provider: LoginProvider, vouched: Vouched, account: ProviderAccount | None
+    work: Work, provider: LoginProvider, identity: VerifiedIdentity, account: ProviderAccount | None
 ) -> None:
     """Deny access, but retain the position, when the claims do not list the roles."""
-    if provider.lists_roles(vouched.claims):
+    if provider.lists_roles(identity.claims):
         return
-    overage = provider.has_overage(vouched.claims)
+    overage = provider.has_overage(identity.claims)
     is_staff = account is not None and any(
-        post.utility == account.utility for post in people.posts_of(work.session, account.person_id)
+        position.utility == account.utility
+        for position in people.positions_of(work.session, account.person_id)
     )
     # Any employee without a role may try to log in; that is not a configuration fault.
     if overage or is_staff:
@@ -158,24 +164,24 @@ def _ensure_roles_listed(
 
 
 def _read_claims(
-    work: Work, provider: LoginProvider, vouched: Vouched, account: ProviderAccount | None
+    work: Work, provider: LoginProvider, identity: VerifiedIdentity, account: ProviderAccount | None
 ) -> ProviderLink:
-    subject = str(vouched.claims["sub"])
-    _ensure_roles_listed(work, provider, vouched, account)
+    subject = str(identity.claims["sub"])
+    _ensure_roles_listed(work, provider, identity, account)
     try:
-        roles = provider.roles_of(vouched.claims)
+        roles = provider.roles_of(identity.claims)
     except ProviderDenied:
         if account is not None:
-            let_out(work, account, "no_role")
+            deprovision(work, account, "no_role")
         raise
-    owner, token = token_owner(provider.issuer, subject), vouched.refresh_token
+    owner, token = token_owner(provider.issuer, subject), identity.refresh_token
     return ProviderLink(
         issuer=provider.issuer,
         subject=subject,
         utility=provider.utility,
         roles=roles,
         sealed_token=at_rest.encrypt(owner, token) if token else "",
-        proved_twice=provider.proved_twice(vouched.claims),
+        proved_twice=provider.proved_twice(identity.claims),
     )
 
 
@@ -194,9 +200,11 @@ def _update(work: Work, person: Person, link: ProviderLink) -> None:
             checked_at=work.now,
         )
     )
-    posts = people.posts_of(work.session, person.person_id)
-    if {post.utility: sorted(post.roles) for post in posts}.get(link.utility) != link.roles:
-        people.take_post(work.session, person.person_id, link.utility, link.roles)
+    positions = people.positions_of(work.session, person.person_id)
+    if {position.utility: sorted(position.roles) for position in positions}.get(
+        link.utility
+    ) != link.roles:
+        people.join_staff(work.session, person.person_id, link.utility, link.roles)
         if "administrator" not in link.roles:
             Account(work, person).withdraw_invitations(link.utility)
         Account(work, person).publish(link.utility)

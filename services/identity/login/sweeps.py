@@ -17,7 +17,7 @@ from services.identity.contract.events.secrets import LinkIssued
 from services.identity.domain.lifetimes import PASSWORD_RESET
 from services.identity.login.model.factors import ResetRequest
 from services.identity.login.provider_account import apply_recheck, get_provider, token_owner
-from services.identity.login.rules.oidc import CHECKED_EVERY
+from services.identity.login.rules.oidc import RECHECK_INTERVAL
 from services.identity.login.store import at_rest, oidc_client, provider_logins, resets, sessions
 from services.identity.model.people import Person
 from services.identity.people.account import end_session
@@ -80,7 +80,7 @@ def recheck_provider_accounts() -> int:
     An outage or a client misconfiguration changes nothing. Returns the number of accounts checked.
     """
     with begin(SYSTEM) as work:
-        account = provider_logins.next_due(work.session, work.now - CHECKED_EVERY, work.now)
+        account = provider_logins.next_due(work.session, work.now - RECHECK_INTERVAL, work.now)
         if account is None:
             return 0
         account.checked_at = work.now
@@ -106,4 +106,4 @@ def _refresh(issuer: str, utility: str, token: str) -> oidc_client.Recheck:
         if any(each.utility == utility for each in identity_settings().oidc_providers):
             oidc_client.report_fault(utility, "OIDC_CLIENT_SECRETS", "no secret is set")
         return "expired"
-    return oidc_client.ask_again(provider, token) if provider.issuer == issuer else "expired"
+    return oidc_client.refresh(provider, token) if provider.issuer == issuer else "expired"

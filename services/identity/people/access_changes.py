@@ -14,24 +14,26 @@ from services.identity.model.firms import FirmAtUtility
 from services.identity.model.people import Membership, Person, Staff
 from services.identity.people.account import Account
 from services.identity.store import calendars, staff, users, utilities
-from services.identity.store.staff import Post
-from services.identity.store.users import Place
+from services.identity.store.staff import StaffMember
+from services.identity.store.users import FirmUser
 
-P = TypeVar("P", Place, Post)
+P = TypeVar("P", FirmUser, StaffMember)
 
 
-class Standing(Generic[P]):
+class MembershipEditor(Generic[P]):
     """A firm membership or staff position, locked for editing.
 
     Changes notify the person and all services.
     """
 
-    def __init__(self, work: Work, place: P) -> None:
+    def __init__(self, work: Work, member: P) -> None:
         self.work = work
-        self.place: P = place
-        self.person: Person = place.person
-        self.firm: FirmAtUtility | None = place.firm if isinstance(place, Place) else None
-        self.row: Membership | Staff = place.membership if isinstance(place, Place) else place.staff
+        self.member: P = member
+        self.person: Person = member.person
+        self.firm: FirmAtUtility | None = member.firm if isinstance(member, FirmUser) else None
+        self.row: Membership | Staff = (
+            member.membership if isinstance(member, FirmUser) else member.staff
+        )
 
     def set_roles(self, roles: Iterable[Any]) -> None:
         """Replace the roles, effective from the next session check. Does nothing if they are
@@ -59,7 +61,7 @@ class Standing(Generic[P]):
         self.row.locked_at = self.work.now
         if not may_be_last:
             self._ensure_administered(before)
-        self._shut_out()
+        self._revoke_access()
         self.publish("locked")
 
     def unlock(self) -> None:
@@ -81,7 +83,7 @@ class Standing(Generic[P]):
         Raises LastAdministrator.
         """
         self.delete()
-        self._shut_out()
+        self._revoke_access()
         self.publish(how)
 
     def delete(self) -> None:
@@ -91,14 +93,16 @@ class Standing(Generic[P]):
         """
         before = list(self.row.roles) if self.row.locked_at is None else []
         firm_id = self.firm.firm_id if self.firm else ""
-        calendars.end_at(self.work.session, self.person.person_id, self.row.utility, firm_id)
+        calendars.delete_for_membership(
+            self.work.session, self.person.person_id, self.row.utility, firm_id
+        )
         self.work.session.delete(self.row)
         self._ensure_administered(before)
 
     def publish(self, what: StandingChange) -> None:
         """Notify the person of the change and publish their updated memberships."""
         account, utility = Account(self.work, self.person), self.row.utility
-        account.tell_owner(
+        account.notify_owner(
             StandingChanged,
             what=what,
             firm_id=self.firm.firm_id if self.firm else "",
@@ -127,8 +131,8 @@ class Standing(Generic[P]):
         if not left:
             raise LastAdministrator
 
-    def _shut_out(self) -> None:
-        Account(self.work, self.person).shut_out("locked")
+    def _revoke_access(self) -> None:
+        Account(self.work, self.person).end_all_logins("locked")
         self._withdraw_invitations()
 
     def _withdraw_invitations(self) -> None:
@@ -136,7 +140,7 @@ class Standing(Generic[P]):
         Account(self.work, self.person).withdraw_invitations(self.row.utility, firm_id)
 
 
-def place_to_change(work: Work, person_id: str, firm_id: str) -> Standing[Place]:
+def edit_firm_membership(work: Work, person_id: str, firm_id: str) -> MembershipEditor[FirmUser]:
     """Lock a user's firm membership for editing by a firm or utility administrator.
 
     Changes within a firm are serialised and the caller's role is rechecked under the lock, so an
@@ -146,34 +150,38 @@ def place_to_change(work: Work, person_id: str, firm_id: str) -> Standing[Place]
     ensure_may_administer_users(actor)
     if actor.audience == "contractor":
         firm_id = actor.firm_id
-    users.take_turn(work.session, f"{firm_id}@{actor.utility}")
+    users.lock_administration(work.session, f"{firm_id}@{actor.utility}")
     if actor.audience == "contractor" and actor.user_id not in users.administrators(
         work.session, firm_id, actor.utility
     ):
         raise RoleMissing
-    return Standing(work, users.lock_place(work.session, person_id, firm_id, actor.utility))
+    return MembershipEditor(
+        work, users.lock_member(work.session, person_id, firm_id, actor.utility)
+    )
 
 
-def post_to_change(work: Work, person_id: str) -> Standing[Post]:
+def edit_staff_position(work: Work, person_id: str) -> MembershipEditor[StaffMember]:
     """Lock a staff position at the caller's utility for editing.
 
     Raises RoleMissing, UserNotFound.
     """
     actor = work.actor
-    users.take_turn(work.session, actor.utility)
+    users.lock_administration(work.session, actor.utility)
     if actor.user_id not in staff.administrators(work.session, actor.utility):
         raise RoleMissing
-    return Standing(work, staff.lock_post(work.session, person_id, actor.utility))
+    return MembershipEditor(work, staff.lock_member(work.session, person_id, actor.utility))
 
 
-def leave_every_place(work: Work, person_id: str) -> None:
+def end_all_memberships(work: Work, person_id: str) -> None:
     """Delete all of a person's firm memberships and staff positions. Raises LastAdministrator.
 
     Locks are taken in a fixed order to prevent deadlocks.
     """
-    for firm_id, utility in users.places_of(work.session, person_id):
-        users.take_turn(work.session, f"{firm_id}@{utility}")
-        Standing(work, users.lock_place(work.session, person_id, firm_id, utility)).delete()
+    for firm_id, utility in users.memberships_of(work.session, person_id):
+        users.lock_administration(work.session, f"{firm_id}@{utility}")
+        MembershipEditor(
+            work, users.lock_member(work.session, person_id, firm_id, utility)
+        ).delete()
     for utility in staff.utilities_of(work.session, person_id):
-        users.take_turn(work.session, utility)
-        Standing(work, staff.lock_post(work.session, person_id, utility)).delete()
+        users.lock_administration(work.session, utility)
+        MembershipEditor(work, staff.lock_member(work.session, person_id, utility)).delete()

@@ -16,9 +16,9 @@ from services.identity.contract.events.secrets import MobileEnrolled
 from services.identity.contract.events.sessions import SessionEnded
 from services.identity.contract.events.standing import PhoneReleased
 from services.identity.contract.types.people import FirmPlace, StaffPost
-from services.identity.domain.lifetimes import HOLD
+from services.identity.domain.lifetimes import MOBILE_CHANGE_HOLD
 from services.identity.login.model.sessions import LoginSession
-from services.identity.login.rules.passwords import ensure_good
+from services.identity.login.rules.passwords import validate_password
 from services.identity.login.store import attempts, factors, resets, sessions
 from services.identity.model.people import Person
 from services.identity.people.store import personal_data
@@ -44,7 +44,7 @@ class Account:
         """Reload and lock a person's account."""
         return cls(work, people.lock(work.session, person_id))
 
-    def tell_owner(self, event: type[E], *, utility: str | None = None, **facts: Any) -> None:
+    def notify_owner(self, event: type[E], *, utility: str | None = None, **facts: Any) -> None:
         """Publish an event addressed to the account owner, with their email address and
         language.
         """
@@ -62,8 +62,8 @@ class Account:
         session.flush()
         person = people.lock(session, self.person.person_id)
         person.revision += 1
-        places = people.firms_of(session, person.person_id)
-        posts = people.posts_of(session, person.person_id)
+        memberships = people.firms_of(session, person.person_id)
+        positions = people.positions_of(session, person.person_id)
         changed = PersonChanged(
             person_id=person.person_id,
             revision=person.revision,
@@ -71,19 +71,22 @@ class Account:
             email=person.email,
             mobile=person.mobile,
             language=person.language,
-            firm_ids=sorted({place.firm.firm_id for place in places}),
-            staff_of=[post.utility for post in posts],
-            staff_roles=sorted({role for post in posts for role in post.roles}),
+            firm_ids=sorted({member.firm.firm_id for member in memberships}),
+            staff_of=[position.utility for position in positions],
+            staff_roles=sorted({role for position in positions for role in position.roles}),
             active=person.active,
             firms=[
                 FirmPlace(
-                    firm_id=place.firm.firm_id,
-                    utility=place.firm.utility,
-                    roles=list(place.membership.roles),
+                    firm_id=member.firm.firm_id,
+                    utility=member.firm.utility,
+                    roles=list(member.membership.roles),
                 )
-                for place in places
+                for member in memberships
             ],
-            posts=[StaffPost(utility=post.utility, roles=list(post.roles)) for post in posts],
+            posts=[
+                StaffPost(utility=position.utility, roles=list(position.roles))
+                for position in positions
+            ],
         )
         self.work.emit(changed, utility=utility)
 
@@ -102,15 +105,15 @@ class Account:
         for each in invitations.withdraw_by(work.session, person_id, firm_id, utility, work.now):
             work.emit(InvitationWithdrawn(invitation_id=each), utility=utility)
 
-    def shut_out(self, why: EndReason) -> None:
+    def end_all_logins(self, why: EndReason) -> None:
         """End all the person's sessions and login attempts in progress."""
-        attempts.void_all(self.work.session, self.person.person_id, self.work.now)
+        attempts.invalidate_all(self.work.session, self.person.person_id, self.work.now)
         self.end_sessions(why)
 
     def change_factor(self, change: FactorChange, name: str = "") -> None:
         """Handle a changed second factor: end the other sessions and email the owner."""
         self.end_sessions("credentials_changed", keep=self.work.actor.session_id)
-        self.tell_owner(FactorChanged, change=change, name=name)
+        self.notify_owner(FactorChanged, change=change, name=name)
 
     def set_mobile(self, mobile: str, utility: str) -> None:
         """Set a new mobile number, notify the old one and block sensitive operations for 24
@@ -118,8 +121,8 @@ class Account:
         """
         person, old = self.person, self.person.mobile
         person.mobile, person.mobile_changed_at = mobile, self.work.now
-        person.held_until = self.work.now + HOLD
-        self.tell_owner(MobileEnrolled, utility=utility, old_mobile=old)
+        person.held_until = self.work.now + MOBILE_CHANGE_HOLD
+        self.notify_owner(MobileEnrolled, utility=utility, old_mobile=old)
         self.publish(utility)
 
     def release_mobile(self, checked: str) -> None:
@@ -133,8 +136,8 @@ class Account:
             return
         person.mobile, person.mobile_changed_at = None, self.work.now
         factors.remove_all(self.work.session, person.person_id)
-        self.shut_out("credentials_changed")
-        self.tell_owner(PhoneReleased, old_mobile=old, checked=checked)
+        self.end_all_logins("credentials_changed")
+        self.notify_owner(PhoneReleased, old_mobile=old, checked=checked)
         self.publish(self.work.actor.utility)
 
     def set_password(
@@ -145,18 +148,18 @@ class Account:
         Notifies the owner's email address and mobile. Raises WeakPassword.
         """
         person = self.person
-        ensure_good(password, personal=(person.name, person.email), common=is_common)
+        validate_password(password, personal=(person.name, person.email), common=is_common)
         person.password = hashing.hash_password(password)
-        resets.void(self.work.session, person.person_id, self.work.now)
+        resets.invalidate_links(self.work.session, person.person_id, self.work.now)
         self.end_sessions("credentials_changed", keep=keep)
-        self.tell_owner(PasswordChanged, utility=utility, how=how, mobile=person.mobile)
+        self.notify_owner(PasswordChanged, utility=utility, how=how, mobile=person.mobile)
 
     def deactivate(self, utility: str) -> None:
         """Deactivate an inactive account, which blocks login until an administrator reactivates
         it.
         """
         self.person.active, self.person.deactivated_at = False, self.work.now
-        self.shut_out("locked")
+        self.end_all_logins("locked")
         self.publish(utility)
 
     def erase(self, utility: str) -> None:
@@ -166,9 +169,9 @@ class Account:
         The audit log retains the id and the actor names recorded at the time.
         """
         work, person = self.work, self.person
-        self.shut_out("locked")
-        personal_data.forget(work.session, person)
-        personal_data.forget_told(work.session, person.person_id, person.email)
+        self.end_all_logins("locked")
+        personal_data.erase(work.session, person)
+        personal_data.scrub_events(work.session, person.person_id, person.email)
         person.name = ERASED
         person.email = f"{person.person_id}@erased.invalid"
         person.mobile = person.password = person.mobile_changed_at = None

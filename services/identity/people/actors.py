@@ -19,7 +19,7 @@ from services.identity.settings import identity_settings
 from services.identity.store import qualifications
 from services.identity.store.people import FirmMembership, roles_at
 
-Acts = LoginSession | CalendarAddress
+ActingContext = LoginSession | CalendarAddress
 """A session or calendar feed, which determines the utility and firm that an actor acts for."""
 
 
@@ -32,26 +32,28 @@ def signer() -> TokenSigner:
     return TokenSigner(identity_settings().token_private_keys)
 
 
-def contractor(work: Work, person: Person, firms: Sequence[FirmMembership], session: Acts) -> Actor:
+def contractor(
+    work: Work, person: Person, firms: Sequence[FirmMembership], session: ActingContext
+) -> Actor:
     """Build the actor for a contractor portal user, with the current firm's roles and
     qualifications.
     """
     acting_for = (session.firm_id, session.utility)
-    place = next((p for p in firms if (p.firm.firm_id, p.firm.utility) == acting_for), None)
-    standing: dict[str, Any] = {}
-    if place:
-        standing = {
-            **_firm(work, place.firm, place.orgnr),
-            "roles": frozenset(place.membership.roles),
+    member = next((p for p in firms if (p.firm.firm_id, p.firm.utility) == acting_for), None)
+    firm_fields: dict[str, Any] = {}
+    if member:
+        firm_fields = {
+            **_firm(work, member.firm, member.orgnr),
+            "roles": frozenset(member.membership.roles),
         }
-    return Actor(audience="contractor", **_person(person, session), **standing)
+    return Actor(audience="contractor", **_person(person, session), **firm_fields)
 
 
-def operator(person: Person, posts: Sequence[Staff], session: Acts) -> Actor:
+def operator(person: Person, positions: Sequence[Staff], session: ActingContext) -> Actor:
     """Build the actor for an operator portal user, with their staff roles at the current
     utility.
     """
-    roles = frozenset(roles_at(posts, session.utility))
+    roles = frozenset(roles_at(positions, session.utility))
     return Actor(audience="operator", **_person(person, session), roles=roles)
 
 
@@ -80,16 +82,16 @@ def firms_to_choose(firms: Sequence[FirmMembership]) -> list[ActingChoice]:
     ]
 
 
-def utilities_to_choose(posts: Sequence[Staff]) -> list[ActingChoice]:
+def utilities_to_choose(positions: Sequence[Staff]) -> list[ActingChoice]:
     """Return the utilities that a staff member can switch between; empty if there are fewer than
     two.
     """
-    if len(posts) < 2:
+    if len(positions) < 2:
         return []
-    return [ActingChoice(firm_id="", utility=post.utility, name="") for post in posts]
+    return [ActingChoice(firm_id="", utility=position.utility, name="") for position in positions]
 
 
-def _person(person: Person, session: Acts) -> dict[str, Any]:
+def _person(person: Person, session: ActingContext) -> dict[str, Any]:
     return {
         "user_id": person.person_id,
         "name": person.name,

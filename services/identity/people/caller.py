@@ -15,7 +15,7 @@ from __future__ import annotations
 
 from services.chassis.db.work import Work
 from services.identity.contract.errors import OnHold, StepUpNeeded
-from services.identity.domain.lifetimes import fresh_until
+from services.identity.domain.lifetimes import step_up_expiry
 from services.identity.login.model.sessions import LoginSession
 from services.identity.login.store import factors, sessions
 from services.identity.store import people
@@ -37,8 +37,8 @@ def ensure_stepped_up(work: Work, *, as_owner: bool = False) -> None:
     session = _find_session(work)
     if (
         session is None
-        or (as_owner and _only_vouched_for(session))
-        or work.now >= fresh_until(session.opened_at, session.stepped_up_at)
+        or (as_owner and _is_sso_only(session))
+        or work.now >= step_up_expiry(session.opened_at, session.stepped_up_at)
     ):
         raise StepUpNeeded
 
@@ -51,19 +51,19 @@ def ensure_owner(work: Work) -> None:
     session = _find_session(work)
     if (
         session
-        and _only_vouched_for(session)
+        and _is_sso_only(session)
         and factors.available_factors(work.session, session.person_id, "operator")
     ):
         raise StepUpNeeded
 
 
-def vouching_utility(work: Work) -> str:
+def sso_only_utility(work: Work) -> str:
     """Return the utility whose SSO login alone authenticated the caller, or an empty string.
 
     Such a caller can see and end only the sessions opened through that provider.
     """
     session = _find_session(work)
-    return session.vouched_by if session and _only_vouched_for(session) else ""
+    return session.vouched_by if session and _is_sso_only(session) else ""
 
 
 def ensure_not_on_hold(work: Work) -> None:
@@ -78,5 +78,5 @@ def _find_session(work: Work) -> LoginSession | None:
     return sessions.find(work.session, actor.user_id, actor.session_id, work.now)
 
 
-def _only_vouched_for(session: LoginSession) -> bool:
+def _is_sso_only(session: LoginSession) -> bool:
     return bool(session.vouched_by) and session.stepped_up_at is None

@@ -10,7 +10,7 @@ from services.chassis.norway import mask_phone
 from services.identity.contract.types.enums import Portal
 from services.identity.contract.types.login import OpenedSession
 from services.identity.contract.types.people import FirmOfPerson, PersonView
-from services.identity.domain.acting import Acting, may_enter
+from services.identity.domain.acting import Acting, may_act_as_staff
 from services.identity.login.model.sessions import LoginSession
 from services.identity.login.store import provider_logins
 from services.identity.model.people import Person, Staff
@@ -18,30 +18,30 @@ from services.identity.store import invitations, people
 
 
 @dataclass(frozen=True)
-class Places:
+class Memberships:
     """The firm memberships and staff positions available to a session."""
 
     firms: Sequence[people.FirmMembership]
-    posts: Sequence[Staff]
+    positions: Sequence[Staff]
 
 
-def open_posts(work: Work, person_id: str, vouched_by: str) -> list[Staff]:
+def usable_positions(work: Work, person_id: str, vouched_by: str) -> list[Staff]:
     """Return the staff positions that a session may use.
 
     `vouched_by` is its SSO utility, or empty.
     """
     given = provider_logins.utilities_of(work.session, person_id)
     return [
-        post
-        for post in people.posts_of(work.session, person_id)
-        if may_enter(post.utility, vouched_by=vouched_by, given_by_login=given)
+        position
+        for position in people.positions_of(work.session, person_id)
+        if may_act_as_staff(position.utility, vouched_by=vouched_by, given_by_login=given)
     ]
 
 
-def open_places(work: Work, person_id: str, vouched_by: str) -> Places:
+def usable_memberships(work: Work, person_id: str, vouched_by: str) -> Memberships:
     """Return the memberships that a session may use. An SSO session gets no firms."""
     firms = [] if vouched_by else people.firms_of(work.session, person_id)
-    return Places(firms, open_posts(work, person_id, vouched_by))
+    return Memberships(firms, usable_positions(work, person_id, vouched_by))
 
 
 def may_use_portal(work: Work, person: Person, portal: Portal, *, vouched_by: str = "") -> bool:
@@ -51,17 +51,17 @@ def may_use_portal(work: Work, person: Person, portal: Portal, *, vouched_by: st
     """
     if not person.active:
         return False
-    has_place = (
+    has_membership = (
         people.firms_of(work.session, person.person_id)
         if portal == "contractor"
-        else open_posts(work, person.person_id, vouched_by)
+        else usable_positions(work, person.person_id, vouched_by)
     )
-    return bool(has_place) or invitations.waits_for(
+    return bool(has_membership) or invitations.has_open(
         work.session, person.email, work.now, staff=portal == "operator"
     )
 
 
-def person_view(person: Person, places: Places, acting: Acting) -> PersonView:
+def person_view(person: Person, memberships: Memberships, acting: Acting) -> PersonView:
     """Build a user's own profile, with their firms and their staff roles at the current utility."""
     return PersonView(
         person_id=person.person_id,
@@ -71,16 +71,16 @@ def person_view(person: Person, places: Places, acting: Acting) -> PersonView:
         language=person.language,
         firms=[
             FirmOfPerson(
-                firm_id=place.firm.firm_id,
-                name=place.firm.name,
-                orgnr=place.orgnr,
-                utility=place.firm.utility,
-                status=place.firm.status,
-                roles=place.membership.roles,
+                firm_id=member.firm.firm_id,
+                name=member.firm.name,
+                orgnr=member.orgnr,
+                utility=member.firm.utility,
+                status=member.firm.status,
+                roles=member.membership.roles,
             )
-            for place in places.firms
+            for member in memberships.firms
         ],
-        staff_roles=people.roles_at(places.posts, acting.utility),
+        staff_roles=people.roles_at(memberships.positions, acting.utility),
         utility=acting.utility,
         firm_id=acting.firm_id,
     )
@@ -90,12 +90,12 @@ def opened_session(
     work: Work, session: LoginSession, person: Person, secret: str, *, known_as: str = ""
 ) -> OpenedSession:
     """Build the response that gives the gateway a session and its new secret."""
-    places = open_places(work, person.person_id, session.vouched_by)
+    memberships = usable_memberships(work, person.person_id, session.vouched_by)
     return OpenedSession(
         secret=secret,
         session_id=session.session_id,
         idle_seconds=int((session.idle_until - work.now).total_seconds()),
         ends_at=session.ends_at,
-        person=person_view(person, places, Acting(session.utility, session.firm_id)),
+        person=person_view(person, memberships, Acting(session.utility, session.firm_id)),
         known_as=known_as,
     )

@@ -60,15 +60,15 @@ _BY_FACT: dict[type[Event], tuple[str, dict[str, str]]] = {
 
 Unlisted values, such as an idle logout, are not shown.
 """
-_ONE = {event.type_name(): tag for event, tag in _TAGS.items()}
-_SEVERAL = {event.type_name(): rule for event, rule in _BY_FACT.items()}
-AUDITED = frozenset({*_ONE, *_SEVERAL})
+_TAG_BY_TYPE = {event.type_name(): tag for event, tag in _TAGS.items()}
+_RULE_BY_TYPE = {event.type_name(): rule for event, rule in _BY_FACT.items()}
+AUDITED = frozenset({*_TAG_BY_TYPE, *_RULE_BY_TYPE})
 """The audit log tags that can yield a security event."""
 
 
 def security_event(entry: Audit) -> SecurityEvent | None:
     """Convert an audit log entry to a security event, or return None if it is not shown."""
-    tag = _ONE.get(entry.tag) or _told_by_fact(entry)
+    tag = _TAG_BY_TYPE.get(entry.tag) or _tag_from_fact(entry)
     if tag is None:
         return None
     shown: dict[str, Any] = {
@@ -79,6 +79,6 @@ def security_event(entry: Audit) -> SecurityEvent | None:
     return SecurityEvent.model_validate({"event_id": entry.id, "at": entry.at, "tag": tag, **shown})
 
 
-def _told_by_fact(entry: Audit) -> str | None:
-    fact, tags = _SEVERAL.get(entry.tag, ("", {}))
+def _tag_from_fact(entry: Audit) -> str | None:
+    fact, tags = _RULE_BY_TYPE.get(entry.tag, ("", {}))
     return tags.get(str(entry.facts.get(fact, "")))

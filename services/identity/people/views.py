@@ -18,53 +18,55 @@ from services.identity.contract.types.utilities import TwoFactorPolicy, UtilityV
 from services.identity.domain.pictures import name_of
 from services.identity.model.firms import FirmAtUtility, Qualification, Utility
 from services.identity.model.people import Person
-from services.identity.store.staff import Post
-from services.identity.store.users import Place
+from services.identity.store.staff import StaffMember
+from services.identity.store.users import FirmUser
 
 Q = TypeVar("Q", bound=QualificationEvent)
 
 
-def user_row(place: Place) -> UserRow:
+def user_row(user: FirmUser) -> UserRow:
     """Build a firm user's row for the administration list."""
-    person = place.person
+    person = user.person
     return UserRow(
         person_id=person.person_id,
         name=person.name,
         email=person.email,
         mobile_hint=mask_phone(person.mobile) if person.mobile else "",
-        roles=place.membership.roles,
-        firm_id=place.firm.firm_id,
-        firm_name=place.firm.name,
-        state=_state(place.person, place.membership.locked_at),
+        roles=user.membership.roles,
+        firm_id=user.firm.firm_id,
+        firm_name=user.firm.name,
+        state=_state(user.person, user.membership.locked_at),
         seen_at=person.seen_at,
-        warnings=warnings_of(person.email, mobile_shared=place.mobile_shared),
-        version=version_of({"roles": sorted(place.membership.roles)}),
+        warnings=warnings_of(person.email, mobile_shared=user.mobile_shared),
+        version=version_of({"roles": sorted(user.membership.roles)}),
     )
 
 
-def staff_row(post: Post) -> StaffRow:
+def staff_row(member: StaffMember) -> StaffRow:
     """Build a staff member's row for the administration list."""
-    person = post.person
+    person = member.person
     return StaffRow(
         person_id=person.person_id,
         name=person.name,
         email=person.email,
         mobile_hint=mask_phone(person.mobile) if person.mobile else "",
-        roles=post.staff.roles,
-        state=_state(person, post.staff.locked_at),
+        roles=member.staff.roles,
+        state=_state(person, member.staff.locked_at),
         seen_at=person.seen_at,
-        warnings=warnings_of(person.email, mobile_shared=post.mobile_shared),
-        version=version_of({"roles": sorted(post.staff.roles)}),
+        warnings=warnings_of(person.email, mobile_shared=member.mobile_shared),
+        version=version_of({"roles": sorted(member.staff.roles)}),
     )
 
 
-def next_cursor(found: Sequence[Place | Post], shown: Sequence[Place | Post]) -> str | None:
+def next_cursor(
+    found: Sequence[FirmUser | StaffMember], shown: Sequence[FirmUser | StaffMember]
+) -> str | None:
     """Return the cursor for the next page, or None if this is the last page."""
     if len(found) == len(shown):
         return None
     last = shown[-1]
     key = [last.person.name, last.person.person_id]
-    return cursors.write(*key, *([last.firm.firm_id] if isinstance(last, Place) else []))
+    return cursors.write(*key, *([last.firm.firm_id] if isinstance(last, FirmUser) else []))
 
 
 def warnings_of(email: str, *, mobile_shared: bool = False) -> list[AccountWarning]:

@@ -16,7 +16,7 @@ from services.identity.contract.types.practice import PracticeCount, PracticeDoo
 from services.identity.domain.roles import ensure_administrator
 from services.identity.login.pending_login import LoginContext, PendingLogin
 from services.identity.practice import sandbox, store
-from services.identity.practice.rules import OWN_FIRM, TICKET
+from services.identity.practice.rules import OWN_FIRM, TICKET_LIFETIME
 from services.identity.store import people, utilities
 
 
@@ -43,7 +43,7 @@ def open_practice(request: OpenPractice, work: Work) -> PracticeDoor:
     portal = request.portal or here
     player = people.get(session, mine.colleague_id if request.as_colleague else mine.player_id)
     ticket, login = PendingLogin.start(work, player, LoginContext(portal, mine.utility), "practice")
-    login.attempt.expires_at = work.now + TICKET
+    login.attempt.expires_at = work.now + TICKET_LIFETIME
     training = utilities.get_training(session).utility
     return PracticeDoor(ticket=ticket, portal=portal, utility=training, cast=cast)
 
@@ -68,7 +68,7 @@ def end_practices(request: EndPractices, work: Work) -> PracticeCount:
     """
     del request
     ensure_administrator(work.actor)
-    ended = store.lock_going_on(work.session, came_from=work.actor.utility)
+    ended = store.lock_active(work.session, came_from=work.actor.utility)
     for each in ended:
         sandbox.end(work, each)
     work.record(

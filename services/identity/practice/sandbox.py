@@ -19,8 +19,8 @@ from services.chassis.tables import folded
 from services.identity.contract.errors import TooManyPractices
 from services.identity.contract.types.enums import Language, StaffRole
 from services.identity.contract.types.practice import PracticeCast
-from services.identity.firms.firm_record import FIRST_ROLES, FirmRecord
-from services.identity.firms.imported_firms import take_in
+from services.identity.firms.firm_record import REGISTRANT_ROLES, FirmRecord
+from services.identity.firms.imported_firms import upsert_imported_firm
 from services.identity.model.firms import Utility
 from services.identity.model.people import Person
 from services.identity.people.account import Account
@@ -39,9 +39,9 @@ def begin(
     code = practice_code(utilities.get_training(work.session).utility, new_id())
     there = replace(work, actor=Actor.system("identity", code))
     _make_utility(there, code)
-    own, neighbours = _take_in(there, firm_name), _take_in(there, rules.NEIGHBOURS_FIRM)
-    player = _make_person(there, owner.name, own, rules.PLAYER_POST, owner.language)
-    colleague = _make_person(there, rules.COLLEAGUE, None, rules.COLLEAGUE_POST)
+    own, neighbours = _make_firm(there, firm_name), _make_firm(there, rules.NEIGHBOURS_FIRM)
+    player = _make_person(there, owner.name, own, rules.PLAYER_ROLES, owner.language)
+    colleague = _make_person(there, rules.COLLEAGUE, None, rules.COLLEAGUE_ROLES)
     neighbour = _make_person(there, rules.NEIGHBOUR, neighbours, ())
     begun = Practice(
         utility=code,
@@ -57,17 +57,17 @@ def begin(
         utility=code,
         player_id=player.person_id,
         firm=_token(code, player, **_of_firm(own)),
-        staff=_token(code, player, **_of_staff(rules.PLAYER_POST)),
-        colleague=_token(code, colleague, **_of_staff((*rules.COLLEAGUE_POST, "administrator"))),
+        staff=_token(code, player, **_of_staff(rules.PLAYER_ROLES)),
+        colleague=_token(code, colleague, **_of_staff((*rules.COLLEAGUE_ROLES, "administrator"))),
         neighbour=_token(code, neighbour, **_of_firm(neighbours)),
     )
     return begun, cast
 
 
 def _ensure_not_too_many(work: Work, owner: Person) -> None:
-    begun = store.list_begun(work.session, owner.person_id, since=work.now - rules.WITHIN)
-    if len(begun) >= rules.MOST_BEGUN:
-        wait = begun[-rules.MOST_BEGUN] + rules.WITHIN - work.now
+    begun = store.list_begun(work.session, owner.person_id, since=work.now - rules.RATE_WINDOW)
+    if len(begun) >= rules.MAX_STARTS:
+        wait = begun[-rules.MAX_STARTS] + rules.RATE_WINDOW - work.now
         raise TooManyPractices(retry_after=int(wait.total_seconds()) + 1)
 
 
@@ -76,7 +76,7 @@ def end(work: Work, practice: Practice) -> None:
     practice.ended_at = work.now
     there = replace(work, actor=Actor.system("identity", practice.utility))
     for person in store.people_in(work.session, practice):
-        Account(there, person).shut_out("locked")
+        Account(there, person).end_all_logins("locked")
 
 
 def _make_utility(work: Work, code: str) -> None:
@@ -84,15 +84,15 @@ def _make_utility(work: Work, code: str) -> None:
     practice.
     """
     training = configured_view(utilities.get_training(work.session))
-    said = configured_columns(training)
-    said |= {"utility": code, "name": f"{rules.MARK} {training.name}"}
-    utility = Utility(**said)
+    columns = configured_columns(training)
+    columns |= {"utility": code, "name": f"{rules.NAME_PREFIX} {training.name}"}
+    utility = Utility(**columns)
     work.session.add(utility)
     work.session.flush()
     work.emit(utility_configured(utility))
 
 
-def _take_in(work: Work, name: str) -> FirmRecord:
+def _make_firm(work: Work, name: str) -> FirmRecord:
     """Create an approved fictional firm with a test organisation number."""
     profile: dict[str, Any] = {
         "name": name,
@@ -101,7 +101,9 @@ def _take_in(work: Work, name: str) -> FirmRecord:
         "email_post": f"post@{_address(name)}.invalid",
         "professions": list(rules.PROFESSIONS),
     }
-    record, _ = take_in(work, work.actor.utility, _free_orgnr(work), profile, approve=True)
+    record, _ = upsert_imported_firm(
+        work, work.actor.utility, _free_orgnr(work), profile, approve=True
+    )
     return record
 
 
@@ -123,7 +125,7 @@ def _make_person(
     work: Work,
     name: str,
     firm: FirmRecord | None,
-    post: Sequence[StaffRole],
+    staff_roles: Sequence[StaffRole],
     language: Language = "nb",
 ) -> Person:
     """Create a fictional person with no password and an unreachable email address and mobile
@@ -139,9 +141,9 @@ def _make_person(
         mobile=_made_up_mobile(),
     )
     if firm:
-        people.join_firm(session, person.person_id, firm.firm.firm_id, utility, FIRST_ROLES)
-    if post:
-        people.take_post(session, person.person_id, utility, post)
+        people.join_firm(session, person.person_id, firm.firm.firm_id, utility, REGISTRANT_ROLES)
+    if staff_roles:
+        people.join_staff(session, person.person_id, utility, staff_roles)
     Account(work, person).publish(utility)
     return person
 
@@ -152,7 +154,7 @@ def _address(name: str) -> str:
 
 
 def _made_up_mobile() -> str:
-    return f"{rules.NOBODYS_SERIES}{secrets.randbelow(10**6):06d}"
+    return f"{rules.UNASSIGNED_MOBILE_PREFIX}{secrets.randbelow(10**6):06d}"
 
 
 def _of_firm(record: FirmRecord) -> dict[str, Any]:
@@ -162,7 +164,7 @@ def _of_firm(record: FirmRecord) -> dict[str, Any]:
         "firm_name": record.known.name,
         "firm_orgnr": record.firm.orgnr,
         "firm_approved": True,
-        "roles": frozenset(FIRST_ROLES),
+        "roles": frozenset(REGISTRANT_ROLES),
         "professions": frozenset(record.known.professions),
     }
 
@@ -171,6 +173,6 @@ def _of_staff(roles: Sequence[str]) -> dict[str, Any]:
     return {"audience": "operator", "roles": frozenset(roles)}
 
 
-def _token(utility: str, person: Person, **standing: Any) -> str:
-    actor = Actor(user_id=person.person_id, name=person.name, utility=utility, **standing)
+def _token(utility: str, person: Person, **actor_fields: Any) -> str:
+    actor = Actor(user_id=person.person_id, name=person.name, utility=utility, **actor_fields)
     return signer().sign(actor)

@@ -14,7 +14,7 @@ from services.identity.model.firms import FirmAtUtility
 from services.identity.model.people import Membership, Person, Staff
 from services.identity.practice.model import Practice
 
-MOST_AT_ONCE = 10
+BATCH_SIZE = 10
 
 
 def lock_of(session: Session, owner_id: str) -> Practice | None:
@@ -47,7 +47,7 @@ def count(session: Session, came_from: str) -> int:
     return session.scalar(select(func.count()).select_from(Practice).where(*going_on)) or 0
 
 
-def lock_going_on(
+def lock_active(
     session: Session, *, came_from: str = "", begun_before: datetime | None = None
 ) -> Sequence[Practice]:
     """Lock and return active sandboxes: all from one utility, or a batch started before
@@ -57,7 +57,7 @@ def lock_going_on(
     if came_from:
         query = query.where(Practice.came_from == came_from)
     if begun_before:
-        query = query.where(Practice.began_at < begun_before).limit(MOST_AT_ONCE)
+        query = query.where(Practice.began_at < begun_before).limit(BATCH_SIZE)
     return session.scalars(query).all()
 
 
@@ -74,11 +74,11 @@ def lock_ended(session: Session, before: datetime) -> Practice | None:
 
 def people_in(session: Session, practice: Practice) -> list[Person]:
     """Return the fictional people of a sandbox."""
-    places = (
+    queries = (
         select(table.person_id).where(table.utility == practice.utility)
         for table in (Membership, Staff)
     )
-    return list(session.scalars(select(Person).where(or_(*map(Person.person_id.in_, places)))))
+    return list(session.scalars(select(Person).where(or_(*map(Person.person_id.in_, queries)))))
 
 
 def erase(session: Session, utility: str, people: Sequence[str]) -> None:

@@ -6,12 +6,12 @@ from services.chassis.db.work import Work
 from services.identity.contract.events.practice import PracticeErased
 from services.identity.people.account import Account
 from services.identity.practice import sandbox, store
-from services.identity.practice.rules import ERASED_AFTER, last_night
+from services.identity.practice.rules import ERASED_AFTER, last_cutoff
 
 
 def end_yesterdays_practices(work: Work) -> int:
     """End sandboxes started before last night's cutoff; return the count."""
-    left = store.lock_going_on(work.session, begun_before=last_night(work.now))
+    left = store.lock_active(work.session, begun_before=last_cutoff(work.now))
     for each in left:
         sandbox.end(work, each)
     return len(left)

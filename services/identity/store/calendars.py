@@ -75,7 +75,7 @@ def get_by_secret(session: Session, secret: str, portal: Portal) -> tuple[Calend
     return row[0], row[1]
 
 
-def end_at(session: Session, person_id: str, utility: str, firm_id: str) -> None:
+def delete_for_membership(session: Session, person_id: str, utility: str, firm_id: str) -> None:
     """Delete a person's calendar feeds for a firm, or their staff feeds if `firm_id` is empty."""
     session.execute(
         delete(CalendarAddress).where(

@@ -30,9 +30,9 @@ Row = tuple[Firm, FirmAtUtility]
 DAILY = timedelta(days=1)
 MONTHLY = timedelta(days=25)
 YEARLY = timedelta(days=365)
-REMINDED_EVERY = timedelta(days=30)
-REMINDER_GOOD = timedelta(days=60)
-MOST_REMINDED = 50
+REMINDER_INTERVAL = timedelta(days=30)
+REMINDER_LIFETIME = timedelta(days=60)
+REMINDER_BATCH_SIZE = 50
 MOVED_TABLES = (ApiKey, Invitation, Qualification)
 """Tables whose rows move to the surviving firm in a merge. Each has `firm_id` and `utility`."""
 ENDED_TABLES = (AddressChange, AddressBounce)
@@ -112,7 +112,7 @@ def at_every_utility(session: Session, firm_id: str, *, lock: bool = False) -> l
 
 
 @dataclass(frozen=True)
-class Wanted:
+class Filters:
     """Filters for the registrar's list of firms."""
 
     status: str | None = None
@@ -123,7 +123,7 @@ class Wanted:
 def page(
     session: Session,
     utility: str,
-    wanted: Wanted,
+    wanted: Filters,
     *,
     after: tuple[datetime, str] | None,
     limit: int,
@@ -195,21 +195,22 @@ def lock_unconfirmed(session: Session, at: datetime) -> list[Row]:
         .where(
             FirmAtUtility.status == "approved",
             FirmAtUtility.confirmed_at < at - YEARLY,
-            FirmAtUtility.reminded_at.is_(None) | (FirmAtUtility.reminded_at < at - REMINDED_EVERY),
+            FirmAtUtility.reminded_at.is_(None)
+            | (FirmAtUtility.reminded_at < at - REMINDER_INTERVAL),
         )
         .order_by(FirmAtUtility.confirmed_at, FirmAtUtility.firm_id)
-        .limit(MOST_REMINDED)
+        .limit(REMINDER_BATCH_SIZE)
         .with_for_update(of=FirmAtUtility, skip_locked=True)
     ).all()
     return [(firm, known) for firm, known in rows]
 
 
-def hand_over(session: Session, gone: FirmAtUtility, into: FirmAtUtility) -> list[str]:
+def merge(session: Session, source: FirmAtUtility, into: FirmAtUtility) -> list[str]:
     """Move users, sessions and related rows from one firm to another; return the moved users'
     sorted ids.
     """
-    moved = _move_people(session, gone, into)
-    here = {"firm_id": gone.firm_id, "utility": gone.utility}
+    moved = _move_people(session, source, into)
+    here = {"firm_id": source.firm_id, "utility": source.utility}
     for table in MOVED_TABLES:
         rows = update(table).filter_by(**here).values(firm_id=into.firm_id)
         session.execute(rows.execution_options(synchronize_session=False))
@@ -217,31 +218,31 @@ def hand_over(session: Session, gone: FirmAtUtility, into: FirmAtUtility) -> lis
         session.execute(delete(ended).filter_by(**here))
     acting = update(LoginSession).filter_by(**here, ended_at=None).values(firm_id=into.firm_id)
     session.execute(acting.execution_options(synchronize_session=False))
-    into.professions = sorted({*into.professions, *gone.professions})
+    into.professions = sorted({*into.professions, *source.professions})
     if into.wanted_professions:
-        into.wanted_professions = sorted({*into.wanted_professions, *gone.professions})
+        into.wanted_professions = sorted({*into.wanted_professions, *source.professions})
     return moved
 
 
-def _move_people(session: Session, gone: FirmAtUtility, into: FirmAtUtility) -> list[str]:
+def _move_people(session: Session, source: FirmAtUtility, into: FirmAtUtility) -> list[str]:
     """Move memberships to the surviving firm.
 
     A member of both gets both sets of roles and any lock.
     """
-    places = session.scalars(
+    memberships = session.scalars(
         select(Membership)
-        .filter_by(firm_id=gone.firm_id, utility=gone.utility)
+        .filter_by(firm_id=source.firm_id, utility=source.utility)
         .order_by(Membership.person_id)
         .with_for_update()
     ).all()
-    for place in places:
-        key = (place.person_id, into.firm_id, into.utility)
+    for membership in memberships:
+        key = (membership.person_id, into.firm_id, into.utility)
         there = session.get(Membership, key)
         if there is None:
             there = Membership(person_id=key[0], firm_id=key[1], utility=key[2], roles=[])
             session.add(there)
-        there.roles = sorted({*there.roles, *place.roles})
-        there.locked_at = there.locked_at or place.locked_at
-        session.delete(place)
+        there.roles = sorted({*there.roles, *membership.roles})
+        there.locked_at = there.locked_at or membership.locked_at
+        session.delete(membership)
     session.flush()
-    return [place.person_id for place in places]
+    return [membership.person_id for membership in memberships]

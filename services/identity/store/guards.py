@@ -18,7 +18,7 @@ from services.identity.contract.errors import CodeExpired, TooManyTries
 from services.identity.domain import waits
 from services.identity.model.limits import Guard
 
-FORGOTTEN_AFTER = timedelta(days=90)
+RETENTION = timedelta(days=90)
 PasswordGiven = Literal["password", "known-password", "own-password"]
 """Where a password was entered: in a new browser, in a known browser, or in a logged-in session.
 
@@ -34,7 +34,7 @@ def claim(session: Session, subject: str, at: datetime, *, disables: bool = True
     serialises attempts on one account. If `disables` is false, repeated failures lengthen the delay
     but never disable the factor.
     """
-    most = waits.MOST_IN_ROW if disables else waits.MOST_IN_ROW - 1
+    most = waits.MAX_CONSECUTIVE if disables else waits.MAX_CONSECUTIVE - 1
     session.execute(
         insert(Guard)
         .values(
@@ -71,9 +71,9 @@ def _is_stale(at: datetime) -> ColumnElement[bool]:
 
 def _may_try(at: datetime) -> ColumnElement[bool]:
     return and_(
-        Guard.in_row < waits.MOST_IN_ROW,
+        Guard.in_row < waits.MAX_CONSECUTIVE,
         Guard.not_before <= at,
-        _is_stale(at) | (Guard.in_window < waits.MOST_IN_WINDOW),
+        _is_stale(at) | (Guard.in_window < waits.MAX_IN_WINDOW),
     )
 
 
@@ -100,7 +100,7 @@ def password_subject(email: str, given: PasswordGiven = "password") -> str:
     return f"{given}:{keyed_hash('login-address', email.lower())}"
 
 
-def codes_of(person_id: str) -> str:
+def code_subject(person_id: str) -> str:
     """Return the throttling key for an account's SMS, TOTP and recovery codes.
 
     The methods share one counter, so switching method gives an attacker no extra attempts.
@@ -129,19 +129,19 @@ def seconds_left(session: Session, subject: str, at: datetime) -> int:
     disabled.
     """
     guard = session.scalars(select(Guard).where(Guard.subject == subject)).one()
-    if guard.in_row >= waits.MOST_IN_ROW:
+    if guard.in_row >= waits.MAX_CONSECUTIVE:
         return 24 * 3600
     free_at = guard.not_before
-    if guard.in_window >= waits.MOST_IN_WINDOW:
+    if guard.in_window >= waits.MAX_IN_WINDOW:
         free_at = max(free_at, guard.window_from + waits.WINDOW)
     return max(1, int((free_at - at).total_seconds()) + 1)
 
 
-def forget_quiet(session: Session, at: datetime) -> int:
+def purge_idle(session: Session, at: datetime) -> int:
     """Delete failure counters unused for 90 days, except those that disable a factor."""
     gone = (
         delete(Guard)
-        .where(Guard.touched_at < at - FORGOTTEN_AFTER, Guard.in_row < waits.MOST_IN_ROW)
+        .where(Guard.touched_at < at - RETENTION, Guard.in_row < waits.MAX_CONSECUTIVE)
         .returning(Guard.subject)
     )
     return len(session.execute(gone).all())
@@ -151,7 +151,7 @@ def _set(session: Session, subject: str, **values: object) -> None:
     session.execute(update(Guard).where(Guard.subject == subject).values(**values))
 
 
-def take_turn(session: Session, key: str) -> None:
+def try_lock(session: Session, key: str) -> None:
     """Take an advisory lock on `key` until the transaction ends. Raises TooManyTries if it is
     already held.
 

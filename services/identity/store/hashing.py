@@ -9,7 +9,7 @@ from services.chassis import ids
 from services.chassis.offload import outside
 
 _HASHER = PasswordHasher(memory_cost=47104, time_cost=1, parallelism=1)
-_NOBODY = _HASHER.hash(ids.secret())
+_DUMMY_HASH = _HASHER.hash(ids.secret())
 """Dummy hash that is verified when there is no account, so that timing is the same."""
 
 
@@ -18,17 +18,17 @@ def hash_password(password: str) -> str:
     return outside(_HASHER.hash, password)
 
 
-def matches(kept: str | None, password: str) -> bool:
+def matches(stored: str | None, password: str) -> bool:
     """Return whether the password matches the hash, taking the same time if there is none.
 
     Raises Busy.
     """
-    right = outside(_verify, kept or _NOBODY, password)
-    return right and kept is not None
+    right = outside(_verify, stored or _DUMMY_HASH, password)
+    return right and stored is not None
 
 
-def _verify(kept: str, password: str) -> bool:
+def _verify(stored: str, password: str) -> bool:
     try:
-        return _HASHER.verify(kept, password)
+        return _HASHER.verify(stored, password)
     except (VerificationError, InvalidHashError):
         return False

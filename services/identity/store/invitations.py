@@ -12,7 +12,7 @@ from services.identity.contract.errors import InvitationNotFound, LinkExpired
 from services.identity.model.people import Invitation
 from services.identity.store import guards
 
-KEPT = timedelta(days=90)
+RETENTION = timedelta(days=90)
 """Retention of expired invitations, as a record of who invited whom."""
 
 
@@ -24,8 +24,8 @@ def token_hash(token: str) -> str:
 def get_open(session: Session, token: str, at: datetime, *, lock: bool = True) -> Invitation:
     """Return the open invitation for a token. Raises LinkExpired and, if locking, TooManyTries."""
     if lock:
-        guards.take_turn(session, f"invitation:{token_hash(token)}")
-    query = select(Invitation).where(Invitation.token_hash == token_hash(token), *_living(at))
+        guards.try_lock(session, f"invitation:{token_hash(token)}")
+    query = select(Invitation).where(Invitation.token_hash == token_hash(token), *_is_open(at))
     if lock:
         query = query.with_for_update().execution_options(populate_existing=True)
     found = session.scalars(query).one_or_none()
@@ -60,8 +60,8 @@ def page(
     """Return a page of a firm's or the staff's invitations, newest first, older than the id
     `before`.
     """
-    place = Invitation.firm_id == firm_id if firm_id else Invitation.firm_id.is_(None)
-    query = select(Invitation).where(Invitation.utility == utility, place)
+    scope = Invitation.firm_id == firm_id if firm_id else Invitation.firm_id.is_(None)
+    query = select(Invitation).where(Invitation.utility == utility, scope)
     if before:
         query = query.where(Invitation.invitation_id < before)
     return list(session.scalars(query.order_by(Invitation.invitation_id.desc()).limit(limit)))
@@ -71,9 +71,9 @@ def withdraw_to(
     session: Session, email: str, firm_id: str | None, utility: str, at: datetime
 ) -> list[str]:
     """Withdraw open invitations of an address to a firm or to the staff; return their ids."""
-    place = Invitation.firm_id == firm_id if firm_id else Invitation.firm_id.is_(None)
+    scope = Invitation.firm_id == firm_id if firm_id else Invitation.firm_id.is_(None)
     to = func.lower(Invitation.email) == email.lower()
-    return _withdraw(session, at, Invitation.utility == utility, place, to)
+    return _withdraw(session, at, Invitation.utility == utility, scope, to)
 
 
 def withdraw_by(
@@ -82,35 +82,35 @@ def withdraw_by(
     """Withdraw a person's open invitations to a firm or to the staff, as their sender; return the
     ids.
     """
-    place = Invitation.firm_id == firm_id if firm_id else Invitation.firm_id.is_(None)
+    scope = Invitation.firm_id == firm_id if firm_id else Invitation.firm_id.is_(None)
     return _withdraw(
-        session, at, Invitation.utility == utility, place, Invitation.invited_by == person_id
+        session, at, Invitation.utility == utility, scope, Invitation.invited_by == person_id
     )
 
 
-def waits_for(session: Session, email: str, at: datetime, *, staff: bool) -> bool:
+def has_open(session: Session, email: str, at: datetime, *, staff: bool) -> bool:
     """Return whether the address has an open staff invitation or, if `staff` is false, firm
     invitation.
     """
-    place = Invitation.firm_id.is_(None) if staff else Invitation.firm_id.is_not(None)
+    scope = Invitation.firm_id.is_(None) if staff else Invitation.firm_id.is_not(None)
     to = func.lower(Invitation.email) == email.lower()
-    return bool(session.scalar(select(exists().where(to, place, *_living(at)))))
+    return bool(session.scalar(select(exists().where(to, scope, *_is_open(at)))))
 
 
 def mark_undelivered(session: Session, email: str, utility: str, at: datetime) -> None:
     """Mark open invitations that were sent to the address by `at` as bounced."""
     to = func.lower(Invitation.email) == email.lower()
     sent = Invitation.utility == utility, Invitation.sent_at <= at
-    session.execute(update(Invitation).where(to, *sent, *_living(at)).values(undelivered_at=at))
+    session.execute(update(Invitation).where(to, *sent, *_is_open(at)).values(undelivered_at=at))
 
 
-def forget_over(session: Session, at: datetime) -> int:
+def purge_expired(session: Session, at: datetime) -> int:
     """Delete invitations that expired over 90 days ago."""
-    gone = delete(Invitation).where(Invitation.expires_at < at - KEPT)
+    gone = delete(Invitation).where(Invitation.expires_at < at - RETENTION)
     return len(session.execute(gone.returning(Invitation.invitation_id)).all())
 
 
-def forget_half_joined(session: Session, at: datetime) -> int:
+def clear_unverified_details(session: Session, at: datetime) -> int:
     """Clear the unverified name, mobile and password from expired invitations."""
     half = (
         update(Invitation)
@@ -120,7 +120,7 @@ def forget_half_joined(session: Session, at: datetime) -> int:
     return len(session.execute(half.returning(Invitation.invitation_id)).all())
 
 
-def _living(at: datetime) -> tuple[ColumnElement[bool], ...]:
+def _is_open(at: datetime) -> tuple[ColumnElement[bool], ...]:
     return (
         Invitation.accepted_at.is_(None),
         Invitation.withdrawn_at.is_(None),
@@ -132,7 +132,7 @@ def _withdraw(session: Session, at: datetime, *which: ColumnElement[bool]) -> li
     return list(
         session.scalars(
             update(Invitation)
-            .where(*which, *_living(at))
+            .where(*which, *_is_open(at))
             .values(withdrawn_at=at)
             .returning(Invitation.invitation_id)
         )

@@ -99,7 +99,7 @@ def is_blocked_in_firm(session: Session, person_id: str) -> bool:
     return bool(session.scalar(select(blocked)))
 
 
-def posts_of(session: Session, person_id: str) -> Sequence[Staff]:
+def positions_of(session: Session, person_id: str) -> Sequence[Staff]:
     """Return the person's unlocked staff positions, ordered by utility."""
     return session.scalars(
         select(Staff)
@@ -108,9 +108,11 @@ def posts_of(session: Session, person_id: str) -> Sequence[Staff]:
     ).all()
 
 
-def roles_at(posts: Sequence[Staff], utility: str) -> list[str]:
+def roles_at(positions: Sequence[Staff], utility: str) -> list[str]:
     """Return the roles that these staff positions give at the utility."""
-    return [role for post in posts if post.utility == utility for role in post.roles]
+    return [
+        role for position in positions if position.utility == utility for role in position.roles
+    ]
 
 
 def join_firm(
@@ -126,7 +128,7 @@ def join_firm(
     )
 
 
-def take_post(session: Session, person_id: str, utility: str, roles: Sequence[str]) -> None:
+def join_staff(session: Session, person_id: str, utility: str, roles: Sequence[str]) -> None:
     """Create a staff position with these roles, or replace the roles of an existing one."""
     session.execute(
         insert(Staff)
@@ -135,7 +137,7 @@ def take_post(session: Session, person_id: str, utility: str, roles: Sequence[st
     )
 
 
-def leave_post(session: Session, person_id: str, utility: str) -> None:
+def leave_staff(session: Session, person_id: str, utility: str) -> None:
     """Delete the person's staff position at the utility."""
     session.execute(delete(Staff).where(Staff.person_id == person_id, Staff.utility == utility))
 
@@ -151,7 +153,7 @@ def members(session: Session, firm_id: str, utility: str) -> list[tuple[Person, 
     return [(person, list(roles)) for person, roles in rows]
 
 
-def dismiss_all(session: Session, firm_id: str, utility: str) -> list[str]:
+def remove_all_members(session: Session, firm_id: str, utility: str) -> list[str]:
     """Delete all of a firm's memberships at a utility; return the ids of the people removed."""
     return list(
         session.scalars(

@@ -13,7 +13,7 @@ from services.identity.domain.qualifications import REMINDERS
 from services.identity.model.firms import FirmAtUtility, Qualification
 
 Row = tuple[Qualification, FirmAtUtility]
-MOST = 100
+MAX_ROWS = 100
 
 
 def for_firm(session: Session, firm_id: str, utility: str) -> list[Row]:
@@ -25,7 +25,7 @@ def for_firm(session: Session, firm_id: str, utility: str) -> list[Row]:
 def waiting(session: Session, utility: str) -> list[Row]:
     """Return up to 100 qualifications awaiting review, oldest first."""
     query = _with_firm().where(Qualification.utility == utility, Qualification.state == "waiting")
-    return _rows(session, query.order_by(Qualification.qualification_id).limit(MOST))
+    return _rows(session, query.order_by(Qualification.qualification_id).limit(MAX_ROWS))
 
 
 def lock(session: Session, qualification_id: str, utility: str, firm_id: str = "") -> Row:
@@ -54,7 +54,7 @@ def valid_codes(session: Session, firm_id: str, utility: str, today: date) -> fr
     return frozenset(codes)
 
 
-def lock_ending(session: Session, today: date) -> list[Row]:
+def lock_expiring(session: Session, today: date) -> list[Row]:
     """Lock and return verified qualifications that expire soon and have not had their final
     reminder.
     """
@@ -64,7 +64,7 @@ def lock_ending(session: Session, today: date) -> list[Row]:
         or_(Qualification.reminded.is_(None), Qualification.reminded > min(REMINDERS)),
         FirmAtUtility.status.in_(("waiting", "approved")),
     )
-    ordered = query.order_by(Qualification.expires_on).limit(MOST)
+    ordered = query.order_by(Qualification.expires_on).limit(MAX_ROWS)
     return _rows(session, ordered.with_for_update(of=Qualification, skip_locked=True))
 
 

@@ -18,7 +18,7 @@ def lock(session: Session, registration_id: str, at: datetime) -> Registration:
 
     Raises TooManyTries if a concurrent request is using the same registration.
     """
-    guards.take_turn(session, f"registration:{registration_id}")
+    guards.try_lock(session, f"registration:{registration_id}")
     found = session.scalars(
         select(Registration)
         .where(Registration.registration_id == registration_id, Registration.expires_at > at)
@@ -43,7 +43,7 @@ def link_hash(registration_id: str, token: str) -> str:
     return keyed_hash("registration-link", f"{registration_id}:{token}")
 
 
-def forget_over(session: Session, at: datetime) -> int:
+def purge_expired(session: Session, at: datetime) -> int:
     """Delete registrations older than a day, completed or not."""
     gone = delete(Registration).where(Registration.expires_at < at)
     return len(session.execute(gone.returning(Registration.registration_id)).all())

@@ -17,7 +17,7 @@ from services.identity.contract.errors import TooManySends
 from services.identity.model.limits import Send
 from services.identity.settings import identity_settings
 
-KEPT = timedelta(days=1)
+RETENTION = timedelta(days=1)
 log = logger(__name__)
 DAY = timedelta(days=1)
 Cause = Literal["stranger", "named", "owner"]
@@ -63,9 +63,9 @@ def claim(session: Session, counted: str, limits: list[Limit], at: datetime) -> 
     session.flush()
 
 
-def forget_old(session: Session, at: datetime) -> int:
+def purge_old(session: Session, at: datetime) -> int:
     """Delete records older than the longest rate limit window."""
-    gone = delete(Send).where(Send.at < at - KEPT).returning(Send.send_id)
+    gone = delete(Send).where(Send.at < at - RETENTION).returning(Send.send_id)
     return len(session.execute(gone).all())
 
 
@@ -103,10 +103,10 @@ def claim_before_password(work: Work, address: str) -> None:
     claim(work.session, subject("address", address), [hourly], work.now)
 
 
-def claim_invitation(work: Work, place: str) -> None:
+def claim_invitation(work: Work, sender: str) -> None:
     """Count an invitation against the daily limit of its firm or utility. Raises TooManySends."""
     daily = Limit(identity_settings().invitations_day, DAY)
-    claim(work.session, subject("invitations", place), [daily], work.now)
+    claim(work.session, subject("invitations", sender), [daily], work.now)
 
 
 def ensure_due(work: Work, free_at: datetime) -> None:

@@ -16,7 +16,7 @@ from services.identity.store.users import contains_text, shares_mobile
 
 
 @dataclass(frozen=True)
-class Post:
+class StaffMember:
     """A staff member: the person, their staff row, and whether another account has the same
     mobile.
     """
@@ -27,7 +27,7 @@ class Post:
 
 
 @dataclass(frozen=True)
-class Wanted:
+class Filters:
     """Filters for the staff list."""
 
     q: str = ""
@@ -37,10 +37,10 @@ class Wanted:
 
 
 def page(
-    session: Session, utility: str, wanted: Wanted, *, after: list[str] | None, limit: int
-) -> list[Post]:
+    session: Session, utility: str, wanted: Filters, *, after: list[str] | None, limit: int
+) -> list[StaffMember]:
     """Return a page of staff ordered by name and id, after the sort key `after`."""
-    query = _posts(utility).order_by(Person.name, Person.person_id)
+    query = _staff_query(utility).order_by(Person.name, Person.person_id)
     if wanted.q:
         query = query.where(contains_text(wanted.q, Person.name, Person.email))
     if wanted.person_id:
@@ -53,13 +53,13 @@ def page(
     if after:
         query = query.where(tuple_(Person.name, Person.person_id) > tuple_(*after))
     rows = session.execute(query.limit(limit)).all()
-    return [Post(person, staff, shared) for person, staff, shared in rows]
+    return [StaffMember(person, staff, shared) for person, staff, shared in rows]
 
 
-def lock_post(session: Session, person_id: str, utility: str) -> Post:
+def lock_member(session: Session, person_id: str, utility: str) -> StaffMember:
     """Lock and return a person's staff position. Raises UserNotFound."""
     row = session.execute(
-        _posts(utility)
+        _staff_query(utility)
         .where(Staff.person_id == person_id)
         .with_for_update(of=[Person, Staff])
         .execution_options(populate_existing=True)
@@ -67,7 +67,7 @@ def lock_post(session: Session, person_id: str, utility: str) -> Post:
     if row is None:
         raise UserNotFound
     person, staff, shared = row
-    return Post(person, staff, shared)
+    return StaffMember(person, staff, shared)
 
 
 def is_staff(session: Session, email: str, utility: str) -> bool:
@@ -94,7 +94,7 @@ def utilities_of(session: Session, person_id: str) -> list[str]:
     )
 
 
-def has_post(session: Session, person_id: str) -> bool:
+def is_staff_anywhere(session: Session, person_id: str) -> bool:
     """Return whether a person is staff at any utility, locked or not."""
     return bool(session.scalar(select(exists().where(Staff.person_id == person_id))))
 
@@ -114,7 +114,7 @@ def administrators(session: Session, utility: str) -> set[str]:
     return set(found)
 
 
-def _posts(utility: str) -> Select[Person, Staff, bool]:
+def _staff_query(utility: str) -> Select[Person, Staff, bool]:
     return (
         select(Person, Staff, shares_mobile())
         .join(Staff, Staff.person_id == Person.person_id)
@@ -159,7 +159,7 @@ def lock_phone_release(
     return found
 
 
-def forget_phone_releases(session: Session, at: datetime) -> int:
+def purge_phone_releases(session: Session, at: datetime) -> int:
     """Delete expired lost-phone requests. Their audit log entries remain."""
     gone = delete(PhoneRelease).where(PhoneRelease.expires_at < at)
     return len(session.execute(gone.returning(PhoneRelease.release_id)).all())

@@ -27,7 +27,7 @@ _ESCAPE = "\\"
 
 
 @dataclass(frozen=True)
-class Place:
+class FirmUser:
     """A firm's user at a utility: the person, their membership and the firm."""
 
     person: Person
@@ -38,7 +38,7 @@ class Place:
 
 
 @dataclass(frozen=True)
-class Wanted:
+class Filters:
     """Filters for the list of firm users."""
 
     q: str = ""
@@ -63,10 +63,10 @@ def contains_text(q: str, *columns: SQLColumnExpression[str]) -> ColumnElement[b
 
 
 def page(
-    session: Session, utility: str, wanted: Wanted, *, after: list[str] | None, limit: int
-) -> list[Place]:
+    session: Session, utility: str, wanted: Filters, *, after: list[str] | None, limit: int
+) -> list[FirmUser]:
     """Return a page of firm users ordered by name, id and firm, after the sort key `after`."""
-    query = _places(utility).order_by(Person.name, Person.person_id, Membership.firm_id)
+    query = _users_query(utility).order_by(Person.name, Person.person_id, Membership.firm_id)
     if wanted.q:
         columns = (Person.name, Person.email, FirmAtUtility.name)
         query = query.where(contains_text(wanted.q, *columns))
@@ -83,13 +83,13 @@ def page(
         key = tuple_(Person.name, Person.person_id, Membership.firm_id)
         query = query.where(key > tuple_(*after))
     rows = session.execute(query.limit(limit)).all()
-    return [Place(person, membership, firm, shared) for person, membership, firm, shared in rows]
+    return [FirmUser(person, membership, firm, shared) for person, membership, firm, shared in rows]
 
 
-def lock_place(session: Session, person_id: str, firm_id: str, utility: str) -> Place:
+def lock_member(session: Session, person_id: str, firm_id: str, utility: str) -> FirmUser:
     """Lock and return a person's membership of a firm. Raises UserNotFound."""
     row = session.execute(
-        _places(utility)
+        _users_query(utility)
         .where(Membership.person_id == person_id, Membership.firm_id == firm_id)
         .with_for_update(of=[Person, Membership])
         .execution_options(populate_existing=True)
@@ -97,7 +97,7 @@ def lock_place(session: Session, person_id: str, firm_id: str, utility: str) -> 
     if row is None:
         raise UserNotFound
     person, membership, firm, shared = row
-    return Place(person, membership, firm, shared)
+    return FirmUser(person, membership, firm, shared)
 
 
 def is_member(session: Session, email: str, firm_id: str, utility: str) -> bool:
@@ -132,7 +132,7 @@ def administrators(session: Session, firm_id: str, utility: str) -> set[str]:
     return set(found)
 
 
-def places_of(session: Session, person_id: str) -> list[tuple[str, str]]:
+def memberships_of(session: Session, person_id: str) -> list[tuple[str, str]]:
     """Return the (firm id, utility) of each of a person's memberships, locked or not, in a stable
     order.
     """
@@ -144,11 +144,11 @@ def places_of(session: Session, person_id: str) -> list[tuple[str, str]]:
     return [(firm_id, utility) for firm_id, utility in rows]
 
 
-def take_turn(session: Session, place: str) -> None:
+def lock_administration(session: Session, scope: str) -> None:
     """Wait for the advisory lock that serialises administrator changes in one firm or utility."""
     session.execute(
         text("SELECT pg_advisory_xact_lock(hashtextextended(:key, 0))"),
-        {"key": f"administrators:{place}"},
+        {"key": f"administrators:{scope}"},
     )
 
 
@@ -159,7 +159,7 @@ def mobile_in_use(session: Session, mobile: str, *, but: str = "") -> bool:
     )
 
 
-def _places(utility: str) -> Select[Person, Membership, FirmAtUtility, bool]:
+def _users_query(utility: str) -> Select[Person, Membership, FirmAtUtility, bool]:
     return (
         select(Person, Membership, FirmAtUtility, shares_mobile())
         .join(Membership, Membership.person_id == Person.person_id)

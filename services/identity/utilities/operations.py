@@ -34,7 +34,7 @@ from services.identity.people.views import (
     utility_configured,
     utility_view,
 )
-from services.identity.settings import usual_inactivity
+from services.identity.settings import default_inactivity
 from services.identity.store import utilities
 
 
@@ -68,13 +68,13 @@ def describe_utility(request: DescribeUtility, work: Work) -> UtilityView:
     """
     ensure_professions(request.professions or [])
     utility = _lock(request, work)
-    said = request.model_dump(mode="json", exclude_none=True, exclude={"seen"})
-    before = {name: getattr(utility, name) for name in said}
-    if before != said:
-        for name, value in said.items():
+    changes = request.model_dump(mode="json", exclude_none=True, exclude={"seen"})
+    before = {name: getattr(utility, name) for name in changes}
+    if before != changes:
+        for name, value in changes.items():
             setattr(utility, name, value)
         chain = f"utility:{utility.utility}"
-        work.record("utility_described", chain=chain, facts={"before": before, "now": said})
+        work.record("utility_described", chain=chain, facts={"before": before, "now": changes})
         work.emit(utility_configured(utility), utility=utility.utility)
     return utility_view(utility)
 
@@ -147,7 +147,7 @@ def set_inactivity_times(request: SetInactivityTimes, work: Work) -> InactivityV
 
 
 def _inactivity_view(utility: Utility) -> InactivityView:
-    times = utility.chosen_inactivity or usual_inactivity().model_dump()
+    times = utility.chosen_inactivity or default_inactivity().model_dump()
     return InactivityView.model_validate(times)
 
 

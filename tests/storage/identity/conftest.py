@@ -38,7 +38,7 @@ def desk(database: str, databases: Databases, monkeypatch: pytest.MonkeyPatch) -
     for name in DEMO_LIMITS:
         monkeypatch.delenv(name, raising=False)
     monkeypatch.setattr(hashing, "_HASHER", QUICK)
-    monkeypatch.setattr(hashing, "_NOBODY", QUICK.hash("nobody"))
+    monkeypatch.setattr(hashing, "_DUMMY_HASH", QUICK.hash("nobody"))
     identity_settings.cache_clear()
     signer.cache_clear()
     _pause.until = float("-inf")
@@ -87,7 +87,7 @@ def provider(desk: Desk, outside: Sandbox, monkeypatch: pytest.MonkeyPatch) -> I
     monkeypatch.setenv("OIDC_CLIENT_SECRETS", json.dumps({BERGEN: "a-made-up-secret"}))
     monkeypatch.setenv("OPERATOR_URL", OPERATOR)
     identity_settings.cache_clear()
-    oidc_client.forget()
+    oidc_client.clear_cache()
     outside.fault("all", "none")
     made = Provider(outside, desk)
     made.change(
@@ -99,4 +99,4 @@ def provider(desk: Desk, outside: Sandbox, monkeypatch: pytest.MonkeyPatch) -> I
         consented=True,
     )
     yield made
-    oidc_client.forget()
+    oidc_client.clear_cache()

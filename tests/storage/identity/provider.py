@@ -109,7 +109,7 @@ def configure(desk: Desk, **changes: object) -> None:
 
 def recheck(desk: Desk) -> None:
     """Run the periodic check now. The clock is not moved, because the provider's is not."""
-    desk.monkeypatch.setattr(sweeps, "CHECKED_EVERY", timedelta(0))
+    desk.monkeypatch.setattr(sweeps, "RECHECK_INTERVAL", timedelta(0))
     sweeps.recheck_provider_accounts()
 
 

@@ -7,7 +7,7 @@ import time
 import pytest
 
 from services.chassis import clock
-from services.identity.firms.store.enhetsregisteret import ask
+from services.identity.firms.store.enhetsregisteret import look_up
 from services.identity.firms.sweeps import look_up_waiting
 from services.identity.settings import identity_settings
 from tests.storage.identity.desk import ORGNR, OTHER_ORGNR, Desk
@@ -34,14 +34,14 @@ def test_an_odd_response_for_one_firm_blocks_no_other(
         desk.firm(orgnr, status="waiting")
     assert sum(look_up_waiting() for _ in range(4)) == 1
     assert (desk.count("registry_entry"), register.asked) == (1, 2)
-    assert ask(ORGNR).source == "unavailable"
-    assert ask(OTHER_ORGNR).found
+    assert look_up(ORGNR).source == "unavailable"
+    assert look_up(OTHER_ORGNR).found
 
 
 @pytest.mark.usefixtures("sandbox")
 def test_a_municipal_enterprise_is_not_a_branch_of_its_municipality() -> None:
     """A main unit in the public sector also has `overordnetEnhet`."""
-    enterprise, branch = ask("314036573"), ask("219136226")
+    enterprise, branch = look_up("314036573"), look_up("219136226")
     assert (enterprise.name, enterprise.main_orgnr) == ("ØVINGSVANN KF", "")
     assert (branch.main_orgnr, branch.main_name) == (ORGNR, "TRESTIEN RØR AS")
 
@@ -51,9 +51,9 @@ def test_retry_after_is_obeyed(sandbox: Sandbox, monkeypatch: pytest.MonkeyPatch
     monkeypatch.setattr(clock, "monotonic", lambda: now)
     monkeypatch.setattr("deploy.sandbox.registry.RETRY_AFTER", "60")
     sandbox.fault("registry", "429")
-    ask(ORGNR)
+    look_up(ORGNR)
     sandbox.fault("registry", "none")
     now += 30
-    assert ask(ORGNR).source == "unavailable"
+    assert look_up(ORGNR).source == "unavailable"
     now += 31
-    assert ask(ORGNR).found
+    assert look_up(ORGNR).found

@@ -20,7 +20,7 @@ def list_trail(request: ListTrail, work: Work) -> TrailPage:
     if request.service in (None, "identity"):
         found = trail.page(work.session, work.actor.utility, request, chain_names)
     if not request.cursor:
-        said = request.model_dump(mode="json", exclude={"cursor", "limit"}, exclude_none=True)
-        looked_for = {name: value for name, value in said.items() if value}
-        work.record("trail_read", chain=f"person:{work.actor.user_id}", facts=looked_for)
+        fields = request.model_dump(mode="json", exclude={"cursor", "limit"}, exclude_none=True)
+        filters = {name: value for name, value in fields.items() if value}
+        work.record("trail_read", chain=f"person:{work.actor.user_id}", facts=filters)
     return found

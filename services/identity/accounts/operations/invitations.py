@@ -8,11 +8,11 @@ from services.chassis.db.work import Work
 from services.chassis.messages import Nothing
 from services.chassis.norway import mask_phone
 from services.identity.accounts.invitation import (
-    OPEN_TO_PEOPLE,
+    JOINABLE_STATUSES,
+    create_invitation,
     invitation_row,
     join,
-    offer_place,
-    place_name,
+    organisation_name,
     send_link,
 )
 from services.identity.catalogue.common_passwords import is_common
@@ -47,14 +47,14 @@ from services.identity.contract.types.invitations import (
 )
 from services.identity.domain.roles import ensure_administrator, ensure_may_administer_users
 from services.identity.login.phone_code import PhoneCode
-from services.identity.login.rules.passwords import ensure_good
+from services.identity.login.rules.passwords import validate_password
 from services.identity.model.firms import FirmAtUtility
 from services.identity.model.people import Invitation
 from services.identity.people.caller import (
     ensure_not_on_hold,
     ensure_owner,
     ensure_stepped_up,
-    vouching_utility,
+    sso_only_utility,
 )
 from services.identity.people.views import warnings_of
 from services.identity.settings import identity_settings
@@ -113,7 +113,7 @@ def withdraw_invitation(request: WithdrawInvitation, work: Work) -> InvitationRo
 
     Raises RoleMissing, InvitationNotFound, InvitationNotOpen.
     """
-    invitation = _lock_own(work, request.invitation_id)
+    invitation = _lock_invitation(work, request.invitation_id)
     invitation.withdrawn_at = work.now
     work.emit(InvitationWithdrawn(invitation_id=invitation.invitation_id))
     return invitation_row(work, invitation)
@@ -124,7 +124,7 @@ def resend_invitation(request: ResendInvitation, work: Work) -> InvitationRow:
 
     Raises RoleMissing, InvitationNotFound, InvitationNotOpen, FirmNotOpen, TooManySends.
     """
-    invitation = _lock_own(work, request.invitation_id)
+    invitation = _lock_invitation(work, request.invitation_id)
     pause = timedelta(seconds=identity_settings().resend_seconds)
     sends.ensure_due(work, invitation.sent_at + pause)
     firm = _inviting_firm(work, invitation.firm_id) if invitation.firm_id else None
@@ -141,7 +141,7 @@ def open_invitation_link(request: OpenInvitationLink, work: Work) -> OpenInvitat
     invitation = invitations.get_open(work.session, request.token, work.now, lock=False)
     return OpenInvitation(
         email=invitation.email,
-        place=place_name(work, invitation),
+        place=organisation_name(work, invitation),
         utility=invitation.utility,
         portal="contractor" if invitation.firm_id else "operator",
         roles=invitation.roles,
@@ -162,7 +162,7 @@ def accept_invitation(request: AcceptInvitation, work: Work) -> Joined:
     person = people.get(work.session, work.actor.user_id)
     if person.email.lower() != invitation.email.lower():
         raise InvitationForAnother
-    if invitation.firm_id or invitation.utility != vouching_utility(work):
+    if invitation.firm_id or invitation.utility != sso_only_utility(work):
         ensure_owner(work)
     return join(work, invitation, person)
 
@@ -176,7 +176,7 @@ def begin_joining(request: BeginJoining, work: Work) -> JoiningStep:
     invitation = invitations.get_open(work.session, request.token, work.now)
     if people.find_by_email(work.session, invitation.email) is not None:
         raise AccountExists
-    ensure_good(request.password, personal=(request.name, invitation.email), common=is_common)
+    validate_password(request.password, personal=(request.name, invitation.email), common=is_common)
     sends.claim_before_password(work, request.caller.address)
     invitation.password = hashing.hash_password(request.password)
     invitation.name, invitation.mobile = request.name, request.mobile
@@ -242,7 +242,7 @@ def _inviting_firm(work: Work, firm_id: str) -> FirmAtUtility:
     _, known = firms.get(work.session, own, work.actor.utility)
     if by_firm and known.status != "approved":
         raise NotApprovedYet
-    if known.status not in OPEN_TO_PEOPLE:
+    if known.status not in JOINABLE_STATUSES:
         raise FirmNotOpen(status=known.status)
     return known
 
@@ -250,11 +250,11 @@ def _inviting_firm(work: Work, firm_id: str) -> FirmAtUtility:
 def _invite(
     work: Work, request: InviteUser | InviteStaff, firm: FirmAtUtility | None
 ) -> InvitationRow:
-    invitation, _ = offer_place(work, request.email, request.roles, request.language, firm)
+    invitation, _ = create_invitation(work, request.email, request.roles, request.language, firm)
     return invitation_row(work, invitation)
 
 
-def _lock_own(work: Work, invitation_id: str) -> Invitation:
+def _lock_invitation(work: Work, invitation_id: str) -> Invitation:
     """Lock an invitation that the caller administers and that is neither accepted nor withdrawn."""
     actor = work.actor
     ensure_may_administer_users(actor)

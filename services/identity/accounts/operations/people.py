@@ -15,12 +15,12 @@ from services.identity.contract.operations.people import (
 from services.identity.contract.types.enums import Portal
 from services.identity.contract.types.people import PersonView
 from services.identity.domain.acting import Acting
-from services.identity.login.rules.passwords import ensure_good
+from services.identity.login.rules.passwords import validate_password
 from services.identity.login.store import sessions
 from services.identity.model.people import Person
 from services.identity.people.account import Account
 from services.identity.people.caller import ensure_owner
-from services.identity.people.memberships import Places, open_places, person_view
+from services.identity.people.memberships import Memberships, person_view, usable_memberships
 from services.identity.store import firms, hashing, people, utilities
 
 
@@ -66,7 +66,7 @@ def import_person(request: ImportPerson, work: Work) -> PersonView:
     session, utility = work.session, request.utility
     utilities.get(session, utility)
     person = people.find_by_email(session, request.email) or _create(request, work)
-    before = _places(work, person)
+    before = _membership_snapshot(work, person)
     if person.mobile is None and person.revision == 0:
         person.mobile = request.mobile
     acting = Acting(utility)
@@ -78,28 +78,30 @@ def import_person(request: ImportPerson, work: Work) -> PersonView:
         acting = Acting(utility, firm.firm_id)
     if request.staff_roles:
         roles = sorted(set(request.staff_roles))
-        people.take_post(session, person.person_id, utility, roles)
-    if person.revision == 0 or _places(work, person) != before:
+        people.join_staff(session, person.person_id, utility, roles)
+    if person.revision == 0 or _membership_snapshot(work, person) != before:
         Account(work, person).publish(utility)
-    places = Places(
-        people.firms_of(session, person.person_id), people.posts_of(session, person.person_id)
+    memberships = Memberships(
+        people.firms_of(session, person.person_id), people.positions_of(session, person.person_id)
     )
-    return person_view(person, places, acting)
+    return person_view(person, memberships, acting)
 
 
 def _me(work: Work) -> PersonView:
     """Return the caller's profile and the memberships available to the session."""
     actor = work.actor
     session = sessions.find(work.session, actor.user_id, actor.session_id, work.now)
-    places = open_places(work, actor.user_id, session.vouched_by if session else "")
+    memberships = usable_memberships(work, actor.user_id, session.vouched_by if session else "")
     person = people.get(work.session, actor.user_id)
-    return person_view(person, places, Acting(actor.utility, actor.firm_id))
+    return person_view(person, memberships, Acting(actor.utility, actor.firm_id))
 
 
 def _create(request: ImportPerson, work: Work) -> Person:
     password = None
     if request.password is not None:
-        ensure_good(request.password, personal=(request.name, request.email), common=is_common)
+        validate_password(
+            request.password, personal=(request.name, request.email), common=is_common
+        )
         password = hashing.hash_password(request.password)
     return people.create(
         work.session,
@@ -111,11 +113,11 @@ def _create(request: ImportPerson, work: Work) -> Person:
     )
 
 
-def _places(work: Work, person: Person) -> list[tuple[str, ...]]:
+def _membership_snapshot(work: Work, person: Person) -> list[tuple[str, ...]]:
     """Return a comparable snapshot of the person's memberships and roles."""
-    places = people.firms_of(work.session, person.person_id)
-    posts = people.posts_of(work.session, person.person_id)
+    memberships = people.firms_of(work.session, person.person_id)
+    positions = people.positions_of(work.session, person.person_id)
     return [
-        *((p.firm.firm_id, p.firm.utility, *p.membership.roles) for p in places),
-        *((post.utility, *post.roles) for post in posts),
+        *((p.firm.firm_id, p.firm.utility, *p.membership.roles) for p in memberships),
+        *((position.utility, *position.roles) for position in positions),
     ]

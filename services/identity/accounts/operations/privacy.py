@@ -14,7 +14,7 @@ from services.identity.contract.types.privacy import (
     ExportedSession,
     PersonExport,
 )
-from services.identity.people.access_changes import leave_every_place
+from services.identity.people.access_changes import end_all_memberships
 from services.identity.people.account import Account
 from services.identity.people.caller import ensure_not_on_hold, ensure_owner, ensure_stepped_up
 from services.identity.people.store import personal_data
@@ -45,7 +45,7 @@ def export_me(request: ExportMe, work: Work) -> PersonExport:
             mobile_changed_at=person.mobile_changed_at,
             has_password=person.password is not None,
         ),
-        places=[*_firms(found), *_posts(found)],
+        places=[*_firms(found), *_staff_positions(found)],
         sessions=[
             ExportedSession(
                 portal=session.portal,
@@ -83,7 +83,7 @@ def export_me(request: ExportMe, work: Work) -> PersonExport:
                 by=entry.actor.get("name") or entry.actor.get("audience", ""),
                 utility=entry.utility,
             )
-            for entry in found.trail
+            for entry in found.audit_entries
         ],
     )
 
@@ -98,7 +98,7 @@ def erase_me(request: EraseMe, work: Work) -> Nothing:
     ensure_owner(work)
     ensure_stepped_up(work)
     ensure_not_on_hold(work)
-    leave_every_place(work, work.actor.user_id)
+    end_all_memberships(work, work.actor.user_id)
     Account.lock(work, work.actor.user_id).erase(work.actor.utility)
     return Nothing()
 
@@ -116,14 +116,14 @@ def _firms(found: personal_data.PersonalData) -> list[ExportedPlace]:
     ]
 
 
-def _posts(found: personal_data.PersonalData) -> list[ExportedPlace]:
+def _staff_positions(found: personal_data.PersonalData) -> list[ExportedPlace]:
     return [
         ExportedPlace(
-            utility=post.utility,
+            utility=position.utility,
             firm="",
             orgnr="",
-            roles=list(post.roles),
-            locked_at=post.locked_at,
+            roles=list(position.roles),
+            locked_at=position.locked_at,
         )
-        for post in found.posts
+        for position in found.positions
     ]

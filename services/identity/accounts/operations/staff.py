@@ -24,13 +24,13 @@ from services.identity.contract.types.users import (
     StaffRow,
 )
 from services.identity.domain.roles import (
-    RELEASE,
+    PHONE_RELEASE_LIFETIME,
     ensure_administrator,
     ensure_may_read_staff,
-    ensure_somebody_else,
+    ensure_not_self,
 )
 from services.identity.model.people import PhoneRelease
-from services.identity.people.access_changes import post_to_change
+from services.identity.people.access_changes import edit_staff_position
 from services.identity.people.account import Account
 from services.identity.people.caller import ensure_not_on_hold, ensure_stepped_up
 from services.identity.people.views import next_cursor, staff_row
@@ -40,7 +40,7 @@ from services.identity.store import staff
 def list_staff(request: ListStaff, work: Work) -> StaffPage:
     """List staff by name, for administrators and auditors. Raises RoleMissing."""
     ensure_may_read_staff(work.actor)
-    wanted = staff.Wanted(
+    wanted = staff.Filters(
         q=request.q, person_id=request.person_id, role=request.role, state=request.state
     )
     found = staff.page(
@@ -51,7 +51,7 @@ def list_staff(request: ListStaff, work: Work) -> StaffPage:
         limit=request.limit + 1,
     )
     shown = found[: request.limit]
-    return StaffPage(items=[staff_row(post) for post in shown], next=next_cursor(found, shown))
+    return StaffPage(items=[staff_row(member) for member in shown], next=next_cursor(found, shown))
 
 
 def change_staff_roles(request: ChangeStaffRoles, work: Work) -> StaffRow:
@@ -59,12 +59,12 @@ def change_staff_roles(request: ChangeStaffRoles, work: Work) -> StaffRow:
 
     Raises RoleMissing, StepUpNeeded, OnHold, UserNotFound, LastAdministrator, Overtaken.
     """
-    standing = post_to_change(work, request.person_id)
+    editor = edit_staff_position(work, request.person_id)
     ensure_stepped_up(work)
     ensure_not_on_hold(work)
-    request.ensure_newest(staff_row(standing.place).version)
-    standing.set_roles(request.roles)
-    return staff_row(standing.place)
+    request.ensure_newest(staff_row(editor.member).version)
+    editor.set_roles(request.roles)
+    return staff_row(editor.member)
 
 
 def lock_staff(request: LockStaff, work: Work) -> StaffRow:
@@ -72,17 +72,17 @@ def lock_staff(request: LockStaff, work: Work) -> StaffRow:
 
     Raises RoleMissing, UserNotFound, OwnAccount, LastAdministrator.
     """
-    standing = post_to_change(work, request.person_id)
-    ensure_somebody_else(work.actor, request.person_id)
-    standing.lock()
-    return staff_row(standing.place)
+    editor = edit_staff_position(work, request.person_id)
+    ensure_not_self(work.actor, request.person_id)
+    editor.lock()
+    return staff_row(editor.member)
 
 
 def unlock_staff(request: UnlockStaff, work: Work) -> StaffRow:
     """Restore a locked staff member's access. Raises RoleMissing, UserNotFound."""
-    standing = post_to_change(work, request.person_id)
-    standing.unlock()
-    return staff_row(standing.place)
+    editor = edit_staff_position(work, request.person_id)
+    editor.unlock()
+    return staff_row(editor.member)
 
 
 def remove_staff(request: RemoveStaff, work: Work) -> Nothing:
@@ -90,9 +90,9 @@ def remove_staff(request: RemoveStaff, work: Work) -> Nothing:
 
     Raises RoleMissing, UserNotFound, OwnAccount, LastAdministrator.
     """
-    standing = post_to_change(work, request.person_id)
-    ensure_somebody_else(work.actor, request.person_id)
-    standing.end("removed")
+    editor = edit_staff_position(work, request.person_id)
+    ensure_not_self(work.actor, request.person_id)
+    editor.end("removed")
     return Nothing()
 
 
@@ -102,10 +102,10 @@ def ask_staff_phone_release(request: AskStaffPhoneRelease, work: Work) -> PhoneR
     The staff member is notified at once by email and phone. Nothing changes until a second
     administrator confirms. Raises RoleMissing, StepUpNeeded, OnHold, UserNotFound, OwnAccount.
     """
-    person = post_to_change(work, request.person_id).person
+    person = edit_staff_position(work, request.person_id).person
     ensure_stepped_up(work)
     ensure_not_on_hold(work)
-    ensure_somebody_else(work.actor, request.person_id)
+    ensure_not_self(work.actor, request.person_id)
     release = PhoneRelease(
         release_id=ids.new_id(),
         person_id=request.person_id,
@@ -114,10 +114,10 @@ def ask_staff_phone_release(request: AskStaffPhoneRelease, work: Work) -> PhoneR
         asker_name=work.actor.name,
         checked=request.checked,
         asked_at=work.now,
-        expires_at=work.now + RELEASE,
+        expires_at=work.now + PHONE_RELEASE_LIFETIME,
     )
     work.session.add(release)
-    Account(work, person).tell_owner(
+    Account(work, person).notify_owner(
         PhoneReleaseAsked,
         release_id=release.release_id,
         mobile=person.mobile,
@@ -151,10 +151,10 @@ def confirm_staff_phone_release(request: ConfirmStaffPhoneRelease, work: Work) -
     release = staff.lock_phone_release(
         work.session, request.release_id, work.actor.utility, work.now
     )
-    ensure_somebody_else(work.actor, release.asked_by, release.person_id)
-    standing = post_to_change(work, release.person_id)
+    ensure_not_self(work.actor, release.asked_by, release.person_id)
+    editor = edit_staff_position(work, release.person_id)
     release.confirmed_by, release.confirmed_at = work.actor.user_id, work.now
-    Account(work, standing.person).release_mobile(release.checked)
+    Account(work, editor.person).release_mobile(release.checked)
     return Nothing()
 
 

@@ -35,7 +35,7 @@ def import_users(request: ImportUsers, work: Work) -> ImportReport:
     ensure_not_on_hold(work)
     lines = user_file.read(request.content, request.options)
     with work.savepoint(undo=request.dry_run):  # a dry run is rolled back
-        done = list(_each(work, lines))
+        done = list(_import_rows(work, lines))
         counts: dict[ImportOutcome, int] = dict(Counter(line.outcome for line in done))
         work.record(
             "users_imported",
@@ -45,7 +45,7 @@ def import_users(request: ImportUsers, work: Work) -> ImportReport:
     return ImportReport(dry_run=request.dry_run, lines=done, counts=counts)
 
 
-def _each(work: Work, lines: list[user_file.Line]) -> Iterator[ImportLine]:
+def _import_rows(work: Work, lines: list[user_file.Line]) -> Iterator[ImportLine]:
     seen: set[tuple[str, str]] = set()
     for line in lines:
         user, key = line.user, (line.email.lower(), line.user.orgnr if line.user else "")
@@ -55,16 +55,16 @@ def _each(work: Work, lines: list[user_file.Line]) -> Iterator[ImportLine]:
             problems = [LineProblem(field="email", code="repeated")]
         elif user is not None:
             seen.add(key)
-            outcome, problems = _one(work, user)
+            outcome, problems = _import_user(work, user)
         yield ImportLine(line=line.number, email=line.email, outcome=outcome, problems=problems)
 
 
-def _one(work: Work, user: ImportedUser) -> tuple[ImportOutcome, list[LineProblem]]:
+def _import_user(work: Work, user: ImportedUser) -> tuple[ImportOutcome, list[LineProblem]]:
     firm_id = firms.id_of(work.session, user.orgnr, work.actor.utility)
     if firm_id is None:
         return "refused", [LineProblem(field="orgnr", code="firm_unknown")]
     utility, roles = work.actor.utility, sorted(set(user.roles))
-    users.take_turn(work.session, f"{firm_id}@{utility}")
+    users.lock_administration(work.session, f"{firm_id}@{utility}")
     person = people.find_by_email(work.session, user.email) or people.create(
         work.session, work.now, email=user.email, name=user.name, language=user.language
     )
@@ -72,7 +72,7 @@ def _one(work: Work, user: ImportedUser) -> tuple[ImportOutcome, list[LineProble
     if membership is not None and sorted(membership.roles) == roles:
         return "unchanged", []
     try:
-        _ensure_left(work, person, firm_id, roles)
+        _ensure_administrator_remains(work, person, firm_id, roles)
     except LastAdministrator:
         return "refused", [LineProblem(field="roles", code="last_administrator")]
     new = person.revision == 0
@@ -83,7 +83,9 @@ def _one(work: Work, user: ImportedUser) -> tuple[ImportOutcome, list[LineProble
     return ("new" if new else "changed" if membership is not None else "added"), []
 
 
-def _ensure_left(work: Work, person: Person, firm_id: str, roles: Sequence[FirmRole]) -> None:
+def _ensure_administrator_remains(
+    work: Work, person: Person, firm_id: str, roles: Sequence[FirmRole]
+) -> None:
     left = users.administrators(work.session, firm_id, work.actor.utility)
     if "firm_admin" not in roles and left == {person.person_id}:
         raise LastAdministrator

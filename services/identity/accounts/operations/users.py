@@ -16,8 +16,8 @@ from services.identity.contract.operations.users import (
     UnlockUser,
 )
 from services.identity.contract.types.users import UserPage, UserRow
-from services.identity.domain.roles import ensure_may_read_users, ensure_somebody_else
-from services.identity.people.access_changes import Standing, place_to_change
+from services.identity.domain.roles import ensure_may_read_users, ensure_not_self
+from services.identity.people.access_changes import MembershipEditor, edit_firm_membership
 from services.identity.people.account import Account
 from services.identity.people.caller import ensure_not_on_hold, ensure_stepped_up
 from services.identity.people.views import next_cursor, user_row
@@ -28,7 +28,7 @@ def list_users(request: ListUsers, work: Work) -> UserPage:
     """List users by name. A firm administrator sees only their own firm. Raises RoleMissing."""
     actor = work.actor
     ensure_may_read_users(actor)
-    wanted = users.Wanted(
+    wanted = users.Filters(
         q=request.q,
         firm_id=actor.firm_id if actor.audience == "contractor" else request.firm_id,
         person_id=request.person_id,
@@ -43,7 +43,7 @@ def list_users(request: ListUsers, work: Work) -> UserPage:
         limit=request.limit + 1,
     )
     shown = found[: request.limit]
-    return UserPage(items=[user_row(place) for place in shown], next=next_cursor(found, shown))
+    return UserPage(items=[user_row(member) for member in shown], next=next_cursor(found, shown))
 
 
 def change_user_roles(request: ChangeUserRoles, work: Work) -> UserRow:
@@ -51,12 +51,12 @@ def change_user_roles(request: ChangeUserRoles, work: Work) -> UserRow:
 
     Raises RoleMissing, StepUpNeeded, OnHold, UserNotFound, LastAdministrator, Overtaken.
     """
-    standing = place_to_change(work, request.person_id, request.firm_id)
+    editor = edit_firm_membership(work, request.person_id, request.firm_id)
     ensure_stepped_up(work)
     ensure_not_on_hold(work)
-    request.ensure_newest(user_row(standing.place).version)
-    standing.set_roles(request.roles)
-    return user_row(standing.place)
+    request.ensure_newest(user_row(editor.member).version)
+    editor.set_roles(request.roles)
+    return user_row(editor.member)
 
 
 def lock_user(request: LockUser, work: Work) -> UserRow:
@@ -65,17 +65,17 @@ def lock_user(request: LockUser, work: Work) -> UserRow:
     Only the utility may lock a firm's last administrator. Raises RoleMissing, UserNotFound,
     OwnAccount, LastAdministrator.
     """
-    standing = place_to_change(work, request.person_id, request.firm_id)
-    ensure_somebody_else(work.actor, request.person_id)
-    standing.lock(may_be_last=work.actor.audience != "contractor")
-    return user_row(standing.place)
+    editor = edit_firm_membership(work, request.person_id, request.firm_id)
+    ensure_not_self(work.actor, request.person_id)
+    editor.lock(may_be_last=work.actor.audience != "contractor")
+    return user_row(editor.member)
 
 
 def unlock_user(request: UnlockUser, work: Work) -> UserRow:
     """Restore a locked user's access to the firm. Raises RoleMissing, UserNotFound."""
-    standing = place_to_change(work, request.person_id, request.firm_id)
-    standing.unlock()
-    return user_row(standing.place)
+    editor = edit_firm_membership(work, request.person_id, request.firm_id)
+    editor.unlock()
+    return user_row(editor.member)
 
 
 def remove_user(request: RemoveUser, work: Work) -> Nothing:
@@ -83,9 +83,9 @@ def remove_user(request: RemoveUser, work: Work) -> Nothing:
 
     Raises RoleMissing, UserNotFound, OwnAccount (use `leave_firm` instead), LastAdministrator.
     """
-    standing = place_to_change(work, request.person_id, request.firm_id)
-    ensure_somebody_else(work.actor, request.person_id)
-    standing.end("removed")
+    editor = edit_firm_membership(work, request.person_id, request.firm_id)
+    ensure_not_self(work.actor, request.person_id)
+    editor.end("removed")
     return Nothing()
 
 
@@ -93,9 +93,9 @@ def leave_firm(request: LeaveFirm, work: Work) -> Nothing:
     """Remove the caller from the current firm and end their sessions. Raises LastAdministrator."""
     del request
     actor = work.actor
-    users.take_turn(work.session, f"{actor.firm_id}@{actor.utility}")
-    place = users.lock_place(work.session, actor.user_id, actor.firm_id, actor.utility)
-    Standing(work, place).end("left")
+    users.lock_administration(work.session, f"{actor.firm_id}@{actor.utility}")
+    member = users.lock_member(work.session, actor.user_id, actor.firm_id, actor.utility)
+    MembershipEditor(work, member).end("left")
     return Nothing()
 
 
@@ -107,15 +107,15 @@ def release_phone(request: ReleasePhone, work: Work) -> UserRow:
     otherwise remove the factor that protects the other firms. Raises RoleMissing, StepUpNeeded,
     OnHold, UserNotFound, OwnAccount, TwoPersonsNeeded, InOtherFirms.
     """
-    standing = place_to_change(work, request.person_id, request.firm_id)
+    editor = edit_firm_membership(work, request.person_id, request.firm_id)
     ensure_stepped_up(work)
     ensure_not_on_hold(work)
-    ensure_somebody_else(work.actor, request.person_id)
-    if staff.has_post(work.session, request.person_id):
+    ensure_not_self(work.actor, request.person_id)
+    if staff.is_staff_anywhere(work.session, request.person_id):
         raise TwoPersonsNeeded
     if work.actor.audience == "contractor":
-        places = users.places_of(work.session, request.person_id)
-        if {firm_id for firm_id, _ in places} - {work.actor.firm_id}:
+        memberships = users.memberships_of(work.session, request.person_id)
+        if {firm_id for firm_id, _ in memberships} - {work.actor.firm_id}:
             raise InOtherFirms
-    Account(work, standing.person).release_mobile(request.checked)
-    return user_row(standing.place)
+    Account(work, editor.person).release_mobile(request.checked)
+    return user_row(editor.member)

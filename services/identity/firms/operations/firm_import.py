@@ -20,7 +20,7 @@ from services.identity.contract.types.user_import import LineProblem
 from services.identity.domain import firm_file
 from services.identity.domain.roles import ensure_registrar
 from services.identity.firms.firm_record import profile_of
-from services.identity.firms.imported_firms import take_in
+from services.identity.firms.imported_firms import upsert_imported_firm
 from services.identity.people.caller import ensure_not_on_hold, ensure_stepped_up
 from services.identity.store import utilities
 
@@ -33,14 +33,14 @@ def import_firms(request: ImportFirms, work: Work) -> FirmImportReport:
     ensure_registrar(work.actor)
     ensure_stepped_up(work)
     ensure_not_on_hold(work)
-    words = {each.code: (each.code, *each.title.values()) for each in trades().professions}
+    names_by_code = {each.code: (each.code, *each.title.values()) for each in trades().professions}
     lines = firm_file.read(
         request.content,
-        {code: [folded(w) for w in said] for code, said in words.items()},
+        {code: [folded(w) for w in names] for code, names in names_by_code.items()},
         request.options,
     )
     with work.savepoint(undo=request.dry_run):  # a dry run is rolled back
-        done = list(_each(work, lines))
+        done = list(_import_rows(work, lines))
         counts: dict[FirmImportOutcome, int] = dict(Counter(line.outcome for line in done))
         work.record(
             "firms_imported",
@@ -50,7 +50,7 @@ def import_firms(request: ImportFirms, work: Work) -> FirmImportReport:
     return FirmImportReport(dry_run=request.dry_run, lines=done, counts=counts)
 
 
-def _each(work: Work, lines: list[firm_file.Line]) -> Iterator[FirmImportLine]:
+def _import_rows(work: Work, lines: list[firm_file.Line]) -> Iterator[FirmImportLine]:
     seen: set[str] = set()
     for line in lines:
         firm, problems = line.firm, line.problems
@@ -59,16 +59,16 @@ def _each(work: Work, lines: list[firm_file.Line]) -> Iterator[FirmImportLine]:
             problems = [LineProblem(field="orgnr", code="repeated")]
         elif firm is not None:
             seen.add(firm.orgnr)
-            outcome, problems = _one(work, firm)
+            outcome, problems = _import_firm(work, firm)
         yield FirmImportLine(line=line.number, name=line.name, outcome=outcome, problems=problems)
 
 
-def _one(work: Work, firm: ImportedFirm) -> tuple[FirmImportOutcome, list[LineProblem]]:
+def _import_firm(work: Work, firm: ImportedFirm) -> tuple[FirmImportOutcome, list[LineProblem]]:
     try:
         chosen = utilities.get(work.session, work.actor.utility).professions
         professions = ensure_professions(firm.professions, offered(chosen))
     except InvalidRequest:
         return "refused", [LineProblem(field="professions", code="literal_error")]
     profile = profile_of(firm, firm.emails, professions)
-    _, outcome = take_in(work, work.actor.utility, firm.orgnr, profile, approve=True)
+    _, outcome = upsert_imported_firm(work, work.actor.utility, firm.orgnr, profile, approve=True)
     return outcome, []

@@ -27,17 +27,17 @@ from services.identity.contract.types.firm_profile import (
     ProvenAddress,
     UndeliverableAddress,
 )
-from services.identity.firms.firm_record import FIRST_ROLES, FirmRecord
+from services.identity.firms.firm_record import REGISTRANT_ROLES, FirmRecord
 from services.identity.firms.store import addresses
 from services.identity.model.firms import AddressChange, FirmAtUtility
 from services.identity.people.account import Account
 from services.identity.store import firms, people, utilities
 
-PROOF = timedelta(days=7)
+VERIFICATION_LIFETIME = timedelta(days=7)
 """Lifetime of an address verification link. Some firms read their email only once a week."""
-PLAIN = ("municipality", "phone")
+PLAIN_FIELDS = ("municipality", "phone")
 OPTIONAL: tuple[AddressPurpose, ...] = ("invoice", "contact")
-CARRIED = (
+COPIED_FIELDS = (
     "name",
     "municipality",
     "phone",
@@ -64,13 +64,13 @@ def update_firm(request: UpdateFirm, work: Work) -> FirmProfile:
     RoleMissing, TooManySends, and InvalidRequest for an unknown profession or a name with a URL.
     """
     record = FirmRecord.own(work, lock=True, administrator=True)
-    changed = _describe(request, record.known)
+    changed = _update_plain_fields(request, record.known)
     if request.name is not None:
         changed |= record.rename(request.name)
     if request.professions is not None:
         chosen = utilities.get(work.session, record.known.utility).professions
         may_be = offered(chosen, record.known.professions)
-        changed |= record.take_up(ensure_professions(request.professions, may_be))
+        changed |= record.set_professions(ensure_professions(request.professions, may_be))
     changed |= _change_addresses(request, work, record)
     record.known.confirmed_at, record.known.confirm_hash = work.now, None
     if changed:
@@ -121,7 +121,7 @@ def confirm_firm(request: ConfirmFirm, work: Work) -> ProvenAddress:
 def list_firm_standings(request: ListFirmStandings, work: Work) -> FirmStandings:
     """List every utility with the firm's status there. Raises FirmNotFound."""
     del request
-    return _standings(work, FirmRecord.own(work))
+    return _statuses(work, FirmRecord.own(work))
 
 
 def ask_utility(request: AskUtility, work: Work) -> FirmStandings:
@@ -134,18 +134,18 @@ def ask_utility(request: AskUtility, work: Work) -> FirmStandings:
     record = FirmRecord.own(work, administrator=True)
     chosen = utilities.get(work.session, request.utility).professions
     firm = firms.lock_by_orgnr(work.session, record.firm.orgnr)
-    profile = {name: getattr(record.known, name) for name in CARRIED}
+    profile = {name: getattr(record.known, name) for name in COPIED_FIELDS}
     profile["professions"] = sorted(offered(chosen).intersection(record.known.professions))
-    there = FirmRecord.ask_admission(work, firm, request.utility, profile)
+    there = FirmRecord.apply_for_approval(work, firm, request.utility, profile)
     person_id = work.actor.user_id
-    people.join_firm(work.session, person_id, firm.firm_id, request.utility, FIRST_ROLES)
+    people.join_firm(work.session, person_id, firm.firm_id, request.utility, REGISTRANT_ROLES)
     there.emit(FirmRegistered)
     Account.lock(work, person_id).publish(request.utility)
-    return _standings(work, record)
+    return _statuses(work, record)
 
 
-def _describe(request: UpdateFirm, known: FirmAtUtility) -> bool:
-    wanted = {name: getattr(request, name) for name in PLAIN}
+def _update_plain_fields(request: UpdateFirm, known: FirmAtUtility) -> bool:
+    wanted = {name: getattr(request, name) for name in PLAIN_FIELDS}
     if request.language is not None:
         wanted["language"], known.language_chosen = request.language, True
     new = {
@@ -175,16 +175,16 @@ def _change_addresses(request: UpdateFirm, work: Work, record: FirmRecord) -> bo
         elif email == used:
             addresses.drop_change(work.session, known, purpose)
         elif email is not None:
-            _ask_for_proof(work, record, purpose, email)
+            _send_verification(work, record, purpose, email)
     return dropped
 
 
-def _ask_for_proof(work: Work, record: FirmRecord, purpose: AddressPurpose, email: str) -> None:
+def _send_verification(work: Work, record: FirmRecord, purpose: AddressPurpose, email: str) -> None:
     """Send a verification link to a new address.
 
     The old address is used until the link is opened.
     """
-    token, expires_at = ids.secret(), work.now + PROOF
+    token, expires_at = ids.secret(), work.now + VERIFICATION_LIFETIME
     change = AddressChange(
         firm_id=record.known.firm_id,
         utility=record.known.utility,
@@ -220,7 +220,7 @@ def _profile(work: Work, record: FirmRecord) -> FirmProfile:
     )
 
 
-def _standings(work: Work, record: FirmRecord) -> FirmStandings:
+def _statuses(work: Work, record: FirmRecord) -> FirmStandings:
     """Build the list of all utilities with this firm's status at each."""
     session = work.session
     known = {at.utility: at for at in firms.at_every_utility(session, record.firm.firm_id)}

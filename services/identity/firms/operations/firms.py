@@ -54,13 +54,13 @@ from services.identity.domain.roles import (
     ensure_registrar,
 )
 from services.identity.firms.firm_record import FirmRecord, edition_of, firm_row, profile_of
-from services.identity.firms.imported_firms import take_in
+from services.identity.firms.imported_firms import upsert_imported_firm
 from services.identity.firms.store import enhetsregisteret, firm_search
 from services.identity.people.account import Account
 from services.identity.people.caller import ensure_stepped_up
 from services.identity.store import firms, people, utilities
 
-LIVING: tuple[FirmStatus, ...] = ("waiting", "approved")
+MERGE_TARGET_STATUSES: tuple[FirmStatus, ...] = ("waiting", "approved")
 """Statuses allowed for the target of a merge. A suspended firm can only be the source."""
 
 
@@ -75,7 +75,7 @@ def name_firm(request: NameFirm, work: Work) -> FirmHit:
 
     Raises FirmNotFound unless the firm is publicly searchable.
     """
-    row = firm_search.one(work.session, request.firm_id, request.utility)
+    row = firm_search.find_public(work.session, request.firm_id, request.utility)
     if row is None:
         raise FirmNotFound
     return FirmHit.model_validate(dict(row._mapping))
@@ -86,7 +86,7 @@ def look_up_firm(request: LookUpFirm, work: Work) -> RegistryAnswer:
     recent = enhetsregisteret.recent_answer(work.session, request.orgnr, work.now)
     if recent is not None:
         return recent
-    answer = enhetsregisteret.ask(request.orgnr)
+    answer = enhetsregisteret.look_up(request.orgnr)
     if answer.source == "enhetsregisteret":
         enhetsregisteret.save_answer(work.session, answer, work.now)
     return answer
@@ -128,7 +128,7 @@ def list_firms(request: ListFirms, work: Work) -> FirmPage:
     rows = firms.page(
         work.session,
         work.actor.utility,
-        firms.Wanted(request.status, request.q, request.warned),
+        firms.Filters(request.status, request.q, request.warned),
         after=cursors.read_time(request.cursor),
         limit=request.limit + 1,
     )
@@ -241,15 +241,18 @@ def merge_firm(request: MergeFirm, work: Work) -> FirmView:
         firm_id: FirmRecord.load(work, firm_id, lock=True)
         for firm_id in sorted((request.firm_id, request.into))
     }
-    gone, into = both[request.firm_id], both[request.into]
-    for record, allowed in ((gone, (*LIVING, "suspended")), (into, LIVING)):
+    source, into = both[request.firm_id], both[request.into]
+    for record, allowed in (
+        (source, (*MERGE_TARGET_STATUSES, "suspended")),
+        (into, MERGE_TARGET_STATUSES),
+    ):
         if record.known.status not in allowed:
             raise FirmNotOpen(status=record.known.status)
-    moved = firms.hand_over(work.session, gone.known, into.known)
-    gone.set_status("merged")
-    gone.known.merged_into = into.firm.firm_id
+    moved = firms.merge(work.session, source.known, into.known)
+    source.set_status("merged")
+    source.known.merged_into = into.firm.firm_id
     work.session.flush()
-    gone.emit(
+    source.emit(
         FirmMerged,
         into=into.firm.firm_id,
         into_orgnr=into.firm.orgnr,
@@ -274,8 +277,8 @@ def correct_firm(request: CorrectFirm, work: Work) -> FirmView:
     ensure_stepped_up(work)
     request.ensure_newest(edition_of(record.row))
     firm, known = record.firm, record.known
-    before, said = (known.name, firm.orgnr), (request.name, request.orgnr)
-    if before == said:
+    before, after = (known.name, firm.orgnr), (request.name, request.orgnr)
+    if before == after:
         return record.view()
     if request.orgnr != firm.orgnr:
         if firms.find_by_orgnr(work.session, request.orgnr) is not None:
@@ -285,7 +288,7 @@ def correct_firm(request: CorrectFirm, work: Work) -> FirmView:
         firm.orgnr, firm.checked_at, firm.main_orgnr = request.orgnr, None, None
     known.name, known.wanted_name = request.name, None
     work.session.flush()
-    facts = {"before": list(before), "now": list(said)}
+    facts = {"before": list(before), "now": list(after)}
     work.record("firm_corrected", chain=f"firm:{firm.firm_id}", facts=facts)
     record.emit(FirmChanged)
     return record.view()
@@ -301,5 +304,5 @@ def import_firm(request: ImportFirm, work: Work) -> FirmView:
         request.firm, request.emails or request.firm.emails, ensure_professions(request.professions)
     )
     approve = request.status == "approved"
-    record, _ = take_in(work, request.utility, request.orgnr, profile, approve=approve)
+    record, _ = upsert_imported_firm(work, request.utility, request.orgnr, profile, approve=approve)
     return record.view()

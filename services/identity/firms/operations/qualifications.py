@@ -23,7 +23,7 @@ from services.identity.contract.types.qualifications import (
     QualificationState,
     QualificationView,
 )
-from services.identity.domain.qualifications import counts, ensure_sensible
+from services.identity.domain.qualifications import is_valid, validate_qualification
 from services.identity.domain.roles import ensure_may_read_firms, ensure_registrar
 from services.identity.firms.firm_record import FirmRecord
 from services.identity.model.firms import FirmAtUtility, Qualification
@@ -58,7 +58,9 @@ def state_qualification(request: StateQualification, work: Work) -> Qualificatio
     """
     known = FirmRecord.own(work, administrator=True).known
     kind = qualification_type(request.type)
-    ensure_sensible(kind, request.holder, request.issued_on, request.expires_on, clock.today())
+    validate_qualification(
+        kind, request.holder, request.issued_on, request.expires_on, clock.today()
+    )
     row = Qualification(
         qualification_id=ids.new_id(),
         firm_id=known.firm_id,
@@ -131,6 +133,6 @@ def _view(row: Qualification, firm: FirmAtUtility) -> QualificationView:
         document_id=row.document_id,
         state=row.state,
         reason=row.reason,
-        valid=counts(row.state, row.expires_on, clock.today()),
+        valid=is_valid(row.state, row.expires_on, clock.today()),
         stated_at=row.stated_at,
     )

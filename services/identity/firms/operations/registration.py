@@ -25,17 +25,17 @@ from services.identity.contract.types.firms import FirmDetails
 from services.identity.contract.types.registration import RegistrationReceipt
 from services.identity.domain.lifetimes import REGISTRATION
 from services.identity.firms.firm_record import (
-    FIRST_ROLES,
+    REGISTRANT_ROLES,
     FirmRecord,
+    copy_registry_data,
     ensure_may_register,
     profile_of,
     registered_name,
-    take_over_answer,
 )
-from services.identity.firms.rules import ensure_firm_name, ensure_firms
+from services.identity.firms.rules import ensure_firm_name, ensure_not_private_person
 from services.identity.firms.store import enhetsregisteret
 from services.identity.login.phone_code import PhoneCode
-from services.identity.login.rules.passwords import ensure_good
+from services.identity.login.rules.passwords import validate_password
 from services.identity.model.people import Person, Registration
 from services.identity.people.account import Account
 from services.identity.people.views import warnings_of
@@ -52,12 +52,12 @@ def register_firm(request: RegisterFirm, work: Work) -> RegistrationReceipt:
     """
     utility = utilities.get(work.session, request.utility)
     orgnr = request.orgnr
-    ensure_firms(orgnr)
+    ensure_not_private_person(orgnr)
     ensure_professions(request.professions, offered(utility.professions))
     ensure_may_register(work, orgnr, request.utility)
     ensure_firm_name(request.firm.name, registered_name(work, orgnr), "firm.name")
     admin = request.admin
-    ensure_good(admin.password, personal=(admin.name, admin.email), common=is_common)
+    validate_password(admin.password, personal=(admin.name, admin.email), common=is_common)
     password = hashing.hash_password(admin.password)
     sends.claim_before_password(work, request.caller.address)
     token = ids.secret()
@@ -193,18 +193,18 @@ def _finish_if_proven(work: Work, registration: Registration) -> FirmStatus:
     firm = firms.lock_by_orgnr(work.session, registration.orgnr)
     answer = enhetsregisteret.last_answers(work.session, [firm.orgnr]).get(firm.orgnr)
     if answer:
-        take_over_answer(work, firm, answer)
+        copy_registry_data(work, firm, answer)
     described = FirmDetails.model_validate(registration.firm)
     profile = profile_of(described, described.emails, registration.professions)
     # Use the målform from Enhetsregisteret if known, otherwise the administrator's language.
     profile["language"] = answer.language if answer and answer.found else registration.language
-    record = FirmRecord.ask_admission(
+    record = FirmRecord.apply_for_approval(
         work, firm, registration.utility, {**profile, "language_chosen": False}
     )
     person = _administrator(work, registration)
     utility = registration.utility
-    dismissed = people.dismiss_all(work.session, firm.firm_id, utility)
-    people.join_firm(work.session, person.person_id, firm.firm_id, utility, FIRST_ROLES)
+    dismissed = people.remove_all_members(work.session, firm.firm_id, utility)
+    people.join_firm(work.session, person.person_id, firm.firm_id, utility, REGISTRANT_ROLES)
     registration.done_at, registration.password = work.now, ""
     record.emit(FirmRegistered)
     for person_id in sorted({*dismissed, person.person_id}):

@@ -28,14 +28,14 @@ def save_change(session: Session, change: AddressChange) -> None:
 
 def drop_change(session: Session, known: FirmAtUtility, purpose: AddressPurpose) -> None:
     """Delete the firm's pending address change for a purpose."""
-    session.execute(delete(AddressChange).filter_by(**_here(known), purpose=purpose))
+    session.execute(delete(AddressChange).filter_by(**_firm_key(known), purpose=purpose))
 
 
 def changes(session: Session, known: FirmAtUtility, at: datetime) -> Sequence[AddressChange]:
     """Return the firm's unexpired pending address changes, ordered by purpose."""
     return session.scalars(
         select(AddressChange)
-        .filter_by(**_here(known))
+        .filter_by(**_firm_key(known))
         .where(AddressChange.expires_at > at)
         .order_by(AddressChange.purpose)
     ).all()
@@ -47,7 +47,7 @@ def lock_change(
     """Lock and return the pending address change for a purpose. Raises LinkExpired."""
     found = session.scalars(
         select(AddressChange)
-        .filter_by(**_here(known), purpose=purpose)
+        .filter_by(**_firm_key(known), purpose=purpose)
         .where(AddressChange.expires_at > at)
         .with_for_update()
     ).one_or_none()
@@ -59,7 +59,7 @@ def lock_change(
 def bounces(session: Session, known: FirmAtUtility) -> Sequence[AddressBounce]:
     """Return the firm's bounced addresses, ordered by purpose."""
     return session.scalars(
-        select(AddressBounce).filter_by(**_here(known)).order_by(AddressBounce.purpose)
+        select(AddressBounce).filter_by(**_firm_key(known)).order_by(AddressBounce.purpose)
     ).all()
 
 
@@ -72,27 +72,27 @@ def mark_bounced(session: Session, email: str, utility: str, at: datetime) -> in
             or_(*(func.lower(column) == email.lower() for column in columns)),
         )
     ).all()
-    places = [
-        {**_here(known), "purpose": purpose, "email": email, "at": at}
+    uses = [
+        {**_firm_key(known), "purpose": purpose, "email": email, "at": at}
         for known in users
         for purpose, column in COLUMNS.items()
         if (getattr(known, column) or "").lower() == email.lower()
     ]
-    if places:
-        session.execute(insert(AddressBounce).values(places).on_conflict_do_nothing())
-    return len(places)
+    if uses:
+        session.execute(insert(AddressBounce).values(uses).on_conflict_do_nothing())
+    return len(uses)
 
 
 def clear_bounce(session: Session, known: FirmAtUtility, purpose: AddressPurpose) -> None:
     """Clear the bounce flag on the firm's address for a purpose."""
-    session.execute(delete(AddressBounce).filter_by(**_here(known), purpose=purpose))
+    session.execute(delete(AddressBounce).filter_by(**_firm_key(known), purpose=purpose))
 
 
-def forget_over(session: Session, at: datetime) -> int:
+def purge_expired(session: Session, at: datetime) -> int:
     """Delete expired address changes that were never verified."""
     gone = delete(AddressChange).where(AddressChange.expires_at < at)
     return len(session.execute(gone.returning(AddressChange.firm_id)).all())
 
 
-def _here(known: FirmAtUtility) -> dict[str, str]:
+def _firm_key(known: FirmAtUtility) -> dict[str, str]:
     return {"firm_id": known.firm_id, "utility": known.utility}

@@ -19,16 +19,16 @@ from services.identity.model.firms import RegistryEntry
 from services.identity.settings import identity_settings
 
 log = logger(__name__)
-FRESH = timedelta(hours=24)
-KEPT = timedelta(days=30)
-AT_ONCE = 3
-PLACES = ("forretningsadresse", "beliggenhetsadresse", "postadresse")
+CACHE_TTL = timedelta(hours=24)
+RETENTION = timedelta(days=30)
+MAX_CONCURRENT = 3
+ADDRESS_FIELDS = ("forretningsadresse", "beliggenhetsadresse", "postadresse")
 """Address fields of a unit in order of preference. A sub-unit has `beliggenhetsadresse`."""
 PAUSE_SECONDS = 10.0
 FIRM_PAUSE_SECONDS = 600.0
 UNAVAILABLE = RegistryAnswer(source="unavailable")
 
-_seats = threading.BoundedSemaphore(AT_ONCE)
+_slots = threading.BoundedSemaphore(MAX_CONCURRENT)
 
 
 class _Pause:
@@ -42,18 +42,18 @@ class _Pause:
 _pause = _Pause()
 
 
-def ask(orgnr: str) -> RegistryAnswer:
+def look_up(orgnr: str) -> RegistryAnswer:
     """Look up an organisation number within three seconds, or return `UNAVAILABLE`.
 
     Allows three concurrent lookups and backs off after a failure, so that a slow register cannot
     tie up the workers that handle logins.
     """
     is_paused = clock.monotonic() < _pause.until or orgnr in paused_firms()
-    if is_paused or not _seats.acquire(blocking=False):
+    if is_paused or not _slots.acquire(blocking=False):
         return UNAVAILABLE
     ends = clock.monotonic() + identity_settings().registry_seconds
     try:
-        return _asked(orgnr, ends)
+        return _fetch(orgnr, ends)
     except requests.RequestException as problem:  # includes a body that is not JSON
         _pause.until = clock.monotonic() + pause_after(problem, PAUSE_SECONDS)
         log.warning("registry_unavailable", problem=type(problem).__name__)
@@ -63,7 +63,7 @@ def ask(orgnr: str) -> RegistryAnswer:
         log.warning("registry_answer_unreadable", orgnr=orgnr, problem=type(problem).__name__)
         return UNAVAILABLE
     finally:
-        _seats.release()
+        _slots.release()
 
 
 def paused_firms() -> list[str]:
@@ -82,7 +82,7 @@ def last_answers(session: Session, orgnrs: list[str]) -> dict[str, RegistryAnswe
 def recent_answer(session: Session, orgnr: str, at: datetime) -> RegistryAnswer | None:
     """Return the cached lookup if it is less than a day old."""
     row = session.get(RegistryEntry, orgnr)
-    if row is None or row.asked_at < at - FRESH:
+    if row is None or row.asked_at < at - CACHE_TTL:
         return None
     return RegistryAnswer.model_validate(row.answer)
 
@@ -97,22 +97,22 @@ def save_answer(session: Session, answer: RegistryAnswer, at: datetime) -> None:
     )
 
 
-def forget_old(session: Session, at: datetime) -> int:
+def purge_old(session: Session, at: datetime) -> int:
     """Delete cached lookups older than 30 days."""
-    gone = delete(RegistryEntry).where(RegistryEntry.asked_at < at - KEPT)
+    gone = delete(RegistryEntry).where(RegistryEntry.asked_at < at - RETENTION)
     return len(session.execute(gone.returning(RegistryEntry.orgnr)).all())
 
 
-def _asked(orgnr: str, ends: float) -> RegistryAnswer:
+def _fetch(orgnr: str, ends: float) -> RegistryAnswer:
     """Fetch the number as a main unit, or else as a sub-unit together with its main unit's data."""
     response = _get("enheter", orgnr, ends)
     if response.status_code != requests.codes.not_found:
-        return _answer(orgnr, response)
+        return _parse_response(orgnr, response)
     response = _get("underenheter", orgnr, ends)
-    branch = _answer(orgnr, response, is_branch=True)
+    branch = _parse_response(orgnr, response, is_branch=True)
     if not branch.found:
         return branch
-    main = _answer(branch.main_orgnr, _get("enheter", branch.main_orgnr, ends))
+    main = _parse_response(branch.main_orgnr, _get("enheter", branch.main_orgnr, ends))
     return branch.model_copy(
         update={"main_name": main.name, "language": main.language, "warnings": main.warnings}
     )
@@ -131,7 +131,9 @@ def _get(kind: str, orgnr: str, ends: float) -> requests.Response:
     )
 
 
-def _answer(orgnr: str, response: requests.Response, *, is_branch: bool = False) -> RegistryAnswer:
+def _parse_response(
+    orgnr: str, response: requests.Response, *, is_branch: bool = False
+) -> RegistryAnswer:
     """Parse a response: 200 is a unit (with only a date if deleted), 410 is removed, 404 is
     unknown.
     """
@@ -149,7 +151,7 @@ def _answer(orgnr: str, response: requests.Response, *, is_branch: bool = False)
 def _unit(orgnr: str, unit: dict[str, Any], *, is_branch: bool) -> RegistryAnswer:
     if unit.get("slettedato"):
         return RegistryAnswer(source="enhetsregisteret", orgnr=orgnr, warnings=["deleted"])
-    place: dict[str, Any] = next((unit[kind] for kind in PLACES if unit.get(kind)), {})
+    place: dict[str, Any] = next((unit[kind] for kind in ADDRESS_FIELDS if unit.get(kind)), {})
     town = f"{place.get('postnummer', '')} {place.get('poststed', '')}".strip()
     # A main unit in the public sector has `overordnetEnhet` too, but is a firm of its own.
     main_orgnr = unit["overordnetEnhet"] if is_branch else ""

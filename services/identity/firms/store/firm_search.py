@@ -12,8 +12,8 @@ from sqlalchemy.orm import Session
 from services.identity.contract.types.registry import SimilarFirm
 from services.identity.model.firms import Firm
 
-MOST_HITS = 20
-TOLERANCE = "0.4"
+MAX_HITS = 20
+MIN_SIMILARITY = "0.4"
 """Minimum pg_trgm word similarity (0 to 1) for a name to match."""
 _PUBLIC = r"""
     SELECT firm.firm_id, known.name, firm.orgnr, known.municipality,
@@ -41,7 +41,7 @@ _SEARCH = text(
 )
 _NUMBER = re.compile(r"[\d\s]+")
 _WILD = re.compile(r"([\\%_])")
-MOST = 5
+MAX_SIMILAR = 5
 _SIMILAR = text(
     """
     SELECT firm.firm_id, known.name, firm.orgnr, known.municipality, known.status,
@@ -65,7 +65,7 @@ The `%` operator prefilters by index, with a looser threshold (0.3) than `alike`
 """
 
 
-def one(session: Session, firm_id: str, utility: str) -> Row[Any] | None:
+def find_public(session: Session, firm_id: str, utility: str) -> Row[Any] | None:
     """Return a firm's public details, or None if it is not publicly searchable."""
     return session.execute(_ONE, {"firm_id": firm_id, "utility": utility}).one_or_none()
 
@@ -79,7 +79,7 @@ def search(session: Session, q: str, utility: str) -> Sequence[Row[Any]]:
     digits = "".join(q.split()) if _NUMBER.fullmatch(q) else ""
     session.execute(
         text("SELECT set_config('pg_trgm.word_similarity_threshold', :least, true)"),
-        {"least": TOLERANCE},
+        {"least": MIN_SIMILARITY},
     )
     pattern = session.execute(text("SELECT folded(:q)"), {"q": q}).scalar_one()
     return session.execute(
@@ -89,7 +89,7 @@ def search(session: Session, q: str, utility: str) -> Sequence[Row[Any]]:
             "pattern": _WILD.sub(r"\\\1", pattern),
             "digits": digits,
             "utility": utility,
-            "most": MOST_HITS,
+            "most": MAX_HITS,
         },
     ).all()
 
@@ -108,4 +108,4 @@ def find_similar(session: Session, firm: Firm, utility: str) -> list[SimilarFirm
         },
     ).all()
     found = [SimilarFirm.model_validate(dict(row._mapping)) for row in rows if row.alike]
-    return sorted(found, key=lambda firm: (-len(firm.alike), firm.name, firm.firm_id))[:MOST]
+    return sorted(found, key=lambda firm: (-len(firm.alike), firm.name, firm.firm_id))[:MAX_SIMILAR]

@@ -29,12 +29,12 @@ from services.identity.contract.types.factors import (
     PasskeyRow,
     PasskeyRows,
 )
-from services.identity.domain.lifetimes import TOTP_SETUP, fresh_until
+from services.identity.domain.lifetimes import TOTP_SETUP, step_up_expiry
 from services.identity.login.model.factors import Passkey
 from services.identity.login.passkey_exchange import PasskeyExchange
 from services.identity.login.rules import totp
 from services.identity.login.rules.codes import RECOVERY_CODES, new_recovery_code
-from services.identity.login.rules.factors import EVERYDAY, MOST_PASSKEYS, methods_to_offer
+from services.identity.login.rules.factors import MAX_PASSKEYS, REGULAR_FACTORS, methods_to_offer
 from services.identity.login.store import at_rest, factors, passkeys, totps
 from services.identity.people.account import Account
 from services.identity.people.caller import ensure_not_on_hold, ensure_stepped_up, own_session
@@ -58,7 +58,7 @@ def get_factors(request: GetFactors, work: Work) -> FactorsView:
         passkeys=[_row(key) for key in passkeys.of_person(work.session, person.person_id)],
         recovery_left=factors.recovery_codes_left(work.session, person.person_id),
         has_password=person.password is not None,
-        stepped_up_until=fresh_until(session.opened_at, session.stepped_up_at),
+        stepped_up_until=step_up_expiry(session.opened_at, session.stepped_up_at),
         held_until=person.held_until,
     )
 
@@ -82,7 +82,7 @@ def begin_totp(request: BeginTotp, work: Work) -> NewTotp:
         key = totp.new_key()
         totps.begin(work.session, person.person_id, key, work.now)
     issuer = identity_settings().issuer
-    return NewTotp(secret=key, uri=totp.address(key, account=person.email, issuer=issuer))
+    return NewTotp(secret=key, uri=totp.provisioning_uri(key, account=person.email, issuer=issuer))
 
 
 def confirm_totp(request: ConfirmTotp, work: Work) -> Nothing:
@@ -93,7 +93,7 @@ def confirm_totp(request: ConfirmTotp, work: Work) -> Nothing:
     ensure_stepped_up(work, as_owner=True)
     ensure_not_on_hold(work)
     person_id = work.actor.user_id
-    with guards.counted_try(work.session, guards.codes_of(person_id), work.now):
+    with guards.counted_try(work.session, guards.code_subject(person_id), work.now):
         totps.use(work.session, person_id, request.code, work.now, first=True)
     _caller(work).change_factor("totp_added")
     return Nothing()
@@ -108,7 +108,7 @@ def remove_totp(request: RemoveTotp, work: Work) -> Nothing:
     ensure_stepped_up(work, as_owner=True)
     ensure_not_on_hold(work)
     totps.remove(work.session, work.actor.user_id)
-    _ensure_one_is_left(work)
+    _ensure_factor_remains(work)
     _caller(work).change_factor("totp_removed")
     return Nothing()
 
@@ -139,8 +139,8 @@ def add_passkey(request: AddPasskey, work: Work) -> PasskeyRow:
     ensure_stepped_up(work, as_owner=True)
     ensure_not_on_hold(work)
     exchange = _new_passkey(work)
-    if len(passkeys.of_person(work.session, work.actor.user_id)) >= MOST_PASSKEYS:
-        raise TooManyPasskeys(most=MOST_PASSKEYS)
+    if len(passkeys.of_person(work.session, work.actor.user_id)) >= MAX_PASSKEYS:
+        raise TooManyPasskeys(most=MAX_PASSKEYS)
     key = exchange.add(request.name, request.credential)
     _caller(work).change_factor("passkey_added", key.name)
     return _row(key)
@@ -162,7 +162,7 @@ def remove_passkey(request: RemovePasskey, work: Work) -> Nothing:
     ensure_not_on_hold(work)
     key = passkeys.get(work.session, work.actor.user_id, request.passkey_id)
     passkeys.remove(work.session, key)
-    _ensure_one_is_left(work)
+    _ensure_factor_remains(work)
     _caller(work).change_factor("passkey_removed", key.name)
     return Nothing()
 
@@ -176,7 +176,7 @@ def make_recovery_codes(request: MakeRecoveryCodes, work: Work) -> NewRecoveryCo
     ensure_stepped_up(work, as_owner=True)
     ensure_not_on_hold(work)
     made = [new_recovery_code() for _ in range(RECOVERY_CODES)]
-    factors.keep_recovery_codes(work.session, work.actor.user_id, made, work.now)
+    factors.replace_recovery_codes(work.session, work.actor.user_id, made, work.now)
     _caller(work).change_factor("recovery_codes_made")
     return NewRecoveryCodes(codes=made)
 
@@ -191,11 +191,11 @@ def _new_passkey(work: Work) -> PasskeyExchange:
     return PasskeyExchange(work, person, session.portal, "adding", session.session_id)
 
 
-def _ensure_one_is_left(work: Work) -> None:
+def _ensure_factor_remains(work: Work) -> None:
     """Raise LastFactor if the caller has no second factor left other than recovery codes."""
     work.session.flush()
     portal = own_session(work).portal
-    if not factors.available_factors(work.session, work.actor.user_id, portal) & EVERYDAY:
+    if not factors.available_factors(work.session, work.actor.user_id, portal) & REGULAR_FACTORS:
         raise LastFactor
 
 

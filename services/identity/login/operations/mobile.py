@@ -35,7 +35,7 @@ def confirm_mobile_change(request: ConfirmMobileChange, work: Work) -> Nothing:
     """
     ensure_stepped_up(work, as_owner=True)
     person_id = work.actor.user_id
-    change = mobile_changes.under_way(work.session, person_id, work.now)
+    change = mobile_changes.get_pending(work.session, person_id, work.now)
     person = people.get(work.session, person_id)
     _code(work, person, change.change_id, change.mobile).check(request.code)
     account = Account.lock(work, person_id)
@@ -50,7 +50,7 @@ def _code(work: Work, person: Person, change_id: str, mobile: str) -> PhoneCode:
         work=work,
         purpose="mobile",
         bound_to=change_id,
-        counts_against=guards.codes_of(person.person_id),
+        counts_against=guards.code_subject(person.person_id),
         person_id=person.person_id,
         mobile=mobile,
         language=person.language,

@@ -16,7 +16,7 @@ from services.identity.contract.types.login_provider import (
     StaffLogin,
 )
 from services.identity.login.pending_login import LoginContext, PendingLogin
-from services.identity.login.provider_account import get_provider, let_in
+from services.identity.login.provider_account import get_provider, provision
 from services.identity.login.rules.oidc import ATTEMPT
 from services.identity.login.store import oidc_client, provider_logins
 from services.identity.login.store.provider_logins import Proofs
@@ -40,7 +40,7 @@ def begin_provider_login(request: BeginProviderLogin, work: Work) -> SentToProvi
     utilities.get(work.session, request.utility)
     provider = get_provider(request.utility)
     secret = provider_logins.begin(work.session, request.utility, work.now + ATTEMPT)
-    address = oidc_client.address(provider, Proofs.of(secret))
+    address = oidc_client.authorization_url(provider, Proofs.of(secret))
     return SentToProvider(attempt=secret, address=address)
 
 
@@ -58,7 +58,7 @@ def complete_provider_login(request: CompleteProviderLogin, work: Work) -> BackF
     if not (same(request.state, proofs.state) and from_there and request.code):
         raise ProviderDenied
     vouched = oidc_client.redeem(provider, request.code, proofs)
-    person, link = let_in(work, provider, vouched)
+    person, link = provision(work, provider, vouched)
     context = LoginContext("operator", provider.utility, vouched_by=provider.utility, link=link)
     if link or not provider.proved_twice(vouched.claims):
         return BackFromProvider(step=PendingLogin.begin(work, person, context))

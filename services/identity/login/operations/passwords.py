@@ -48,7 +48,7 @@ def ask_password_reset(request: AskPasswordReset, work: Work) -> Nothing:
     """
     utilities.get(work.session, request.utility)
     sends.claim_before_password(work, request.caller.address)
-    resets.ask(work.session, request.email, request.portal, request.utility, work.now)
+    resets.enqueue(work.session, request.email, request.portal, request.utility, work.now)
     work.after_commit.append(partial(wake, "send_reset_links", 1))
     return Nothing()
 

@@ -25,13 +25,13 @@ from services.identity.contract.types.login import CheckedSession, SessionRow, S
 from services.identity.contract.types.people import PersonView
 from services.identity.contract.types.security import SecurityEvents
 from services.identity.domain.acting import Acting
-from services.identity.domain.lifetimes import SEEN_EVERY, session_limits
+from services.identity.domain.lifetimes import IDLE_REFRESH_INTERVAL, session_limits
 from services.identity.login.model.sessions import LoginSession
 from services.identity.login.store import sessions
 from services.identity.people import account, actors
 from services.identity.people.actors import signer
-from services.identity.people.caller import own_session, vouching_utility
-from services.identity.people.memberships import open_places, open_posts, person_view
+from services.identity.people.caller import own_session, sso_only_utility
+from services.identity.people.memberships import person_view, usable_memberships, usable_positions
 from services.identity.people.security_events import AUDITED, security_event
 from services.identity.people.store import audit_log
 from services.identity.store import people
@@ -45,15 +45,18 @@ def check_session(request: CheckSession, work: Work) -> CheckedSession:
     """
     session, person = sessions.get_by_secret(work.session, request.secret, request.portal, work.now)
     if session.portal == "operator":
-        posts = open_posts(work, person.person_id, session.vouched_by)
-        actor, choices = actors.operator(person, posts, session), actors.utilities_to_choose(posts)
+        positions = usable_positions(work, person.person_id, session.vouched_by)
+        actor, choices = (
+            actors.operator(person, positions, session),
+            actors.utilities_to_choose(positions),
+        )
     else:
         firms = people.firms_of(work.session, person.person_id)
         actor, choices = (
             actors.contractor(work, person, firms, session),
             actors.firms_to_choose(firms),
         )
-    if not request.passive and work.now - session.seen_at >= SEEN_EVERY:
+    if not request.passive and work.now - session.seen_at >= IDLE_REFRESH_INTERVAL:
         session.seen_at = work.now
         session.idle_until = work.now + session_limits(request.portal, actor.roles).idle
     return CheckedSession(
@@ -81,7 +84,7 @@ def end_session(request: EndSession, work: Work) -> Nothing:
         if current:
             raise
         raise SessionNotFound from None
-    if not current and vouching_utility(work) not in ("", session.vouched_by):
+    if not current and sso_only_utility(work) not in ("", session.vouched_by):
         raise SessionNotFound
     account.end_session(work, session, "logged_out" if current else "ended_elsewhere")
     return Nothing()
@@ -93,7 +96,7 @@ def end_every_session(request: EndEverySession, work: Work) -> Nothing:
     From an SSO session, ends only sessions opened by the same provider.
     """
     del request
-    for session in _own(work):
+    for session in _visible_sessions(work):
         current = session.session_id == work.actor.session_id
         account.end_session(work, session, "logged_out" if current else "ended_elsewhere")
     return Nothing()
@@ -115,7 +118,7 @@ def list_sessions(request: ListSessions, work: Work) -> SessionRows:
                 seen_at=session.seen_at,
                 current=session.session_id == work.actor.session_id,
             )
-            for session in _own(work)
+            for session in _visible_sessions(work)
         ]
     )
 
@@ -127,15 +130,15 @@ def act_for(request: ActFor, work: Work) -> PersonView:
     staff member has no position there that this session may use.
     """
     session = own_session(work)
-    places = open_places(work, session.person_id, session.vouched_by)
+    memberships = usable_memberships(work, session.person_id, session.vouched_by)
     wanted = Acting(request.utility, request.firm_id)
     if session.portal == "contractor":
-        if wanted not in [Acting(p.firm.utility, p.firm.firm_id) for p in places.firms]:
+        if wanted not in [Acting(p.firm.utility, p.firm.firm_id) for p in memberships.firms]:
             raise FirmNotFound
-    elif wanted not in [Acting(post.utility) for post in places.posts]:
+    elif wanted not in [Acting(position.utility) for position in memberships.positions]:
         raise UnknownUtility
     session.utility, session.firm_id = wanted.utility, wanted.firm_id
-    return person_view(people.get(work.session, session.person_id), places, wanted)
+    return person_view(people.get(work.session, session.person_id), memberships, wanted)
 
 
 def list_security_events(request: ListSecurityEvents, work: Work) -> SecurityEvents:
@@ -145,7 +148,7 @@ def list_security_events(request: ListSecurityEvents, work: Work) -> SecurityEve
         work.session,
         work.actor.user_id,
         AUDITED,
-        staff_of=vouching_utility(work),
+        staff_of=sso_only_utility(work),
         before=int(after[1]) if after and after[1].isdecimal() else None,
         limit=request.limit + 1,
     )
@@ -157,6 +160,6 @@ def list_security_events(request: ListSecurityEvents, work: Work) -> SecurityEve
     )
 
 
-def _own(work: Work) -> Sequence[LoginSession]:
-    by = vouching_utility(work)
+def _visible_sessions(work: Work) -> Sequence[LoginSession]:
+    by = sso_only_utility(work)
     return sessions.of_person(work.session, work.actor.user_id, work.now, vouched_by=by)

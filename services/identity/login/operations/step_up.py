@@ -46,7 +46,7 @@ def step_up(request: StepUp, work: Work) -> OpenedSession:
     Raises WrongCode, CodeExpired, PasskeyRefused, TooManyTries, and InvalidRequest for a method
     that is not set up.
     """
-    guards.take_turn(work.session, f"step-up:{work.actor.session_id}")
+    guards.try_lock(work.session, f"step-up:{work.actor.session_id}")
     challenge = FactorChallenge.of_caller(work)
     challenge.verify(request.method, request.code)
     session, secret = own_session(work), ids.secret()

@@ -7,7 +7,7 @@ from datetime import timedelta
 
 DIGITS = 6
 LIFETIME = timedelta(minutes=5)
-MOST_CHECKS = 5
+MAX_CHECKS = 5
 RECOVERY_CODES = 10
 """Number of recovery codes per set. Each has 80 bits and no look-alike characters."""
 LENGTH = 16
@@ -22,7 +22,7 @@ def new_code() -> str:
     return f"{secrets.randbelow(10**DIGITS):0{DIGITS}d}"
 
 
-def code_as_typed(code: str) -> str:
+def normalise_code(code: str) -> str:
     """Normalise a typed code by removing whitespace."""
     return "".join(code.split())
 
@@ -40,7 +40,7 @@ def new_recovery_code() -> str:
     return "-".join(drawn[at : at + GROUP] for at in range(0, LENGTH, GROUP))
 
 
-def recovery_code_as_typed(code: str) -> str:
+def normalise_recovery_code(code: str) -> str:
     """Normalise a typed recovery code: lower-case it, drop separators, and read i and l as 1 and o
     as 0.
     """

@@ -11,15 +11,15 @@ PREFERRED: dict[Portal, tuple[FactorMethod, ...]] = {
     "operator": ("passkey", "totp", "sms", "recovery"),
 }
 """Factor order per portal. Staff get phishing-resistant factors first (NIST SP 800-63B-4, AAL2)."""
-MOST_PASSKEYS = 10
-EVERYDAY: frozenset[FactorMethod] = frozenset({"sms", "totp", "passkey"})
+MAX_PASSKEYS = 10
+REGULAR_FACTORS: frozenset[FactorMethod] = frozenset({"sms", "totp", "passkey"})
 """Regular second factors. Recovery codes are a fallback and do not suffice on their own."""
 
 
-def methods_to_offer(portal: Portal, ways: Set[FactorMethod]) -> list[FactorMethod]:
+def methods_to_offer(portal: Portal, available: Set[FactorMethod]) -> list[FactorMethod]:
     """Return the available factors in preferred order; empty if the user must enrol a mobile
     first.
     """
-    if not ways & EVERYDAY:
+    if not available & REGULAR_FACTORS:
         return []
-    return [method for method in PREFERRED[portal] if method in ways]
+    return [method for method in PREFERRED[portal] if method in available]

@@ -15,7 +15,7 @@ from services.identity.contract.types.enums import StaffRole
 
 ATTEMPT = timedelta(minutes=10)
 """Time allowed between the redirect to the SSO provider and its callback."""
-CHECKED_EVERY = timedelta(minutes=5)
+RECHECK_INTERVAL = timedelta(minutes=5)
 """Interval at which the provider is asked whether a logged-in user still has access."""
 OFFLINE = "offline_access"
 """The scope that requests a refresh token (OpenID Connect Core, 11)."""
@@ -57,9 +57,9 @@ class LoginProvider(BaseModel):
 
     @field_validator("issuer")
     @classmethod
-    def _is_an_address(cls, issuer: str) -> str:
+    def _validate_issuer(cls, issuer: str) -> str:
         if not issuer.startswith(("https://", "http://127.0.0.1:")):
-            raise ValueError("an issuer is reached over TLS")
+            raise ValueError("the issuer must be an HTTPS URL")
         return issuer.rstrip("/")
 
     def scopes_at(self, description: Mapping[str, Any]) -> list[str]:
@@ -108,12 +108,12 @@ class LoginProvider(BaseModel):
         `acr`).
         """
         return (
-            bool(_texts(claims.get("amr")) & self.trusted_amr)
+            bool(_strings(claims.get("amr")) & self.trusted_amr)
             or claims.get("acr") in self.trusted_acr
         )
 
 
-def _texts(claim: Any) -> frozenset[str]:
+def _strings(claim: Any) -> frozenset[str]:
     """Return the strings in a list claim, or an empty set if the claim is not a list."""
     held = claim if isinstance(claim, list) else ()
     return frozenset(text for text in held if isinstance(text, str))

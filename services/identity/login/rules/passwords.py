@@ -8,12 +8,14 @@ from collections.abc import Callable, Iterable
 from services.identity.contract.errors import WeakPassword
 from services.identity.contract.types.enums import LONGEST_PASSWORD, SHORTEST_PASSWORD
 
-SHORTEST_PERSONAL_PART = 4
-FEWEST_DIFFERENT = 4
+MIN_PERSONAL_PART_LENGTH = 4
+MIN_DISTINCT_CHARACTERS = 4
 _WORDS = re.compile(r"[^\W\d_]+")
 
 
-def ensure_good(password: str, *, personal: Iterable[str], common: Callable[[str], bool]) -> None:
+def validate_password(
+    password: str, *, personal: Iterable[str], common: Callable[[str], bool]
+) -> None:
     """Raise WeakPassword, with `why` set to short, long, common or personal, if the policy is not
     met.
 
@@ -23,19 +25,19 @@ def ensure_good(password: str, *, personal: Iterable[str], common: Callable[[str
         raise WeakPassword(why="short", least=SHORTEST_PASSWORD)
     if len(password) > LONGEST_PASSWORD:
         raise WeakPassword(why="long", most=LONGEST_PASSWORD)
-    if len(set(password.casefold())) < FEWEST_DIFFERENT or common(password):
+    if len(set(password.casefold())) < MIN_DISTINCT_CHARACTERS or common(password):
         raise WeakPassword(why="common")
     if _contains(password, personal):
         raise WeakPassword(why="personal")
 
 
 def _contains(password: str, personal: Iterable[str]) -> bool:
-    spoken = password.casefold()
+    folded = password.casefold()
     return any(
-        part in spoken
+        part in folded
         for text in personal
         for part in (text.casefold(), *_parts(text))
-        if len(part) >= SHORTEST_PERSONAL_PART
+        if len(part) >= MIN_PERSONAL_PART_LENGTH
     )
 
 

@@ -18,7 +18,7 @@ def new_key() -> str:
     return pyotp.random_base32(KEY_CHARACTERS)
 
 
-def address(key: str, *, account: str, issuer: str) -> str:
+def provisioning_uri(key: str, *, account: str, issuer: str) -> str:
     """Return the `otpauth:` URI for the setup QR code."""
     return pyotp.TOTP(key).provisioning_uri(name=account, issuer_name=issuer)
 

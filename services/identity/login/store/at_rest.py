@@ -9,7 +9,7 @@ from nacl.secret import SecretBox
 from services.identity.settings import identity_settings
 
 
-class NotOurs(Exception):
+class DecryptionError(Exception):
     """The ciphertext was encrypted with an unknown key or for another owner."""
 
 
@@ -30,7 +30,7 @@ def decrypt(owner: str, sealed_text: str) -> str:
             )
         except CryptoError:
             continue
-        said_owner, _, secret = plain.decode().partition("\0")
-        if said_owner == owner:
+        stored_owner, _, secret = plain.decode().partition("\0")
+        if stored_owner == owner:
             return secret
-    raise NotOurs
+    raise DecryptionError

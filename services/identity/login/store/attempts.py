@@ -31,7 +31,7 @@ def lock(
 
     Raises LoginExpired, and TooManyTries if a concurrent request is using the same attempt.
     """
-    guards.take_turn(session, f"attempt:{secret_hash(secret)}")
+    guards.try_lock(session, f"attempt:{secret_hash(secret)}")
     found = session.scalars(
         select(LoginAttempt)
         .where(
@@ -47,7 +47,7 @@ def lock(
     return found
 
 
-def void_all(session: Session, person_id: str, at: datetime) -> None:
+def invalidate_all(session: Session, person_id: str, at: datetime) -> None:
     """Invalidate all of a person's login attempts in progress."""
     session.execute(
         update(LoginAttempt)
@@ -56,7 +56,7 @@ def void_all(session: Session, person_id: str, at: datetime) -> None:
     )
 
 
-def forget_over(session: Session, at: datetime) -> int:
+def purge_expired(session: Session, at: datetime) -> int:
     """Delete expired login attempts."""
     gone = delete(LoginAttempt).where(LoginAttempt.expires_at < at)
     return len(session.execute(gone.returning(LoginAttempt.attempt_id)).all())

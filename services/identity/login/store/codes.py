@@ -18,7 +18,7 @@ from services.identity.login.rules import codes
 COMPARED = Counter("identity_codes_compared", "One-time codes compared with a guess", ["purpose"])
 
 
-def keep(session: Session, purpose: CodePurpose, bound_to: str, code: str, at: datetime) -> None:
+def save(session: Session, purpose: CodePurpose, bound_to: str, code: str, at: datetime) -> None:
     """Store a code's hash, replacing any earlier code for the same purpose and `bound_to`."""
     fresh = {
         "hash": keyed_hash(f"code:{purpose}", codes.bound(bound_to, code)),
@@ -48,7 +48,7 @@ def check(session: Session, purpose: CodePurpose, bound_to: str, code: str, at: 
             OneTimeCode.bound_to == bound_to,
             OneTimeCode.used_at.is_(None),
             OneTimeCode.expires_at > at,
-            OneTimeCode.checks < codes.MOST_CHECKS,
+            OneTimeCode.checks < codes.MAX_CHECKS,
         )
         .values(checks=OneTimeCode.checks + 1)
         .returning(OneTimeCode.hash, OneTimeCode.checks)
@@ -56,9 +56,9 @@ def check(session: Session, purpose: CodePurpose, bound_to: str, code: str, at: 
     if counted is None:
         raise CodeExpired
     COMPARED.labels(purpose).inc()
-    guess = keyed_hash(f"code:{purpose}", codes.bound(bound_to, codes.code_as_typed(code)))
+    guess = keyed_hash(f"code:{purpose}", codes.bound(bound_to, codes.normalise_code(code)))
     if not same(counted.hash, guess):
-        raise WrongCode(tries_left=codes.MOST_CHECKS - counted.checks)
+        raise WrongCode(tries_left=codes.MAX_CHECKS - counted.checks)
     session.execute(
         update(OneTimeCode)
         .where(OneTimeCode.purpose == purpose, OneTimeCode.bound_to == bound_to)
@@ -66,7 +66,7 @@ def check(session: Session, purpose: CodePurpose, bound_to: str, code: str, at: 
     )
 
 
-def forget_expired(session: Session, at: datetime) -> int:
+def purge_expired(session: Session, at: datetime) -> int:
     """Delete expired codes."""
     gone = delete(OneTimeCode).where(OneTimeCode.expires_at < at).returning(OneTimeCode.purpose)
     return len(session.execute(gone).all())

@@ -39,12 +39,12 @@ def touch(session: Session, person_id: str, name: str, at: datetime) -> bool:
     return found is not None
 
 
-def remember(session: Session, person_id: str, name: str, at: datetime) -> None:
+def add(session: Session, person_id: str, name: str, at: datetime) -> None:
     """Add a browser to the person's known devices."""
     session.add(KnownDevice(person_id=person_id, hash=_hash(name), first_seen_at=at, seen_at=at))
 
 
-def forget_unseen(session: Session, at: datetime) -> int:
+def purge_expired(session: Session, at: datetime) -> int:
     """Delete known devices whose cookie has expired."""
     gone = delete(KnownDevice).where(KnownDevice.seen_at < at - KNOWN_DEVICE)
     return len(session.execute(gone.returning(KnownDevice.hash)).all())

@@ -12,7 +12,7 @@ from services.chassis.keyed_hash import keyed_hash
 from services.identity.contract.errors import WrongCode
 from services.identity.contract.types.enums import FactorMethod, Portal
 from services.identity.login.model.factors import MobileChange, Passkey, RecoveryCode, Totp
-from services.identity.login.rules.codes import recovery_code_as_typed
+from services.identity.login.rules.codes import normalise_recovery_code
 from services.identity.login.store.codes import COMPARED
 from services.identity.model.people import Person
 
@@ -46,7 +46,7 @@ def remove_all(session: Session, person_id: str) -> None:
         session.execute(delete(table).where(table.person_id == person_id))
 
 
-def keep_recovery_codes(
+def replace_recovery_codes(
     session: Session, person_id: str, made: Iterable[str], at: datetime
 ) -> None:
     """Replace the person's recovery codes, storing only hashes."""
@@ -83,4 +83,4 @@ def recovery_codes_left(session: Session, person_id: str) -> int:
 
 
 def _hash(person_id: str, code: str) -> str:
-    return keyed_hash("recovery-code", f"{person_id}:{recovery_code_as_typed(code)}")
+    return keyed_hash("recovery-code", f"{person_id}:{normalise_recovery_code(code)}")

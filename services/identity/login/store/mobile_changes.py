@@ -27,7 +27,7 @@ def begin(session: Session, person_id: str, mobile: str, at: datetime) -> str:
     return str(fresh["change_id"])
 
 
-def under_way(session: Session, person_id: str, at: datetime) -> MobileChange:
+def get_pending(session: Session, person_id: str, at: datetime) -> MobileChange:
     """Return the person's pending mobile change. Raises CodeExpired if there is none."""
     found = session.scalars(
         select(MobileChange)
@@ -44,7 +44,7 @@ def end(session: Session, person_id: str) -> None:
     session.execute(delete(MobileChange).where(MobileChange.person_id == person_id))
 
 
-def forget_over(session: Session, at: datetime) -> int:
+def purge_expired(session: Session, at: datetime) -> int:
     """Delete expired mobile changes."""
     gone = delete(MobileChange).where(MobileChange.expires_at < at)
     return len(session.execute(gone.returning(MobileChange.person_id)).all())

@@ -27,13 +27,13 @@ from services.identity.login.store import oidc_endpoints
 from services.identity.login.store.provider_logins import Proofs
 
 log = logger(__name__)
-AT_ONCE = 3
+MAX_CONCURRENT = 3
 PAUSE_SECONDS = 10.0
 """Backoff after a provider failure, and minimum interval between fetches of its signing keys."""
-DESCRIPTION_SECONDS = 3600.0
+DISCOVERY_TTL_SECONDS = 3600.0
 ALGORITHMS = ["RS256", "PS256", "ES256"]
 SKEW_SECONDS = 30
-OLDEST_SECONDS = 600
+MAX_TOKEN_AGE_SECONDS = 600
 """Maximum age of an ID token, which should have been issued just before it is received."""
 FAULT = Gauge(
     "login_provider_fault_timestamp_seconds",
@@ -54,11 +54,11 @@ _SETTING_OF: dict[Cause, Setting] = {
     "scopes": "OIDC_PROVIDERS.scopes",
     "consent": "OIDC_PROVIDERS.scopes",
 }
-_seats = threading.BoundedSemaphore(AT_ONCE)
+_slots = threading.BoundedSemaphore(MAX_CONCURRENT)
 
 
 @dataclass(frozen=True)
-class Vouched:
+class VerifiedIdentity:
     """A person's verified claims, and the refresh token if one was issued."""
 
     claims: dict[str, Any]
@@ -72,11 +72,11 @@ class Renewed:
     refresh_token: str
 
 
-Recheck = Vouched | Renewed | Literal["expired", "removed"]
+Recheck = VerifiedIdentity | Renewed | Literal["expired", "removed"]
 
 
 @dataclass
-class _Known:
+class _ProviderCache:
     """Cached discovery document, signing keys and backoff deadline of one provider."""
 
     description: dict[str, Any] = field(default_factory=dict)
@@ -86,7 +86,7 @@ class _Known:
     paused_until: float = float("-inf")
 
 
-_known: dict[str, _Known] = {}
+_caches: dict[str, _ProviderCache] = {}
 
 
 def report_fault(utility: str, setting: Setting, problem: str) -> None:
@@ -95,9 +95,9 @@ def report_fault(utility: str, setting: Setting, problem: str) -> None:
     FAULT.labels(utility, setting).set(clock.now().timestamp())
 
 
-def address(provider: LoginProvider, proofs: Proofs) -> str:
+def authorization_url(provider: LoginProvider, proofs: Proofs) -> str:
     """Return the authorization URL, with PKCE. Raises ProviderUnavailable."""
-    with _asking(provider):
+    with _provider_request(provider):
         description = _description(provider)
     endpoint = str(description["authorization_endpoint"])
     query = {
@@ -114,10 +114,10 @@ def address(provider: LoginProvider, proofs: Proofs) -> str:
     return f"{endpoint}{'&' if '?' in endpoint else '?'}{urlencode(query)}"
 
 
-def redeem(provider: LoginProvider, code: str, proofs: Proofs) -> Vouched:
+def redeem(provider: LoginProvider, code: str, proofs: Proofs) -> VerifiedIdentity:
     """Exchange an authorization code. Raises ProviderDenied, ProviderUnavailable."""
     try:
-        with _asking(provider):
+        with _provider_request(provider):
             description = _description(provider)
             answer = oidc_endpoints.request_tokens(
                 provider,
@@ -127,7 +127,7 @@ def redeem(provider: LoginProvider, code: str, proofs: Proofs) -> Vouched:
                 code_verifier=proofs.verifier,
                 redirect_uri=oidc_endpoints.redirect_uri(),
             )
-            vouched = _vouched(provider, answer, proofs.nonce)
+            vouched = _verified_identity(provider, answer, proofs.nonce)
     except TokenError:
         raise ProviderDenied from None
     if not vouched.refresh_token and OFFLINE in provider.scopes_at(description):
@@ -135,10 +135,10 @@ def redeem(provider: LoginProvider, code: str, proofs: Proofs) -> Vouched:
     return vouched
 
 
-def ask_again(provider: LoginProvider, refresh_token: str) -> Recheck:
+def refresh(provider: LoginProvider, refresh_token: str) -> Recheck:
     """Redeem a refresh token for the person's current claims. Raises ProviderUnavailable."""
     try:
-        with _asking(provider):
+        with _provider_request(provider):
             # Without `scope` the grant's own scopes apply, even if the setting has changed since.
             answer = oidc_endpoints.request_tokens(
                 provider,
@@ -151,27 +151,27 @@ def ask_again(provider: LoginProvider, refresh_token: str) -> Recheck:
     # The old token may now be spent, so return the new one even if a later step fails.
     refresh_token = str(answer.get("refresh_token") or refresh_token)
     if "id_token" in answer:  # optional here: OpenID Connect Core, 12.2
-        with suppress(ProviderDenied, ProviderUnavailable), _asking(provider):
-            return _vouched(provider, answer | {"refresh_token": refresh_token}, "")
+        with suppress(ProviderDenied, ProviderUnavailable), _provider_request(provider):
+            return _verified_identity(provider, answer | {"refresh_token": refresh_token}, "")
     return Renewed(refresh_token)
 
 
-def forget() -> None:
+def clear_cache() -> None:
     """Clear the cached discovery documents and keys, and the reported faults."""
-    _known.clear()
+    _caches.clear()
     FAULT.clear()
 
 
 @contextmanager
-def _asking(provider: LoginProvider) -> Iterator[None]:
+def _provider_request(provider: LoginProvider) -> Iterator[None]:
     """Limit concurrent requests, and pause them after an outage.
 
     An outage or a fault of our client becomes ProviderUnavailable. A TokenError that concerns one
     person passes through.
     """
-    known = _known.setdefault(provider.issuer, _Known())
+    known = _caches.setdefault(provider.issuer, _ProviderCache())
     unavailable = ProviderUnavailable(retry_after=int(PAUSE_SECONDS))
-    if clock.monotonic() < known.paused_until or not _seats.acquire(blocking=False):
+    if clock.monotonic() < known.paused_until or not _slots.acquire(blocking=False):
         raise unavailable
     try:
         yield
@@ -191,7 +191,7 @@ def _asking(provider: LoginProvider) -> Iterator[None]:
         log.warning("provider_unavailable", problem=type(problem).__name__)
         raise unavailable from None
     finally:
-        _seats.release()
+        _slots.release()
 
 
 def _base64url(content: bytes) -> str:
@@ -199,23 +199,25 @@ def _base64url(content: bytes) -> str:
 
 
 def _description(provider: LoginProvider) -> dict[str, Any]:
-    known = _known[provider.issuer]
-    if clock.monotonic() - known.described_at > DESCRIPTION_SECONDS:
+    known = _caches[provider.issuer]
+    if clock.monotonic() - known.described_at > DISCOVERY_TTL_SECONDS:
         known.description = oidc_endpoints.discover(provider)
         known.described_at = clock.monotonic()
     return known.description
 
 
-def _vouched(provider: LoginProvider, answer: dict[str, Any], nonce: str) -> Vouched:
+def _verified_identity(
+    provider: LoginProvider, answer: dict[str, Any], nonce: str
+) -> VerifiedIdentity:
     access_token = answer.get("access_token")
     try:
-        claims = _believed(provider, str(answer["id_token"]), nonce, access_token)
+        claims = _verify_id_token(provider, str(answer["id_token"]), nonce, access_token)
     except (jwt.PyJWTError, ProviderDenied) as problem:
         log.warning("id_token_refused", reason=type(problem).__name__)
         report_fault(provider.utility, "OIDC_PROVIDERS.issuer", "the ID token failed verification")
         raise ProviderDenied from None
     claims |= _from_userinfo(provider, claims, access_token)
-    return Vouched(claims, str(answer.get("refresh_token") or ""))
+    return VerifiedIdentity(claims, str(answer.get("refresh_token") or ""))
 
 
 def _from_userinfo(
@@ -226,7 +228,7 @@ def _from_userinfo(
     In the code flow a provider may serve them from UserInfo alone (OpenID Connect Core, 5.4). If
     that request fails they stay absent, which denies access but removes no role.
     """
-    description = _known[provider.issuer].description
+    description = _caches[provider.issuer].description
     lacking = {"email", provider.roles_claim} - claims.keys()
     if not (lacking and access_token and "userinfo_endpoint" in description):
         return {}
@@ -243,7 +245,7 @@ def _from_userinfo(
     return taken
 
 
-def _believed(
+def _verify_id_token(
     provider: LoginProvider, id_token: str, nonce: str, access_token: str | None
 ) -> dict[str, Any]:
     """Return the ID token's claims. Raises PyJWTError or ProviderDenied when a check fails."""
@@ -258,7 +260,7 @@ def _believed(
         algorithms=ALGORITHMS,
         audience=provider.client_id,
         # The setting has no trailing slash, but the provider's own spelling may have one.
-        issuer=_known[provider.issuer].description.get("issuer", provider.issuer),
+        issuer=_caches[provider.issuer].description.get("issuer", provider.issuer),
         options={
             "require": ["iss", "aud", "sub", "iat", "exp"],
             "verify_exp": False,  # `_is_fresh` uses our own clock
@@ -286,7 +288,9 @@ def _is_fresh(claims: dict[str, Any]) -> bool:
     issued, expires, not_before = times
     now = clock.now().timestamp()
     has_begun = max(issued, not_before) <= now + SKEW_SECONDS
-    return bool(has_begun and expires >= now - SKEW_SECONDS and now - issued <= OLDEST_SECONDS)
+    return bool(
+        has_begun and expires >= now - SKEW_SECONDS and now - issued <= MAX_TOKEN_AGE_SECONDS
+    )
 
 
 def _matches_access_token(claims: dict[str, Any], access_token: str | None) -> bool:
@@ -306,7 +310,7 @@ def _key_for(provider: LoginProvider, kid: str) -> dict[str, Any]:
 
     An unknown `kid` triggers a rate-limited refetch.
     """
-    known = _known[provider.issuer]
+    known = _caches[provider.issuer]
     if kid not in known.keys and clock.monotonic() - known.keys_at > PAUSE_SECONDS:
         known.keys_at = clock.monotonic()
         known.keys = oidc_endpoints.signing_keys(_description(provider))

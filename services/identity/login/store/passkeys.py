@@ -69,7 +69,7 @@ def remove(session: Session, key: Passkey) -> None:
     session.execute(delete(Passkey).where(Passkey.passkey_id == key.passkey_id))
 
 
-def keep_challenge(
+def save_challenge(
     session: Session, purpose: Purpose, bound_to: str, challenge: str, at: datetime
 ) -> None:
     """Store a challenge, replacing any earlier one for the same purpose and `bound_to`."""
@@ -100,7 +100,7 @@ def take_challenge(session: Session, purpose: Purpose, bound_to: str, at: dateti
     return challenge
 
 
-def forget_challenges(session: Session, at: datetime) -> int:
+def purge_challenges(session: Session, at: datetime) -> int:
     """Delete expired passkey challenges."""
     gone = delete(PasskeyChallenge).where(PasskeyChallenge.expires_at < at)
     return len(session.execute(gone.returning(PasskeyChallenge.bound_to)).all())

@@ -50,7 +50,7 @@ def begin(session: Session, utility: str, until: datetime) -> str:
 
 def finish(session: Session, secret: str, at: datetime) -> ProviderLogin:
     """Mark the pending SSO login as used and return it. Raises LoginExpired."""
-    guards.take_turn(session, f"provider:{_hash(secret)}")
+    guards.try_lock(session, f"provider:{_hash(secret)}")
     found = session.scalars(
         select(ProviderLogin)
         .where(
@@ -94,7 +94,7 @@ def next_due(session: Session, before: datetime, at: datetime) -> ProviderAccoun
         )
         .where(
             LoginSession.portal == "operator",
-            sessions.alive(at),
+            sessions.is_active(at),
             ProviderAccount.checked_at <= before,
             ProviderAccount.sealed_token != "",
         )
@@ -104,7 +104,7 @@ def next_due(session: Session, before: datetime, at: datetime) -> ProviderAccoun
     ).first()
 
 
-def forget_over(session: Session, at: datetime) -> int:
+def purge_expired(session: Session, at: datetime) -> int:
     """Delete SSO logins that expired over an hour ago."""
     gone = delete(ProviderLogin).where(ProviderLogin.expires_at < at - timedelta(hours=1))
     return len(session.execute(gone.returning(ProviderLogin.login_id)).all())

@@ -16,10 +16,10 @@ from services.identity.domain.lifetimes import PASSWORD_RESET
 from services.identity.login.model.factors import PasswordReset, ResetRequest
 from services.identity.settings import identity_settings
 
-MOST_AT_ONCE = 20
+BATCH_SIZE = 20
 
 
-def ask(session: Session, email: str, portal: Portal, utility: str, at: datetime) -> None:
+def enqueue(session: Session, email: str, portal: Portal, utility: str, at: datetime) -> None:
     """Queue a reset request, doing the same work for known and unknown addresses."""
     session.add(
         ResetRequest(request_id=new_id(), email=email, portal=portal, utility=utility, asked_at=at)
@@ -31,7 +31,7 @@ def take_requests(session: Session) -> Sequence[ResetRequest]:
     waiting = session.scalars(
         select(ResetRequest)
         .order_by(ResetRequest.request_id)
-        .limit(MOST_AT_ONCE)
+        .limit(BATCH_SIZE)
         .with_for_update(skip_locked=True)
     ).all()
     for request in waiting:
@@ -44,19 +44,19 @@ def has_new_link(session: Session, person_id: str, at: datetime) -> bool:
     transit.
     """
     made_after = at - timedelta(seconds=identity_settings().resend_seconds)
-    living = exists().where(
+    recent = exists().where(
         PasswordReset.person_id == person_id,
         PasswordReset.used_at.is_(None),
         PasswordReset.expires_at > made_after + PASSWORD_RESET,
     )
-    return bool(session.scalar(select(living)))
+    return bool(session.scalar(select(recent)))
 
 
 def create_link(
     session: Session, person_id: str, utility: str, token: str, at: datetime
 ) -> datetime:
     """Store a reset link, invalidating the person's earlier ones; return its expiry time."""
-    void(session, person_id, at)
+    invalidate_links(session, person_id, at)
     expires_at = at + PASSWORD_RESET
     session.add(
         PasswordReset(
@@ -83,7 +83,7 @@ def use(session: Session, token: str, at: datetime) -> PasswordReset:
     return found
 
 
-def void(session: Session, person_id: str, at: datetime) -> None:
+def invalidate_links(session: Session, person_id: str, at: datetime) -> None:
     """Invalidate all of a person's reset links."""
     session.execute(
         update(PasswordReset)
@@ -92,7 +92,7 @@ def void(session: Session, person_id: str, at: datetime) -> None:
     )
 
 
-def forget_over(session: Session, at: datetime) -> int:
+def purge_expired(session: Session, at: datetime) -> int:
     """Delete expired reset links."""
     gone = delete(PasswordReset).where(PasswordReset.expires_at < at)
     return len(session.execute(gone.returning(PasswordReset.token_hash)).all())

@@ -14,8 +14,8 @@ from services.identity.contract.types.enums import Portal
 from services.identity.login.model.sessions import LoginSession
 from services.identity.model.people import Person
 
-REMEMBERED = timedelta(days=30)
-MOST_AT_ONCE = 200
+RETENTION = timedelta(days=30)
+BATCH_SIZE = 200
 
 
 def secret_hash(secret: str) -> str:
@@ -23,7 +23,7 @@ def secret_hash(secret: str) -> str:
     return keyed_hash("session", secret)
 
 
-def alive(at: datetime) -> ColumnElement[bool]:
+def is_active(at: datetime) -> ColumnElement[bool]:
     """Build the SQL condition that a session has not ended, timed out or expired."""
     return (
         LoginSession.ended_at.is_(None)
@@ -42,7 +42,7 @@ def get_by_secret(
         .where(
             LoginSession.secret_hash == secret_hash(secret),
             LoginSession.portal == portal,
-            alive(at),
+            is_active(at),
             Person.active,
         )
     ).one_or_none()
@@ -57,11 +57,11 @@ def of_person(
     """Return a person's active sessions, newest first, optionally only those from one utility's
     SSO.
     """
-    living = select(LoginSession).where(LoginSession.person_id == person_id, alive(at))
+    query = select(LoginSession).where(LoginSession.person_id == person_id, is_active(at))
     if vouched_by:
-        living = living.where(LoginSession.vouched_by == vouched_by)
+        query = query.where(LoginSession.vouched_by == vouched_by)
     return session.scalars(
-        living.order_by(LoginSession.opened_at.desc(), LoginSession.session_id.desc())
+        query.order_by(LoginSession.opened_at.desc(), LoginSession.session_id.desc())
     ).all()
 
 
@@ -71,7 +71,9 @@ def find(session: Session, person_id: str, session_id: str, at: datetime) -> Log
     """
     return session.scalars(
         select(LoginSession).where(
-            LoginSession.session_id == session_id, LoginSession.person_id == person_id, alive(at)
+            LoginSession.session_id == session_id,
+            LoginSession.person_id == person_id,
+            is_active(at),
         )
     ).one_or_none()
 
@@ -81,7 +83,9 @@ def lock(session: Session, person_id: str, session_id: str, at: datetime) -> Log
     found = session.scalars(
         select(LoginSession)
         .where(
-            LoginSession.session_id == session_id, LoginSession.person_id == person_id, alive(at)
+            LoginSession.session_id == session_id,
+            LoginSession.person_id == person_id,
+            is_active(at),
         )
         .with_for_update()
         .execution_options(populate_existing=True)
@@ -100,14 +104,14 @@ def lock_overdue(session: Session, at: datetime) -> Sequence[LoginSession]:
             (LoginSession.idle_until <= at) | (LoginSession.ends_at <= at),
         )
         .order_by(LoginSession.idle_until)
-        .limit(MOST_AT_ONCE)
+        .limit(BATCH_SIZE)
         .with_for_update(skip_locked=True)
     ).all()
 
 
-def forget_old(session: Session, at: datetime) -> int:
+def purge_old(session: Session, at: datetime) -> int:
     """Delete ended sessions 30 days after their absolute expiry time."""
     gone = delete(LoginSession).where(
-        LoginSession.ends_at < at - REMEMBERED, LoginSession.ended_at.is_not(None)
+        LoginSession.ends_at < at - RETENTION, LoginSession.ended_at.is_not(None)
     )
     return len(session.execute(gone.returning(LoginSession.session_id)).all())

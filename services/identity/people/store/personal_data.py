@@ -34,9 +34,9 @@ from services.identity.model.people import (
     Staff,
 )
 
-MOST_ENTRIES = 1000
+MAX_ENTRIES = 1000
 FACTORS: dict[str, Any] = {"totp": Totp, "passkey": Passkey, "recovery": RecoveryCode}
-MOST_AT_ONCE = 100
+BATCH_SIZE = 100
 
 
 @dataclass(frozen=True)
@@ -45,12 +45,12 @@ class PersonalData:
 
     memberships: list[tuple[Membership, str, str]]
     """Each firm membership with the firm's name and organisation number."""
-    posts: Sequence[Staff]
+    positions: Sequence[Staff]
     sessions: Sequence[LoginSession]
     invitations: Sequence[Invitation]
     calendars: Sequence[CalendarAddress]
     factors: list[str]
-    trail: Sequence[Audit]
+    audit_entries: Sequence[Audit]
 
 
 def collect(session: Session, person: Person) -> PersonalData:
@@ -61,7 +61,7 @@ def collect(session: Session, person: Person) -> PersonalData:
     )
     return PersonalData(
         memberships=_memberships(session, own),
-        posts=session.scalars(select(Staff).where(Staff.person_id == own)).all(),
+        positions=session.scalars(select(Staff).where(Staff.person_id == own)).all(),
         sessions=session.scalars(
             select(LoginSession)
             .where(LoginSession.person_id == own)
@@ -80,11 +80,11 @@ def collect(session: Session, person: Person) -> PersonalData:
             for name, table in FACTORS.items()
             if session.scalar(select(func.count()).where(table.person_id == own))
         ],
-        trail=session.scalars(
+        audit_entries=session.scalars(
             select(Audit)
             .where(Audit.chain == f"person:{own}")
             .order_by(Audit.position.desc())
-            .limit(MOST_ENTRIES)
+            .limit(MAX_ENTRIES)
         ).all(),
     )
 
@@ -104,7 +104,7 @@ def _memberships(session: Session, person_id: str) -> list[tuple[Membership, str
     return [(membership, name, orgnr) for membership, name, orgnr in rows]
 
 
-def forget(session: Session, person: Person) -> None:
+def erase(session: Session, person: Person) -> None:
     """Delete a person's memberships, factors, devices and invitations, and anonymise related
     rows.
     """
@@ -131,7 +131,7 @@ def forget(session: Session, person: Person) -> None:
     )
 
 
-def forget_told(session: Session, person_id: str, email: str) -> None:
+def scrub_events(session: Session, person_id: str, email: str) -> None:
     """Clear the payload of published outbox events about the person or addressed to `email`."""
     address = func.lower(Outbox.data["email"].astext) == email.lower()
     session.execute(
@@ -141,7 +141,7 @@ def forget_told(session: Session, person_id: str, email: str) -> None:
     )
 
 
-def forget_told_late(session: Session, at: datetime) -> int:
+def scrub_late_events(session: Session, at: datetime) -> int:
     """Clear outbox events about erased people that were published after the erasure; return the
     count.
     """
@@ -165,5 +165,5 @@ def utility_of(session: Session, person_id: str) -> str:
 def lock_people(session: Session, *which: SQLColumnExpression[bool]) -> list[Person]:
     """Lock and return a batch of non-erased people who match the conditions."""
     query = select(Person).where(Person.erased_at.is_(None), *which).order_by(Person.person_id)
-    query = query.limit(MOST_AT_ONCE).with_for_update(skip_locked=True)
+    query = query.limit(BATCH_SIZE).with_for_update(skip_locked=True)
     return list(session.scalars(query.execution_options(populate_existing=True)))

@@ -23,7 +23,7 @@ from services.identity.people import actors
 from services.identity.people.caller import ensure_stepped_up
 from services.identity.store import calendars, people
 
-FETCHED_EVERY = timedelta(hours=1)
+LAST_FETCHED_INTERVAL = timedelta(hours=1)
 """Minimum interval between updates of a feed's last-fetched time."""
 
 
@@ -70,10 +70,12 @@ def check_calendar_address(request: CheckCalendarAddress, work: Work) -> Calenda
         firms = people.firms_of(work.session, person.person_id)
         actor = actors.contractor(work, person, firms, address)
     else:
-        actor = actors.operator(person, people.posts_of(work.session, person.person_id), address)
+        actor = actors.operator(
+            person, people.positions_of(work.session, person.person_id), address
+        )
     if not actor.roles:
         raise CalendarAddressNotFound
-    if address.fetched_at is None or work.now - address.fetched_at >= FETCHED_EVERY:
+    if address.fetched_at is None or work.now - address.fetched_at >= LAST_FETCHED_INTERVAL:
         address.fetched_at = work.now
     return CalendarReader(token=actors.signer().sign(actor), actor=actor, zone=address.zone)
 

@@ -22,10 +22,10 @@ from services.identity.people.caller import ensure_stepped_up
 from services.identity.secret_links import store
 from services.identity.secret_links.model import Screen
 
-KEEPERS = ("duty_officer", "administrator")
-BOARD = "screen"
+MANAGER_ROLES = ("duty_officer", "administrator")
+SCREEN_ROLE = "screen"
 """The only role of a wall display. It can read open incidents in notify and nothing else."""
-SEEN_EVERY = timedelta(hours=1)
+LAST_SEEN_INTERVAL = timedelta(hours=1)
 """Minimum interval between updates of a display's last-seen time."""
 
 
@@ -34,7 +34,7 @@ def make_screen(request: MakeScreen, work: Work) -> NewScreen:
 
     Raises RoleMissing, StepUpNeeded.
     """
-    _ensure_keeper(work)
+    _ensure_may_manage(work)
     ensure_stepped_up(work)
     secret = ids.secret()
     screen = Screen(
@@ -52,14 +52,14 @@ def make_screen(request: MakeScreen, work: Work) -> NewScreen:
 def list_screens(request: ListScreens, work: Work) -> Screens:
     """List the utility's wall displays. Raises RoleMissing."""
     del request
-    _ensure_keeper(work)
+    _ensure_may_manage(work)
     found = store.list_of(work.session, work.actor.utility)
     return Screens(items=[each.view() for each in found])
 
 
 def end_screen(request: EndScreen, work: Work) -> Nothing:
     """Revoke a wall display. Raises RoleMissing, ScreenNotFound."""
-    _ensure_keeper(work)
+    _ensure_may_manage(work)
     screen = work.session.get(Screen, request.screen_id)
     if screen is None or screen.utility != work.actor.utility:
         raise ScreenNotFound
@@ -71,7 +71,7 @@ def end_screen(request: EndScreen, work: Work) -> Nothing:
 def check_screen(request: CheckScreen, work: Work) -> ScreenReader:
     """Authenticate a wall display and return its service token. Raises ScreenNotFound."""
     screen = store.get_by_secret(work.session, request.secret, request.utility)
-    if screen.seen_at is None or work.now - screen.seen_at >= SEEN_EVERY:
+    if screen.seen_at is None or work.now - screen.seen_at >= LAST_SEEN_INTERVAL:
         screen.seen_at = work.now
     reader = Actor(
         audience="operator",
@@ -79,11 +79,11 @@ def check_screen(request: CheckScreen, work: Work) -> ScreenReader:
         name=screen.name,
         utility=screen.utility,
         session_id=screen.screen_id,
-        roles=frozenset({BOARD}),
+        roles=frozenset({SCREEN_ROLE}),
     )
     return ScreenReader(token=actors.signer().sign(reader))
 
 
-def _ensure_keeper(work: Work) -> None:
-    if work.actor.audience != "operator" or not work.actor.has(*KEEPERS):
-        raise RoleMissing(needs=KEEPERS[0])
+def _ensure_may_manage(work: Work) -> None:
+    if work.actor.audience != "operator" or not work.actor.has(*MANAGER_ROLES):
+        raise RoleMissing(needs=MANAGER_ROLES[0])

@@ -19,7 +19,7 @@ from services.identity.contract.operations.utilities import (
 )
 from services.identity.contract.types.utilities import InactivityTimes
 from services.identity.login.sweeps import send_reset_links
-from services.identity.settings import usual_inactivity
+from services.identity.settings import default_inactivity
 from tests.storage.identity.desk import BERGEN, NORA, OTHER_ORGNR, SYSTEM, TRAINING, Desk
 
 DAY = 86400
@@ -60,7 +60,7 @@ def both(desk: Desk) -> Desk:
 
 
 def test_an_administrator_says_when_and_staff_read_it(desk: Desk) -> None:
-    usual = usual_inactivity()
+    usual = default_inactivity()
     assert told(desk) == usual
     assert chosen(desk, BERGEN) == SHORT == told(desk)
     assert told(desk, TRAINING) == usual
@@ -76,7 +76,7 @@ def test_others_do_not_and_never_is_no_time(desk: Desk) -> None:
         for wrong in (days, 0, 99_999):
             with pytest.raises(ValidationError):
                 SetInactivityTimes(**{**SHORT.model_dump(), name: wrong})
-    assert told(desk) == usual_inactivity()
+    assert told(desk) == default_inactivity()
 
 
 def test_an_account_follows_its_utility_from_warning_to_erasure(both: Desk) -> None:

@@ -114,7 +114,7 @@ def test_without_turns_both_leave(
         meeting.wait(10)
         return found
 
-    monkeypatch.setattr(users, "take_turn", lambda *_: None)
+    monkeypatch.setattr(users, "lock_administration", lambda *_: None)
     monkeypatch.setattr(users, "administrators", count_together)
     assert at_once(desk, *((LeaveFirm(), who) for who in two)) == [None, None]
     monkeypatch.setattr(users, "administrators", counted)

@@ -94,7 +94,7 @@ def test_a_device_unseen_for_400_days_is_forgotten(desk: Desk, nora: Actor) -> N
     for days, forgotten in ((399, 0), (2, 1)):
         desk.later(days * 24 * 3600)
         with begin(SYSTEM) as work:
-            assert devices.forget_unseen(work.session, work.now) == forgotten
+            assert devices.purge_expired(work.session, work.now) == forgotten
 
 
 def test_signing_out_everywhere_ends_every_session(desk: Desk, nora: Actor) -> None:

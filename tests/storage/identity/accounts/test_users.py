@@ -39,7 +39,7 @@ from services.identity.contract.operations.users import (
     RemoveUser,
     UnlockUser,
 )
-from services.identity.domain.lifetimes import HOLD
+from services.identity.domain.lifetimes import MOBILE_CHANGE_HOLD
 from services.identity.store import people
 from tests.storage.identity.desk import (
     BERGEN,
@@ -300,7 +300,7 @@ def test_a_mobile_that_is_not_a_day_old_gives_nobody_roles(
     desk: Desk, nora: Actor, per: str
 ) -> None:
     with begin(SYSTEM) as work:
-        people.lock(work.session, nora.user_id).held_until = work.now + HOLD
+        people.lock(work.session, nora.user_id).held_until = work.now + MOBILE_CHANGE_HOLD
     promoted = ChangeUserRoles(person_id=per, roles=["firm_admin"])
     assert isinstance(desk.refused(promoted, nora), OnHold)
 

@@ -24,7 +24,7 @@ from services.identity.contract.operations.api_keys import (
 )
 from services.identity.contract.operations.origin import Caller
 from services.identity.contract.types.api_keys import ApiScope, NewApiKey
-from services.identity.domain.api_keys import MOST_KEYS
+from services.identity.domain.api_keys import MAX_KEYS
 from tests.storage.identity.desk import OTHER_ORGNR, SYSTEM, TRAINING, Desk
 
 OFFICE = Caller(address="192.0.2.1")
@@ -176,11 +176,11 @@ def test_a_key_of_a_firm_no_longer_approved_proves_nobody(desk: Desk, nora: Acto
 
 
 def test_a_firm_has_no_more_than_twenty(desk: Desk, nora: Actor) -> None:
-    for _ in range(MOST_KEYS):
+    for _ in range(MAX_KEYS):
         make(desk, nora)
     refusal = desk.refused(CreateApiKey(name="ERP", scopes=["cases:read"]), nora)
     assert isinstance(refusal, TooManyApiKeys)
-    assert refusal.facts == {"most": MOST_KEYS}
+    assert refusal.facts == {"most": MAX_KEYS}
 
 
 def test_a_made_up_key_proves_nobody(desk: Desk, nora: Actor) -> None:

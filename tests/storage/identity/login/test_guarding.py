@@ -9,7 +9,7 @@ from services.chassis.db.transaction import begin
 from services.chassis.messages import Actor
 from services.identity.contract.errors import OnHold, StepUpNeeded
 from services.identity.contract.operations.sessions import EndSession
-from services.identity.domain.lifetimes import HOLD
+from services.identity.domain.lifetimes import MOBILE_CHANGE_HOLD
 from services.identity.model.people import Person
 from services.identity.people.caller import ensure_not_on_hold, ensure_stepped_up
 from tests.storage.identity.desk import SYSTEM, Desk
@@ -43,7 +43,7 @@ def test_nobody_passes_without_a_living_session_of_their_own(desk: Desk, nora: A
 def test_a_new_mobile_holds_sensitive_actions_for_a_day(desk: Desk, nora: Actor) -> None:
     with begin(nora) as work:
         ensure_not_on_hold(work)
-        work.session.execute(update(Person).values(held_until=work.now + HOLD))
+        work.session.execute(update(Person).values(held_until=work.now + MOBILE_CHANGE_HOLD))
     with begin(nora) as work, pytest.raises(OnHold) as refused:
         ensure_not_on_hold(work)
     assert set(refused.value.facts) == {"until"}

@@ -54,9 +54,9 @@ def server(running: OidcServer, desk: Desk) -> Iterator[OidcServer]:
     running.set_account("kari", KARI)
     desk.firm()
     desk.person(EMAIL, mobile=MOBILE, name="Kari Vakt")
-    oidc_client.forget()
+    oidc_client.clear_cache()
     yield running
-    oidc_client.forget()
+    oidc_client.clear_cache()
 
 
 def callback(server: OidcServer, desk: Desk) -> CompleteProviderLogin:

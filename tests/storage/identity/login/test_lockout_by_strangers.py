@@ -48,9 +48,9 @@ def test_a_hundred_wrong_guesses_disable_the_password_for_unknown_browsers_alone
     desk: Desk, opened: OpenedSession
 ) -> None:
     for known_as in ("", opened.known_as):
-        for _ in range(waits.MOST_IN_ROW):
+        for _ in range(waits.MAX_CONSECUTIVE):
             desk.refused(login(WRONG, known_as))
-            desk.later(waits.LONGEST_WAIT_SECONDS + 1)
+            desk.later(waits.MAX_WAIT_SECONDS + 1)
     assert isinstance(desk.refused(login(PASSWORD)), WrongLogin)
     assert desk.ask(login(PASSWORD, opened.known_as)).next == "factor"
 

@@ -140,7 +140,7 @@ def test_a_hundred_in_a_row_disable_the_factor(desk: Desk, nora: str) -> None:
 def with_guard(desk: Desk, person_id: str, *, in_row: int) -> None:
     """As if so many codes had failed long ago."""
     with begin(SYSTEM) as work:
-        guards.claim(work.session, guards.codes_of(person_id), work.now)
+        guards.claim(work.session, guards.code_subject(person_id), work.now)
         work.session.execute(update(Guard).values(in_row=in_row, in_window=0, not_before=work.now))
 
 

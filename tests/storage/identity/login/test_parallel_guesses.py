@@ -69,7 +69,7 @@ def test_of_500_guesses_at_one_login_at_most_five_are_compared(desk: Desk) -> No
 @pytest.mark.parametrize("round", range(3))
 def test_the_code_alone_lets_five_of_many_guesses_through(desk: Desk, round: int) -> None:
     with begin(SYSTEM) as work:
-        codes.keep(work.session, "login", "attempt", "123456", work.now)
+        codes.save(work.session, "login", "attempt", "123456", work.now)
 
     def guess() -> None:
         with begin(SYSTEM) as work:
@@ -83,7 +83,7 @@ def test_the_code_alone_lets_five_of_many_guesses_through(desk: Desk, round: int
 
 def test_a_right_code_is_used_once_by_many_at_once(desk: Desk) -> None:
     with begin(SYSTEM) as work:
-        codes.keep(work.session, "login", "attempt", "123456", work.now)
+        codes.save(work.session, "login", "attempt", "123456", work.now)
 
     def use() -> None:
         with begin(SYSTEM) as work:

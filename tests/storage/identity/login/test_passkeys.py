@@ -29,7 +29,7 @@ from services.identity.contract.operations.factors import (
 from services.identity.contract.operations.login import AskLoginPasskey, CompleteFactor
 from services.identity.contract.operations.step_up import AskStepUpPasskey, StepUp
 from services.identity.login.model.factors import Passkey
-from services.identity.login.rules.factors import MOST_PASSKEYS
+from services.identity.login.rules.factors import MAX_PASSKEYS
 from services.identity.login.store import passkeys
 from services.identity.model.people import Person
 from services.identity.settings import identity_settings
@@ -275,7 +275,7 @@ def test_a_registration_that_lies_or_repeats_is_refused(
 def test_ten_are_enough(desk: Desk, nora: Actor, phone: Authenticator) -> None:
     with begin(SYSTEM) as work:
         one = work.session.scalars(select(Passkey)).one()
-        for number in range(MOST_PASSKEYS - 1):
+        for number in range(MAX_PASSKEYS - 1):
             kept = {c.key: getattr(one, c.key) for c in Passkey.__table__.columns}
             own = {"passkey_id": f"copy-{number}", "credential_id": f"copy-{number}"}
             work.session.add(Passkey(**{**kept, **own}))

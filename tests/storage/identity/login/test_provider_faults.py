@@ -123,7 +123,7 @@ def test_a_refresh_token_is_not_sent_to_another_issuer(provider: Provider, desk:
     configure(desk, issuer=f"{provider.sandbox.url}/another")
     recheck(desk)
     assert (is_open(desk, opened), published_roles(desk)) == (False, ["caseworker"])
-    assert f"{provider.sandbox.url}/another" not in oidc_client._known
+    assert f"{provider.sandbox.url}/another" not in oidc_client._caches
 
 
 def test_a_wrong_issuer_raises_the_alarm(provider: Provider, desk: Desk) -> None:

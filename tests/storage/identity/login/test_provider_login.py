@@ -247,7 +247,7 @@ def test_a_wrong_id_token_lets_nobody_in(provider: Provider, desk: Desk, mode: s
     assert isinstance(provider.refuses(SIRI), ProviderDenied)
     assert desk.count("person") == 0
     provider.sandbox.fault("oidc", "none")
-    oidc_client.forget()
+    oidc_client.clear_cache()
     assert provider.opened(SIRI).secret
 
 
@@ -262,7 +262,7 @@ def test_without_the_checks_the_wrong_id_token_would_let_somebody_in(
         claims: dict[str, object] = json.loads(base64.urlsafe_b64decode(body + "=="))
         return claims
 
-    monkeypatch.setattr(oidc_client, "_believed", read)
+    monkeypatch.setattr(oidc_client, "_verify_id_token", read)
     assert provider.opened(SIRI).secret
 
 

@@ -220,7 +220,7 @@ def test_oneself_as_seen_and_changed(desk: Desk, opened: OpenedSession) -> None:
 def test_a_person_taken_out_of_the_firm_acts_for_nobody(desk: Desk, opened: OpenedSession) -> None:
     actor: Actor = desk.actor(opened)
     with begin(SYSTEM) as work:
-        people.dismiss_all(work.session, actor.firm_id, BERGEN)
+        people.remove_all_members(work.session, actor.firm_id, BERGEN)
     stranger = desk.actor(opened)
     assert (stranger.firm_id, stranger.firm_approved, stranger.roles) == ("", False, frozenset())
 

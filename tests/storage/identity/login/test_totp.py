@@ -237,7 +237,7 @@ def test_the_key_at_rest_is_sealed_to_its_owner_and_keys_can_change(
     with begin(SYSTEM) as work:
         kept = work.session.scalars(select(Totp.sealed_key)).one()
     assert key not in kept
-    with pytest.raises(at_rest.NotOurs):
+    with pytest.raises(at_rest.DecryptionError):
         at_rest.decrypt("somebody else", kept)
     old = identity_settings().factor_keys[0]
     for keys, readable in ((f"{'ab' * 32},{old}", True), ("ab" * 32, False)):
@@ -246,7 +246,7 @@ def test_the_key_at_rest_is_sealed_to_its_owner_and_keys_can_change(
         if readable:
             assert at_rest.decrypt(nora.user_id, kept) == key
         else:
-            with pytest.raises(at_rest.NotOurs):
+            with pytest.raises(at_rest.DecryptionError):
                 at_rest.decrypt(nora.user_id, kept)
 
 

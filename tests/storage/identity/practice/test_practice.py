@@ -29,7 +29,7 @@ from services.identity.contract.operations.sessions import ActFor, CheckSession
 from services.identity.contract.operations.utilities import ConfigureUtility, ListUtilities
 from services.identity.contract.types.enums import Portal
 from services.identity.practice import sweeps as practice_sweeps
-from services.identity.practice.rules import MOST_BEGUN
+from services.identity.practice.rules import MAX_STARTS
 from tests.storage.identity.desk import BERGEN, NORA, PASSWORD, SYSTEM, TRAINING, Desk
 from tests.storage.identity.invited import PER, PERS_MOBILE
 
@@ -103,7 +103,7 @@ def test_it_begins_anew_when_one_likes_and_every_night(desk: Desk, nora: Actor) 
 
 def test_many_are_not_begun_within_an_hour(desk: Desk, nora: Actor) -> None:
     here = nora
-    for _ in range(MOST_BEGUN):
+    for _ in range(MAX_STARTS):
         here = enter(desk, here, afresh=True)
     refusal = desk.refused(OpenPractice(afresh=True), here)
     assert isinstance(refusal, TooManyPractices)

@@ -71,9 +71,9 @@ def test_what_is_not_named_again_stays(desk: Desk) -> None:
     [
         ([], "needs --name and --duty-phone"),
         ([*NEW, "--utility", "sorvik"], "needs --contractor-url and --operator-url"),
-        ([*NEW, "--utility", "Sør vik"], "--utility is"),
+        ([*NEW, "--utility", "Sør vik"], "--utility must be"),
         ([*NEW, "--training", "--administrator", KARI], "leave --administrator out"),
-        ([*NEW, "--contractor-url", "nordvik"], "Not understood: --contractor-url"),
+        ([*NEW, "--contractor-url", "nordvik"], "Invalid value: --contractor-url"),
         ([*NEW, "--contractor-url", "http://operator.localhost:8000"], "different addresses"),
     ],
 )
@@ -97,7 +97,7 @@ def test_no_two_utilities_have_one_address(capsys: pytest.CaptureFixture[str]) -
     own = identity_settings().public_url
     other = ["--utility", "sorvik", "--contractor-url", own, "--operator-url", "https://o.example"]
     assert set_up.main([*NEW, *other]) == 1
-    assert "is an address of Nordvik Vann" in capsys.readouterr().err
+    assert "is already used by Nordvik Vann" in capsys.readouterr().err
 
 
 def test_a_logo_is_a_picture_and_has_the_name_of_its_content(desk: Desk) -> None:

@@ -40,9 +40,9 @@ def test_auditors_read_and_change_nothing() -> None:
 
 
 def test_somebody_else_does_it() -> None:
-    roles.ensure_somebody_else(of_firm("firm_admin"), "p", "q")
+    roles.ensure_not_self(of_firm("firm_admin"), "p", "q")
     with pytest.raises(OwnAccount):
-        roles.ensure_somebody_else(of_firm("firm_admin"), "p", "n")
+        roles.ensure_not_self(of_firm("firm_admin"), "p", "n")
 
 
 @pytest.mark.parametrize(

@@ -6,7 +6,12 @@ import pytest
 
 from services.chassis.messages import Actor, RoleMissing
 from services.identity.contract.errors import TooManyApiKeys
-from services.identity.domain.api_keys import MOST_KEYS, ensure_may_keep_keys, ensure_room, role_of
+from services.identity.domain.api_keys import (
+    MAX_KEYS,
+    ensure_below_key_limit,
+    ensure_may_manage_keys,
+    role_of,
+)
 
 
 @pytest.mark.parametrize(
@@ -24,12 +29,12 @@ def test_a_key_is_a_reader_until_it_may_write(scopes: list[str], role: str) -> N
 
 @pytest.mark.parametrize("role", ["applicant", "field_worker", "reader", "administrator"])
 def test_only_the_firms_administrator_keeps_keys(role: str) -> None:
-    ensure_may_keep_keys(Actor(roles=frozenset({"firm_admin"})))
+    ensure_may_manage_keys(Actor(roles=frozenset({"firm_admin"})))
     with pytest.raises(RoleMissing):
-        ensure_may_keep_keys(Actor(roles=frozenset({role})))
+        ensure_may_manage_keys(Actor(roles=frozenset({role})))
 
 
 def test_there_is_room_for_twenty() -> None:
-    ensure_room(MOST_KEYS - 1)
+    ensure_below_key_limit(MAX_KEYS - 1)
     with pytest.raises(TooManyApiKeys):
-        ensure_room(MOST_KEYS)
+        ensure_below_key_limit(MAX_KEYS)

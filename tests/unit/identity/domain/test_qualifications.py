@@ -6,7 +6,7 @@ from datetime import date, timedelta
 
 import pytest
 
-from services.identity.domain.qualifications import counts, reminder_due
+from services.identity.domain.qualifications import is_valid, reminder_due
 
 END = date(2026, 6, 30)
 
@@ -32,7 +32,7 @@ def test_each_reminder_once_and_the_longer_never_late(
 
 
 def test_the_last_day_counts() -> None:
-    assert counts("verified", END, END)
-    assert not counts("verified", END, END + timedelta(days=1))
-    assert counts("verified", None, END)
-    assert not counts("waiting", None, END)
+    assert is_valid("verified", END, END)
+    assert not is_valid("verified", END, END + timedelta(days=1))
+    assert is_valid("verified", None, END)
+    assert not is_valid("waiting", None, END)

@@ -7,7 +7,7 @@ from pydantic import TypeAdapter, ValidationError
 
 from services.identity.contract.errors import PrivatePerson
 from services.identity.contract.types.registration import FirmNumber
-from services.identity.firms.rules import ensure_firms
+from services.identity.firms.rules import ensure_not_private_person
 
 NUMBER: TypeAdapter[str] = TypeAdapter(FirmNumber)
 
@@ -20,7 +20,7 @@ def test_an_organisation_number_is_taken_as_people_write_it(typed: str) -> None:
 @pytest.mark.parametrize("typed", ["01017012345", "010170 12345", "41017012345"])
 def test_eleven_digits_are_a_private_persons(typed: str) -> None:
     with pytest.raises(PrivatePerson) as refused:
-        ensure_firms(NUMBER.validate_python(typed))
+        ensure_not_private_person(NUMBER.validate_python(typed))
     assert refused.value.facts == {}
 
 

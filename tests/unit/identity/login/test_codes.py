@@ -6,7 +6,7 @@ from datetime import timedelta
 
 import pytest
 
-from services.identity.domain.waits import MOST_IN_ROW, wait_after
+from services.identity.domain.waits import MAX_CONSECUTIVE, wait_after
 from services.identity.login.rules import codes
 
 
@@ -17,7 +17,7 @@ def test_a_code_is_six_digits_and_seldom_the_same() -> None:
 
 
 def test_a_code_may_be_typed_in_groups() -> None:
-    assert codes.code_as_typed(" 123 456 ") == "123456"
+    assert codes.normalise_code(" 123 456 ") == "123456"
 
 
 def test_a_code_means_something_else_at_another_attempt() -> None:
@@ -32,5 +32,5 @@ def test_waits_grow_with_failures_in_a_row(in_row: int, seconds: int) -> None:
 
 
 def test_waits_never_shrink() -> None:
-    waits = [wait_after(n) for n in range(MOST_IN_ROW)]
+    waits = [wait_after(n) for n in range(MAX_CONSECUTIVE)]
     assert waits == sorted(waits)

@@ -23,7 +23,7 @@ ACCESS_TOKEN, ITS_HASH = "jHkWEdUXMU1BwAsC4vtUsZwnNvTIxEl0z9K3vx5KF0Y", "77QmUPt
 @pytest.fixture(autouse=True)
 def _known_key(monkeypatch: pytest.MonkeyPatch) -> None:
     keys = {"1": ECAlgorithm.to_jwk(KEY.public_key(), as_dict=True)}
-    monkeypatch.setitem(oidc_client._known, PROVIDER.issuer, oidc_client._Known(keys=keys))
+    monkeypatch.setitem(oidc_client._caches, PROVIDER.issuer, oidc_client._ProviderCache(keys=keys))
 
 
 def verified(changes: dict[str, object]) -> dict[str, object]:
@@ -39,7 +39,7 @@ def verified(changes: dict[str, object]) -> dict[str, object]:
     claims |= {name: now + claims[name] for name in ("iat", "exp", "nbf") if name in claims}
     token = jwt.encode(claims, KEY, algorithm="ES256", headers={"kid": "1"})
     answer = {"id_token": token, "access_token": ACCESS_TOKEN}
-    return oidc_client._vouched(PROVIDER, answer, "").claims
+    return oidc_client._verified_identity(PROVIDER, answer, "").claims
 
 
 @pytest.mark.parametrize(
@@ -77,7 +77,7 @@ def test_refused(changes: dict[str, object]) -> None:
 
 
 def test_an_issuer_may_end_with_a_slash() -> None:
-    oidc_client._known[PROVIDER.issuer].description = {"issuer": f"{PROVIDER.issuer}/"}
+    oidc_client._caches[PROVIDER.issuer].description = {"issuer": f"{PROVIDER.issuer}/"}
     assert verified({"iss": f"{PROVIDER.issuer}/"})["sub"] == "kari"
     with pytest.raises(ProviderDenied):
         verified({})
@@ -103,7 +103,7 @@ def test_userinfo_adds_only_the_profile_claims_that_the_token_lacks(
     added: dict[str, object],
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
-    oidc_client._known[PROVIDER.issuer].description = {"userinfo_endpoint": "unused"}
+    oidc_client._caches[PROVIDER.issuer].description = {"userinfo_endpoint": "unused"}
     monkeypatch.setattr(oidc_endpoints, "userinfo", lambda *_: {"sub": "kari"} | in_userinfo)
     claims = verified(in_token)
     profile = {name: claims[name] for name in claims.keys() - {"iss", "aud", "sub", "iat", "exp"}}

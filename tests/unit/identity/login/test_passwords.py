@@ -6,14 +6,14 @@ import pytest
 
 from services.identity.catalogue.common_passwords import is_common, words
 from services.identity.contract.errors import WeakPassword
-from services.identity.login.rules.passwords import ensure_good
+from services.identity.login.rules.passwords import validate_password
 
 PERSONAL = ("Nora Nordvik", "nora.nordvik@firma.example")
 
 
 def why(password: str) -> str:
     with pytest.raises(WeakPassword) as refused:
-        ensure_good(password, personal=PERSONAL, common=is_common)
+        validate_password(password, personal=PERSONAL, common=is_common)
     return str(refused.value.facts["why"])
 
 
@@ -28,16 +28,16 @@ def why(password: str) -> str:
     ],
 )
 def test_long_and_unusual_is_good_without_a_recipe(password: str) -> None:
-    ensure_good(password, personal=PERSONAL, common=is_common)
+    validate_password(password, personal=PERSONAL, common=is_common)
 
 
 def test_nine_characters_are_too_few_and_ten_enough() -> None:
     assert why("kx7fjq2mv") == "short"
-    ensure_good("kx7fjq2mvb", personal=PERSONAL, common=is_common)
+    validate_password("kx7fjq2mvb", personal=PERSONAL, common=is_common)
 
 
 def test_more_than_128_characters_are_too_many() -> None:
-    ensure_good("kx7fjq2mvb" * 12 + "kx7fjq2m", personal=PERSONAL, common=is_common)
+    validate_password("kx7fjq2mvb" * 12 + "kx7fjq2m", personal=PERSONAL, common=is_common)
     assert why("kx7fjq2mvb" * 13) == "long"
 
 

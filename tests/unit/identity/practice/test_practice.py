@@ -6,7 +6,7 @@ from datetime import datetime
 
 import pytest
 
-from services.identity.practice.rules import last_night
+from services.identity.practice.rules import last_cutoff
 
 
 @pytest.mark.parametrize(
@@ -18,4 +18,4 @@ from services.identity.practice.rules import last_night
     ],
 )
 def test_practices_ended_last_when_it_was_last_three_at_night(now: str, ended: str) -> None:
-    assert last_night(datetime.fromisoformat(now)) == datetime.fromisoformat(ended)
+    assert last_cutoff(datetime.fromisoformat(now)) == datetime.fromisoformat(ended)

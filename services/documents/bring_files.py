@@ -57,8 +57,8 @@ def import_files(folder: Path, utility: str) -> Iterator[str]:
             except Refusal as refusal:
                 counts["refused"] += 1
                 yield f"{file.relative_to(folder)}: {refusal.code}"
-    imported, known, rejected = counts["taken"], counts["known"], counts["refused"]
-    yield f"{imported} imported, {known} already imported, {rejected} rejected"
+    imported, skipped, rejected = counts["taken"], counts["known"], counts["refused"]
+    yield f"{imported} imported, {skipped} already imported, {rejected} rejected"
 
 
 def _as_folder(number: str) -> str:

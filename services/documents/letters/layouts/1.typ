@@ -1,5 +1,5 @@
-// The utility’s letter layout, version 1. All text arrives as JSON in `sys.inputs.sheet` and is never interpreted as
-// markup.
+// The utility’s letter sheet, version 1. All text comes as JSON in `sys.inputs.sheet` and is shown as text:
+// nothing of it is read as markup.
 #let sheet = json(bytes(sys.inputs.sheet))
 #let (year, month, day) = sheet.date
 
@@ -33,7 +33,7 @@
 
 #let lines(these) = these.map(one => text(one)).join(linebreak())
 
-// A decorative water drop, tagged as an artifact so that screen readers skip it.
+// A drop: ornament, not content.
 #let mark = pdf.artifact(box(width: 9mm, height: 11mm, {
   place(top + center, curve(
     fill: water,

@@ -16,7 +16,7 @@ from psycopg2 import Error as DatabaseError
 
 from deploy.backup import databases, reports, stored_files
 from deploy.backup.folder import Backups, NoBackup
-from deploy.backup.moment import one_moment
+from deploy.backup.snapshot import consistent_snapshot
 from deploy.postgres.roles import DATABASES
 from deploy.postgres.server import ProgramFailed, Server
 from services.chassis.objects import LAST_BACKUP, store_from
@@ -41,7 +41,7 @@ def save(backups: Backups, now: datetime) -> str:
     reports.replace_folder(lifeline, backup.lifeline)
     known = reports.known_to_notify(spool)
     files = stored_files.copy_new(store, backups.objects)
-    with one_moment(server) as seen:
+    with consistent_snapshot(server) as seen:
         contents = {
             name: databases.save(server, name, seen[name], backup.database(name))
             for name in DATABASES
@@ -50,8 +50,8 @@ def save(backups: Backups, now: datetime) -> str:
     count = reports.save(spool, known, backup.reports)
     backup.complete(files, contents)
     store.put(LAST_BACKUP, [json.dumps({"at": now.isoformat()}).encode()])
-    backups.forget_old(now)
-    return f"Saved {backup.folder}: {_counted(contents)}, {len(files)} files, {count} reports."
+    backups.delete_expired(now)
+    return f"Saved {backup.folder}: {_summary(contents)}, {len(files)} files, {count} reports."
 
 
 def restore(backups: Backups, name: str) -> tuple[str, bool]:
@@ -63,26 +63,30 @@ def restore(backups: Backups, name: str) -> tuple[str, bool]:
     server, store = Server.at(os.environ["SUPERUSER_URL"]), store_from(os.environ["OBJECT_STORE"])
     spool, lifeline = Path(os.environ["SPOOL_DIR"]), Path(os.environ["LIFELINE_DIR"])
     backup = backups.find(name)
-    if users := databases.users(server):
-        raise StillRunning(f"Stop the portal first; connected are {', '.join(users)}.")
+    if users := databases.connected_clients(server):
+        raise StillRunning(
+            f"Stop the portal first; these clients are connected: {', '.join(users)}."
+        )
     contents = {
-        database: databases.restore_beside(server, database, backup.database(database))
+        database: databases.restore_to_temporary(server, database, backup.database(database))
         for database in DATABASES
     }
     differing = databases.differences(backup.contents, contents)
     if differing:
-        return f"Nothing was replaced: {', '.join(differing)} came back otherwise.", False
-    lost = stored_files.bring_back(backups.objects, store, backup.files)
+        return f"Nothing was replaced: verification failed for {', '.join(differing)}.", False
+    lost = stored_files.restore(backups.objects, store, backup.files)
     for database in DATABASES:
-        databases.put_in_place(server, database)
+        databases.swap_in(server, database)
     reports.replace_folder(backup.lifeline, lifeline)
-    count = reports.bring_back(backup.reports, spool)
-    found = f"{_counted(contents)}, {len(backup.files) - len(lost)} files, {count} reports"
+    count = reports.restore(backup.reports, spool)
+    found = f"{_summary(contents)}, {len(backup.files) - len(lost)} files, {count} reports"
     lines = [f"Restored {backup.folder}: {found}; {len(lost)} differences."]
-    return "\n".join([*lines, *(f"not whole in the backup: {key}" for key in lost)]), not lost
+    return "\n".join(
+        [*lines, *(f"missing or damaged in the backup: {key}" for key in lost)]
+    ), not lost
 
 
-def _counted(contents: dict[str, databases.Contents]) -> str:
+def _summary(contents: dict[str, databases.Contents]) -> str:
     tables = [table for tables in contents.values() for table in tables.values()]
     return f"{len(tables)} tables with {sum(int(count) for count, _ in tables)} rows"
 
@@ -93,15 +97,15 @@ def main(arguments: list[str]) -> int:
     try:
         match arguments:
             case ["save"]:
-                said, well = save(backups, datetime.now(UTC)), True
+                message, succeeded = save(backups, datetime.now(UTC)), True
             case ["restore", *name] if len(name) < 2:
-                said, well = restore(backups, "".join(name))
+                message, succeeded = restore(backups, "".join(name))
             case _:
-                said, well = "usage: python -m deploy.backup save | restore [NAME]", False
-    except (DatabaseError, NoBackup, OSError, ProgramFailed, StillRunning) as obstacle:
-        said, well = str(obstacle).strip(), False
-    (sys.stdout if well else sys.stderr).write(f"{said}\n")
-    return 0 if well else 1
+                message, succeeded = "usage: python -m deploy.backup save | restore [NAME]", False
+    except (DatabaseError, NoBackup, OSError, ProgramFailed, StillRunning) as error:
+        message, succeeded = str(error).strip(), False
+    (sys.stdout if succeeded else sys.stderr).write(f"{message}\n")
+    return 0 if succeeded else 1
 
 
 if __name__ == "__main__":

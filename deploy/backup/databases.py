@@ -51,32 +51,34 @@ def contents(connection: Connection) -> Contents:
     return found
 
 
-def users(server: Server) -> list[str]:
+def connected_clients(server: Server) -> list[str]:
     """Return the application names of the clients connected to the portal's databases."""
     with server.connected("postgres") as connection:
-        return [name or "somebody" for (name,) in rows(connection, _USERS, list(DATABASES))]
+        return [
+            name or "an unnamed client" for (name,) in rows(connection, _USERS, list(DATABASES))
+        ]
 
 
-def restore_beside(server: Server, database: str, file: Path) -> Contents:
+def restore_to_temporary(server: Server, database: str, file: Path) -> Contents:
     """Restore a dump under a temporary name, and return its row counts and checksums."""
-    beside = _beside(database)
+    temporary = _temporary_name(database)
     server.execute(
         "postgres",
-        f"DROP DATABASE IF EXISTS {beside}",
-        create_database_statement(database, called=beside),
+        f"DROP DATABASE IF EXISTS {temporary}",
+        create_database_statement(database, called=temporary),
     )
-    server.run("pg_restore", "--exit-on-error", f"--dbname={beside}", str(file))
-    with server.connected(beside) as connection:
+    server.run("pg_restore", "--exit-on-error", f"--dbname={temporary}", str(file))
+    with server.connected(temporary) as connection:
         return contents(connection)
 
 
-def put_in_place(server: Server, database: str) -> None:
+def swap_in(server: Server, database: str) -> None:
     """Drop the current database and rename the restored one to replace it."""
-    server.execute(_beside(database), _PUBLISH_AGAIN)
+    server.execute(_temporary_name(database), _PUBLISH_AGAIN)
     server.execute(
         "postgres",
         f"DROP DATABASE IF EXISTS {database}",
-        f"ALTER DATABASE {_beside(database)} RENAME TO {database}",
+        f"ALTER DATABASE {_temporary_name(database)} RENAME TO {database}",
     )
     server.execute(database, *grant_statements(database))
 
@@ -91,5 +93,5 @@ def differences(saved: Mapping[str, Contents], restored: Mapping[str, Contents])
     ]
 
 
-def _beside(database: str) -> str:
+def _temporary_name(database: str) -> str:
     return f"{database}_restored"

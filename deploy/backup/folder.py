@@ -16,10 +16,10 @@ from datetime import datetime, timedelta
 from pathlib import Path
 
 from deploy.backup.databases import Contents
-from deploy.backup.stored_files import Sizes, forget_all_but
+from deploy.backup.stored_files import Sizes, delete_unreferenced
 from services.chassis.objects.folder import FolderStore
 
-KEPT = timedelta(days=30)
+RETENTION = timedelta(days=30)
 """Retention of backups. Data erased in the portal disappears from all backups after this time."""
 _NAME, _NAMES = "%Y-%m-%dT%H%M%S", "????-??-??T??????"
 
@@ -94,14 +94,14 @@ class Backups:
         """Return the named backup, or the newest if `name` is empty. Raises NoBackup."""
         named = [backup for backup in self.whole() if name in ("", backup.folder.name)]
         if not named:
-            raise NoBackup(f"There is no backup {name or 'at all'} in {self.root}.")
+            raise NoBackup(f"There is no {f'backup {name}' if name else 'backup'} in {self.root}.")
         return named[-1]
 
-    def forget_old(self, now: datetime) -> None:
+    def delete_expired(self, now: datetime) -> None:
         """Delete expired and incomplete backups and their files, but never the newest good one."""
-        last, oldest = self.find().folder.name, (now - KEPT).strftime(_NAME)
+        last, oldest = self.find().folder.name, (now - RETENTION).strftime(_NAME)
         for folder in self.root.glob(_NAMES):
             outlived = folder.name < oldest or not Backup(folder).is_whole
             if outlived and folder.name < last:
                 shutil.rmtree(folder)
-        forget_all_but(self.objects, (backup.files for backup in self.whole()))
+        delete_unreferenced(self.objects, (backup.files for backup in self.whole()))

@@ -26,21 +26,21 @@ def save(spool: Path, known: Collection[str], target: Path) -> int:
     Of the markers that record receipt by notify, only those in `known` are copied.
     """
     target.mkdir()
-    for file in _whole_files(spool):
+    for file in _complete_files(spool):
         if file.suffix not in KNOWN_TO_NOTIFY or file.name in known:
             with suppress(FileNotFoundError):  # deleted since the folder was listed
                 shutil.copy2(file, target)
     return len(list(target.glob("*.json")))
 
 
-def bring_back(kept: Path, spool: Path) -> int:
+def restore(kept: Path, spool: Path) -> int:
     """Restore the missing reports, and return the number of reports in the spool.
 
     Receipt markers newer than the backup are deleted, so those reports are sent to notify again.
     """
     for name in known_to_notify(spool) - known_to_notify(kept):
         (spool / name).unlink()
-    for file in _whole_files(kept):
+    for file in _complete_files(kept):
         if not (spool / file.name).exists():
             shutil.copy2(file, spool)
     return len(list(spool.glob("*.json")))
@@ -60,6 +60,6 @@ def replace_folder(source: Path, target: Path) -> None:
     shutil.copytree(source, target, dirs_exist_ok=True, ignore=shutil.ignore_patterns(".*"))
 
 
-def _whole_files(folder: Path) -> list[Path]:
+def _complete_files(folder: Path) -> list[Path]:
     """List a folder, skipping files that are still being written (names starting with a dot)."""
     return [file for file in folder.iterdir() if not file.name.startswith(".")]

@@ -25,22 +25,22 @@ def copy_new(source: ObjectStore, target: ObjectStore) -> Sizes:
         if listed.key == LAST_DIAGNOSIS:  # mutable, but backups share one copy of each key
             continue
         with suppress(NoSuchObject, Damaged):
-            found[listed.key] = _copied(source, target, listed.key, listed.size)
+            found[listed.key] = _copy(source, target, listed.key, listed.size)
     return found
 
 
-def bring_back(source: ObjectStore, target: ObjectStore, sizes: Mapping[str, int]) -> list[str]:
+def restore(source: ObjectStore, target: ObjectStore, sizes: Mapping[str, int]) -> list[str]:
     """Restore the listed objects that the target lacks. Return the missing or damaged keys."""
     lost = []
     for key, size in sizes.items():
         try:
-            _copied(source, target, key, size)
+            _copy(source, target, key, size)
         except (NoSuchObject, Damaged):
             lost.append(key)
     return lost
 
 
-def _copied(source: ObjectStore, target: ObjectStore, key: str, size: int) -> int:
+def _copy(source: ObjectStore, target: ObjectStore, key: str, size: int) -> int:
     """Copy one object and return its size.
 
     Raises NoSuchObject, or Damaged after deleting the copy.
@@ -55,7 +55,7 @@ def _copied(source: ObjectStore, target: ObjectStore, key: str, size: int) -> in
     return size
 
 
-def forget_all_but(kept: ObjectStore, wanted: Iterable[Mapping[str, int]]) -> int:
+def delete_unreferenced(kept: ObjectStore, wanted: Iterable[Mapping[str, int]]) -> int:
     """Delete the objects that no backup references, and return how many were deleted."""
     still = {key for sizes in wanted for key in sizes}
     gone = [listed.key for listed in kept.walk() if listed.key not in still]

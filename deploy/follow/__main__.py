@@ -14,7 +14,7 @@ from deploy.follow.steps import NoSuchCase, Step, steps_of
 from deploy.postgres.server import Server
 
 
-def told(step: Step) -> str:
+def format_step(step: Step) -> str:
     """Format a step as one line of output."""
     at = step.at.strftime("%Y-%m-%d %H:%M:%S.%f")[:-3]
     return f"{at}  {step.where:<10} {step.what}  {step.trace}".rstrip()
@@ -27,10 +27,10 @@ def main(arguments: list[str]) -> int:
         return 1
     try:
         steps = steps_of(Server.at(os.environ["SUPERUSER_URL"]), arguments[0])
-    except NoSuchCase as stranger:
-        sys.stderr.write(f"There is no case {stranger}.\n")
+    except NoSuchCase as number:
+        sys.stderr.write(f"There is no case {number}.\n")
         return 1
-    sys.stdout.write("".join(f"{told(step)}\n" for step in steps))
+    sys.stdout.write("".join(f"{format_step(step)}\n" for step in steps))
     return 0
 
 

@@ -9,22 +9,22 @@ from deploy.postgres.roles import DATABASES
 from deploy.postgres.server import Connection, Server, rows
 
 _CASES = 'SELECT id FROM "case" WHERE number = %s ORDER BY id'
-_DONE = """
+_AUDITED = """
 SELECT at, (actor ->> 'name') || ': ' || tag, trace FROM audit WHERE chain = ANY(%s)
 """
-_TOLD = """
-SELECT at, 'tells ' || type || coalesce(
+_PUBLISHED = """
+SELECT at, 'emits ' || type || coalesce(
     ', published after ' || round(extract(epoch FROM published_at - at), 2) || ' s',
     ', NOT PUBLISHED YET'), trace
 FROM outbox WHERE aggregate = ANY(%s)
 """
-_HEARD = """
-SELECT received_at, 'hears ' || type || CASE
+_RECEIVED = """
+SELECT received_at, 'receives ' || type || CASE
     WHEN handled_at - received_at < interval '0.1 s' THEN ''
     WHEN handled_at IS NOT NULL THEN
         ', handled after ' || round(extract(epoch FROM handled_at - received_at), 2) || ' s'
     WHEN parked_at IS NOT NULL THEN ', PARKED after ' || attempts || ' attempts: ' || problem
-    ELSE ', WAITS after ' || attempts || ' attempts' || coalesce(': ' || problem, '') END,
+    ELSE ', PENDING after ' || attempts || ' attempts' || coalesce(': ' || problem, '') END,
     coalesce(envelope ->> 'trace', '')
 FROM inbox WHERE aggregate = ANY(%s)
 """
@@ -59,23 +59,23 @@ def steps_of(server: Server, number: str) -> list[Step]:
         found = [case_id for (case_id,) in rows(cases, _CASES, number)]
     if not found:
         raise NoSuchCase(number)
-    return [step for case_id in found for step in _way_of(server, case_id)]
+    return [step for case_id in found for step in _timeline(server, case_id)]
 
 
-def _way_of(server: Server, case_id: str) -> list[Step]:
+def _timeline(server: Server, case_id: str) -> list[Step]:
     """Return one case's steps by time; ties are ordered received, audited, published, sent."""
     steps: list[Step] = []
     for service in DATABASES:
         with server.connected(service) as database:
-            steps += _asked(database, service, _HEARD, case_id)
-            steps += _asked(database, service, _DONE, f"case:{case_id}")
-            steps += _asked(database, service, _TOLD, case_id)
+            steps += _query_steps(database, service, _RECEIVED, case_id)
+            steps += _query_steps(database, service, _AUDITED, f"case:{case_id}")
+            steps += _query_steps(database, service, _PUBLISHED, case_id)
     with server.connected("notify") as notify:
         traces = sorted({step.trace for step in steps if step.trace})
-        steps += _asked(notify, "notify", _SENT, *traces)
+        steps += _query_steps(notify, "notify", _SENT, *traces)
     return sorted(steps, key=lambda step: step.at)
 
 
-def _asked(database: Connection, service: str, question: str, *values: str) -> list[Step]:
-    found = rows(database, question, list(values))
+def _query_steps(database: Connection, service: str, query: str, *values: str) -> list[Step]:
+    found = rows(database, query, list(values))
     return [Step(at, service, what, trace) for at, what, trace in found]

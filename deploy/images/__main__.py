@@ -9,26 +9,26 @@ from pathlib import Path
 
 from deploy.local import venv
 from deploy.local.failure import CannotStart
+from deploy.local.output import echo
 from deploy.local.paths import DataFolder
-from deploy.local.setup import go_on_as
-from deploy.local.speech import tell
+from deploy.local.setup import reexec_in_venv
 
 
 def main() -> int:
     """Generate the site's files and return the exit status."""
     if len(sys.argv) != 3:
-        tell("usage: python3 -m deploy.images SITE FOLDER")
+        echo("usage: python3 -m deploy.images SITE FOLDER")
         return 2
     try:
         venv.ensure(for_tests=False)
-        go_on_as("deploy.images")
+        reexec_in_venv("deploy.images")
         from deploy.images.site_files import write  # needs the packages in .venv
 
         write(Path(sys.argv[1]), DataFolder(Path(sys.argv[2]).resolve()))
-    except (CannotStart, OSError) as obstacle:
-        tell(str(obstacle))
+    except (CannotStart, OSError) as error:
+        echo(str(error))
         return 1
-    tell(f"Written to {sys.argv[2]}; it holds secrets.")
+    echo(f"Wrote the settings to {sys.argv[2]}. The folder contains secrets.")
     return 0
 
 

@@ -15,14 +15,14 @@ from pathlib import Path
 
 from deploy.images.contents import bill_of_materials
 from deploy.local.failure import CannotStart
+from deploy.local.output import echo
 from deploy.local.paths import ROOT
-from deploy.local.speech import tell
 
 CONTAINERFILE = ROOT / "deploy" / "images" / "Containerfile"
 OWN_BASE = "localhost/entreprenorportalen/debian"
 WITH_PYTHON = "ca-certificates,python-is-python3,python3,python3-venv"
 NPM = "../lib/node_modules/npm/bin/npm-cli.js"
-FROM_HERE = {
+HOST_MOUNTS = {
     "/etc/apt/sources.list.d": "ro",
     "/etc/pip.conf": "ro",
     "/etc/ssl/certs": "O",  # overlay: writes are discarded after each build step
@@ -57,7 +57,7 @@ def targets() -> list[str]:
 
 def build(bills: Path) -> None:
     """Build all images and write each one's bill of materials to the folder `bills`."""
-    options = begin_with(CONTAINERFILE)
+    options = base_image_options(CONTAINERFILE)
     options += ["--ignorefile", f"{CONTAINERFILE}.dockerignore"]
     bills.mkdir(parents=True, exist_ok=True)
     for target in targets():
@@ -67,16 +67,16 @@ def build(bills: Path) -> None:
         podman("image", "unmount", image(target))
         (bills / f"{target}.json").write_text(json.dumps(bill, indent=1))
         size = int(podman("image", "inspect", "--format", "{{.Size}}", image(target)))
-        tell(f"{image(target)}: {size / 1e6:.0f} MB, {len(bill['components'])} packages")
+        echo(f"{image(target)}: {size / 1e6:.0f} MB, {len(bill['components'])} packages")
 
 
-def begin_with(containerfile: Path) -> list[str]:
+def base_image_options(containerfile: Path) -> list[str]:
     """Return `podman build` options that substitute the local Debian base image."""
     options = ["--file", str(containerfile), "--isolation", "chroot", "--network", "host"]
     _make_base()
     named = re.findall(r"^ARG (\w+)=", containerfile.read_text(), re.M)
     options += [f"--build-arg={name}={OWN_BASE}" for name in named]
-    seen = [(place, how) for place, how in FROM_HERE.items() if Path(place).exists()]
+    seen = [(place, how) for place, how in HOST_MOUNTS.items() if Path(place).exists()]
     return options + [f"--volume={place}:{place}:{how}" for place, how in seen]
 
 

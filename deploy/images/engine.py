@@ -35,7 +35,7 @@ DOCKER = """#!/bin/sh
 [ "$1" = compose ] && shift
 exec docker-compose "$@"
 """
-STARTS_WITHIN = 20.0
+START_TIMEOUT = 20.0
 HEALTH_SECONDS = 2.0
 
 
@@ -65,7 +65,7 @@ def compose_engine(folder: Path) -> Iterator[dict[str, str]]:
     stopping = Event()
     health = Thread(target=_watch_health, args=(own, stopping), daemon=True)
     try:
-        ends = time.monotonic() + STARTS_WITHIN
+        ends = time.monotonic() + START_TIMEOUT
         while not socket.exists():
             if service.poll() is not None or time.monotonic() > ends:
                 raise CannotStart("podman does not serve Docker's API.")

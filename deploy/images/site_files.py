@@ -9,7 +9,7 @@ from typing import Any
 from deploy.images.alarm_mail import alarm_mails
 from deploy.images.site_settings import container_environment, deployed, read_site
 from deploy.local.keys import ensure_keys
-from deploy.local.paths import OURS_ALONE, DataFolder
+from deploy.local.paths import PRIVATE_MODE, DataFolder
 from deploy.local.processes import TOOLS
 from deploy.local.secret_store import open_secrets
 from deploy.local.settings import INTERNAL_PORTS, Instance
@@ -89,8 +89,8 @@ def site_files(site: Mapping[str, str], folder: DataFolder) -> dict[str, str]:
 def write(site_file: Path, folder: DataFolder) -> None:
     """Write the keys and all generated files of a site into the folder."""
     site = read_site(site_file)
-    folder.root.mkdir(mode=OURS_ALONE, parents=True, exist_ok=True)
-    folder.root.chmod(OURS_ALONE)
+    folder.root.mkdir(mode=PRIVATE_MODE, parents=True, exist_ok=True)
+    folder.root.chmod(PRIVATE_MODE)
     folder.keys.mkdir(exist_ok=True)
     ensure_keys(folder)
     for key in folder.keys.iterdir():

@@ -10,7 +10,7 @@ import shutil
 import tempfile
 from pathlib import Path
 
-from deploy.images.build import begin_with, podman
+from deploy.images.build import base_image_options, podman
 from deploy.images.trial import compose
 from deploy.local import conda
 
@@ -44,5 +44,5 @@ def build_stand_ins() -> None:
         shutil.copy2(conda.install("seaweedfs") / "bin" / "weed", context)
         for target, name in names().items():
             if not podman("images", "--quiet", name):
-                options = [*begin_with(context / "Containerfile"), "--target", target]
+                options = [*base_image_options(context / "Containerfile"), "--target", target]
                 podman("build", *options, "--tag", name, made)

@@ -25,10 +25,10 @@ from deploy.images.site_settings import deployed
 from deploy.local import debian
 from deploy.local.description import Description
 from deploy.local.failure import CannotStart
+from deploy.local.output import echo
 from deploy.local.paths import PYTHON, ROOT, DataFolder
 from deploy.local.processes import BACKUP, SEED, Process
 from deploy.local.settings import INHERITED
-from deploy.local.speech import tell
 from deploy.local.testbed import Testbed
 
 SERVERS = ("postgres", "rabbitmq", "clamav", "sandbox")
@@ -40,25 +40,25 @@ MAIN_JOB = ("-m", "pytest", "-q", "tests/journeys/test_main_job_api.py")
 SITE = ("-m", "pytest", "-q", "-rs", "tests/proofs/test_documented_commands.py")
 
 
-def try_out() -> int:
+def build_and_test() -> int:
     """Build the images, test them and take a backup. Return the first failing exit status."""
     debian.install(debian.CONTAINERS)
     build(ROOT / "var" / "images")
     with Testbed(SERVERS, seed=False) as bed:
-        hand_over(bed.data)
+        grant_container_access(bed.data)
         every = json.loads(Path(bed.here.environment_file).read_text())
         with containers(bed.here, every):
             seed = [str(PYTHON), *SEED.command]
             subprocess.run(seed, cwd=ROOT, env=every[SEED.name], check=True)
             main_job = [str(PYTHON), *MAIN_JOB]
             status = subprocess.run(main_job, cwd=ROOT, env=bed.environment(), check=False)
-            tell(run(BACKUP, every[BACKUP.name], bed.data, "save"))
+            echo(run(BACKUP, every[BACKUP.name], bed.data, "save"))
     environment = {**os.environ, "CONTAINERS": "1"}
     site = subprocess.run([str(PYTHON), *SITE], cwd=ROOT, env=environment, check=False)
     return status.returncode or site.returncode
 
 
-def hand_over(data: DataFolder) -> None:
+def grant_container_access(data: DataFolder) -> None:
     """Let the containers' user write to the data folders and read the keys."""
     for name in WRITTEN_TO:
         (data.root / name).mkdir(exist_ok=True)
@@ -78,7 +78,7 @@ def containers(here: Description, every: Mapping[str, dict[str, str]]) -> Iterat
         for process in lasting:
             ports = {**here.metrics_ports, "gateway": here.port}
             wait_ready(process.name, ports[process.name])
-        tell(f"{len(lasting)} containers run and are ready")
+        echo(f"{len(lasting)} containers are ready")
         yield
     finally:
         for process in lasting:
@@ -95,12 +95,12 @@ def run(process: Process, settings: Mapping[str, str], data: DataFolder, *argume
     options += [
         f"--env={name}={value}" for name, value in settings.items() if name not in INHERITED
     ]
-    options += [f"--volume={place}:{place}" for place in places(settings, data)]
+    options += [f"--volume={place}:{place}" for place in mounted_paths(settings, data)]
     options += ["--rm"] if process.task else ["--detach", f"--name={process.name}"]
     return podman("run", *options, container["image"], "python", *process.command, *arguments)
 
 
-def places(settings: Mapping[str, str], data: DataFolder) -> list[str]:
+def mounted_paths(settings: Mapping[str, str], data: DataFolder) -> list[str]:
     """Return the paths in the data folder that the settings refer to, for mounting."""
     values = (value.removeprefix("folder:") for value in settings.values())
     return sorted({value for value in values if value.startswith(f"{data.root}/")})

@@ -13,16 +13,16 @@ from functools import partial
 from importlib import metadata
 
 from deploy.local.failure import CannotStart
+from deploy.local.output import echo
 from deploy.local.paths import IN_CHECKOUT, ROOT, DataFolder
 from deploy.local.setup import Needs, prepare
-from deploy.local.speech import tell
 
 NAME = "entreprenorportalen"
 DEFAULT_PORT = 8000
-SANDBOX_DISTANCE = 25
+SANDBOX_PORT_OFFSET = 25
 ENVIRONMENT = f"""environment:
   PORT          port of the portals (default {DEFAULT_PORT})
-  SANDBOX_PORT  port of the demo's phones and mailboxes (default PORT+{SANDBOX_DISTANCE})
+  SANDBOX_PORT  port of the demo's phones and mailboxes (default PORT+{SANDBOX_PORT_OFFSET})
   DATA          data folder (default var)
   BACKUPS       folder of backups, for backup and restore
   RABBITMQ      4.2 runs the RabbitMQ of compose.yaml instead of Debian's; needs micromamba"""
@@ -91,7 +91,7 @@ def arguments() -> argparse.ArgumentParser:
     return parser
 
 
-def needs_of(command: str, rest: list[str]) -> Needs:
+def dependencies_of(command: str, rest: list[str]) -> Needs:
     """Return the dependency set that a command needs. Named tests may be system tests."""
     if command == "test" and not rest:
         return "tests"
@@ -113,7 +113,7 @@ def run(chosen: argparse.Namespace, rest: list[str], data: DataFolder) -> int:
     if chosen.command == "down":
         from deploy.local.running import stop_running
 
-        tell(
+        echo(
             f"Stopped the portal in {data.root}."
             if stop_running(data)
             else f"Nothing is running in {data.root}."
@@ -127,11 +127,11 @@ def run(chosen: argparse.Namespace, rest: list[str], data: DataFolder) -> int:
         from deploy.local.docs import build
 
         return build()
-    prepare(needs_of(chosen.command, rest))
-    return go_on(chosen, rest, data)
+    prepare(dependencies_of(chosen.command, rest))
+    return dispatch(chosen, rest, data)
 
 
-def go_on(chosen: argparse.Namespace, rest: list[str], data: DataFolder) -> int:
+def dispatch(chosen: argparse.Namespace, rest: list[str], data: DataFolder) -> int:
     """Run a command whose dependencies are installed, and return its exit status."""
     # Imported here: the packages they use were possibly installed a moment ago.
     from deploy.images import trial
@@ -139,7 +139,7 @@ def go_on(chosen: argparse.Namespace, rest: list[str], data: DataFolder) -> int:
     from deploy.local.up import Options, up
 
     port = port_setting("PORT", DEFAULT_PORT)
-    options = Options(data, port, port_setting("SANDBOX_PORT", port + SANDBOX_DISTANCE))
+    options = Options(data, port, port_setting("SANDBOX_PORT", port + SANDBOX_PORT_OFFSET))
     if chosen.command == "up":
         only = tuple(filter(None, chosen.only.split(",")))
         up(
@@ -160,7 +160,7 @@ def go_on(chosen: argparse.Namespace, rest: list[str], data: DataFolder) -> int:
         "set-up": lambda: suite.set_up(data, rest),
         "doctor": lambda: tools.doctor(data, rest),
         "check": suite.check,
-        "images": trial.try_out,
+        "images": trial.build_and_test,
     }
     return commands.get(chosen.command, partial(suite.run_tests, chosen.command, rest))()
 
@@ -173,8 +173,8 @@ def main() -> int:
         if rest and chosen.command not in (*TEST_COMMANDS, "set-up", "doctor"):
             parser.error(f"unknown: {' '.join(rest)}")
         return run(chosen, rest, DataFolder.at(os.environ.get("DATA") or "var"))
-    except CannotStart as obstacle:
-        sys.stderr.write(f"{obstacle}\n")
+    except CannotStart as error:
+        sys.stderr.write(f"{error}\n")
         return 1
     except KeyboardInterrupt:
         return 130

@@ -5,9 +5,9 @@ The command fails if the advisory database is unreachable.
 
 import subprocess
 
-from deploy.local.apart import program
+from deploy.local.isolated_tools import program
+from deploy.local.output import echo
 from deploy.local.paths import ROOT
-from deploy.local.speech import tell
 
 LOCKS = sorted(ROOT.glob("requirements*.lock"))
 
@@ -23,5 +23,5 @@ def audit() -> int:
         command for command in audits if subprocess.run(command, cwd=ROOT, check=False).returncode
     ]
     for command in failed:
-        tell(f"not clean, or not to be asked: {' '.join(command[-2:])}")
+        echo(f"advisories found, or the lookup failed: {' '.join(command[-2:])}")
     return 1 if failed else 0

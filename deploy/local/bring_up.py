@@ -16,9 +16,9 @@ from deploy.local.rabbitmq_server import RabbitmqServer
 from deploy.local.settings import Instance, environment
 from deploy.local.supervisor import Supervisor
 
-SERVER_READY_WITHIN = 90.0
-READY_WITHIN = 90.0
-SEEDED_WITHIN = 300.0
+SERVER_READY_TIMEOUT = 90.0
+READY_TIMEOUT = 90.0
+SEED_TIMEOUT = 300.0
 
 
 class BringUp:
@@ -70,7 +70,7 @@ class BringUp:
             self.instance.data, self.instance.ports["postgres"], self.instance.secrets, self.console
         )
         await asyncio.to_thread(server.create)
-        await self.supervisor.run_ready(server.launch(), SERVER_READY_WITHIN)
+        await self.supervisor.run_ready(server.launch(), SERVER_READY_TIMEOUT)
         await server.renew()
 
     async def _rabbitmq(self) -> None:
@@ -81,18 +81,18 @@ class BringUp:
             self.instance.data, self.instance.ports, self.instance.secrets, self.console
         )
         server.write_settings()
-        await self.supervisor.run_ready(server.port_mapper(), SERVER_READY_WITHIN)
-        await self.supervisor.run_ready(server.launch(), SERVER_READY_WITHIN)
+        await self.supervisor.run_ready(server.port_mapper(), SERVER_READY_TIMEOUT)
+        await self.supervisor.run_ready(server.launch(), SERVER_READY_TIMEOUT)
 
     async def _clamav(self) -> None:
         server = ClamavServer(self.instance.data, self.instance.ports["clamav"], self.console)
         server.write_settings()
-        await self.supervisor.run_ready(server.launch(), SERVER_READY_WITHIN)
+        await self.supervisor.run_ready(server.launch(), SERVER_READY_TIMEOUT)
 
     async def _process(self, process: Process) -> None:
-        within = READY_WITHIN
+        within = READY_TIMEOUT
         if process.early:
-            within += SERVER_READY_WITHIN
+            within += SERVER_READY_TIMEOUT
         else:
             await self._wait_for(*process.needs)
         if process.broker and not process.task:
@@ -119,14 +119,14 @@ class BringUp:
         """Load the full demo before the services start, so that they do not act on past events."""
         await self._wait_for(*HISTORY.needs)
         self.console.say("creating a year of demo cases (first start only, about a minute)")
-        await self.supervisor.run_task(launch_of(HISTORY, self.instance), SEEDED_WITHIN)
+        await self.supervisor.run_task(launch_of(HISTORY, self.instance), SEED_TIMEOUT)
 
     async def _seed(self) -> None:
         """Load the small demo, unless the data folder has demo data already."""
         if self.instance.data.seeded.exists():
             return
         self.console.say("loading the demo accounts (first start only)")
-        await self.supervisor.run_task(launch_of(SEED, self.instance), SEEDED_WITHIN)
+        await self.supervisor.run_task(launch_of(SEED, self.instance), SEED_TIMEOUT)
         self.instance.data.seeded.touch()
 
 
@@ -150,7 +150,7 @@ def launch_of(process: Process, instance: Instance) -> Launch:
     )
 
 
-def first_reason(failures: BaseException) -> BaseException:
+def first_exception(failures: BaseException) -> BaseException:
     """Return the first exception inside nested exception groups."""
     while isinstance(failures, BaseExceptionGroup):
         failures = failures.exceptions[0]
@@ -158,9 +158,9 @@ def first_reason(failures: BaseException) -> BaseException:
 
 
 @contextlib.contextmanager
-def plain_failures() -> Any:
+def unwrap_exception_groups() -> Any:
     """Re-raise an exception group as its first exception."""
     try:
         yield
     except BaseExceptionGroup as group:
-        raise first_reason(group) from group
+        raise first_exception(group) from group

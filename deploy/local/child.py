@@ -13,8 +13,8 @@ from deploy.local.logs import Console, open_log
 from deploy.local.paths import ROOT
 from deploy.local.probes import Probe
 
-FIRST_WAIT = 0.2
-LONGEST_WAIT = 5.0
+MIN_RESTART_DELAY = 0.2
+MAX_RESTART_DELAY = 5.0
 HEALTHY_AFTER = 10.0
 LINE_LIMIT = 256 * 1024
 
@@ -80,7 +80,7 @@ class Child:
         self.added = added or {}
         self.wanted = True
         process = await self.spawn()
-        self._keeper = asyncio.create_task(self._keep(process), name=self.name)
+        self._keeper = asyncio.create_task(self._restart_on_exit(process), name=self.name)
 
     async def stop(self) -> None:
         """Stop the process, killing it after the grace period. It is not restarted."""
@@ -147,7 +147,7 @@ class Child:
         """
         user = self.launch.user
         log = open_log(self.log_file)
-        passed_on = not (self.launch.quiet or self.console.silent)
+        is_forwarded = not (self.launch.quiet or self.console.silent)
         try:
             process = await asyncio.create_subprocess_exec(
                 "setpriv",
@@ -158,7 +158,7 @@ class Child:
                 cwd=self.launch.folder,
                 env={**self.launch.environment, **self.added},
                 stdin=asyncio.subprocess.DEVNULL,
-                stdout=asyncio.subprocess.PIPE if passed_on else log,
+                stdout=asyncio.subprocess.PIPE if is_forwarded else log,
                 stderr=asyncio.subprocess.STDOUT,
                 limit=LINE_LIMIT,
                 start_new_session=True,
@@ -171,42 +171,42 @@ class Child:
             raise
         self.process = process
         if process.stdout is not None:
-            reader = asyncio.create_task(self._pass_on(process.stdout, log))
+            reader = asyncio.create_task(self._forward_output(process.stdout, log))
             self._readers.add(reader)
             reader.add_done_callback(self._readers.discard)
         else:
             os.close(log)
         return process
 
-    async def _keep(self, process: asyncio.subprocess.Process) -> None:
+    async def _restart_on_exit(self, process: asyncio.subprocess.Process) -> None:
         """Restart the process after every unexpected exit, with exponential backoff."""
-        wait = FIRST_WAIT
+        wait = MIN_RESTART_DELAY
         while True:
-            born = time.monotonic()
+            started_at = time.monotonic()
             status = await process.wait()
             if not self.wanted:
                 return
-            if time.monotonic() - born >= HEALTHY_AFTER:
-                wait = FIRST_WAIT
+            if time.monotonic() - started_at >= HEALTHY_AFTER:
+                wait = MIN_RESTART_DELAY
             self.console.say(
-                f"{self.name} ended by itself ({describe(status)}); starting again in {wait:.1f} s"
+                f"{self.name} exited unexpectedly ({describe(status)}); restarting in {wait:.1f} s"
             )
             await asyncio.sleep(wait)
-            wait = min(wait * 2, LONGEST_WAIT)
+            wait = min(wait * 2, MAX_RESTART_DELAY)
             if not self.wanted:
                 return
             self.added = {}
             process = await self.spawn()
             self.restarts += 1
 
-    async def _pass_on(self, stream: asyncio.StreamReader, log: int) -> None:
+    async def _forward_output(self, stream: asyncio.StreamReader, log: int) -> None:
         """Copy the process's output to the log file and the console until end of file."""
         try:
             while True:
                 try:
                     line = await stream.readline()
                 except ValueError:
-                    line = b"(a line longer than 256 kB was cut)\n"
+                    line = b"(a line longer than 256 kB was truncated)\n"
                 if not line:
                     return
                 os.write(log, line)

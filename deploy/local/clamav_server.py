@@ -4,15 +4,15 @@ import shutil
 
 from deploy.clamav.signatures import signature_base
 from deploy.local.child import Launch
-from deploy.local.homes import Home, home_of
 from deploy.local.logs import Console
 from deploy.local.paths import ROOT, DataFolder
 from deploy.local.probes import listening
 from deploy.local.server_files import CLAMD
+from deploy.local.server_folders import Home, home_of
 
 NAME = "clamav"
 SETTINGS = ROOT / "deploy" / "clamav"
-UNSEEN = "unseen.ndb"
+UNSCANNABLE_SIGNATURES = "unseen.ndb"
 
 
 class ClamavServer:
@@ -23,7 +23,7 @@ class ClamavServer:
         self.port = port
         if self.home.moved:
             console.say(
-                f"{data.root} is closed to the user {NAME}; its files are in {self.home.path}"
+                f"{data.root} is not accessible to user {NAME}; its files are in {self.home.path}"
             )
 
     def write_settings(self) -> None:
@@ -31,7 +31,9 @@ class ClamavServer:
         shutil.rmtree(self.home.path / "scanning", ignore_errors=True)
         self.home.folder("signatures")
         self.home.write("signatures/daily.cud", signature_base())
-        self.home.write(f"signatures/{UNSEEN}", (SETTINGS / UNSEEN).read_text())
+        self.home.write(
+            f"signatures/{UNSCANNABLE_SIGNATURES}", (SETTINGS / UNSCANNABLE_SIGNATURES).read_text()
+        )
         self.home.write(
             "clamd.conf",
             f"{(SETTINGS / 'clamd.conf').read_text()}"

@@ -6,7 +6,7 @@ import subprocess
 from pathlib import Path
 
 from deploy.local.failure import CannotStart
-from deploy.local.speech import long_step
+from deploy.local.output import long_step
 
 VERSIONS = {"rabbitmq-server": "4.2.5", "seaweedfs": "4.18", "caddy": "2.11.2"}
 RABBITMQ_SERIES = VERSIONS["rabbitmq-server"].rpartition(".")[0]

@@ -9,7 +9,7 @@ from typing import Any
 from deploy.local.paths import DataFolder
 from deploy.local.supervisor import ChildStatus
 
-LONGEST_ANSWER = 60.0
+RESPONSE_TIMEOUT = 60.0
 
 
 class Refused(Exception):
@@ -54,12 +54,12 @@ class Control:
 
     def _ask(self, command: str, **details: Any) -> dict[str, Any]:
         with open_socket(self._data) as connection:
-            connection.settimeout(LONGEST_ANSWER + details.get("within", 0.0))
+            connection.settimeout(RESPONSE_TIMEOUT + details.get("within", 0.0))
             connection.sendall(json.dumps({"command": command, **details}).encode() + b"\n")
             with connection.makefile("rb") as answers:
                 line = answers.readline()
         answer: dict[str, Any] = (
-            json.loads(line) if line else {"refused": "the supervisor went away"}
+            json.loads(line) if line else {"refused": "the supervisor closed the connection"}
         )
         if "refused" in answer:
             raise Refused(str(answer["refused"]))

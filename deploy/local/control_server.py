@@ -11,7 +11,7 @@ from typing import Any
 from deploy.local.child import Child
 from deploy.local.control import short_path
 from deploy.local.paths import DataFolder
-from deploy.local.supervisor import LOOK_AGAIN, Supervisor
+from deploy.local.supervisor import POLL_SECONDS, Supervisor
 
 
 class ControlServer:
@@ -39,14 +39,14 @@ class ControlServer:
         with contextlib.suppress(ConnectionError):
             while line := await reader.readline():
                 try:
-                    answer = await self._obey(json.loads(line))
+                    answer = await self._execute(json.loads(line))
                 except Exception as failure:
                     answer = {"refused": f"{type(failure).__name__}: {failure}"}
                 writer.write(json.dumps(answer).encode() + b"\n")
                 await writer.drain()
         writer.close()
 
-    async def _obey(self, order: dict[str, Any]) -> dict[str, Any]:
+    async def _execute(self, order: dict[str, Any]) -> dict[str, Any]:
         if order["command"] == "status":
             return {"children": self._supervisor.status_rows()}
         child = self._supervisor.children.get(order["name"])
@@ -72,7 +72,7 @@ class ControlServer:
         try:
             async with asyncio.timeout(within):
                 while child.pid is None or not await child.launch.ready():
-                    await asyncio.sleep(LOOK_AGAIN)
+                    await asyncio.sleep(POLL_SECONDS)
         except TimeoutError:
             return {"refused": f"{child.name} was not ready within {within:.0f} s"}
         return {}

@@ -12,9 +12,9 @@ from importlib.util import find_spec
 from pathlib import Path
 
 from deploy.local.failure import CannotStart
+from deploy.local.output import echo, long_step
 from deploy.local.paths import ROOT
 from deploy.local.server_files import CLAMD, FONTS, LIBREOFFICE, RABBITMQ_SERVER, postgres_contrib
-from deploy.local.speech import long_step, tell
 
 STARTS_SERVICES = Path("/usr/sbin/policy-rc.d")
 DO_NOT_START = "#!/bin/sh\nexit 101\n"
@@ -132,7 +132,7 @@ def install_optional_in_background(log: Path) -> None:
     if not _may_install():
         _install_optional()  # only prints what is missing
         return
-    tell(f"Installing LibreOffice and fonts in the background (optional); see {log}")
+    echo(f"Installing LibreOffice and fonts in the background (optional); see {log}")
     with log.open("ab") as output:
         subprocess.Popen(
             [sys.executable, "-m", __name__],
@@ -153,7 +153,7 @@ def _try_to_install(packages: tuple[Package, ...], until_then: str) -> None:
     try:
         install(packages)
     except CannotStart as problem:
-        tell(f"Optional: {problem}\n  Until then {until_then}.")
+        echo(f"Optional: {problem}\n  Until then {until_then}.")
 
 
 def _may_install() -> bool:

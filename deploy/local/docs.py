@@ -11,9 +11,9 @@ import shutil
 import subprocess
 from pathlib import Path
 
-from deploy.local.apart import program
+from deploy.local.isolated_tools import program
+from deploy.local.output import echo
 from deploy.local.paths import ROOT
-from deploy.local.speech import tell
 
 STAGED = ROOT / "var" / "site-source"
 SITE = ROOT / "var" / "site"
@@ -27,7 +27,7 @@ def build() -> int:
     command = [str(program("mkdocs")), "build", "--strict"]
     status = subprocess.run(command, cwd=ROOT, check=False).returncode
     if status == 0:
-        tell(f"The documentation is at {SITE / 'index.html'}")
+        echo(f"The documentation is at {SITE / 'index.html'}")
     return status
 
 

@@ -11,8 +11,8 @@ from collections.abc import Sequence
 from pathlib import Path
 
 from deploy.local.failure import CannotStart
+from deploy.local.output import long_step
 from deploy.local.paths import ROOT
-from deploy.local.speech import long_step
 
 SHARED = ROOT / "gateway/ui"
 PACKAGES = (ROOT / "package.json", ROOT / "package-lock.json")
@@ -27,17 +27,17 @@ def ensure() -> None:
     _ensure_made(".built", (*PACKAGES, *scripts), BUILD, "Bundling the pages' scripts")
 
 
-def _ensure_made(name: str, sources: Sequence[Path], step: Sequence[str], doing: str) -> None:
+def _ensure_made(name: str, sources: Sequence[Path], step: Sequence[str], title: str) -> None:
     """Run a build step if its sources changed. The stamp is written last, so a failure reruns."""
     stamp = ROOT / "node_modules" / name
-    mark = hashlib.sha256(b"".join(source.read_bytes() for source in sources)).hexdigest()
+    checksum = hashlib.sha256(b"".join(source.read_bytes() for source in sources)).hexdigest()
     with PACKAGES[0].open() as lock:
         fcntl.flock(lock, fcntl.LOCK_EX)
-        if not stamp.exists() or stamp.read_text() != mark:
+        if not stamp.exists() or stamp.read_text() != checksum:
             stamp.unlink(missing_ok=True)
-            with long_step(doing):
+            with long_step(title):
                 _run(step)
-            stamp.write_text(mark)
+            stamp.write_text(checksum)
 
 
 def _run(step: Sequence[str]) -> None:
@@ -47,6 +47,6 @@ def _run(step: Sequence[str]) -> None:
         )
     done = subprocess.run(step, cwd=ROOT, capture_output=True, text=True, check=False)
     if done.returncode != 0:
-        said = (done.stderr or done.stdout).strip().splitlines()
-        reason = next(iter(said), "no reason given")
+        output = (done.stderr or done.stdout).strip().splitlines()
+        reason = next(iter(output), "no reason given")
         raise CannotStart(f"{' '.join(step[:3])} failed: {reason}")

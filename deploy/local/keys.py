@@ -32,7 +32,7 @@ def signing_key() -> dict[str, str]:
     }
 
 
-def public_half(key: dict[str, str]) -> dict[str, str]:
+def public_key_of(key: dict[str, str]) -> dict[str, str]:
     """Return a JSON Web Key without its private part."""
     return {field: value for field, value in key.items() if field != "d"}
 
@@ -48,7 +48,7 @@ def ensure_keys(data: DataFolder) -> None:
         keys = [signing_key(), signing_key()]
         write_private(token_private, json.dumps({"keys": keys}, indent=2))
         write_private(
-            token_public, json.dumps({"keys": [public_half(key) for key in keys]}, indent=2)
+            token_public, json.dumps({"keys": [public_key_of(key) for key in keys]}, indent=2)
         )
 
     seal_private = data.keys / "seal-private.key"

@@ -5,12 +5,12 @@ import sys
 import zlib
 from pathlib import Path
 
-from deploy.local.speech import tell
+from deploy.local.output import echo
 
 WIDTH = 19
 COLOURS = (32, 33, 34, 35, 36, 92, 93, 94, 95, 96)
-OURS = "portal"
-TOO_LARGE = 5_000_000
+SUPERVISOR_NAME = "portal"
+ROTATE_AT_BYTES = 5_000_000
 
 
 class Console:
@@ -27,17 +27,17 @@ class Console:
     def line(self, name: str, text: str) -> None:
         """Print a line that a process wrote, unless the instance is still starting."""
         if not self.silent and not self.is_starting:
-            tell(f"{self._prefix(name)} {text}")
+            echo(f"{self._prefix(name)} {text}")
 
     def say(self, text: str) -> None:
         """Print a message from the supervisor."""
         if not self.silent:
-            tell(f"{self._prefix(OURS)} {text}")
+            echo(f"{self._prefix(SUPERVISOR_NAME)} {text}")
 
     def block(self, text: str) -> None:
         """Print several lines without a prefix, so that URLs can be clicked and copied."""
         if not self.silent:
-            tell(f"\n{text}\n")
+            echo(f"\n{text}\n")
 
     def _prefix(self, name: str) -> str:
         padded = f"{name:<{WIDTH}}|"
@@ -49,7 +49,7 @@ class Console:
 
 def open_log(path: Path) -> int:
     """Open a log file for appending. A large file is rotated first; one old file is retained."""
-    if path.exists() and path.stat().st_size > TOO_LARGE:
+    if path.exists() and path.stat().st_size > ROTATE_AT_BYTES:
         path.replace(path.with_suffix(".old.log"))
     return os.open(path, os.O_WRONLY | os.O_CREAT | os.O_APPEND | os.O_CLOEXEC, 0o600)
 

@@ -13,8 +13,8 @@ COMMAND = "make" if IN_CHECKOUT else "entreprenorportalen"
 VENV = ROOT / ".venv"
 PYTHON = VENV / "bin" / "python" if IN_CHECKOUT else Path(sys.executable)
 
-OTHERS_MAY_PASS = 0o711
-OURS_ALONE = 0o700
+TRAVERSABLE_MODE = 0o711
+PRIVATE_MODE = 0o700
 
 
 @dataclass(frozen=True)
@@ -85,10 +85,10 @@ class DataFolder:
 
         The servers' users can traverse the root folder; the subfolders are private.
         """
-        self.root.mkdir(mode=OTHERS_MAY_PASS, parents=True, exist_ok=True)
-        self.root.chmod(OTHERS_MAY_PASS)
+        self.root.mkdir(mode=TRAVERSABLE_MODE, parents=True, exist_ok=True)
+        self.root.chmod(TRAVERSABLE_MODE)
         for inner in ("logs", "keys", "objects", "staging", "spool", "lifeline", "sandbox"):
-            (self.root / inner).mkdir(mode=OURS_ALONE, exist_ok=True)
+            (self.root / inner).mkdir(mode=PRIVATE_MODE, exist_ok=True)
 
 
 def write_private(path: Path, text: str) -> None:

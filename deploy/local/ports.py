@@ -10,8 +10,8 @@ from deploy.local.failure import CannotStart
 from deploy.local.paths import DataFolder, write_private
 
 # Below Linux's ephemeral port range, so that outgoing connections never take a stored port.
-PICKED_FROM = range(20000, 32000)
-SHARES = 64
+PORT_RANGE = range(20000, 32000)
+SLICES = 64
 """Number of slices of the port range.
 
 Each process picks from the slice for its process id, so that instances starting at the same time do
@@ -49,7 +49,7 @@ def assign(
 ) -> dict[str, int]:
     """Assign a distinct port to each name, reusing its previous port if that is free."""
     taken = set(fixed)
-    share = PICKED_FROM[os.getpid() % SHARES :: SHARES]
+    share = PORT_RANGE[os.getpid() % SLICES :: SLICES]
     assigned: dict[str, int] = {}
     for name in names:
         port = remembered.get(name)

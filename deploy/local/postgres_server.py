@@ -12,11 +12,11 @@ import psycopg2
 
 from deploy.local.child import Launch
 from deploy.local.failure import CannotStart
-from deploy.local.homes import Home, home_of
 from deploy.local.logs import Console
 from deploy.local.paths import ROOT, DataFolder
 from deploy.local.probes import postgres
 from deploy.local.server_files import postgres_programs
+from deploy.local.server_folders import Home, home_of
 from deploy.postgres.roles import (
     DATABASES,
     create_database_statement,
@@ -42,7 +42,7 @@ class PostgresServer:
         self.secrets = secrets
         if self.home.moved:
             console.say(
-                f"{data.root} is closed to the user {NAME}; its databases are in {self.home.path}"
+                f"{data.root} is not accessible to user {NAME}; its data is in {self.home.path}"
             )
 
     def launch(self) -> Launch:
@@ -152,7 +152,7 @@ class _Session:
         try:
             self._connection = psycopg2.connect(self._place)
         except psycopg2.OperationalError as refused:
-            raise CannotStart(f"The database refused us: {str(refused).strip()}") from refused
+            raise CannotStart(f"Cannot connect to PostgreSQL: {str(refused).strip()}") from refused
         self._connection.autocommit = True
         cursor: psycopg2.extensions.cursor = self._connection.cursor()
         return cursor

@@ -9,13 +9,13 @@ TIMEOUT_SECONDS = 2.0
 AMQP_GREETING = b"AMQP\x00\x00\x09\x01"
 
 
-async def _exchange(port: int, question: bytes, length: int) -> bytes:
+async def _exchange(port: int, request: bytes, length: int) -> bytes:
     """Send a request and return the first `length` bytes of the response, or b"" on failure."""
     try:
         async with asyncio.timeout(TIMEOUT_SECONDS):
             reader, writer = await asyncio.open_connection("127.0.0.1", port)
             try:
-                writer.write(question)
+                writer.write(request)
                 return await reader.readexactly(length)
             finally:
                 writer.close()

@@ -10,7 +10,7 @@ from deploy.postgres.roles import DATABASES
 SERVICES = DATABASES
 
 # Settings that every process receives.
-EVERYONE = (
+COMMON_SETTINGS = (
     "ENVIRONMENT",
     "SERVICE",
     "LOG_FORMAT",

@@ -5,11 +5,11 @@ import os
 
 from deploy.local import conda
 from deploy.local.child import Launch
-from deploy.local.homes import Home, home_of
 from deploy.local.logs import Console
 from deploy.local.paths import ROOT, DataFolder
 from deploy.local.probes import amqp, listening
 from deploy.local.server_files import RABBITMQ_SERVER
+from deploy.local.server_folders import Home, home_of
 from deploy.rabbitmq.definitions import USERS, definitions
 
 NAME = "rabbitmq"
@@ -41,7 +41,7 @@ class RabbitmqServer:
             self._store = f"store-{conda.RABBITMQ_SERIES}"
         if self.home.moved:
             console.say(
-                f"{data.root} is closed to the user {NAME}; its files are in {self.home.path}"
+                f"{data.root} is not accessible to user {NAME}; its files are in {self.home.path}"
             )
 
     def write_settings(self) -> None:

@@ -23,7 +23,7 @@ def ready_block(instance: Instance, started: tuple[Process, ...], seconds: float
     if len(started) < len(PROCESSES):
         names = ", ".join(process.name for process in started if not process.task)
         return (
-            f"Ready in {seconds:.0f} s: {names or 'the servers alone'}.\n"
+            f"Ready in {seconds:.0f} s: {names or 'only the servers'}.\n"
             f"Every process's environment: {instance.data.environment}"
         )
     paragraphs = [

@@ -12,11 +12,11 @@ from pathlib import Path
 from deploy.local.failure import CannotStart
 from deploy.local.paths import COMMAND, DataFolder, write_private
 
-LONGEST_STOP = 90.0
+STOP_TIMEOUT = 90.0
 
 
 @contextlib.contextmanager
-def only_one(data: DataFolder) -> Iterator[None]:
+def instance_lock(data: DataFolder) -> Iterator[None]:
     """Hold the data folder's lock. The kernel releases it even after a crash."""
     descriptor = os.open(data.lock, os.O_RDWR | os.O_CREAT | os.O_CLOEXEC, 0o600)
     try:
@@ -25,7 +25,9 @@ def only_one(data: DataFolder) -> Iterator[None]:
                 f"The portal is already running in {data.root}: `{COMMAND} down` stops it,"
                 " DATA=<folder> starts another."
             )
-        write_private(data.supervisor, json.dumps({"pid": os.getpid(), "born": _born(os.getpid())}))
+        write_private(
+            data.supervisor, json.dumps({"pid": os.getpid(), "born": _start_time(os.getpid())})
+        )
         yield
         data.supervisor.unlink(missing_ok=True)
     finally:
@@ -41,7 +43,7 @@ def running_pid(data: DataFolder) -> int | None:
     except (OSError, ValueError):
         return None
     pid = int(written["pid"])
-    return pid if _born(pid) == written["born"] else None
+    return pid if _start_time(pid) == written["born"] else None
 
 
 def stop_running(data: DataFolder) -> bool:
@@ -50,11 +52,11 @@ def stop_running(data: DataFolder) -> bool:
     if pid is None:
         return False
     os.kill(pid, signal.SIGTERM)
-    deadline = time.monotonic() + LONGEST_STOP
+    deadline = time.monotonic() + STOP_TIMEOUT
     while _is_held(data.lock):
         if time.monotonic() > deadline:
             raise CannotStart(
-                f"The portal in {data.root} (process {pid}) did not stop in {LONGEST_STOP:.0f} s."
+                f"The portal in {data.root} (process {pid}) did not stop in {STOP_TIMEOUT:.0f} s."
             )
         time.sleep(0.1)
     return True
@@ -76,7 +78,7 @@ def _lock(descriptor: int) -> bool:
     return True
 
 
-def _born(pid: int) -> str | None:
+def _start_time(pid: int) -> str | None:
     """Return a process's start time in ticks since boot, which exposes a reused process id."""
     try:
         return Path(f"/proc/{pid}/stat").read_text().rpartition(")")[2].split()[19]

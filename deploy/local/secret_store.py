@@ -22,7 +22,7 @@ def _private_key() -> str:
     return key.private_bytes(Encoding.PEM, PrivateFormat.PKCS8, NoEncryption()).decode()
 
 
-def recipes() -> dict[str, Callable[[], str]]:
+def generators() -> dict[str, Callable[[], str]]:
     """Return a generator function for each secret, by name.
 
     Passwords are hexadecimal, so they need no escaping in URLs.
@@ -51,7 +51,7 @@ def recipes() -> dict[str, Callable[[], str]]:
 
 def complete(known: Mapping[str, str]) -> dict[str, str]:
     """Return the known secrets plus any missing ones, so that older data folders still work."""
-    return {name: known.get(name) or make() for name, make in recipes().items()}
+    return {name: known.get(name) or make() for name, make in generators().items()}
 
 
 def open_secrets(data: DataFolder) -> dict[str, str]:

@@ -29,9 +29,9 @@ from services.chassis.tokens import TokenSigner
 from services.identity.contract.operations.people import ImportPerson
 from services.identity.contract.types.enums import StaffRole
 
-LONGEST_WAIT_SECONDS = 60.0
-ALREADY_THERE = {"AlreadyDone", "SlugTaken", "FirmKnown"}
-NOT_HEARD_OF_YET = {"NotADutyOfficer"}
+RETRY_SECONDS = 60.0
+DUPLICATE_CODES = {"AlreadyDone", "SlugTaken", "FirmKnown"}
+RETRYABLE_CODES = {"NotADutyOfficer"}
 """Error codes that are retried because a service has not yet consumed another's event."""
 
 
@@ -55,7 +55,7 @@ class Seed:
 
     async def send(self, key: str, request: Request[Any], utility: str, audience: str) -> Any:
         """Call a service and return its response, retrying while the services start."""
-        ends = clock.monotonic() + LONGEST_WAIT_SECONDS
+        ends = clock.monotonic() + RETRY_SECONDS
         token = self._token(utility, audience)
         while True:
             try:
@@ -63,9 +63,9 @@ class Seed:
                     request, token=token, key=f"seed:{key}", trace="seed"
                 )
             except RemoteRefusal as refusal:
-                if refusal.code in ALREADY_THERE:
+                if refusal.code in DUPLICATE_CODES:
                     return None
-                waits = refusal.kind == "unavailable" or refusal.code in NOT_HEARD_OF_YET
+                waits = refusal.kind == "unavailable" or refusal.code in RETRYABLE_CODES
                 if not waits or clock.monotonic() > ends:
                     raise
             except CallFailed:

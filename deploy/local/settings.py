@@ -6,7 +6,7 @@ from dataclasses import dataclass
 
 from deploy.local.paths import DataFolder
 from deploy.local.postgres_server import database_url
-from deploy.local.processes import EVERYONE, PROCESSES, SEED, TOOLS, Process
+from deploy.local.processes import COMMON_SETTINGS, PROCESSES, SEED, TOOLS, Process
 from deploy.local.rabbitmq_server import amqp_uri
 
 # The only environment variables that child processes inherit.
@@ -128,7 +128,7 @@ VALUES = {
 }
 
 # Migrations receive the owner's URL under the usual name, DATABASE_URL.
-CALLED = {"OWNER_DATABASE_URL": "DATABASE_URL"}
+ALIASES = {"OWNER_DATABASE_URL": "DATABASE_URL"}
 
 
 @dataclass(frozen=True)
@@ -180,11 +180,11 @@ def environment(
     process: Process, instance: Instance, inherited: tuple[str, ...] = INHERITED
 ) -> dict[str, str]:
     """Build a process's environment from its declared settings and the inherited variables."""
-    facts = _facts(process, instance)
-    names = [*EVERYONE, *process.settings, *(["AMQP_URI"] if process.broker else [])]
+    facts = _placeholders(process, instance)
+    names = [*COMMON_SETTINGS, *process.settings, *(["AMQP_URI"] if process.broker else [])]
     if facts["metrics_port"] == "None":
         names.remove("METRICS_PORT")
-    values = {CALLED.get(name, name): VALUES[name].format_map(facts) for name in names}
+    values = {ALIASES.get(name, name): VALUES[name].format_map(facts) for name in names}
     passed_on = {name: os.environ[name] for name in inherited if name in os.environ}
     return {**passed_on, "PYTHONUNBUFFERED": "1", "PROCESS": process.name, **values}
 
@@ -194,7 +194,7 @@ def every_environment(instance: Instance) -> dict[str, dict[str, str]]:
     return {process.name: environment(process, instance) for process in (*PROCESSES, SEED, *TOOLS)}
 
 
-def _facts(process: Process, instance: Instance) -> dict[str, str]:
+def _placeholders(process: Process, instance: Instance) -> dict[str, str]:
     has_database = process.service in ("identity", "cases", "documents", "notify")
     return {
         "service": process.service,

@@ -24,10 +24,10 @@ def prepare(needs: Needs) -> None:
         venv.ensure(for_tests=needs != "run")
         frontend.ensure()
         os.chdir(ROOT)
-        go_on_as("deploy.local")
+        reexec_in_venv("deploy.local")
 
 
-def go_on_as(module: str) -> None:
+def reexec_in_venv(module: str) -> None:
     """Re-execute the current command with the Python of `.venv`, unless already there."""
     if os.path.realpath(sys.prefix) != os.path.realpath(VENV):
         os.execv(PYTHON, [str(PYTHON), "-m", module, *sys.argv[1:]])  # noqa: S606 - no shell

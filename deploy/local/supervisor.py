@@ -10,13 +10,13 @@ from typing import TypeVar
 from deploy.local.child import Child, Launch
 from deploy.local.failure import CannotStart
 from deploy.local.logs import Console, last_lines
+from deploy.local.output import REPORT_SECONDS
 from deploy.local.probes import Probe
 from deploy.local.progress import is_working
-from deploy.local.speech import REPORT_SECONDS
 
-LOOK_AGAIN = 0.1
-FRUITLESS_STARTS = 4
-LONGEST_WAIT = 30 * 60.0
+POLL_SECONDS = 0.1
+MAX_FAILED_STARTS = 4
+MAX_START_SECONDS = 30 * 60.0
 """Seconds after which a process that is busy but never ready counts as stuck."""
 T = TypeVar("T")
 
@@ -62,9 +62,9 @@ class Supervisor:
     async def run_task(self, launch: Launch, within: float) -> None:
         """Run a one-off task to completion. Raises CannotStart if it fails or stalls."""
         task = Child(launch, self.logs, self.console)
-        status = await self._wait(task.run_once(), task, within, "did not end")
+        status = await self._wait(task.run_once(), task, within, "did not finish")
         if status != 0:
-            raise CannotStart(self._complaint(task, f"failed (status {status})"))
+            raise CannotStart(self._failure_message(task, f"failed (status {status})"))
 
     async def _wait(self, work: Awaitable[T], child: Child, within: float, problem: str) -> T:
         """Wait up to `within` seconds, and longer while the instance's processes are busy."""
@@ -72,10 +72,12 @@ class Supervisor:
         try:
             while not (await asyncio.wait([task], timeout=min(within, REPORT_SECONDS)))[0]:
                 waited = time.monotonic() - began
-                if waited >= within and (waited > LONGEST_WAIT or not await is_working()):
+                if waited >= within and (waited > MAX_START_SECONDS or not await is_working()):
                     if task.done():
                         break
-                    raise CannotStart(self._complaint(child, f"{problem} within {waited:.0f} s"))
+                    raise CannotStart(
+                        self._failure_message(child, f"{problem} within {waited:.0f} s")
+                    )
                 self.console.say(f"waiting for {child.name} ({waited:.0f} s)")
         finally:
             task.cancel()
@@ -113,9 +115,9 @@ class Supervisor:
 
     async def _until(self, ready: Probe, child: Child) -> None:
         while not await ready():
-            if child.restarts >= FRUITLESS_STARTS:
-                raise CannotStart(self._complaint(child, "keeps ending by itself"))
-            await asyncio.sleep(LOOK_AGAIN)
+            if child.restarts >= MAX_FAILED_STARTS:
+                raise CannotStart(self._failure_message(child, "keeps exiting"))
+            await asyncio.sleep(POLL_SECONDS)
 
-    def _complaint(self, child: Child, what: str) -> str:
+    def _failure_message(self, child: Child, what: str) -> str:
         return f"{child.name} {what}; the end of {child.log_file}:\n{last_lines(child.log_file)}"

@@ -19,12 +19,12 @@ from typing import Self
 
 from deploy.local.description import VARIABLE, Description
 from deploy.local.failure import CannotStart
-from deploy.local.homes import remove_moved
-from deploy.local.paths import OTHERS_MAY_PASS, PYTHON, ROOT, DataFolder
+from deploy.local.paths import PYTHON, ROOT, TRAVERSABLE_MODE, DataFolder
 from deploy.local.ports import assign
+from deploy.local.server_folders import remove_moved
 
-LONGEST_STOP = 90.0
-LOOK_AGAIN = 0.05
+STOP_TIMEOUT = 90.0
+POLL_SECONDS = 0.05
 
 
 class Testbed:
@@ -52,7 +52,7 @@ class Testbed:
         self._release = release
         self.data = DataFolder(Path(tempfile.mkdtemp(prefix="entreprenorportalen-")))
         # The PostgreSQL system user must be able to traverse the folder.
-        self.data.root.chmod(OTHERS_MAY_PASS)
+        self.data.root.chmod(TRAVERSABLE_MODE)
         self._supervisor: subprocess.Popen[str] | None = None
 
     @property
@@ -117,14 +117,14 @@ class Testbed:
                 raise CannotStart(
                     f"The test bed could not start. {(self._supervisor.communicate()[1]).strip()}"
                 )
-            time.sleep(LOOK_AGAIN)
+            time.sleep(POLL_SECONDS)
 
     def stop(self) -> None:
         """Stop the instance without deleting its data folder."""
         if self._supervisor is not None and self._supervisor.poll() is None:
             self._supervisor.send_signal(signal.SIGTERM)
             try:
-                self._supervisor.wait(LONGEST_STOP)
+                self._supervisor.wait(STOP_TIMEOUT)
             except subprocess.TimeoutExpired:
                 self._supervisor.send_signal(signal.SIGTERM)
                 self._supervisor.wait()

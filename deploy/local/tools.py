@@ -10,12 +10,12 @@ import os
 import subprocess
 from pathlib import Path
 
-from deploy.local.bring_up import BringUp, plain_failures
+from deploy.local.bring_up import BringUp, unwrap_exception_groups
 from deploy.local.failure import CannotStart
 from deploy.local.logs import Console
 from deploy.local.paths import PYTHON, ROOT, DataFolder
 from deploy.local.processes import BACKUP, FOLLOW, Process
-from deploy.local.running import only_one, running_pid
+from deploy.local.running import instance_lock, running_pid
 from deploy.local.supervisor import Supervisor
 from deploy.local.up import STOP_LAST, Options, open_instance
 
@@ -43,7 +43,7 @@ def restore(options: Options, name: str) -> int:
     """Restore a backup with only PostgreSQL running. The next start loads no demo data."""
     backups = _backups()
     options.data.create()
-    with only_one(options.data), plain_failures():
+    with instance_lock(options.data), unwrap_exception_groups():
         status = asyncio.run(_restore(options, name, backups))
     if status == 0:
         options.data.seeded.touch()

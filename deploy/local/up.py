@@ -10,7 +10,7 @@ from dataclasses import dataclass
 from typing import Any
 
 from deploy.local import debian
-from deploy.local.bring_up import BringUp, plain_failures
+from deploy.local.bring_up import BringUp, unwrap_exception_groups
 from deploy.local.control_server import ControlServer
 from deploy.local.description import describe
 from deploy.local.failure import CannotStart
@@ -20,7 +20,7 @@ from deploy.local.paths import DataFolder, write_private
 from deploy.local.ports import assign_in, require_free
 from deploy.local.processes import BY_NAME, SERVERS
 from deploy.local.ready_block import ready_block
-from deploy.local.running import only_one
+from deploy.local.running import instance_lock
 from deploy.local.secret_store import open_secrets
 from deploy.local.settings import INTERNAL_PORTS, Instance, every_environment
 from deploy.local.supervisor import Supervisor
@@ -43,11 +43,11 @@ class Options:
 
     def check(self) -> None:
         """Raise CannotStart for an unknown process name or conflicting ports."""
-        strangers = [name for name in self.only if name not in BY_NAME and name not in SERVERS]
-        if strangers:
+        unknown = [name for name in self.only if name not in BY_NAME and name not in SERVERS]
+        if unknown:
             raise CannotStart(
-                f"There is no process called {strangers[0]};"
-                f" there are {', '.join([*SERVERS, *BY_NAME])}."
+                f"There is no process called {unknown[0]};"
+                f" choose from {', '.join([*SERVERS, *BY_NAME])}."
             )
         if self.port == self.sandbox_port:
             raise CannotStart("PORT and SANDBOX_PORT must differ.")
@@ -79,7 +79,7 @@ def up(options: Options) -> None:
     """Run the portal until a signal arrives. Raises CannotStart after stopping all processes."""
     options.check()
     options.data.create()
-    with only_one(options.data), asyncio.Runner() as runner:
+    with instance_lock(options.data), asyncio.Runner() as runner:
         runner.run(_run(options, Console(silent=options.silent)))
 
 
@@ -95,7 +95,7 @@ async def _run(options: Options, console: Console) -> None:
         async with ControlServer(supervisor).listening(options.data):
             bring_up = BringUp(instance, supervisor, console, options.only)
             everything = bring_up.everything(seed=options.seed, small_demo=options.small_demo)
-            if await _unless(asked_to_stop, everything):
+            if await _run_unless_stopped(asked_to_stop, everything):
                 write_private(ready, f"{time.monotonic() - began:.1f}\n")
                 console.block(ready_block(instance, bring_up.processes, time.monotonic() - began))
                 console.is_starting = False
@@ -108,14 +108,14 @@ async def _run(options: Options, console: Console) -> None:
         console.say("stopped")
 
 
-async def _unless(stop: asyncio.Event, work: Coroutine[Any, Any, None]) -> bool:
+async def _run_unless_stopped(stop: asyncio.Event, work: Coroutine[Any, Any, None]) -> bool:
     """Run `work`, cancelling it if `stop` is set first. Return whether it completed."""
     working = asyncio.ensure_future(work)
     stopping = asyncio.ensure_future(stop.wait())
     await asyncio.wait({working, stopping}, return_when=asyncio.FIRST_COMPLETED)
     stopping.cancel()
     if working.done():
-        with plain_failures():
+        with unwrap_exception_groups():
             working.result()
         return True
     working.cancel()
@@ -131,7 +131,7 @@ def _on_signals(supervisor: Supervisor, console: Console) -> asyncio.Event:
         if stop.is_set():
             supervisor.kill_all()
             return
-        console.say("stopping; once more kills at once")
+        console.say("stopping; press Ctrl-C again to kill all processes")
         stop.set()
 
     for number in (signal.SIGINT, signal.SIGTERM, signal.SIGHUP):

@@ -11,13 +11,13 @@ from contextlib import contextmanager
 from pathlib import Path
 
 from deploy.local.failure import CannotStart
+from deploy.local.output import echo, long_step
 from deploy.local.paths import PYTHON, ROOT, VENV
-from deploy.local.speech import long_step, tell
 
 LOCK_TO_RUN = ROOT / "requirements.lock"
 LOCK_TO_TEST = ROOT / "requirements-dev.lock"
 STAMP = VENV / "installed.json"
-OLDEST = (3, 11)
+MIN_PYTHON = (3, 11)
 
 
 def digest(lock: Path) -> str:
@@ -30,11 +30,11 @@ def ensure(*, for_tests: bool) -> None:
 
     The stamp is written last, so a `.venv` without one is incomplete and is rebuilt.
     """
-    if sys.version_info < OLDEST:
+    if sys.version_info < MIN_PYTHON:
         raise CannotStart(f"Python 3.11 or newer is needed; this is {sys.version.split()[0]}.")
     if _is_installed(for_tests):
         return
-    with _one_at_a_time():
+    with _install_lock():
         if not _is_installed(for_tests):
             _install(LOCK_TO_TEST if for_tests else LOCK_TO_RUN)
 
@@ -55,10 +55,10 @@ def _is_installed(for_tests: bool) -> bool:
 
 def _install(lock: Path) -> None:
     if not _stamp() or not PYTHON.exists():
-        tell("Building .venv")
+        echo("Building .venv")
         _run(
             [sys.executable, "-m", "venv", "--clear", str(VENV)],
-            "The virtual environment could not be made",
+            "The virtual environment could not be created",
         )
     STAMP.unlink(missing_ok=True)
     mark = digest(lock)
@@ -76,11 +76,13 @@ def _install(lock: Path) -> None:
     STAMP.write_text(json.dumps({lock.name: mark}))
 
 
-def _run(command: list[str], obstacle: str) -> None:
+def _run(command: list[str], failure_message: str) -> None:
     done = subprocess.run(command, capture_output=True, text=True, check=False, env=_environment())
     if done.returncode != 0:
         lines = [line for line in (done.stderr + done.stdout).strip().splitlines() if line.strip()]
-        raise CannotStart(f"{obstacle}: {lines[-1] if lines else f'status {done.returncode}'}")
+        raise CannotStart(
+            f"{failure_message}: {lines[-1] if lines else f'status {done.returncode}'}"
+        )
 
 
 def _environment() -> dict[str, str]:
@@ -93,7 +95,7 @@ def _environment() -> dict[str, str]:
 
 
 @contextmanager
-def _one_at_a_time() -> Iterator[None]:
+def _install_lock() -> Iterator[None]:
     """Lock the requirements file, so that concurrent commands do not both build `.venv`."""
     with LOCK_TO_RUN.open() as lock:
         fcntl.flock(lock, fcntl.LOCK_EX)

@@ -26,12 +26,10 @@ NO_TIMEOUTS = {"idle_in_transaction_session_timeout": "0", "statement_timeout": 
 """Session settings that disable timeouts, because dumping a large database is slow."""
 
 
-def rows(
-    connection: Connection, question: str | Composable, *values: object
-) -> list[tuple[Any, ...]]:
+def rows(connection: Connection, query: str | Composable, *values: object) -> list[tuple[Any, ...]]:
     """Execute a query and return all rows."""
     with connection.cursor() as cursor:
-        cursor.execute(question, values or None)
+        cursor.execute(query, values or None)
         return cursor.fetchall()
 
 

@@ -6,7 +6,7 @@ import sys
 
 import uvloop
 
-from .serve import run_until_told
+from .serve import run_until_signal
 from .settings import SettingsMissing, from_environment
 
 
@@ -18,7 +18,7 @@ def main() -> int:
     except SettingsMissing as missing:
         sys.stderr.write(f"sandbox: {missing}\n")
         return 2
-    uvloop.run(run_until_told(settings))
+    uvloop.run(run_until_signal(settings))
     return 0
 
 

@@ -8,7 +8,7 @@ import yaml
 
 FILE = Path(__file__).with_name("addresses.yaml")
 EPSG = "EPSG:4258"
-APART = 0.00018
+HOUSE_SPACING = 0.00018
 """Degrees of latitude between neighbouring houses, about twenty metres."""
 METRES_PER_DEGREE = 111_320.0
 Address = dict[str, Any]
@@ -23,7 +23,7 @@ def load(path: Path = FILE) -> list[Address]:
             **street,
             "number": number,
             "bnr": street["first_bnr"] + number,
-            "lat": round(street["lat"] + APART * at, 6),
+            "lat": round(street["lat"] + HOUSE_SPACING * at, 6),
         }
         for street in source["streets"]
         for at, number in enumerate(street["numbers"])

@@ -18,7 +18,7 @@ from .address_book import Address, distance, load
 from .world import TheWorld
 
 PREFIX = "/adresser/v1"
-LARGEST_PAGE, DEEPEST = 1000, 10_000
+MAX_PAGE_SIZE, MAX_DEPTH = 1000, 10_000
 NUMBERS = ("nummer", "gardsnummer", "bruksnummer", "festenummer", "adressekode")
 WORDS = ("adressenavn", "adressetekst", "bokstav", "kommunenummer", "postnummer", "poststed")
 OPERATORS = re.compile(r'[\\/:!(){}\[\]^?+"~-]|&&|\|\|')
@@ -34,7 +34,7 @@ SEARCHED = (
 RETRY_AFTER = "1"
 
 
-async def _met(world: TheWorld) -> None:
+async def _apply_fault(world: TheWorld) -> None:
     """Fail or delay the request if a fault is injected for the address API."""
     fault = world.fault_for("addresses")
     match fault.mode if fault is not None else None:
@@ -50,7 +50,9 @@ async def _met(world: TheWorld) -> None:
 def routes(addresses: list[Address] | None = None) -> APIRouter:
     """Return a router with the text search and the point search."""
     known = load() if addresses is None else addresses
-    router = APIRouter(prefix=PREFIX, dependencies=[Depends(_met)], tags=["Kartverket adresser"])
+    router = APIRouter(
+        prefix=PREFIX, dependencies=[Depends(_apply_fault)], tags=["Kartverket adresser"]
+    )
 
     @router.get("/sok")
     async def search(query: Annotated[Query, Depends()]) -> Response:
@@ -70,9 +72,9 @@ def routes(addresses: list[Address] | None = None) -> APIRouter:
             return _bad(unknown or "lat, lon, radius")
         lat, lon, radius = around
         measured = [
-            {**each, "meterDistanseTilPunkt": round(away, 2)}
+            {**each, "meterDistanseTilPunkt": round(metres, 2)}
             for each in known
-            if (away := distance(each, lat, lon)) <= radius
+            if (metres := distance(each, lat, lon)) <= radius
         ]
         return query.page(sorted(measured, key=lambda each: each["meterDistanseTilPunkt"]))
 
@@ -133,7 +135,7 @@ class Query:
         exceeded.
         """
         size, side = int(self._given.get("treffPerSide", 10)), int(self._given.get("side", 0))
-        if not 1 <= size <= LARGEST_PAGE or size * (side + 1) > DEEPEST:
+        if not 1 <= size <= MAX_PAGE_SIZE or size * (side + 1) > MAX_DEPTH:
             return _bad("treffPerSide")
         start = side * size
         metadata: dict[str, Any] = {

@@ -65,7 +65,7 @@ class SetFault(BaseModel):
     def known(self) -> "SetFault":
         """Reject a fault mode that the target does not support."""
         if not self.targets():
-            raise ValueError(f"{self.target} cannot play {self.mode}")
+            raise ValueError(f"{self.target} does not support {self.mode}")
         return self
 
     def targets(self) -> list[Target]:
@@ -95,7 +95,7 @@ async def message(id: str, world: TheWorld) -> dict[str, Any]:
 
 
 @router.delete("/messages")
-async def forget(world: TheWorld) -> dict[str, int]:
+async def delete_messages(world: TheWorld) -> dict[str, int]:
     """Delete all messages from every phone and mailbox."""
     world.portal_mailbox.mails.clear()
     return {"deleted": world.ledger.clear()}
@@ -110,7 +110,7 @@ async def reply(request: Reply, world: TheWorld) -> dict[str, Any]:
     to = canonical(request.to) if request.to else None
     sms = await world.texting.reply(person, request.body, to)
     if sms.status == "failed":
-        raise HTTPException(502, "the portal did not take the text")
+        raise HTTPException(502, "the portal did not accept the SMS")
     return view(sms)
 
 
@@ -143,7 +143,7 @@ async def press(request: Press, world: TheWorld) -> dict[str, Any]:
     try:
         await world.exchange.press(found.id, request.digit)
     except NotListening:
-        raise HTTPException(409, "the call does not wait for digits") from None
+        raise HTTPException(409, "the call is not waiting for key input") from None
     return view(found)
 
 

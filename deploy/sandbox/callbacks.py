@@ -20,18 +20,18 @@ from .metrics import Metrics
 
 TIMEOUT = 15.0
 """Twilio gives up on a webhook after 15 seconds."""
-PAUSES = (0.2, 1.0, 3.0, 3.0, 3.0)
+RETRY_DELAYS = (0.2, 1.0, 3.0, 3.0, 3.0)
 """Seconds before each retry. Twilio allows five retries, within 15 seconds in all."""
-MOST_BYTES = 64 * 1024
+MAX_BYTES = 64 * 1024
 """The largest TwiML document Twilio reads."""
 
 log = logging.getLogger(__name__)
 Parameters = dict[str, str]
-Written = tuple[str, str | None, dict[str, str]]
+SignedRequest = tuple[str, str | None, dict[str, str]]
 """The URL, body and headers of a webhook request."""
 
 
-class PortalSilent(Exception):
+class PortalUnreachable(Exception):
     """The portal could not be reached or did not answer in time."""
 
 
@@ -77,21 +77,21 @@ class Callbacks:
         if self._session is not None:
             await self._session.close()
 
-    async def tell(self, hook: Hook, parameters: Parameters) -> bool:
+    async def send_status(self, hook: Hook, parameters: Parameters) -> bool:
         """Report a status, with the vendor's retries. Return whether the portal accepted it."""
         token, retried = str(uuid.uuid4()), 0
         while True:
-            answer = await self.try_to_tell(hook, parameters, token)
+            answer = await self.send_status_once(hook, parameters, token)
             if retried >= self.retries(hook, answer):
                 return answer.ok
-            await asyncio.sleep(PAUSES[retried])
+            await asyncio.sleep(RETRY_DELAYS[retried])
             retried += 1
 
-    async def try_to_tell(self, hook: Hook, parameters: Parameters, token: str) -> Answer:
+    async def send_status_once(self, hook: Hook, parameters: Parameters, token: str) -> Answer:
         """Send a status callback once. A connection failure or timeout is returned as 503."""
         try:
             return await self.ask(hook, parameters, token)
-        except PortalSilent as silent:
+        except PortalUnreachable as silent:
             unconnected = isinstance(silent.__cause__, aiohttp.ClientConnectorError)
             return Answer(503, "", "ct" if unconnected else "rt")
 
@@ -106,7 +106,7 @@ class Callbacks:
         cause = answer.failure or f"{answer.status // 100}xx"
         if answer.ok or not {cause, "all"}.intersection(policy):
             return 0
-        return min(int(overrides.get("rc", 1)), len(PAUSES))
+        return min(int(overrides.get("rc", 1)), len(RETRY_DELAYS))
 
     async def ask(self, hook: Hook, parameters: Parameters, token: str | None = None) -> Answer:
         """Send one signed request.
@@ -115,7 +115,7 @@ class Callbacks:
         """
         ensure_loopback(hook.url)
         if self._session is None:
-            raise PortalSilent
+            raise PortalUnreachable
         url, written, headers = self.write(hook, parameters, token or str(uuid.uuid4()))
         try:
             async with self._session.request(
@@ -125,16 +125,16 @@ class Callbacks:
                 headers=headers,
                 allow_redirects=False,
             ) as response:
-                body = await response.content.read(MOST_BYTES)
+                body = await response.content.read(MAX_BYTES)
                 text = body.decode("utf-8", errors="replace")
         except (aiohttp.ClientError, OSError, TimeoutError) as error:
             self._metrics.callbacks.labels("silent").inc()
             log.warning("no answer from the portal: %s", type(error).__name__)
-            raise PortalSilent from error
+            raise PortalUnreachable from error
         self._metrics.callbacks.labels(f"{response.status // 100}xx").inc()
         return Answer(response.status, text)
 
-    def write(self, hook: Hook, parameters: Parameters, token: str) -> Written:
+    def write(self, hook: Hook, parameters: Parameters, token: str) -> SignedRequest:
         """Build a signed request. `token` is the idempotency token, which retries reuse."""
         url, form = _addressed(hook, parameters)
         headers = {

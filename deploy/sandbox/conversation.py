@@ -5,15 +5,15 @@ from collections.abc import Awaitable, Callable
 from dataclasses import dataclass, replace
 
 from . import twiml
-from .callbacks import Answer, Callbacks, Parameters, PortalSilent, absolute
+from .callbacks import Answer, Callbacks, Parameters, PortalUnreachable, absolute
 from .ids import new_sid
 from .ledger import Ledger
 from .loopback import NotLoopback
 from .message import Call, Hook, Line, Listening
 
-MOST_STEPS = 50
+MAX_STEPS = 50
 """The maximum number of documents fetched per call, which ends redirect loops."""
-SPEECH = 14.0
+CHARACTERS_PER_SECOND = 14.0
 """Speech rate in characters per second. Input is accepted during a prompt and its timeout."""
 LONGEST_PAUSE = 10.0
 LONGEST_LISTENING = 180.0
@@ -71,13 +71,13 @@ class Conversation:
                 return
             try:
                 await self._fetch_and_follow(first)
-            except (PortalSilent, NotLoopback, twiml.NotTwiml) as problem:
+            except (PortalUnreachable, NotLoopback, twiml.NotTwiml) as problem:
                 if fallback is None:
                     raise
                 error = {"ErrorCode": "11200", "ErrorUrl": first.hook.url}
                 self._say(f"[Feil: {_reason(problem)}. Prøver reserveadressen.]")
                 await self._fetch_and_follow(Step(fallback, error))
-        except (PortalSilent, NotLoopback, twiml.NotTwiml) as problem:
+        except (PortalUnreachable, NotLoopback, twiml.NotTwiml) as problem:
             self._say(f"[Feil: {_reason(problem)}. Samtalen avsluttes.]")
         finally:
             self._pressed = None
@@ -92,7 +92,7 @@ class Conversation:
         listening = self._call.listening
         if self._pressed is None or self._pressed.done() or listening is None:
             raise NotListening
-        self._hear(digits)
+        self._record_digits(digits)
         self._typed += digits
         entry, ended = _entry(self._typed, listening)
         if not ended:
@@ -115,7 +115,7 @@ class Conversation:
 
     async def _fetch_and_follow(self, first: Step) -> None:
         step: Step | None = first
-        for _ in range(MOST_STEPS):
+        for _ in range(MAX_STEPS):
             if step is None:
                 return
             answer = await self._fetch(step)
@@ -142,10 +142,10 @@ class Conversation:
                     return None
                 case twiml.Dial() if self._connect is not None:
                     self._speak(verb)
-                    told = await self._connect(_from(url, verb))
+                    result = await self._connect(_with_absolute_urls(url, verb))
                     if verb.action:
                         hook = Hook(url=absolute(url, verb.action), method=verb.method)
-                        return Step(hook, told)
+                        return Step(hook, result)
                 case twiml.Record():
                     return await self._record(url, verb)
                 case twiml.Pause():
@@ -156,7 +156,7 @@ class Conversation:
 
     async def _gather(self, url: str, gather: twiml.Gather) -> Step | None:
         spoken = sum(self._speak(prompt) for prompt in gather.prompts)
-        window = min(LONGEST_LISTENING, spoken / SPEECH + gather.timeout)
+        window = min(LONGEST_LISTENING, spoken / CHARACTERS_PER_SECOND + gather.timeout)
         digits = await self._listen(gather, window)
         if not digits and not gather.even_when_empty:
             return None
@@ -168,7 +168,7 @@ class Conversation:
         self._say("[Pipetone. Opptaket er i gang.]")
         recording = new_sid("RE")
         account = f"https://api.twilio.com/2010-04-01/Accounts/{self._about['AccountSid']}"
-        told = {
+        result = {
             "RecordingSid": recording,
             "RecordingUrl": f"{account}/Recordings/{recording}",
             "RecordingStatus": "completed",
@@ -177,8 +177,8 @@ class Conversation:
             await self._listen(twiml.Gather(digits=1), min(record.longest, LONGEST_LISTENING))
         finally:
             if record.callback:
-                self.recordings.append((Hook(url=absolute(url, record.callback)), told))
-        return Step(Hook(url=absolute(url, record.action), method=record.method), told)
+                self.recordings.append((Hook(url=absolute(url, record.callback)), result))
+        return Step(Hook(url=absolute(url, record.action), method=record.method), result)
 
     async def _listen(self, gather: twiml.Gather, seconds: float) -> str:
         """Wait for key input and return the digits, which may be incomplete after a timeout."""
@@ -219,12 +219,12 @@ class Conversation:
         line = Line(who="portal", text=text)
         self._ledger.change(self._call, lines=[*self._call.lines, line])
 
-    def _hear(self, digits: str) -> None:
+    def _record_digits(self, digits: str) -> None:
         line = Line(who="person", text=digits)
         self._ledger.change(self._call, lines=[*self._call.lines, line])
 
 
-def _from(url: str, verb: twiml.Dial) -> twiml.Dial:
+def _with_absolute_urls(url: str, verb: twiml.Dial) -> twiml.Dial:
     """Resolve the whisper URLs of a `<Dial>` against the URL of its document."""
     numbers = (
         replace(each, url=absolute(url, each.url) if each.url else "") for each in verb.numbers
@@ -247,7 +247,7 @@ def _entry(typed: str, listening: Listening) -> tuple[str, bool]:
 
 def _reason(problem: Exception) -> str:
     match problem:
-        case PortalSilent():
+        case PortalUnreachable():
             return "portalen svarte ikke"
         case NotLoopback():
             return "adressen er ikke på denne maskinen"

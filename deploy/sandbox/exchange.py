@@ -14,7 +14,7 @@ from .message import Call, Carrier, Hook
 from .parties import canonical, is_phone
 from .phone_line import PhoneLine
 
-MOST_CALLS = 500
+MAX_CALLS = 500
 """The maximum number of concurrent calls."""
 
 
@@ -37,7 +37,7 @@ class Exchange:
 
     @property
     def full(self) -> bool:
-        return len(self._lines) >= MOST_CALLS
+        return len(self._lines) >= MAX_CALLS
 
     def dial(
         self,
@@ -80,11 +80,11 @@ class Exchange:
         finally:
             for each in lines:
                 await each.end()
-        told = (line or lines[-1]).call
+        leg = (line or lines[-1]).call
         return {
-            "DialCallSid": told.id,
-            "DialCallStatus": told.status,
-            "DialCallDuration": str(told.seconds or 0),
+            "DialCallSid": leg.id,
+            "DialCallStatus": leg.status,
+            "DialCallDuration": str(leg.seconds or 0),
             "DialBridged": "true" if line else "false",
         }
 
@@ -128,7 +128,7 @@ class Exchange:
 
     def _ended(self, line: PhoneLine) -> None:
         self._lines.pop(line.call.id, None)
-        task = asyncio.create_task(line.told())
+        task = asyncio.create_task(line.callbacks_sent())
         self._closing.add(task)
         task.add_done_callback(self._closing.discard)
 

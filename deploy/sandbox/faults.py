@@ -33,7 +33,7 @@ Mode = Literal[
 
 _ANY: frozenset[Mode] = frozenset({"429", "500", "hang"})
 _SENDING: frozenset[Mode] = _ANY | {"accept-then-drop", "answer-lost"}
-_TOLD: frozenset[Mode] = frozenset({"late-callback", "duplicate-callback"})
+_CALLBACK_MODES: frozenset[Mode] = frozenset({"late-callback", "duplicate-callback"})
 _FORGED: frozenset[Mode] = frozenset(
     {
         "wrong-nonce",
@@ -47,9 +47,9 @@ _FORGED: frozenset[Mode] = frozenset(
 )
 
 MODES: dict[Target, frozenset[Mode]] = {
-    "sms": _SENDING | _TOLD | {"undelivered", "failed"},
-    "call": _SENDING | _TOLD | {"no-answer", "busy", "failed"},
-    "vonage": _SENDING | _TOLD | {"undelivered", "no-answer", "busy", "failed"},
+    "sms": _SENDING | _CALLBACK_MODES | {"undelivered", "failed"},
+    "call": _SENDING | _CALLBACK_MODES | {"no-answer", "busy", "failed"},
+    "vonage": _SENDING | _CALLBACK_MODES | {"undelivered", "no-answer", "busy", "failed"},
     "registry": _ANY,
     "addresses": _ANY,
     "smtp": _ANY | {"accept-then-drop", "undelivered", "failed"},
@@ -57,11 +57,11 @@ MODES: dict[Target, frozenset[Mode]] = {
 }
 LIFETIME = 600.0
 """The maximum lifetime of a fault, in seconds."""
-HELD = 30.0
+MAX_HOLD_SECONDS = 30.0
 """The maximum time that a `hang` fault holds a request, in seconds."""
-LATE = 20.0
+DEFAULT_DELAY = 20.0
 """The default delay of a late callback, in seconds. An emergency is resent after 15 seconds."""
-LATEST = 120.0
+MAX_DELAY = 120.0
 
 
 @dataclass(slots=True, kw_only=True)
@@ -72,7 +72,7 @@ class Fault:
     mode: Mode
     until: float
     remaining: int | None = None
-    delay: float = LATE
+    delay: float = DEFAULT_DELAY
     to: str | None = None
     code: int | None = None
     """The vendor's error code in the status callback, for ``undelivered`` and ``failed``."""
@@ -83,9 +83,9 @@ class Fault:
         return max(0.0, self.until - time.monotonic())
 
     async def hold(self) -> None:
-        """Block the request until the fault is cleared or expires, for at most `HELD` seconds."""
+        """Block the request until the fault ends, for at most `MAX_HOLD_SECONDS`."""
         try:
-            async with asyncio.timeout(min(HELD, self.seconds_left)):
+            async with asyncio.timeout(min(MAX_HOLD_SECONDS, self.seconds_left)):
                 await self.lifted.wait()
         except TimeoutError:
             return
@@ -126,7 +126,7 @@ class Faults:
             mode=mode,
             until=time.monotonic() + min(LIFETIME, LIFETIME if seconds is None else seconds),
             remaining=count,
-            delay=LATE if seconds is None else min(LATEST, seconds),
+            delay=DEFAULT_DELAY if seconds is None else min(MAX_DELAY, seconds),
             to=to,
             code=code,
         )

@@ -54,7 +54,7 @@ class Guard:
         origin = headers.get("origin")
         foreign = origin is not None and urlsplit(origin).netloc != host
         if method not in {"GET", "HEAD"} and foreign:
-            return PlainTextResponse("asked for by another site", 403)
+            return PlainTextResponse("cross-origin request", 403)
         return None
 
 

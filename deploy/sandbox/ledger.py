@@ -9,22 +9,22 @@ from .journal import Journal
 from .message import Message, read_record
 from .parties import canonical
 
-MOST_ENTRIES = 20_000
-MOST_LINES = 5 * MOST_ENTRIES
+MAX_ENTRIES = 20_000
+MAX_JOURNAL_LINES = 5 * MAX_ENTRIES
 """The number of journal lines at which the file is compacted."""
 
 
 class Ledger:
     """Messages indexed by id, recipient and person. Every change is written to the journal."""
 
-    def __init__(self, journal: Journal | None = None, most: int = MOST_ENTRIES) -> None:
+    def __init__(self, journal: Journal | None = None, most: int = MAX_ENTRIES) -> None:
         self._journal = journal
         self._most = most
         self._all: dict[str, Message] = {}
         self._by_recipient: dict[str, dict[str, Message]] = {}
         self._by_person: dict[str, dict[str, Message]] = {}
         if journal is not None:
-            self._remember(journal)
+            self._replay(journal)
 
     def add(self, message: Message) -> None:
         """Store a message, evicting the oldest if the ledger is full."""
@@ -84,9 +84,9 @@ class Ledger:
         self._by_recipient.setdefault(canonical(message.to), {})[message.id] = message
         self._by_person.setdefault(canonical(message.person), {})[message.id] = message
         for oldest in list(islice(self._all.values(), max(0, len(self._all) - self._most))):
-            self._forget(oldest)
+            self._evict(oldest)
 
-    def _forget(self, message: Message) -> None:
+    def _evict(self, message: Message) -> None:
         del self._all[message.id]
         for index, key in ((self._by_recipient, message.to), (self._by_person, message.person)):
             entries = index[canonical(key)]
@@ -98,10 +98,10 @@ class Ledger:
         if self._journal is None:
             return
         self._journal.append(record)
-        if self._journal.lines > MOST_LINES:
+        if self._journal.lines > MAX_JOURNAL_LINES:
             self._journal.replace(message.record() for message in self._all.values())
 
-    def _remember(self, journal: Journal) -> None:
+    def _replay(self, journal: Journal) -> None:
         """Replay the journal: the first record with an id creates a message, later ones update
         it.
         """

@@ -11,7 +11,7 @@ _ADDRESS = re.compile(r"https?://[^\s<>\"']+")
 _CLOSING = ".,;:!?)]}»"
 
 
-class _Words(HTMLParser):
+class _TextExtractor(HTMLParser):
     """Extracts the text of an HTML document, with each link's URL after its label."""
 
     def __init__(self) -> None:
@@ -45,7 +45,7 @@ class _Words(HTMLParser):
 
 def text_of_html(html: str) -> str:
     """Convert HTML to plain text with link URLs, one line per block element."""
-    words = _Words()
+    words = _TextExtractor()
     words.feed(html)
     words.close()
     lines = (" ".join(line.split()) for line in "".join(words.parts).split("\n"))

@@ -12,8 +12,8 @@ from .message import Attachment, Mail
 from .parties import canonical
 from .world import World
 
-MOST_BYTES = 30 * 1024 * 1024
-MOST_TEXT = 256 * 1024
+MAX_BYTES = 30 * 1024 * 1024
+MAX_TEXT_LENGTH = 256 * 1024
 """The maximum number of characters stored for each body part."""
 AT_RECIPIENT = {
     "undelivered": "550 5.1.1 Recipient address rejected: User unknown",
@@ -30,7 +30,7 @@ class Mailbox:
     def server(self) -> SMTP:
         """Create the SMTP protocol object for one connection."""
         return SMTP(
-            self, data_size_limit=MOST_BYTES, enable_SMTPUTF8=True, ident="Sandkasse", timeout=60
+            self, data_size_limit=MAX_BYTES, enable_SMTPUTF8=True, ident="Sandkasse", timeout=60
         )
 
     async def handle_EHLO(  # noqa: N802 - aiosmtpd's name
@@ -61,14 +61,14 @@ class Mailbox:
         self, _server: SMTP, _session: Session, envelope: Envelope
     ) -> str:
         fault = self._world.fault_for("smtp", canonical(envelope.rcpt_tos[0]))
-        refusal = await _met(fault)
+        refusal = await _apply_fault(fault)
         if refusal is not None:
             return refusal
         if fault is None or fault.mode != "accept-then-drop":
-            self._keep(envelope)
+            self._store(envelope)
         return "250 2.0.0 OK"
 
-    def _keep(self, envelope: Envelope) -> None:
+    def _store(self, envelope: Envelope) -> None:
         content = envelope.original_content or b""
         parsed = message_from_bytes(content, policy=policy.default)
         text, html = _part(parsed, "plain"), _part(parsed, "html")
@@ -82,7 +82,7 @@ class Mailbox:
                 html=html,
                 attachments=[_attachment(part) for part in parsed.iter_attachments()],
                 status="delivered",
-                stop=_stop(parsed),
+                stop=_unsubscribe_url(parsed),
                 message_id=str(parsed["Message-ID"] or "").strip(),
                 reply_to=str(parsed["Reply-To"] or ""),
             )
@@ -90,7 +90,7 @@ class Mailbox:
             self._world.metrics.messages.labels("email").inc()
 
 
-async def _met(fault: Fault | None) -> str | None:
+async def _apply_fault(fault: Fault | None) -> str | None:
     """Return the SMTP error reply (RFC 3463) for a fault, or None to accept the mail."""
     match fault.mode if fault is not None else None:
         case "429":
@@ -103,7 +103,7 @@ async def _met(fault: Fault | None) -> str | None:
     return None
 
 
-def _stop(message: EmailMessage) -> str:
+def _unsubscribe_url(message: EmailMessage) -> str:
     """Return the one-click unsubscribe URL (RFC 8058), or an empty string."""
     if message["List-Unsubscribe-Post"] != "List-Unsubscribe=One-Click":
         return ""
@@ -116,11 +116,11 @@ def _part(message: EmailMessage, subtype: str) -> str | None:
     if part is None:
         return None
     try:
-        return str(part.get_content())[:MOST_TEXT]
+        return str(part.get_content())[:MAX_TEXT_LENGTH]
     except (LookupError, ValueError):
         payload = part.get_payload(decode=True)
         raw = payload if isinstance(payload, bytes) else b""
-        return raw.decode("utf-8", errors="replace")[:MOST_TEXT]
+        return raw.decode("utf-8", errors="replace")[:MAX_TEXT_LENGTH]
 
 
 def _attachment(part: EmailMessage) -> Attachment:

@@ -16,7 +16,7 @@ from fastapi import Path as InPath
 from .address_book import Address, load
 
 FILE = Path(__file__).with_name("landscape.yaml")
-SIZE, DEEPEST = 256, 20
+SIZE, MAX_ZOOM = 256, 20
 GROUND = "#f3f1ea"
 FILLS = {"water": "#c5dcea", "green": "#d6e6cd"}
 METRES_WIDE = {"main": 11, "street": 6}
@@ -24,7 +24,7 @@ HOUSE_METRES = 11
 NAMES_FROM, NUMBERS_FROM = 15, 17
 """The lowest zoom levels that show street names and house numbers."""
 Corner = tuple[float, float]
-Zoom = Annotated[int, InPath(ge=0, le=DEEPEST)]
+Zoom = Annotated[int, InPath(ge=0, le=MAX_ZOOM)]
 
 
 class Tile:

@@ -22,7 +22,7 @@ class Metrics:
         )
         self.faults = Counter(
             "sandbox_faults",
-            "Messages and requests a fault has hit",
+            "Messages and requests affected by an injected fault",
             ["target", "mode"],
             registry=self.registry,
         )

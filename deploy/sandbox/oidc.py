@@ -19,7 +19,7 @@ from pydantic import BaseModel, Field
 
 from .faults import Mode
 from .oidc_people import Person
-from .oidc_tokens import TOKEN_SECONDS, Asked
+from .oidc_tokens import TOKEN_SECONDS, AuthorizationParameters
 from .pages import render
 from .world import TheWorld, World
 
@@ -96,7 +96,9 @@ class Authorization:
         code_challenge: str = "",
         code_challenge_method: str = "",
     ) -> None:
-        self.asked = Asked(client_id, redirect_uri, state, nonce, code_challenge, scope)
+        self.asked = AuthorizationParameters(
+            client_id, redirect_uri, state, nonce, code_challenge, scope
+        )
         self.sound = (
             response_type == "code"
             and "openid" in scope.split()
@@ -110,9 +112,9 @@ class Authorization:
         if (self.asked.client_id, self.asked.redirect_uri) != own:
             raise HTTPException(400, "unknown client_id or redirect_uri")
 
-    def answer(self, request: Request, **said: str) -> RedirectResponse:
+    def answer(self, request: Request, **parameters: str) -> RedirectResponse:
         """Redirect to the portal with these parameters, `state` and `iss`."""
-        query = urlencode({**said, "state": self.asked.state, "iss": _issuer(request)})
+        query = urlencode({**parameters, "state": self.asked.state, "iss": _issuer(request)})
         return RedirectResponse(f"{self.asked.redirect_uri}?{query}", 303)
 
 
@@ -195,7 +197,7 @@ def _authorization(request: Request) -> Authorization:
     return Authorization(**{k: v for k, v in request.query_params.items() if k in known})
 
 
-def _granted(fields: dict[str, str], world: World) -> tuple[Person, Asked | None]:
+def _granted(fields: dict[str, str], world: World) -> tuple[Person, AuthorizationParameters | None]:
     """Return the person and, for a code, its authorization request. Raises _GrantError."""
     client = world.settings.oidc_client
     if fields.get("grant_type") == "refresh_token":
@@ -216,7 +218,7 @@ def _granted(fields: dict[str, str], world: World) -> tuple[Person, Asked | None
     if person is None:
         raise _GrantError(50057, "The user account is disabled.")
     if not person.consented:
-        raise _GrantError(65001, "Nobody has consented to the application.")
+        raise _GrantError(65001, "The application has not been granted consent.")
     return person, asked
 
 

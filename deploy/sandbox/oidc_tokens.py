@@ -22,7 +22,7 @@ TOKEN_SECONDS = 600
 
 
 @dataclass(frozen=True)
-class Asked:
+class AuthorizationParameters:
     """The parameters of the portal's authorization request."""
 
     client_id: str
@@ -35,7 +35,7 @@ class Asked:
 
 @dataclass(frozen=True)
 class _Issued:
-    asked: Asked
+    asked: AuthorizationParameters
     sub: str
     until: float
 
@@ -60,7 +60,7 @@ class Tokens:
             "keys": [{"use": "sig", "kid": self.kid, **{n: public[n] for n in ("kty", "n", "e")}}]
         }
 
-    def code_for(self, asked: Asked, sub: str) -> str:
+    def code_for(self, asked: AuthorizationParameters, sub: str) -> str:
         """Issue an authorization code for an account."""
         code = secrets.token_urlsafe(24)
         self._codes[code] = _Issued(asked, sub, time.monotonic() + CODE_SECONDS)
@@ -73,9 +73,9 @@ class Tokens:
             return None
         digest = hashlib.sha256(verifier.encode()).digest()
         challenge = base64.urlsafe_b64encode(digest).rstrip(b"=").decode()
-        told = (client_id, redirect_uri, challenge)
+        presented = (client_id, redirect_uri, challenge)
         asked = (issued.asked.client_id, issued.asked.redirect_uri, issued.asked.challenge)
-        return issued if told == asked else None
+        return issued if presented == asked else None
 
     def refresh_for(self, sub: str, client_id: str) -> str:
         """Issue a refresh token for an account and client."""
@@ -109,13 +109,13 @@ class Tokens:
             **({"nonce": nonce} if nonce else {}),
             **person.claims(),
         }
-        bent: dict[str, dict[str, Any]] = {
+        defects: dict[str, dict[str, Any]] = {
             "wrong-nonce": {"nonce": "another"},
             "wrong-aud": {"aud": "somebody-else"},
             "wrong-issuer": {"iss": "https://login.example"},
             "expired": {"iat": now - 7200, "exp": now - 3600},
         }
-        claims |= bent.get(wrong or "", {})
+        claims |= defects.get(wrong or "", {})
         if wrong == "alg-none":
             return _unsigned(claims)
         key = _new_key() if wrong in ("unknown-kid", "wrong-key") else self.key

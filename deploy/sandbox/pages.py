@@ -17,7 +17,7 @@ from .message import Call, Mail
 from .parties import canonical, is_phone, shown
 from .world import TheWorld
 
-MOST_SHOWN = 100
+MAX_SHOWN = 100
 """The maximum number of messages, phones or mailboxes listed on a page."""
 KEYS = "123456789*0#"
 PROBLEMS = {
@@ -58,8 +58,8 @@ Posted = Annotated[dict[str, str], Depends(_posted)]
 async def front(world: TheWorld) -> str:
     """List all phones and mailboxes, most recently used first."""
     people = world.ledger.people()
-    phones = [person for person in people if "@" not in person][:MOST_SHOWN]
-    mailboxes = [person for person in people if "@" in person][:MOST_SHOWN]
+    phones = [person for person in people if "@" not in person][:MAX_SHOWN]
+    mailboxes = [person for person in people if "@" in person][:MAX_SHOWN]
     return render(
         "front.html",
         phones=[(person, world.ledger.of_person(person)) for person in phones],
@@ -86,7 +86,7 @@ async def phone(number: str, world: TheWorld, feil: str = "") -> str:
     if not is_phone(person):
         raise HTTPException(404)
     messages = world.ledger.of_person(person)
-    return render("phone.html", person=person, messages=messages[:MOST_SHOWN], problem=feil)
+    return render("phone.html", person=person, messages=messages[:MAX_SHOWN], problem=feil)
 
 
 @router.post("/telefon/{number}/svar")
@@ -135,7 +135,7 @@ async def hang_up(number: str, form: Posted, world: TheWorld) -> Response:
 async def mailbox(address: str, world: TheWorld) -> str:
     """List the emails in a mailbox, newest first."""
     mails = world.ledger.of_person(address)
-    return render("mailbox.html", address=canonical(address), mails=mails[:MOST_SHOWN])
+    return render("mailbox.html", address=canonical(address), mails=mails[:MAX_SHOWN])
 
 
 @router.get("/post/{address}/{id}")

@@ -52,7 +52,7 @@ class PhoneLine:
         self._fault = fault
         self._ring_for = min(ring_for, LONGEST_RINGING)
         self._sequence = 0
-        self._telling: asyncio.Task[None] | None = None
+        self._last_callback: asyncio.Task[None] | None = None
         self._ended_as = "completed"
         self._about: Parameters = {
             "CallSid": call.id,
@@ -90,10 +90,10 @@ class PhoneLine:
         if self._task is not None:
             await asyncio.wait([self._task])
 
-    async def told(self) -> None:
+    async def callbacks_sent(self) -> None:
         """Wait until all status callbacks have been sent."""
-        if self._telling is not None:
-            await asyncio.gather(self._telling, return_exceptions=True)
+        if self._last_callback is not None:
+            await asyncio.gather(self._last_callback, return_exceptions=True)
 
     async def _run(self, first: Step | None, inline: str, fallback: Hook | None) -> None:
         try:
@@ -121,21 +121,23 @@ class PhoneLine:
 
     def _reached(self, event: str) -> None:
         self._ledger.change(self.call, status=STATUS_OF[event])
-        self._tell(event, STATUS_OF[event])
+        self._report_status(event, STATUS_OF[event])
 
     def _over(self, status: str) -> None:
         if not self.accepted.done():
             self.accepted.set_result(False)
         for hook, recording in self._conversation.recordings:
-            told = {**self._about, **recording}
-            self._telling = asyncio.create_task(self._tell_after(self._telling, hook, told))
+            details = {**self._about, **recording}
+            self._last_callback = asyncio.create_task(
+                self._send_after(self._last_callback, hook, details)
+            )
         self._ledger.change(self.call, status=status, ended_at=clock.now(), listening=None)
-        self._tell("completed", status)
+        self._report_status("completed", status)
         if self.call.carrier == "vonage" and status != "completed":
             # Vonage's `completed` only means that the call is over, answered or not.
-            self._tell("completed", "completed")
+            self._report_status("completed", "completed")
 
-    def _tell(self, event: str, status: str) -> None:
+    def _report_status(self, event: str, status: str) -> None:
         """Queue a status callback after the earlier ones, without blocking the call."""
         hook = self.call.callback
         if hook is None or event not in self.call.events:
@@ -153,9 +155,11 @@ class PhoneLine:
         if status == "failed" and self._fault is not None and self._fault.code:
             parameters["ErrorCode"] = str(self._fault.code)
         self._sequence += 1
-        self._telling = asyncio.create_task(self._tell_after(self._telling, hook, parameters))
+        self._last_callback = asyncio.create_task(
+            self._send_after(self._last_callback, hook, parameters)
+        )
 
-    async def _tell_after(
+    async def _send_after(
         self, earlier: asyncio.Task[None] | None, hook: Hook, parameters: Parameters
     ) -> None:
         if self._fault is not None and self._fault.mode == "late-callback":
@@ -165,4 +169,4 @@ class PhoneLine:
                 await earlier
         twice = self._fault is not None and self._fault.mode == "duplicate-callback"
         for _ in range(2 if twice else 1):
-            await self._callbacks.tell(hook, parameters)
+            await self._callbacks.send_status(hook, parameters)

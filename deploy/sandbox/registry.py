@@ -14,12 +14,12 @@ from .registry_firms import Register, Unit, load
 from .world import TheWorld
 
 PREFIX = "/enhetsregisteret/api"
-DEEPEST = 10_000
+MAX_DEPTH = 10_000
 """The register's paging limit: the largest page * size that it accepts."""
 RETRY_AFTER = "1"
 
 
-async def _met(world: TheWorld) -> None:
+async def _apply_fault(world: TheWorld) -> None:
     """Fail or delay the request if a fault is injected for the business register."""
     fault = world.fault_for("registry")
     match fault.mode if fault is not None else None:
@@ -35,7 +35,9 @@ async def _met(world: TheWorld) -> None:
 def routes(register: Register | None = None) -> APIRouter:
     """Return a router that searches and fetches units and sub-units."""
     known = register or load()
-    router = APIRouter(prefix=PREFIX, dependencies=[Depends(_met)], tags=["Enhetsregisteret"])
+    router = APIRouter(
+        prefix=PREFIX, dependencies=[Depends(_apply_fault)], tags=["Enhetsregisteret"]
+    )
 
     @router.get("/enheter")
     async def units(
@@ -91,8 +93,8 @@ class Search:
         if not (self._size.isdecimal() and self._page.isdecimal()):
             return _bad(request, "size og page må være tall")
         size, number = int(self._size), int(self._page)
-        if size < 1 or size * (number + 1) > DEEPEST:
-            return _bad(request, f"Maksimal dybde (page*size) er {DEEPEST}")
+        if size < 1 or size * (number + 1) > MAX_DEPTH:
+            return _bad(request, f"Maksimal dybde (page*size) er {MAX_DEPTH}")
         hits = sorted((u for u in units if self._matches(u)), key=lambda u: str(u["navn"]))
         shown = hits[number * size : (number + 1) * size]
         pages = -(-len(hits) // size)

@@ -44,7 +44,7 @@ class _Server(uvicorn.Server):
         yield
 
 
-async def run_until_told(settings: Settings) -> None:
+async def run_until_signal(settings: Settings) -> None:
     """Serve until SIGTERM or SIGINT."""
     stop = asyncio.Event()
     for number in (signal.SIGTERM, signal.SIGINT):

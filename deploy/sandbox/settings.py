@@ -95,9 +95,9 @@ def _inbox(text: str) -> Inbox | None:
 
 
 def _vonage(text: str) -> Vonage | None:
-    told = json.loads(text)
-    told.pop("url", None)
-    return Vonage(**told) if told else None
+    account = json.loads(text)
+    account.pop("url", None)
+    return Vonage(**account) if account else None
 
 
 def _required(env: Mapping[str, str], name: str) -> str:

@@ -12,7 +12,7 @@ from functools import partial
 
 from . import clock, twiml
 from .agenda import Agenda
-from .callbacks import PAUSES, Callbacks, Parameters, PortalSilent
+from .callbacks import RETRY_DELAYS, Callbacks, Parameters, PortalUnreachable
 from .faults import Fault
 from .ids import new_sid
 from .ledger import Ledger
@@ -81,7 +81,7 @@ class Texting:
             callbacks = self._callbacks[sms.carrier]
             answer = await callbacks.ask(hook, parameters)
             verbs = callbacks.read(answer.text) if answer.ok else None
-        except (PortalSilent, twiml.NotTwiml):
+        except (PortalUnreachable, twiml.NotTwiml):
             verbs = None
         if verbs is None:
             self._ledger.change(sms, status="failed")
@@ -115,9 +115,9 @@ class Texting:
         else:
             self._ledger.change(sms, status=status)
             self._soon(DELIVERED_AFTER, sms, "delivered", fault)
-        self._plan_to_tell(sms, fault)
+        self._schedule_callback(sms, fault)
 
-    def _plan_to_tell(self, sms: Sms, fault: Fault | None) -> None:
+    def _schedule_callback(self, sms: Sms, fault: Fault | None) -> None:
         if sms.callback is None:
             return
         parameters = self._about(sms)
@@ -128,10 +128,10 @@ class Texting:
         for _ in range(2 if twice else 1):
             callbacks = self._callbacks[sms.carrier]
             token = str(uuid.uuid4())
-            tell = partial(self._tell, callbacks, sms.callback, parameters, token, 0)
-            self._agenda.after(late, tell)
+            report = partial(self._report_status, callbacks, sms.callback, parameters, token, 0)
+            self._agenda.after(late, report)
 
-    async def _tell(
+    async def _report_status(
         self,
         callbacks: Callbacks,
         hook: Hook,
@@ -143,10 +143,10 @@ class Texting:
 
         A retry is scheduled rather than awaited, to free the worker.
         """
-        answer = await callbacks.try_to_tell(hook, parameters, token)
+        answer = await callbacks.send_status_once(hook, parameters, token)
         if retried < callbacks.retries(hook, answer):
-            again = partial(self._tell, callbacks, hook, parameters, token, retried + 1)
-            self._agenda.after(PAUSES[retried], again)
+            again = partial(self._report_status, callbacks, hook, parameters, token, retried + 1)
+            self._agenda.after(RETRY_DELAYS[retried], again)
 
     def _about(self, sms: Sms) -> Parameters:
         about = {

@@ -15,7 +15,7 @@ from .ids import new_sid
 from .message import Call
 from .parties import is_phone, shown
 from .twilio_account import ensure_may_call
-from .twilio_http import Form, Refused, SentForm, authenticated, created, meet, moment
+from .twilio_http import Form, Refused, SentForm, apply_fault, authenticated, created, moment
 from .twilio_http import not_found as missing
 from .twilio_http import page as one_page
 from .world import TheWorld
@@ -38,7 +38,7 @@ async def call(form: SentForm, world: TheWorld) -> Response:
         raise Refused(400, 21205, "Url parameter is required.")
     ensure_may_call(world, new.sender, new.to)
     fault = world.fault_for("call", new.to)
-    await meet(fault)
+    await apply_fault(fault)
     if world.exchange.full:
         raise Refused(429, 20429, "Too Many Requests")
     resource = view(new, world.settings.account_sid)

@@ -103,7 +103,7 @@ SentForm = Annotated[Form, Depends(_form)]
 authenticated = Depends(_authenticated)
 
 
-async def meet(fault: Fault | None) -> None:
+async def apply_fault(fault: Fault | None) -> None:
     """Fail or delay the request if the fault says so, before it has any effect."""
     match fault.mode if fault is not None else None:
         case "429":

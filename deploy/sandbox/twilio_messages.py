@@ -12,7 +12,7 @@ from .message import Sms
 from .parties import is_phone, is_sender
 from .texting import segments
 from .twilio_account import ensure_may_text
-from .twilio_http import Form, Refused, SentForm, authenticated, created, meet, moment
+from .twilio_http import Form, Refused, SentForm, apply_fault, authenticated, created, moment
 from .twilio_http import not_found as missing
 from .twilio_http import page as one_page
 from .world import TheWorld
@@ -30,7 +30,7 @@ async def send(form: SentForm, world: TheWorld) -> Response:
     sms = _read(form, world.settings.portal_number)
     ensure_may_text(world, sms.sender, sms.to)
     fault = world.fault_for("sms", sms.to)
-    await meet(fault)
+    await apply_fault(fault)
     resource = view(sms, world.settings.account_sid)
     world.metrics.messages.labels("sms").inc()
     world.texting.send(sms, fault)

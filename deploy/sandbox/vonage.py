@@ -18,7 +18,7 @@ from .faults import Fault
 from .loopback import ensure_loopback
 from .message import Call, Hook, Sms
 from .parties import is_sender
-from .twilio_http import LostAnswer, Refused, meet
+from .twilio_http import LostAnswer, Refused, apply_fault
 from .world import TheWorld, World
 
 NUMBER = re.compile(r"[1-9]\d{6,14}")
@@ -52,7 +52,7 @@ async def _admit(world: World, to: str) -> Fault | None:
         raise Rejected(402, "#low-balance", "Low balance")
     fault = world.fault_for("vonage", f"+{to}")
     try:
-        await meet(fault)
+        await apply_fault(fault)
     except Refused as refused:
         code = 1000 if refused.status == 429 else 1030
         raise Rejected(refused.status, f"messages-olympus#{code}", refused.message) from None

@@ -11,7 +11,7 @@ from typing import Any
 import jwt
 
 from . import clock, ncco, twiml
-from .callbacks import PAUSES, Answer, Callbacks, Parameters, Written
+from .callbacks import RETRY_DELAYS, Answer, Callbacks, Parameters, SignedRequest
 from .message import Hook
 from .metrics import Metrics
 
@@ -38,9 +38,9 @@ class VonageCallbacks(Callbacks):
         super().__init__("", metrics)
         self._secret = signature_secret
 
-    def write(self, hook: Hook, parameters: Parameters, token: str) -> Written:
+    def write(self, hook: Hook, parameters: Parameters, token: str) -> SignedRequest:
         """Build a request whose signature covers the body but not the URL."""
-        body = json.dumps(_told(parameters), ensure_ascii=False, separators=(",", ":"))
+        body = json.dumps(_webhook_body(parameters), ensure_ascii=False, separators=(",", ":"))
         claims = {
             "iss": "Vonage",
             "iat": int(clock.now().timestamp()),
@@ -55,14 +55,14 @@ class VonageCallbacks(Callbacks):
         """Retry a call's event twice, and a message's status until the response is 200."""
         if "/voice/" in hook.url:
             return 2 if answer.status >= 500 else 0
-        return 0 if answer.status == 200 else len(PAUSES)
+        return 0 if answer.status == 200 else len(RETRY_DELAYS)
 
     def read(self, text: str) -> tuple[twiml.Verb, ...]:
         """Parse the portal's response, which is an NCCO or empty."""
         return ncco.parse(text)
 
 
-def _told(parameters: Parameters) -> dict[str, Any]:
+def _webhook_body(parameters: Parameters) -> dict[str, Any]:
     """Translate Twilio's callback parameters to a Vonage webhook body.
 
     https://developer.vonage.com/en/voice/voice-api/webhook-reference
@@ -90,9 +90,9 @@ def _about_text(parameters: Parameters) -> dict[str, Any]:
     name = {"message_uuid": parameters["MessageSid"]}
     if "Body" in parameters:
         return {**name, "message_type": "text", "text": parameters["Body"]}
-    told: dict[str, Any] = {**name, "status": STATUS[parameters["MessageStatus"]]}
+    fields: dict[str, Any] = {**name, "status": STATUS[parameters["MessageStatus"]]}
     if reference := parameters.get("ClientRef"):
-        told["client_ref"] = reference
+        fields["client_ref"] = reference
     if code := parameters.get("ErrorCode"):
-        told["error"] = {"title": code, "detail": "Not delivered"}
-    return told
+        fields["error"] = {"title": code, "detail": "Not delivered"}
+    return fields

@@ -20,9 +20,9 @@ from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
 from deploy.local.description import Description
-from deploy.local.homes import remove_moved
-from deploy.local.paths import OTHERS_MAY_PASS, DataFolder
+from deploy.local.paths import TRAVERSABLE_MODE, DataFolder
 from deploy.local.ports import assign
+from deploy.local.server_folders import remove_moved
 from services.cases.catalogue.case_type import CaseType
 from services.cases.catalogue.files import read_types
 from tests.bench import submit
@@ -48,7 +48,7 @@ Cost = dict[str, float]
 def _instance_of(checkout: Path) -> Iterator[Description]:
     """The portal as it is in another checkout, with the packages installed there."""
     with tempfile.TemporaryDirectory(prefix="entreprenorportalen-bench-") as folder:
-        Path(folder).chmod(OTHERS_MAY_PASS)
+        Path(folder).chmod(TRAVERSABLE_MODE)
         data, ports = DataFolder(Path(folder)), assign(("port", "sandbox"), {}, ())
         supervisor = subprocess.Popen(
             [sys.executable, "-m", "deploy.local", "up", "--silent"],

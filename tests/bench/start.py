@@ -11,9 +11,9 @@ import time
 from pathlib import Path
 
 from deploy.local.description import Description
-from deploy.local.homes import remove_moved
-from deploy.local.paths import OTHERS_MAY_PASS, DataFolder
+from deploy.local.paths import TRAVERSABLE_MODE, DataFolder
 from deploy.local.ports import assign
+from deploy.local.server_folders import remove_moved
 from tests.bench.processor_time import descendants
 from tests.bench.report import Result
 from tests.support.waiting import until
@@ -69,7 +69,7 @@ def one_start(data: DataFolder, ports: dict[str, int]) -> float:
 def measure(bed: Description) -> list[Result]:
     """Warm starts of an instance of its own; the memory of the one that runs."""
     with tempfile.TemporaryDirectory(prefix="entreprenorportalen-bench-") as folder:
-        Path(folder).chmod(OTHERS_MAY_PASS)
+        Path(folder).chmod(TRAVERSABLE_MODE)
         data, ports = DataFolder(Path(folder)), assign(("port", "sandbox"), {}, ())
         cold, *starts = [one_start(data, ports) for _ in range(STARTS + 1)]
         remove_moved(data)

@@ -15,8 +15,8 @@ import tempfile
 from pathlib import Path
 
 from deploy.local.description import VARIABLE
-from deploy.local.paths import OTHERS_MAY_PASS, ROOT
-from deploy.local.speech import tell
+from deploy.local.output import echo
+from deploy.local.paths import ROOT, TRAVERSABLE_MODE
 from deploy.local.testbed import Testbed
 from tests.faults import reach
 from tests.faults.kinds import Fault, draw, find_all
@@ -87,7 +87,7 @@ def main() -> int:
             del environment[VARIABLE]
         elif not chosen.keep_notes:
             take_notes(notes, environment)
-        Path(folder).chmod(OTHERS_MAY_PASS)
+        Path(folder).chmod(TRAVERSABLE_MODE)
         _copy_code(copy := Path(folder, "code"))
         for number, fault in faults.items():
             tests = chosen.tests or reach.find_tests(notes, fault)[:MOST_TESTS]
@@ -95,11 +95,11 @@ def main() -> int:
             noticed += [test] if test else []
             result = {"fault": str(fault), "noticed_by": test or None}
             store_results(f"faults-{chosen.seed}.json", {f"{number:03}": result})
-            tell(f"{number:>2} {fault}\n   {test or f'NOT NOTICED by {len(tests)} tests'}")
+            echo(f"{number:>2} {fault}\n   {test or f'NOT NOTICED by {len(tests)} tests'}")
         if again := sorted({test.partition("[")[0] for test in noticed if "::" in test}):
-            tell("Those that noticed must pass without a fault:")
+            echo("Those that noticed must pass without a fault:")
             subprocess.run([*PYTEST, *again], cwd=copy, env=environment, check=True)
-    tell(f"{len(noticed)} of {len(faults)} faults noticed")
+    echo(f"{len(noticed)} of {len(faults)} faults noticed")
     return int(len(noticed) < AIM * len(faults))
 
 

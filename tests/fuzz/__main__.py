@@ -17,8 +17,8 @@ from tempfile import TemporaryDirectory
 from typing import Any
 from urllib.parse import urlsplit
 
-from deploy.local.apart import program
 from deploy.local.description import Description
+from deploy.local.isolated_tools import program
 from gateway.settings import Portal
 from tests.journeys.conftest import FIRM_ADMIN, STAFF
 from tests.journeys.visitor import Visitor

@@ -7,7 +7,7 @@ from pathlib import Path
 
 import pytest
 
-from deploy.local.homes import fallback
+from deploy.local.server_folders import fallback
 from deploy.local.testbed import Testbed
 
 pytestmark = pytest.mark.system

@@ -17,7 +17,7 @@ import pytest
 
 from deploy.local.__main__ import version
 from deploy.local.description import Description
-from deploy.local.paths import OTHERS_MAY_PASS, ROOT, DataFolder
+from deploy.local.paths import ROOT, TRAVERSABLE_MODE, DataFolder
 from deploy.local.ports import assign
 from tests.journeys.cases import sent_in
 from tests.journeys.conftest import FIRM_ADMIN
@@ -76,7 +76,7 @@ def test_the_installed_command_runs_the_portal(tmp_path: Path) -> None:
 
     with TemporaryDirectory() as name:
         empty = Path(name)
-        empty.chmod(OTHERS_MAY_PASS)
+        empty.chmod(TRAVERSABLE_MODE)
         with running(command, empty, env, log) as portal, Visitor(portal) as firm:
             firm.log_in(*FIRM_ADMIN)
             case = sent_in(firm, "RORM")

@@ -15,7 +15,7 @@ from typing import Any
 import pytest
 from psycopg2.errors import LockNotAvailable
 
-from deploy.backup import moment
+from deploy.backup import snapshot
 from deploy.local.description import Description
 from deploy.local.paths import PYTHON, ROOT, DataFolder
 from deploy.local.testbed import Testbed
@@ -95,7 +95,11 @@ def all_read(firm: Visitor, case_id: str) -> list[Any]:
 def way_is_told(data: DataFolder, number: str) -> None:
     """From what the firm did to the mail about it, over three services."""
     way = make("follow", data, ROOT, number).splitlines()
-    steps = ("cases .*: case_submitted", "documents .*hears case_received", "email case_received")
+    steps = (
+        "cases .*: case_submitted",
+        "documents .*receives case_received",
+        "email case_received",
+    )
     found = [next(n for n, line in enumerate(way) if re.search(step, line)) for step in steps]
     assert found[0] == min(found)
 
@@ -120,7 +124,7 @@ def database(system: Description, name: str, statement: str) -> list[tuple[Any, 
 
 def nobody_tells_while_looked_at(system: Description, monkeypatch: pytest.MonkeyPatch) -> None:
     """No service can commit an event from the first database's moment to the last one's."""
-    look_at = moment.look_at
+    look_at = snapshot.open_snapshot
 
     def tried(server: Server, readers: ExitStack, name: str) -> Connection:
         for other in DATABASES:
@@ -128,8 +132,8 @@ def nobody_tells_while_looked_at(system: Description, monkeypatch: pytest.Monkey
                 database(system, other, PAST_THE_HOLD)
         return look_at(server, readers, name)
 
-    monkeypatch.setattr(moment, "look_at", tried)
-    with moment.one_moment(Server.at(system.superuser_url)) as seen:
+    monkeypatch.setattr(snapshot, "open_snapshot", tried)
+    with snapshot.consistent_snapshot(Server.at(system.superuser_url)) as seen:
         assert set(seen) == set(DATABASES)
         database(system, "cases", PAST_THE_HOLD)
 

@@ -15,7 +15,7 @@ from deploy.images.engine import compose_engine
 from deploy.images.stand_ins import build_stand_ins
 from deploy.local import debian
 from deploy.local.description import Description
-from deploy.local.paths import OTHERS_MAY_PASS, ROOT, DataFolder
+from deploy.local.paths import ROOT, TRAVERSABLE_MODE, DataFolder
 from deploy.local.ports import assign
 from tests.journeys.cases import sent_in
 from tests.proofs.test_backup import logged_in
@@ -139,5 +139,5 @@ def folder() -> Iterator[Path]:
     """One that the database's own user can walk through."""
     with tempfile.TemporaryDirectory(prefix="documented-", ignore_cleanup_errors=True) as made:
         place = Path(made)
-        place.chmod(OTHERS_MAY_PASS)
+        place.chmod(TRAVERSABLE_MODE)
         yield place

@@ -10,7 +10,7 @@ from collections.abc import Iterator, Mapping
 from contextlib import contextmanager, suppress
 
 from deploy.local.paths import ROOT
-from deploy.local.running import LONGEST_STOP
+from deploy.local.running import STOP_TIMEOUT
 from tests.support.documentation import examples
 
 PAGE = "deployment.md"
@@ -71,7 +71,7 @@ class Typed:
         )
         try:
             yield
-            assert process.wait(LONGEST_STOP) == 0
+            assert process.wait(STOP_TIMEOUT) == 0
         finally:
             with suppress(ProcessLookupError):
                 os.killpg(process.pid, signal.SIGTERM)

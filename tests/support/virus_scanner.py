@@ -13,7 +13,7 @@ from pathlib import Path
 from deploy.clamav.signatures import KNOWN, signature_base
 from deploy.local.clamav_server import ClamavServer
 from deploy.local.logs import Console
-from deploy.local.paths import OTHERS_MAY_PASS, DataFolder
+from deploy.local.paths import TRAVERSABLE_MODE, DataFolder
 from deploy.local.ports import assign
 from tests.support.waiting import until
 
@@ -23,7 +23,7 @@ class VirusScanner:
 
     def __init__(self) -> None:
         self._folder = Path(tempfile.mkdtemp(prefix="scanner-"))
-        self._folder.chmod(OTHERS_MAY_PASS)
+        self._folder.chmod(TRAVERSABLE_MODE)
         port = assign(["clamav"], {}, ())["clamav"]
         self._server = ClamavServer(DataFolder(self._folder), port, Console(silent=True))
         self._process: subprocess.Popen[bytes] | None = None

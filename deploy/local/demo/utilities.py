@@ -10,7 +10,7 @@ from typing import Any
 import yaml
 
 FILE = Path(__file__).with_name("utilities.yaml")
-NOT_IDENTITYS = {"on_call", "contacts", "hosts", "opens_at"}
+NON_IDENTITY_KEYS = {"on_call", "contacts", "hosts", "opens_at"}
 """Keys of `utilities.yaml` that are not part of the identity service's `UtilityView`."""
 
 
@@ -30,5 +30,5 @@ def views(port: int | str) -> Iterator[dict[str, Any]]:
     """Yield the `UtilityView` fields of each utility, for the identity service."""
     for item in utilities():
         own = urls(item, port)
-        said = {name: value for name, value in item.items() if name not in NOT_IDENTITYS}
-        yield {**said, "contractor_url": own["contractor"], "operator_url": own["operator"]}
+        fields = {name: value for name, value in item.items() if name not in NON_IDENTITY_KEYS}
+        yield {**fields, "contractor_url": own["contractor"], "operator_url": own["operator"]}

@@ -3,7 +3,7 @@
 
 const EVERY = 2000;
 const live = document.querySelector("[data-live]");
-const told = document.getElementById("nytt");
+const announcer = document.getElementById("nytt");
 
 function count(part) {
   return Number(part.querySelector("[data-count]")?.dataset.count ?? 0);
@@ -19,7 +19,7 @@ async function refresh() {
   const focused = live.contains(document.activeElement) ? document.activeElement.id : "";
   live.replaceChildren(...fresh.childNodes);
   if (focused) document.getElementById(focused)?.focus();
-  if (added > 0) told.textContent = added === 1 ? "Én ny melding" : `${added} nye meldinger`;
+  if (added > 0) announcer.textContent = added === 1 ? "Én ny melding" : `${added} nye meldinger`;
 }
 
 async function loop() {

@@ -7,13 +7,13 @@ from pathlib import Path
 import pytest
 
 from deploy.local import debian, setup, venv
-from deploy.local.__main__ import needs_of, port_setting
+from deploy.local.__main__ import dependencies_of, port_setting
 from deploy.local.failure import CannotStart
-from deploy.local.homes import others_may_pass
 from deploy.local.paths import DataFolder
 from deploy.local.processes import PROCESSES
 from deploy.local.ready_block import ready_block
-from deploy.local.running import only_one, running_pid, stop_running
+from deploy.local.running import instance_lock, running_pid, stop_running
+from deploy.local.server_folders import is_traversable
 from deploy.local.settings import Instance
 from deploy.local.up import Options
 from deploy.postgres.roles import DATABASES, grant_statements, role_statements
@@ -49,7 +49,7 @@ def installed(monkeypatch: pytest.MonkeyPatch) -> list[debian.Package]:
 def test_a_command_waits_only_for_the_packages_it_needs(
     installed: list[debian.Package], command: str, rest: list[str], office: bool, browser: bool
 ) -> None:
-    setup.prepare(needs_of(command, rest))
+    setup.prepare(dependencies_of(command, rest))
 
     assert set(debian.TO_RUN) <= set(installed)
     assert (debian.OFFICE[0] in installed) == office
@@ -124,9 +124,9 @@ def test_a_half_built_environment_is_built_anew(environment: list[list[str]]) ->
 
 
 def test_one_instance_per_data_folder(data: DataFolder) -> None:
-    with only_one(data):
+    with instance_lock(data):
         assert running_pid(data) == os.getpid()
-        with pytest.raises(CannotStart, match="already running"), only_one(data):
+        with pytest.raises(CannotStart, match="already running"), instance_lock(data):
             pass
     assert running_pid(data) is None
 
@@ -136,7 +136,7 @@ def test_a_stale_process_number_is_nobodys(data: DataFolder) -> None:
     data.supervisor.write_text(json.dumps({"pid": os.getpid(), "born": "1"}))
     data.lock.touch()
     assert not stop_running(data)
-    with only_one(data):
+    with instance_lock(data):
         data.supervisor.write_text(json.dumps({"pid": os.getpid(), "born": "1"}))
         assert not stop_running(data)
 
@@ -162,7 +162,7 @@ def test_a_closed_folder_is_noticed(tmp_path: Path) -> None:
     inner = tmp_path / "closed" / "inner"
     inner.mkdir(parents=True)
     (tmp_path / "closed").chmod(0o700)
-    assert not others_may_pass(inner)
+    assert not is_traversable(inner)
 
 
 def test_the_ready_lines_name_both_portals_and_the_sandbox(instance: Instance) -> None:

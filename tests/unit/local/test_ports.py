@@ -6,7 +6,7 @@ import socket
 import pytest
 
 from deploy.local.failure import CannotStart
-from deploy.local.ports import PICKED_FROM, assign, is_free, require_free
+from deploy.local.ports import PORT_RANGE, assign, is_free, require_free
 
 NAMES = ("postgres", "rabbitmq", "smtp")
 
@@ -15,7 +15,7 @@ def test_every_name_gets_a_port_of_its_own() -> None:
     ports = assign(NAMES, {}, ())
     assert set(ports) == set(NAMES)
     assert len(set(ports.values())) == len(NAMES)
-    assert all(port in PICKED_FROM for port in ports.values())
+    assert all(port in PORT_RANGE for port in ports.values())
 
 
 def test_a_remembered_port_is_kept() -> None:

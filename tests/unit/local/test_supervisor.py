@@ -44,7 +44,7 @@ def launch(code: str, *, name: str = "child", grace: float = 10.0) -> Launch:
 @pytest.fixture
 def supervise(data: DataFolder, monkeypatch: pytest.MonkeyPatch) -> Callable[[Story], None]:
     """Runs a story with a supervisor, and closes it whatever happened."""
-    monkeypatch.setattr("deploy.local.child.FIRST_WAIT", 0.01)
+    monkeypatch.setattr("deploy.local.child.MIN_RESTART_DELAY", 0.01)
 
     async def with_supervisor(story: Story) -> None:
         supervisor = Supervisor(data.logs, Console(silent=True))
@@ -145,7 +145,7 @@ def test_a_helper_does_not_outlive_its_process(
 def test_stopping_between_two_lives_ends_the_waiting(
     supervise: Callable[[Story], None], monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr("deploy.local.child.FIRST_WAIT", 1000.0)
+    monkeypatch.setattr("deploy.local.child.MIN_RESTART_DELAY", 1000.0)
 
     async def story(supervisor: Supervisor) -> None:
         child = await supervisor.run(launch("pass"))
@@ -164,7 +164,7 @@ def test_a_process_that_keeps_dying_is_given_up_at_the_start(
 
     async def story(supervisor: Supervisor) -> None:
         dying = launch("raise SystemExit('no such table')")
-        with pytest.raises(CannotStart, match=r"(?s)keeps ending by itself.*no such table"):
+        with pytest.raises(CannotStart, match=r"(?s)keeps exiting.*no such table"):
             await supervisor.run_ready(
                 Launch(dying.name, dying.command, dying.environment, ready=never), within=30
             )
@@ -177,7 +177,7 @@ def test_a_failed_task_tells_its_last_words(supervise: Callable[[Story], None]) 
         await supervisor.run_task(launch("pass"), within=30)
         with pytest.raises(CannotStart, match=r"(?s)failed \(status 1\).*no such table"):
             await supervisor.run_task(launch("raise SystemExit('no such table')"), within=30)
-        with pytest.raises(CannotStart, match="did not end within"):
+        with pytest.raises(CannotStart, match="did not finish within"):
             await supervisor.run_task(launch(FOR_EVER), within=0.3)
 
     supervise(story)

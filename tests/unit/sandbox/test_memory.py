@@ -67,7 +67,7 @@ def test_the_oldest_gives_way_and_indexes_follow() -> None:
 def test_the_file_does_not_grow_without_end(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr("deploy.sandbox.ledger.MOST_LINES", 20)
+    monkeypatch.setattr("deploy.sandbox.ledger.MAX_JOURNAL_LINES", 20)
     ledger = Ledger(Journal(tmp_path), most=3)
     for number in range(100):
         ledger.add(sms(str(number)))

@@ -9,7 +9,7 @@ from dataclasses import dataclass
 from functools import cache
 from pathlib import Path
 
-from deploy.local.paths import OURS_ALONE, DataFolder
+from deploy.local.paths import PRIVATE_MODE, DataFolder
 
 PASS_THROUGH = 0o001
 _LIBC = ctypes.CDLL(None)
@@ -33,7 +33,7 @@ class Home:
     def folder(self, *names: str) -> Path:
         """Return a private subfolder, creating it if necessary."""
         path = self.path.joinpath(*names)
-        path.mkdir(mode=OURS_ALONE, parents=True, exist_ok=True)
+        path.mkdir(mode=PRIVATE_MODE, parents=True, exist_ok=True)
         self.own(path)
         return path
 
@@ -47,7 +47,7 @@ class Home:
         return path
 
 
-def others_may_pass(folder: Path) -> bool:
+def is_traversable(folder: Path) -> bool:
     """Return whether all users can traverse the folder and all its parents."""
     return all(place.stat().st_mode & PASS_THROUGH for place in (folder, *folder.parents))
 
@@ -68,7 +68,7 @@ def home_of(data: DataFolder, server: str, user: str) -> Home:
     folder = data.root / server
     if os.geteuid() != 0 or not _exists(user):
         home = Home(folder, None, moved=False)
-    elif others_may_pass(data.root):
+    elif is_traversable(data.root):
         home = Home(folder, user, moved=False)
     elif not fallback(data, user).exists() and _mount(folder, fallback(data, user).parent):
         home = Home(fallback(data, user).parent, user, moved=False)
@@ -81,7 +81,7 @@ def home_of(data: DataFolder, server: str, user: str) -> Home:
 def _mount(folder: Path, target: Path) -> bool:
     if not _has_own_mounts():
         return False
-    folder.mkdir(mode=OURS_ALONE, exist_ok=True)
+    folder.mkdir(mode=PRIVATE_MODE, exist_ok=True)
     return bool(_LIBC.mount(bytes(folder), bytes(target), None, _MS_BIND, None) == 0)
 
 

@@ -8,7 +8,7 @@ from contextlib import contextmanager
 REPORT_SECONDS = 15.0
 
 
-def tell(text: str) -> None:
+def echo(text: str) -> None:
     """Print and flush, also into a pipe."""
     print(text, flush=True)  # noqa: T201 - command-line output
 
@@ -20,12 +20,12 @@ def long_step(title: str) -> Iterator[None]:
 
     def report() -> None:
         while not ended.wait(REPORT_SECONDS):
-            tell(f"  still working ({time.monotonic() - began:.0f} s)")
+            echo(f"  still working ({time.monotonic() - began:.0f} s)")
 
-    tell(title)
+    echo(title)
     threading.Thread(target=report, daemon=True).start()
     try:
         yield
     finally:
         ended.set()
-    tell(f"  done ({time.monotonic() - began:.0f} s)")
+    echo(f"  done ({time.monotonic() - began:.0f} s)")

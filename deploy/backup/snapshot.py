@@ -17,12 +17,12 @@ from deploy.postgres.roles import DATABASES
 from deploy.postgres.server import Connection, Server, rows
 
 TRIES = 10
-_HOLD = "SET LOCAL lock_timeout = '1s'; LOCK TABLE outbox IN SHARE MODE"
+_LOCK_OUTBOX = "SET LOCAL lock_timeout = '1s'; LOCK TABLE outbox IN SHARE MODE"
 """Locks an outbox. The timeout is short because blocked writers give up after four seconds."""
 
 
 @contextmanager
-def one_moment(server: Server) -> Iterator[dict[str, Connection]]:
+def consistent_snapshot(server: Server) -> Iterator[dict[str, Connection]]:
     """Yield a connection to each database, with mutually consistent snapshots.
 
     Raises LockNotAvailable if a long transaction blocks every attempt to lock an outbox.
@@ -30,7 +30,7 @@ def one_moment(server: Server) -> Iterator[dict[str, Connection]]:
     with ExitStack() as readers:
         for tries_left in reversed(range(TRIES)):
             try:
-                seen = _look(server, readers)
+                seen = _open_snapshots(server, readers)
                 break
             except LockNotAvailable:
                 if not tries_left:
@@ -39,15 +39,15 @@ def one_moment(server: Server) -> Iterator[dict[str, Connection]]:
         yield seen
 
 
-def _look(server: Server, readers: ExitStack) -> dict[str, Connection]:
+def _open_snapshots(server: Server, readers: ExitStack) -> dict[str, Connection]:
     with ExitStack() as holders:
         for database in DATABASES:
             holder = holders.enter_context(server.connected(database))
-            holder.cursor().execute(_HOLD)
-        return {database: look_at(server, readers, database) for database in DATABASES}
+            holder.cursor().execute(_LOCK_OUTBOX)
+        return {database: open_snapshot(server, readers, database) for database in DATABASES}
 
 
-def look_at(server: Server, readers: ExitStack, database: str) -> Connection:
+def open_snapshot(server: Server, readers: ExitStack, database: str) -> Connection:
     """Return a read-only connection that is pinned to the database's current snapshot."""
     connection = readers.enter_context(server.connected(database))
     connection.set_session(isolation_level="REPEATABLE READ", readonly=True)

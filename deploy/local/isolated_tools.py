@@ -7,8 +7,8 @@ import subprocess
 import sys
 from pathlib import Path
 
+from deploy.local.output import echo
 from deploy.local.paths import ROOT
-from deploy.local.speech import tell
 from deploy.local.venv import digest
 
 
@@ -18,7 +18,7 @@ def program(name: str) -> Path:
     place = ROOT / "var" / f"{name}-{digest(lock)[:12]}"
     found = place / "bin" / name
     if not found.exists():
-        tell(f"Installing {name}")
+        echo(f"Installing {name}")
         subprocess.run([sys.executable, "-m", "venv", "--clear", str(place)], check=True)
         pip = [str(place / "bin" / "pip"), "install", "--quiet", "--disable-pip-version-check"]
         subprocess.run([*pip, "--require-hashes", "-r", str(lock)], check=True)

@@ -13,7 +13,7 @@ from pydantic_settings import BaseSettings, NoDecode, SettingsConfigDict
 
 from services.identity.contract.types.enums import Portal
 from services.identity.contract.types.utilities import InactivityTimes
-from services.identity.login.rules.oidc import LoginProvider
+from services.identity.domain.oidc import LoginProvider
 
 
 class IdentitySettings(BaseSettings):

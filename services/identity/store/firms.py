@@ -5,24 +5,18 @@ from __future__ import annotations
 from dataclasses import dataclass
 from datetime import datetime, timedelta
 
-from sqlalchemy import delete, func, or_, select, tuple_, update
+from sqlalchemy import func, or_, select, tuple_
 from sqlalchemy.dialects.postgresql import insert
 from sqlalchemy.orm import Session
 
 from services.chassis.ids import new_id
 from services.identity.contract.errors import FirmNotFound
 from services.identity.contract.types.enums import FirmStatus
-from services.identity.login.model.sessions import LoginSession
 from services.identity.model.firms import (
-    AddressBounce,
-    AddressChange,
-    ApiKey,
     Firm,
     FirmAtUtility,
-    Qualification,
     RegistryEntry,
 )
-from services.identity.model.people import Invitation, Membership
 from services.identity.store.users import contains_text
 from services.identity.store.utilities import is_no_practice
 
@@ -33,12 +27,6 @@ YEARLY = timedelta(days=365)
 REMINDER_INTERVAL = timedelta(days=30)
 REMINDER_LIFETIME = timedelta(days=60)
 REMINDER_BATCH_SIZE = 50
-MOVED_TABLES = (ApiKey, Invitation, Qualification)
-"""Tables whose rows move to the surviving firm in a merge. Each has `firm_id` and `utility`."""
-ENDED_TABLES = (AddressChange, AddressBounce)
-"""Tables whose rows are deleted in a merge, since the merged firm's addresses are no longer
-used.
-"""
 
 
 def lock_by_orgnr(session: Session, orgnr: str) -> Firm:
@@ -203,46 +191,3 @@ def lock_unconfirmed(session: Session, at: datetime) -> list[Row]:
         .with_for_update(of=FirmAtUtility, skip_locked=True)
     ).all()
     return [(firm, known) for firm, known in rows]
-
-
-def merge(session: Session, source: FirmAtUtility, into: FirmAtUtility) -> list[str]:
-    """Move users, sessions and related rows from one firm to another; return the moved users'
-    sorted ids.
-    """
-    moved = _move_people(session, source, into)
-    here = {"firm_id": source.firm_id, "utility": source.utility}
-    for table in MOVED_TABLES:
-        rows = update(table).filter_by(**here).values(firm_id=into.firm_id)
-        session.execute(rows.execution_options(synchronize_session=False))
-    for ended in ENDED_TABLES:
-        session.execute(delete(ended).filter_by(**here))
-    acting = update(LoginSession).filter_by(**here, ended_at=None).values(firm_id=into.firm_id)
-    session.execute(acting.execution_options(synchronize_session=False))
-    into.professions = sorted({*into.professions, *source.professions})
-    if into.wanted_professions:
-        into.wanted_professions = sorted({*into.wanted_professions, *source.professions})
-    return moved
-
-
-def _move_people(session: Session, source: FirmAtUtility, into: FirmAtUtility) -> list[str]:
-    """Move memberships to the surviving firm.
-
-    A member of both gets both sets of roles and any lock.
-    """
-    memberships = session.scalars(
-        select(Membership)
-        .filter_by(firm_id=source.firm_id, utility=source.utility)
-        .order_by(Membership.person_id)
-        .with_for_update()
-    ).all()
-    for membership in memberships:
-        key = (membership.person_id, into.firm_id, into.utility)
-        there = session.get(Membership, key)
-        if there is None:
-            there = Membership(person_id=key[0], firm_id=key[1], utility=key[2], roles=[])
-            session.add(there)
-        there.roles = sorted({*there.roles, *membership.roles})
-        there.locked_at = there.locked_at or membership.locked_at
-        session.delete(membership)
-    session.flush()
-    return [membership.person_id for membership in memberships]

@@ -55,7 +55,7 @@ from services.identity.domain.roles import (
 )
 from services.identity.firms.firm_record import FirmRecord, edition_of, firm_row, profile_of
 from services.identity.firms.imported_firms import upsert_imported_firm
-from services.identity.firms.store import enhetsregisteret, firm_search
+from services.identity.firms.store import enhetsregisteret, firm_search, merging
 from services.identity.people.account import Account
 from services.identity.people.caller import ensure_stepped_up
 from services.identity.store import firms, people, utilities
@@ -248,7 +248,7 @@ def merge_firm(request: MergeFirm, work: Work) -> FirmView:
     ):
         if record.known.status not in allowed:
             raise FirmNotOpen(status=record.known.status)
-    moved = firms.merge(work.session, source.known, into.known)
+    moved = merging.merge(work.session, source.known, into.known)
     source.set_status("merged")
     source.known.merged_into = into.firm.firm_id
     work.session.flush()

@@ -7,7 +7,7 @@ from urllib.parse import quote
 
 import requests
 
-from services.identity.login.rules.oidc import LoginProvider
+from services.identity.domain.oidc import LoginProvider
 from services.identity.login.rules.oidc_errors import TokenError
 from services.identity.settings import identity_settings
 

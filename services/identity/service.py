@@ -44,9 +44,7 @@ from services.identity.utilities import operations as utilities
 
 
 class IdentityService:
-    """The nameko service class, which lists identity's RPC operations, periodic tasks and event
-    handlers.
-    """
+    """The nameko service: identity's RPC operations, periodic tasks and event handlers."""
 
     name = "identity"
     unit_of_work = UnitOfWork()

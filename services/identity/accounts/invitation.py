@@ -127,9 +127,7 @@ def join(work: Work, invitation: Invitation, person: Person) -> Joined:
 
 
 def invitation_row(work: Work, invitation: Invitation) -> InvitationRow:
-    """Build the inviter's view of an invitation, which does not reveal whether the address has an
-    account.
-    """
+    """Build the inviter's view of an invitation, the same for known and new addresses."""
     return InvitationRow(
         invitation_id=invitation.invitation_id,
         email=invitation.email,

@@ -19,8 +19,7 @@ def on_address_bounced(event: AddressBounced, work: Work) -> None:
 
 
 def on_contact_point_changed(event: ContactPointChanged, work: Work) -> None:
-    """Store the emergency contact number as the utility's duty phone, overriding the configured
-    one.
+    """Use the emergency contact number as the utility's duty phone, overriding the configuration.
 
     The number appears on every page and in every message.
     """

@@ -71,9 +71,7 @@ def _period_elapsed(
 
 
 def _longest_period(period: Period, defaults: InactivityTimes) -> ColumnElement[int]:
-    """Build the SQL expression for the longest period among the person's utilities, or the
-    default.
-    """
+    """Select the longest period among the person's utilities, or the default."""
     own = cast(Utility.chosen_inactivity[period].astext, Integer)
     utility_queries = (
         select(table.utility).where(table.person_id == Person.person_id).correlate(Person)

@@ -51,9 +51,7 @@ def deactivate_inactive(work: Work) -> int:
 
 
 def erase_due(work: Work) -> int:
-    """Delete expired codes, login attempts, counters, cached lookups and sessions; return the
-    count.
-    """
+    """Delete expired codes, login attempts, counters, lookups and sessions; return the count."""
     purges = (
         addresses.purge_expired,
         codes.purge_expired,

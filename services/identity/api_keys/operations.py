@@ -121,9 +121,7 @@ def check_api_key(request: CheckApiKey, work: Work) -> CheckedSession:
 
 
 def _record_use(work: Work, key: ApiKey, address: str) -> None:
-    """Update `last_used_at` at most once a minute; audit a new IP address or the day's first
-    use.
-    """
+    """Update `last_used_at` at most once a minute; audit a new IP or the day's first use."""
     if key.last_used_at is None or work.now - key.last_used_at >= LAST_USED_INTERVAL:
         key.last_used_at = work.now
     audited_recently = key.told_at is not None and work.now - key.told_at < AUDIT_INTERVAL

@@ -1,3 +1,1 @@
-"""Bundled reference data: professions, qualifications, common passwords and shared mailbox
-names.
-"""
+"""Reference data: professions, qualifications, common passwords and shared mailbox names."""

@@ -31,8 +31,7 @@ def words() -> frozenset[str]:
 
 
 def is_common(password: str) -> bool:
-    """Return whether a password is a listed word, two listed words, a repeated word or a keyboard
-    walk.
+    """Return whether a password is one or two listed words, a repeated word or a keyboard walk.
 
     Leading and trailing digits or symbols, and substitutions such as `0` for `o`, are ignored. This
     covers millions of common variants.

@@ -155,9 +155,7 @@ class UnknownUtility(Refusal):
 
 
 class FirmElsewhere(Refusal):
-    """The organisation number cannot be changed, because the firm is also registered at other
-    utilities.
-    """
+    """The organisation number cannot be changed, since other utilities also know the firm."""
 
 
 class SameFirm(Refusal):
@@ -185,15 +183,11 @@ class FirmProfileChanged(Refusal):
 
 
 class NameNotWaiting(Refusal):
-    """The requested firm name is no longer pending: it was withdrawn, replaced or already
-    decided.
-    """
+    """The requested firm name has been withdrawn, replaced or already decided."""
 
 
 class ProfessionsNotWaiting(Refusal):
-    """The requested professions are no longer pending: they were withdrawn, replaced or already
-    decided.
-    """
+    """The requested professions have been withdrawn, replaced or already decided."""
 
 
 class NotApprovedYet(Refusal):
@@ -226,9 +220,7 @@ class OwnAccount(Refusal):
 
 
 class TwoPersonsNeeded(Refusal):
-    """The user is also utility staff, so removing their lost phone needs two utility
-    administrators.
-    """
+    """The user is also staff, so removing their lost phone needs two utility administrators."""
 
 
 class InOtherFirms(Refusal):
@@ -316,9 +308,7 @@ class NoSuchLogo(Refusal):
 
 
 class ExplanationMissing(Refusal):
-    """The two-factor explanation lacks a bokmål version, which is required if any language is
-    given.
-    """
+    """The two-factor explanation lacks the required bokmål version."""
 
     kind = "invalid"
 

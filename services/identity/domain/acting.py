@@ -18,8 +18,7 @@ class Acting:
 
 
 def initial_firm(firms: Sequence[Acting], utility: str, firm_id: str = "") -> Acting:
-    """Choose the firm for a new session, preferring the one selected at login if the user belongs
-    to it.
+    """Choose the firm for a new session, preferring the user's valid selection at login.
 
     Otherwise use the user's only firm at this utility or, if they have none here, their only firm
     anywhere. Failing that, leave the firm for the user to choose.
@@ -44,8 +43,7 @@ def may_act_as_staff(utility: str, *, vouched_by: str, given_by_login: Collectio
 
 
 def initial_utility(utilities: Sequence[str], utility: str) -> Acting:
-    """Choose the utility for a new staff session: the login's if the user works there, else their
-    first.
+    """Choose a staff session's utility: the login's if the user works there, else their first.
 
     A user who is only invited has no position yet and gets the login's utility.
     """

@@ -20,9 +20,7 @@ _SEPARATORS = str.maketrans({"+": "|", ",": "|", "/": "|", ";": "|", "\n": "|"})
 
 @dataclass(frozen=True)
 class Line:
-    """A row of a firm import file: its line number, and the parsed firm or its validation
-    errors.
-    """
+    """A row of a firm import file: its line number, and the parsed firm or its errors."""
 
     number: int
     name: str

@@ -24,9 +24,7 @@ KNOWN_DEVICE = timedelta(days=400)
 STEP_UP_WINDOW = timedelta(minutes=10)
 """How long after a second-factor check sensitive operations need no step-up (ASVS 7.5)."""
 MOBILE_CHANGE_HOLD = timedelta(hours=24)
-"""How long sensitive operations are blocked after a mobile change, so the owner can see the
-notice.
-"""
+"""Block on sensitive operations after a mobile change, giving the owner time to react."""
 
 
 @dataclass(frozen=True)
@@ -48,9 +46,7 @@ PRIVILEGED_ROLES: frozenset[StaffRole] = frozenset({"administrator", "approver",
 
 
 def session_limits(portal: Portal, roles: Collection[str]) -> SessionLimits:
-    """Return the portal's session limits, or shift-long limits for a duty officer without
-    privileged roles.
-    """
+    """Return the portal's session limits, or shift-long limits for an unprivileged duty officer."""
     on_duty = "duty_officer" in roles and not PRIVILEGED_ROLES & set(roles)
     return DUTY_SHIFT if portal == "operator" and on_duty else SESSION[portal]
 

@@ -1,6 +1,4 @@
-"""Configuration of a utility's SSO provider (OpenID Connect), and the mapping of claims to
-roles.
-"""
+"""Configuration of a utility's SSO provider (OpenID Connect) and its claim-to-role mapping."""
 
 from __future__ import annotations
 
@@ -76,9 +74,7 @@ class LoginProvider(BaseModel):
         return isinstance(claims.get(self.roles_claim), list)
 
     def has_overage(self, claims: Mapping[str, Any]) -> bool:
-        """Return whether the provider replaced an oversized roles claim with a link (groups
-        overage).
-        """
+        """Return whether the provider replaced an oversized roles claim with a link."""
         names = claims.get("_claim_names")
         return isinstance(names, dict) and self.roles_claim in names
 
@@ -104,9 +100,7 @@ class LoginProvider(BaseModel):
         return email
 
     def proved_twice(self, claims: Mapping[str, Any]) -> bool:
-        """Return whether the claims show a second factor that the portal trusts (`amr` or
-        `acr`).
-        """
+        """Return whether the claims show a trusted second factor (`amr` or `acr`)."""
         return (
             bool(_strings(claims.get("amr")) & self.trusted_amr)
             or claims.get("acr") in self.trusted_acr

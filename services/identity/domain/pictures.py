@@ -11,9 +11,7 @@ WEBP = (b"RIFF", b"WEBP")
 
 
 def media_type_of(picture: str) -> str | None:
-    """Return the media type of a base64-encoded PNG, JPEG or WebP image, or None for anything
-    else.
-    """
+    """Return the media type of a base64-encoded PNG, JPEG or WebP image, otherwise None."""
     try:
         content = base64.b64decode(picture, validate=True)
     except (binascii.Error, ValueError):
@@ -24,7 +22,5 @@ def media_type_of(picture: str) -> str | None:
 
 
 def name_of(picture: str | None) -> str:
-    """Return a name derived from the image's content hash, or an empty string if there is no
-    image.
-    """
+    """Return a name derived from the image's content hash, or an empty string for no image."""
     return hashlib.sha256(picture.encode()).hexdigest()[:20] if picture else ""

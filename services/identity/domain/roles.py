@@ -36,9 +36,7 @@ def ensure_handles_cases(actor: Actor) -> None:
 
 
 def ensure_may_administer_users(actor: Actor) -> None:
-    """Raise RoleMissing unless the actor is a firm administrator, utility administrator or
-    registrar.
-    """
+    """Raise RoleMissing unless the actor is a firm or utility administrator, or a registrar."""
     needed = ("firm_admin",) if actor.audience == "contractor" else FIRM_MANAGERS
     if not actor.has(*needed):
         raise RoleMissing

@@ -25,9 +25,7 @@ _ROLE_SEPARATORS = str.maketrans({"+": "|", ",": "|", "/": "|", ";": "|", "\n": 
 
 @dataclass(frozen=True)
 class Line:
-    """A row of a user import file: its line number, and the parsed user or its validation
-    errors.
-    """
+    """A row of a user import file: its line number, and the parsed user or its errors."""
 
     number: int
     email: str

@@ -18,9 +18,7 @@ MAX_WAIT_SECONDS = 900
 
 
 def wait_after(in_row: int) -> timedelta:
-    """Return the delay after `in_row` consecutive failures: none for four, then 30 s doubling to 15
-    min.
-    """
+    """Return the delay after consecutive failures: none for four, then 30 s doubling to 15 min."""
     beyond = in_row - FREE_FAILURES
     if beyond <= 0:
         return timedelta(0)

@@ -1,6 +1,4 @@
-"""The firm aggregate: changes a firm's status, profile and name at one utility and publishes
-events.
-"""
+"""The firm aggregate: changes to a firm's status, profile and name at one utility."""
 
 from __future__ import annotations
 
@@ -94,8 +92,7 @@ class FirmRecord:
     def apply_for_approval(
         cls, work: Work, firm: Firm, utility: str, profile: dict[str, Any]
     ) -> Self:
-        """Put a firm in the utility's approval queue with this profile. The caller holds the firm's
-        lock.
+        """Queue a firm for the utility's approval. The caller holds the firm's lock.
 
         A rejected firm may reapply. Raises FirmKnown.
         """
@@ -258,9 +255,7 @@ class FirmRecord:
         return firm_row(self.firm, self.known, answers.get(self.firm.orgnr))
 
     def view(self, *, with_people: bool = True) -> FirmView:
-        """Build the firm's full view: profile, cached Enhetsregisteret data and, optionally, its
-        users.
-        """
+        """Build the firm's full view: profile, Enhetsregisteret data and, optionally, users."""
         session, firm, known, row = self.work.session, self.firm, self.known, self.row
         members = people.members(session, firm.firm_id, known.utility) if with_people else []
         staff = self.work.actor.audience == "operator"
@@ -312,9 +307,7 @@ def registered_name(work: Work, orgnr: str) -> str:
 
 
 def copy_registry_data(work: Work, firm: Firm, answer: RegistryAnswer) -> None:
-    """Copy the main unit and address from an Enhetsregisteret lookup, and mark the firm as
-    checked.
-    """
+    """Copy the main unit and address from an Enhetsregisteret lookup to the firm."""
     firm.main_orgnr, firm.address = answer.main_orgnr or None, answer.address
     firm.checked_at = work.now
 

@@ -8,9 +8,7 @@ from services.identity.contract.types.registration import is_persons
 
 
 def ensure_not_private_person(number: str) -> None:
-    """Raise PrivatePerson for a national identity number, so the portal can link to the forms for
-    individuals.
-    """
+    """Raise PrivatePerson for a national identity number given as a firm's number."""
     if is_persons(number):
         raise PrivatePerson
 

@@ -135,9 +135,7 @@ class FactorChallenge:
             totps.use(session, person_id, code, now)
 
     def _check_passkey(self, answer: str) -> None:
-        """Verify a passkey with its own failure counter, so that code guessing cannot block passkey
-        login.
-        """
+        """Verify a passkey, counting failures separately so that code guessing cannot block it."""
         subject = self._throttle_key(f"passkey:{self.person.person_id}")
         with guards.counted_try(self.work.session, subject, self.work.now):
             self.passkey.use(answer)
@@ -152,9 +150,7 @@ class FactorChallenge:
         )
 
     def _throttle_key(self, subject: str) -> str:
-        """Return the throttling key: `subject` for the owner, or a separate key during SSO account
-        linking.
-        """
+        """Return `subject` as the throttling key, or a separate key during SSO account linking."""
         return subject if self.by_owner else f"linking-{subject}"
 
 

@@ -215,9 +215,7 @@ class PendingLogin:
                 raise
 
     def _send_enrolment_link(self) -> None:
-        """Email the enrolment token to the account's address, so that a password alone cannot enrol
-        a mobile.
-        """
+        """Email the enrolment token, so that a password alone cannot enrol a mobile."""
         attempt, person, token = self.attempt, self.person, ids.secret()
         attempt.proof_hash = attempts.proof_hash(attempt.attempt_id, token)
         sends.claim_mail(self.work, person.email, "stranger" if attempt.link else "owner")

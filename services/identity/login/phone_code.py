@@ -23,9 +23,7 @@ class PhoneCode:
     work: Work
     purpose: CodePurpose
     bound_to: str
-    """Id of the login attempt, session, registration, invitation or mobile change that the code is
-    for.
-    """
+    """Id of the code's login attempt, session, registration, invitation or mobile change."""
     counts_against: str
     """Throttling key for wrong guesses, shared across codes and attempts."""
     person_id: str
@@ -62,9 +60,7 @@ class PhoneCode:
         self.send()
 
     def ensure_resend_is_due(self) -> None:
-        """Raise TooManySends if the previous code was sent within the resend interval (a minute by
-        default).
-        """
+        """Raise TooManySends if the previous code was sent within the resend interval."""
         issued_at = codes.issued_at(self.work.session, self.purpose, self.bound_to)
         if issued_at is not None:
             pause = timedelta(seconds=identity_settings().resend_seconds)

@@ -72,9 +72,7 @@ class Firm(Base):
 
 
 class FirmAtUtility(Base):
-    """A firm's profile, status and approval decision at one utility, invisible to other
-    utilities.
-    """
+    """A firm's profile, status and approval decision, private to one utility."""
 
     __tablename__ = "firm_at_utility"
     __table_args__ = (

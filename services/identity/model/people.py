@@ -78,9 +78,7 @@ class Staff(Base):
 
 
 class KnownDevice(Base):
-    """A person's known browser, identified by the keyed hash of a random cookie, without
-    fingerprinting.
-    """
+    """A person's known browser, identified only by the keyed hash of a random cookie."""
 
     __tablename__ = "known_device"
     __table_args__ = (Index("ix_known_device_seen_at", "seen_at"),)

@@ -36,8 +36,7 @@ class MembershipEditor(Generic[P]):
         )
 
     def set_roles(self, roles: Iterable[Any]) -> None:
-        """Replace the roles, effective from the next session check. Does nothing if they are
-        unchanged.
+        """Replace the member's roles if they differ, effective from the next session check.
 
         Raises LastAdministrator.
         """
@@ -65,9 +64,7 @@ class MembershipEditor(Generic[P]):
         self.publish("locked")
 
     def unlock(self) -> None:
-        """Unlock the membership, and reactivate the account if it was deactivated for
-        inactivity.
-        """
+        """Unlock the membership, and reactivate an account deactivated for inactivity."""
         person = self.person
         if self.row.locked_at is None and person.deactivated_at is None:
             return

@@ -45,9 +45,7 @@ class Account:
         return cls(work, people.lock(work.session, person_id))
 
     def notify_owner(self, event: type[E], *, utility: str | None = None, **facts: Any) -> None:
-        """Publish an event addressed to the account owner, with their email address and
-        language.
-        """
+        """Publish an event for the account owner, with their email address and language."""
         person = self.person
         self.work.emit(
             event(
@@ -98,9 +96,7 @@ class Account:
                 end_session(self.work, open_session, why)
 
     def withdraw_invitations(self, utility: str, firm_id: str | None = None) -> None:
-        """Withdraw the person's open invitations to a firm or to the staff, once they may no longer
-        invite.
-        """
+        """Withdraw the open invitations that the person sent for a firm or for the staff."""
         work, person_id = self.work, self.person.person_id
         for each in invitations.withdraw_by(work.session, person_id, firm_id, utility, work.now):
             work.emit(InvitationWithdrawn(invitation_id=each), utility=utility)
@@ -116,9 +112,7 @@ class Account:
         self.notify_owner(FactorChanged, change=change, name=name)
 
     def set_mobile(self, mobile: str, utility: str) -> None:
-        """Set a new mobile number, notify the old one and block sensitive operations for 24
-        hours.
-        """
+        """Set a new mobile number, notify the old one and block sensitive actions for 24 hours."""
         person, old = self.person, self.person.mobile
         person.mobile, person.mobile_changed_at = mobile, self.work.now
         person.held_until = self.work.now + MOBILE_CHANGE_HOLD
@@ -155,16 +149,13 @@ class Account:
         self.notify_owner(PasswordChanged, utility=utility, how=how, mobile=person.mobile)
 
     def deactivate(self, utility: str) -> None:
-        """Deactivate an inactive account, which blocks login until an administrator reactivates
-        it.
-        """
+        """Deactivate an inactive account, blocking login until an administrator reactivates it."""
         self.person.active, self.person.deactivated_at = False, self.work.now
         self.end_all_logins("locked")
         self.publish(utility)
 
     def erase(self, utility: str) -> None:
-        """Anonymise the account and publish `PersonErased`, so that all services delete its
-        personal data.
+        """Anonymise the account and publish `PersonErased`, so that services delete its data.
 
         The audit log retains the id and the actor names recorded at the time.
         """

@@ -35,9 +35,7 @@ def signer() -> TokenSigner:
 def contractor(
     work: Work, person: Person, firms: Sequence[FirmMembership], session: ActingContext
 ) -> Actor:
-    """Build the actor for a contractor portal user, with the current firm's roles and
-    qualifications.
-    """
+    """Build the actor for a firm user, with their roles and the firm's qualifications."""
     acting_for = (session.firm_id, session.utility)
     member = next((p for p in firms if (p.firm.firm_id, p.firm.utility) == acting_for), None)
     firm_fields: dict[str, Any] = {}
@@ -50,17 +48,13 @@ def contractor(
 
 
 def operator(person: Person, positions: Sequence[Staff], session: ActingContext) -> Actor:
-    """Build the actor for an operator portal user, with their staff roles at the current
-    utility.
-    """
+    """Build the actor for a staff member, with their roles at the current utility."""
     roles = frozenset(roles_at(positions, session.utility))
     return Actor(audience="operator", **_person(person, session), roles=roles)
 
 
 def machine(work: Work, key: ApiKey, firm: Firm, known: FirmAtUtility) -> Actor:
-    """Build the actor for an API key, using the key's id and name and at most the applicant
-    role.
-    """
+    """Build the actor for an API key, with its id and name and at most the applicant role."""
     return Actor(
         audience="contractor",
         user_id=key.key_id,
@@ -83,9 +77,7 @@ def firms_to_choose(firms: Sequence[FirmMembership]) -> list[ActingChoice]:
 
 
 def utilities_to_choose(positions: Sequence[Staff]) -> list[ActingChoice]:
-    """Return the utilities that a staff member can switch between; empty if there are fewer than
-    two.
-    """
+    """Return the utilities a staff member can switch between; empty if fewer than two."""
     if len(positions) < 2:
         return []
     return [ActingChoice(firm_id="", utility=position.utility, name="") for position in positions]
@@ -102,9 +94,7 @@ def _person(person: Person, session: ActingContext) -> dict[str, Any]:
 
 
 def _firm(work: Work, known: FirmAtUtility, orgnr: str) -> dict[str, Any]:
-    """Return the actor's firm fields, including the qualifications that are verified and valid
-    today.
-    """
+    """Return the actor's firm fields, including its verified qualifications valid today."""
     codes = qualifications.valid_codes(work.session, known.firm_id, known.utility, clock.today())
     return {
         "firm_id": known.firm_id,

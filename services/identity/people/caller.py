@@ -1,5 +1,4 @@
-"""Checks on the caller's session: recent step-up, account ownership and the hold after a mobile
-change.
+"""Checks on the caller's session: step-up, account ownership and the mobile change hold.
 
 An operation that adds or removes a login factor, changes a mobile number, grants a role or creates
 a key calls `ensure_stepped_up(work)`. It also calls `ensure_not_on_hold(work)` if an attacker who
@@ -28,8 +27,7 @@ def own_session(work: Work) -> LoginSession:
 
 
 def ensure_stepped_up(work: Work, *, as_owner: bool = False) -> None:
-    """Raise StepUpNeeded unless the caller gave a second factor in this session in the last ten
-    minutes.
+    """Raise StepUpNeeded unless the caller gave a second factor in the last ten minutes.
 
     With `as_owner`, it must be one of the account's own factors rather than the SSO provider's. An
     API key has no session, so it never passes.

@@ -70,9 +70,7 @@ def next_cursor(
 
 
 def warnings_of(email: str, *, mobile_shared: bool = False) -> list[AccountWarning]:
-    """Return the warnings to show when inviting or registering: shared mailbox, mobile already in
-    use.
-    """
+    """Return the warnings for a shared mailbox and for a mobile number already in use."""
     warnings: list[AccountWarning] = []
     if is_shared(email):
         warnings.append("shared_mailbox")
@@ -87,16 +85,12 @@ def configured_view(utility: Utility) -> UtilityView:
 
 
 def configured_columns(view: UtilityView) -> dict[str, Any]:
-    """Return a utility view's column values, omitting the logo (set in the portal) and the derived
-    version.
-    """
+    """Return a utility view's column values, omitting the logo and the derived version."""
     return view.model_dump(mode="json", exclude={"logo", "version"})
 
 
 def utility_view(utility: Utility) -> UtilityView:
-    """Build the effective view of a utility, where values set in the portal override configured
-    ones.
-    """
+    """Build the effective view of a utility, with the overrides set in the portal."""
     view = configured_view(utility).model_copy(update={"logo": name_of(utility.logo_picture)})
     if utility.chosen_duty_phone is not None:
         view = view.model_copy(update={"duty_phone": utility.chosen_duty_phone})

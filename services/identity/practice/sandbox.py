@@ -80,9 +80,7 @@ def end(work: Work, practice: Practice) -> None:
 
 
 def _make_utility(work: Work, code: str) -> None:
-    """Create the sandbox's utility as a copy of the training utility, with a name marked as
-    practice.
-    """
+    """Create the sandbox's utility as a copy of the training utility, named as a practice."""
     training = configured_view(utilities.get_training(work.session))
     columns = configured_columns(training)
     columns |= {"utility": code, "name": f"{rules.NAME_PREFIX} {training.name}"}
@@ -108,9 +106,7 @@ def _make_firm(work: Work, name: str) -> FirmRecord:
 
 
 def _free_orgnr(work: Work) -> str:
-    """Generate an unused organisation number in Enhetsregisteret's test range, which starts with
-    3.
-    """
+    """Generate an unused organisation number in Enhetsregisteret's test range (3xxxxxxxx)."""
     while True:
         digits = f"3{secrets.randbelow(10**8):08d}"
         try:
@@ -128,9 +124,7 @@ def _make_person(
     staff_roles: Sequence[StaffRole],
     language: Language = "nb",
 ) -> Person:
-    """Create a fictional person with no password and an unreachable email address and mobile
-    number.
-    """
+    """Create a fictional person with no password and unreachable contact details."""
     utility, session = work.actor.utility, work.session
     person = people.create(
         session,

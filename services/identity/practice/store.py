@@ -32,9 +32,7 @@ def owner_of(session: Session, utility: str) -> str:
 
 
 def list_begun(session: Session, owner_id: str, *, since: datetime) -> Sequence[datetime]:
-    """Return the start times of a user's sandboxes after `since`, including ended ones, earliest
-    first.
-    """
+    """Return the start times of all a user's sandboxes after `since`, earliest first."""
     begun = select(Practice.began_at).where(
         Practice.owner_id == owner_id, Practice.began_at > since
     )
@@ -50,9 +48,7 @@ def count(session: Session, came_from: str) -> int:
 def lock_active(
     session: Session, *, came_from: str = "", begun_before: datetime | None = None
 ) -> Sequence[Practice]:
-    """Lock and return active sandboxes: all from one utility, or a batch started before
-    `begun_before`.
-    """
+    """Lock and return active sandboxes: all from one utility, or a batch of older ones."""
     query = select(Practice).where(Practice.ended_at.is_(None)).with_for_update(skip_locked=True)
     if came_from:
         query = query.where(Practice.came_from == came_from)

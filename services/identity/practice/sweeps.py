@@ -18,9 +18,7 @@ def end_yesterdays_practices(work: Work) -> int:
 
 
 def erase_ended_practices(work: Work) -> int:
-    """Erase one sandbox that ended over an hour ago, in all services; return 1, or 0 if none is
-    due.
-    """
+    """Erase one sandbox that ended over an hour ago, in all services; return 1 or 0."""
     ended = store.lock_ended(work.session, work.now - ERASED_AFTER)
     if ended is None:
         return 0

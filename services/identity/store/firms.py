@@ -116,9 +116,7 @@ def page(
     after: tuple[datetime, str] | None,
     limit: int,
 ) -> list[Row]:
-    """Return a page of the utility's firms, oldest application first, after the sort key
-    `after`.
-    """
+    """Return a page of the utility's firms, oldest application first, starting after `after`."""
     query = (
         select(Firm, FirmAtUtility)
         .join(FirmAtUtility, FirmAtUtility.firm_id == Firm.firm_id)
@@ -149,8 +147,7 @@ def page(
 
 
 def next_unchecked(session: Session, at: datetime, *, skip: list[str]) -> str | None:
-    """Return the next organisation number to look up in Enhetsregisteret: unchecked first, then
-    oldest.
+    """Return the next number to look up in Enhetsregisteret: unchecked first, then oldest.
 
     Pending firms are rechecked daily, and admitted firms before their cached lookup is deleted.
     Firms in practice sandboxes are skipped.
@@ -174,9 +171,7 @@ def next_unchecked(session: Session, at: datetime, *, skip: list[str]) -> str | 
 
 
 def lock_unconfirmed(session: Session, at: datetime) -> list[Row]:
-    """Lock and return approved firms that have not confirmed their profile for a year and are due a
-    reminder.
-    """
+    """Lock and return approved firms that are due a yearly profile confirmation reminder."""
     rows = session.execute(
         select(Firm, FirmAtUtility)
         .join(FirmAtUtility, FirmAtUtility.firm_id == Firm.firm_id)

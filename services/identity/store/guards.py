@@ -1,6 +1,4 @@
-"""Throttling of failed attempts per account and factor, counted up front by one conditional
-UPDATE.
-"""
+"""Throttling of failed attempts per account and factor. Attempts are counted up front."""
 
 from __future__ import annotations
 
@@ -94,9 +92,7 @@ def counted_try(session: Session, subject: str, at: datetime) -> Iterator[None]:
 
 
 def password_subject(email: str, given: PasswordGiven = "password") -> str:
-    """Return the throttling key for password attempts on an email address, whether or not it has an
-    account.
-    """
+    """Return the throttling key for password attempts on an email address, known or not."""
     return f"{given}:{keyed_hash('login-address', email.lower())}"
 
 
@@ -125,9 +121,7 @@ def discard_try(session: Session, subject: str, at: datetime) -> None:
 
 
 def seconds_left(session: Session, subject: str, at: datetime) -> int:
-    """Return the seconds until the next attempt is allowed, or one day if the factor is
-    disabled.
-    """
+    """Return the seconds until the next attempt is allowed; a day if the factor is disabled."""
     guard = session.scalars(select(Guard).where(Guard.subject == subject)).one()
     if guard.in_row >= waits.MAX_CONSECUTIVE:
         return 24 * 3600
@@ -152,8 +146,7 @@ def _set(session: Session, subject: str, **values: object) -> None:
 
 
 def try_lock(session: Session, key: str) -> None:
-    """Take an advisory lock on `key` until the transaction ends. Raises TooManyTries if it is
-    already held.
+    """Take a transaction-level advisory lock on `key`, or raise TooManyTries if it is held.
 
     It does not wait, because guesses queued on a lock would tie up the workers that handle logins.
     """

@@ -57,9 +57,7 @@ def lock(
 def page(
     session: Session, utility: str, firm_id: str | None, *, before: str, limit: int
 ) -> list[Invitation]:
-    """Return a page of a firm's or the staff's invitations, newest first, older than the id
-    `before`.
-    """
+    """Return a page of a firm's or the staff's invitations before the id `before`, newest first."""
     scope = Invitation.firm_id == firm_id if firm_id else Invitation.firm_id.is_(None)
     query = select(Invitation).where(Invitation.utility == utility, scope)
     if before:
@@ -79,9 +77,7 @@ def withdraw_to(
 def withdraw_by(
     session: Session, person_id: str, firm_id: str | None, utility: str, at: datetime
 ) -> list[str]:
-    """Withdraw a person's open invitations to a firm or to the staff, as their sender; return the
-    ids.
-    """
+    """Withdraw open firm or staff invitations sent by a person; return their ids."""
     scope = Invitation.firm_id == firm_id if firm_id else Invitation.firm_id.is_(None)
     return _withdraw(
         session, at, Invitation.utility == utility, scope, Invitation.invited_by == person_id
@@ -89,9 +85,7 @@ def withdraw_by(
 
 
 def has_open(session: Session, email: str, at: datetime, *, staff: bool) -> bool:
-    """Return whether the address has an open staff invitation or, if `staff` is false, firm
-    invitation.
-    """
+    """Return whether the address has an open invitation to the staff (if `staff`) or to a firm."""
     scope = Invitation.firm_id.is_(None) if staff else Invitation.firm_id.is_not(None)
     to = func.lower(Invitation.email) == email.lower()
     return bool(session.scalar(select(exists().where(to, scope, *_is_open(at)))))

@@ -55,9 +55,7 @@ def valid_codes(session: Session, firm_id: str, utility: str, today: date) -> fr
 
 
 def lock_expiring(session: Session, today: date) -> list[Row]:
-    """Lock and return verified qualifications that expire soon and have not had their final
-    reminder.
-    """
+    """Lock and return verified qualifications that expire soon and may need a reminder."""
     query = _with_firm().where(
         Qualification.state == "verified",
         Qualification.expires_on.between(today, today + timedelta(days=max(REMINDERS))),

@@ -36,16 +36,12 @@ class Limit:
 
 
 def subject(kind: str, value: str) -> str:
-    """Return the rate limit key for a value, hashed so that numbers and addresses are not
-    stored.
-    """
+    """Return the rate limit key for a value, hashed so that no number or address is stored."""
     return f"{kind}:{keyed_hash(f'send:{kind}', value)[:32]}"
 
 
 def claim(session: Session, counted: str, limits: list[Limit], at: datetime) -> None:
-    """Count one message against the limits, or raise TooManySends with `retry_after` and count
-    nothing.
-    """
+    """Count one message against the limits, or raise TooManySends without counting it."""
     session.execute(
         text("SELECT pg_advisory_xact_lock(hashtextextended(:subject, 0))"), {"subject": counted}
     )

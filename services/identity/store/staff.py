@@ -17,9 +17,7 @@ from services.identity.store.users import contains_text, shares_mobile
 
 @dataclass(frozen=True)
 class StaffMember:
-    """A staff member: the person, their staff row, and whether another account has the same
-    mobile.
-    """
+    """A staff member: the person, their staff row and whether their mobile number is shared."""
 
     person: Person
     staff: Staff

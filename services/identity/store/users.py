@@ -133,9 +133,7 @@ def administrators(session: Session, firm_id: str, utility: str) -> set[str]:
 
 
 def memberships_of(session: Session, person_id: str) -> list[tuple[str, str]]:
-    """Return the (firm id, utility) of each of a person's memberships, locked or not, in a stable
-    order.
-    """
+    """Return the (firm id, utility) of a person's memberships, locked or not, in order."""
     rows = session.execute(
         select(Membership.firm_id, Membership.utility)
         .where(Membership.person_id == person_id)

@@ -12,9 +12,7 @@ from services.identity.model.firms import Utility
 
 
 def list_all(session: Session) -> Sequence[Utility]:
-    """Return all utilities by name, with the training utility last and practice sandboxes
-    excluded.
-    """
+    """Return all utilities by name, training last, excluding practice sandboxes."""
     known = select(Utility).where(is_no_practice(Utility.utility))
     return session.scalars(known.order_by(Utility.training, Utility.name)).all()
 

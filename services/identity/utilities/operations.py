@@ -102,8 +102,7 @@ def get_logo(request: GetLogo, work: Work) -> Logo:
 
 
 def set_two_factor_policy(request: SetTwoFactorPolicy, work: Work) -> TwoFactorPolicy:
-    """Set the announced start date and explanation of two-factor login, overriding the configured
-    ones.
+    """Override the announced start date and explanation of two-factor login.
 
     Records the old values in the audit log. Raises RoleMissing, ExplanationMissing, Overtaken.
     """

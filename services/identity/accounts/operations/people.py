@@ -57,8 +57,7 @@ def end_introduction(request: EndIntroduction, work: Work) -> Nothing:
 
 
 def import_person(request: ImportPerson, work: Work) -> PersonView:
-    """Create a person from a previous system, or update the memberships of the account with that
-    address.
+    """Import a person, or update the memberships of the account with that address.
 
     Never overwrites name, language, mobile number or password. Idempotent. Raises UnknownUtility,
     FirmNotFound, WeakPassword.

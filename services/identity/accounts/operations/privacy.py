@@ -22,8 +22,7 @@ from services.identity.store import people
 
 
 def export_me(request: ExportMe, work: Work) -> PersonExport:
-    """Export the caller's personal data, except hashes and keys, and record the export in the audit
-    log.
+    """Export the caller's personal data, except hashes and keys, and audit the export.
 
     Raises StepUpNeeded in an SSO session.
     """

@@ -67,8 +67,7 @@ class ListFirmStandings(Query[FirmStandings]):
 
 
 class AskUtility(Command[FirmStandings]):
-    """Apply for the firm's approval at another utility, or reapply after a rejection (firm
-    administrator).
+    """Apply for approval at another utility, or reapply after a rejection (firm administrator).
 
     Raises UnknownUtility, FirmKnown.
     """

@@ -10,9 +10,7 @@ from services.chassis.messages import Message
 
 
 class Caller(Message):
-    """IP address and device of an unauthenticated client, used for rate limits and session
-    lists.
-    """
+    """IP address and device of an unauthenticated client, for rate limits and session lists."""
 
     address: str = ""
     device: str = ""

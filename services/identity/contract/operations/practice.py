@@ -1,6 +1,4 @@
-"""Requests for practice sandboxes, where a user plays both firm and utility on the training
-portal.
-"""
+"""Requests for practice sandboxes, where a user plays both firm and utility."""
 
 from __future__ import annotations
 

@@ -39,9 +39,7 @@ FactorMethod = Literal["sms", "totp", "passkey", "recovery"]
 
 
 Proof = FactorMethod | Literal["provider", "practice"]
-"""How a session was authenticated: a second factor, an SSO provider or a practice sandbox
-ticket.
-"""
+"""How a session was authenticated: a second factor, an SSO provider or a sandbox ticket."""
 
 
 def _without_link(name: str) -> str:

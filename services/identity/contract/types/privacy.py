@@ -73,9 +73,7 @@ class ExportedEntry(Message):
 
 
 class PersonExport(Message):
-    """All personal data that the identity service stores about a user, except password and key
-    hashes.
-    """
+    """A user's personal data in the identity service, except password and key hashes."""
 
     model_config = ConfigDict(json_schema_serialization_defaults_required=True)
 

@@ -29,9 +29,7 @@ class QualificationView(Message):
     state: QualificationState
     reason: str = ""
     valid: bool
-    """Whether the qualification is verified and unexpired, and so counts when the firm submits a
-    case.
-    """
+    """Whether the qualification is verified and unexpired, and so counts for new cases."""
     stated_at: datetime
 
 

@@ -38,9 +38,7 @@ class TwoFactorPolicy(Message):
 
 
 class InactivityTimes(Message):
-    """Consecutive periods, in days, after which an inactive account is warned, deactivated and
-    erased.
-    """
+    """Consecutive periods in days until an inactive account is warned, deactivated and erased."""
 
     warn_days: int = Field(ge=90, le=3650)
     """Days without a login before the owner is warned."""

@@ -159,9 +159,7 @@ def _update_plain_fields(request: UpdateFirm, known: FirmAtUtility) -> bool:
 
 
 def _change_addresses(request: UpdateFirm, work: Work, record: FirmRecord) -> bool:
-    """Start verification of new addresses and remove cleared ones; return whether any was
-    removed.
-    """
+    """Verify new addresses by email and remove cleared ones; return whether any was removed."""
     dropped, known = False, record.known
     for purpose, column in addresses.COLUMNS.items():
         if purpose not in request.emails.model_fields_set:

@@ -93,8 +93,7 @@ def look_up_firm(request: LookUpFirm, work: Work) -> RegistryAnswer:
 
 
 def get_firm(request: GetFirm, work: Work) -> FirmView:
-    """Return a firm's profile, status and contacts. Only staff and its administrators see its
-    users.
+    """Return a firm's details, including its users for staff and the firm's administrators.
 
     Raises FirmNotFound for a firm at another utility or another user's firm, and RoleMissing for
     staff without the role.

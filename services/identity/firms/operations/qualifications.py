@@ -32,8 +32,7 @@ from services.identity.store import firms, qualifications
 
 
 def list_qualifications(request: ListQualifications, work: Work) -> Qualifications:
-    """List the qualifications of the caller's firm. Staff get those of `firm_id`, or all pending
-    ones.
+    """List the caller's firm's qualifications or, for staff, one firm's or all pending ones.
 
     Raises FirmNotFound, RoleMissing.
     """

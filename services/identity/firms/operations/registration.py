@@ -43,8 +43,7 @@ from services.identity.store import firms, hashing, people, registrations, sends
 
 
 def register_firm(request: RegisterFirm, work: Work) -> RegistrationReceipt:
-    """Store a registration for one day and send an SMS code and an email link; no firm is created
-    yet.
+    """Store a pending firm registration for one day and send an SMS code and an email link.
 
     The response does not reveal whether the address has an account, and an existing account's
     password and mobile are never replaced. If a firm has several pending registrations, the first

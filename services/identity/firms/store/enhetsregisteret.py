@@ -134,9 +134,7 @@ def _get(kind: str, orgnr: str, ends: float) -> requests.Response:
 def _parse_response(
     orgnr: str, response: requests.Response, *, is_branch: bool = False
 ) -> RegistryAnswer:
-    """Parse a response: 200 is a unit (with only a date if deleted), 410 is removed, 404 is
-    unknown.
-    """
+    """Parse a lookup response: 200 is a unit (possibly deleted), 410 removed and 404 unknown."""
     if response.status_code == requests.codes.not_found:
         return RegistryAnswer(source="enhetsregisteret", orgnr=orgnr, warnings=["unknown"])
     if response.status_code == requests.codes.gone:

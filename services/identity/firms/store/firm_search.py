@@ -71,8 +71,7 @@ def find_public(session: Session, firm_id: str, utility: str) -> Row[Any] | None
 
 
 def search(session: Session, q: str, utility: str) -> Sequence[Row[Any]]:
-    """Return up to 20 of the utility's firms, by best match and then in Norwegian alphabetical
-    order.
+    """Return up to 20 of the utility's firms, by best match, then in Norwegian name order.
 
     Digits match the start of the organisation number. Rejected and suspended firms are excluded.
     """
@@ -95,9 +94,7 @@ def search(session: Session, q: str, utility: str) -> Sequence[Row[Any]]:
 
 
 def find_similar(session: Session, firm: Firm, utility: str) -> list[SimilarFirm]:
-    """Return up to five possible duplicates by name, registered address or main unit, closest
-    first.
-    """
+    """Return up to five possible duplicates by name, address or main unit, closest first."""
     rows = session.execute(
         _SIMILAR,
         {

@@ -18,15 +18,11 @@ from services.identity.model.people import Invitation, Membership
 MOVED_TABLES = (ApiKey, Invitation, Qualification)
 """Tables whose rows move to the surviving firm in a merge. Each has `firm_id` and `utility`."""
 ENDED_TABLES = (AddressChange, AddressBounce)
-"""Tables whose rows are deleted in a merge, since the merged firm's addresses are no longer
-used.
-"""
+"""Tables about the merged firm's email addresses, whose rows are deleted in a merge."""
 
 
 def merge(session: Session, source: FirmAtUtility, into: FirmAtUtility) -> list[str]:
-    """Move users, sessions and related rows from one firm to another; return the moved users'
-    sorted ids.
-    """
+    """Move users, sessions and related rows to another firm; return the moved users' ids."""
     moved = _move_people(session, source, into)
     here = {"firm_id": source.firm_id, "utility": source.utility}
     for table in MOVED_TABLES:

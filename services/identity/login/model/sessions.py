@@ -76,9 +76,7 @@ class LoginSession(Base):
     firm_id: Mapped[str]
     """The firm that the session acts for; empty for staff and until one is chosen."""
     vouched_by: Mapped[str]
-    """The utility whose SSO opened the session, which is valid only there; empty for a password
-    login.
-    """
+    """The utility whose SSO opened the session, which is valid only there; empty without SSO."""
     device: Mapped[str]
     opened_at: Mapped[datetime]
     seen_at: Mapped[datetime]

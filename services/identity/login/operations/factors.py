@@ -43,9 +43,7 @@ from services.identity.store import guards, people
 
 
 def get_factors(request: GetFactors, work: Work) -> FactorsView:
-    """Return the caller's methods for this portal, all passkeys and the number of unused recovery
-    codes.
-    """
+    """Return the caller's login methods, passkeys and number of unused recovery codes."""
     del request
     session = own_session(work)
     person = people.get(work.session, session.person_id)
@@ -64,8 +62,7 @@ def get_factors(request: GetFactors, work: Work) -> FactorsView:
 
 
 def begin_totp(request: BeginTotp, work: Work) -> NewTotp:
-    """Generate a TOTP key, or return the one being set up so that a page reload keeps the QR code
-    valid.
+    """Generate a TOTP key, or reuse the pending one so that a reload keeps the QR code valid.
 
     Raises StepUpNeeded, OnHold, and FactorExists if an authenticator app is already active.
     """

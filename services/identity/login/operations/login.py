@@ -138,9 +138,7 @@ def _is_blocked_by_firm(request: BeginLogin, work: Work, person: Person | None) 
 def _record_refusal(
     request: BeginLogin, work: Work, person: Person | None, why: Literal["password", "locked"]
 ) -> None:
-    """Record a failed login in the audit log, also for unknown addresses so that timing is the
-    same.
-    """
+    """Record a failed login in the audit log, with equal timing for unknown addresses."""
     if person is None:
         address = password_subject(request.email).removeprefix("password:")[:32]
         work.record(

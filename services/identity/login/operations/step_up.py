@@ -1,6 +1,4 @@
-"""RPC operations for step-up authentication: repeating the second factor before a sensitive
-action.
-"""
+"""RPC operations for step-up (a repeated second factor) before sensitive actions."""
 
 from __future__ import annotations
 

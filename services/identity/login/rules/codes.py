@@ -33,15 +33,11 @@ def bound(bound_to: str, code: str) -> str:
 
 
 def new_recovery_code() -> str:
-    """Generate a recovery code of four groups of four base-32 characters, such as
-    `k3mp-x7rt-...`.
-    """
+    """Generate a recovery code of 16 base-32 characters, such as `k3mp-x7rt-...`."""
     drawn = "".join(secrets.choice(ALPHABET) for _ in range(LENGTH))
     return "-".join(drawn[at : at + GROUP] for at in range(0, LENGTH, GROUP))
 
 
 def normalise_recovery_code(code: str) -> str:
-    """Normalise a typed recovery code: lower-case it, drop separators, and read i and l as 1 and o
-    as 0.
-    """
+    """Normalise the case, separators and look-alikes (i, l, o) of a typed recovery code."""
     return "".join(c for c in code.lower() if c.isalnum()).translate(MISREAD)

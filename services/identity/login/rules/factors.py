@@ -17,9 +17,7 @@ REGULAR_FACTORS: frozenset[FactorMethod] = frozenset({"sms", "totp", "passkey"})
 
 
 def methods_to_offer(portal: Portal, available: Set[FactorMethod]) -> list[FactorMethod]:
-    """Return the available factors in preferred order; empty if the user must enrol a mobile
-    first.
-    """
+    """Return the available factors in preferred order; empty if a mobile must be enrolled."""
     if not available & REGULAR_FACTORS:
         return []
     return [method for method in PREFERRED[portal] if method in available]

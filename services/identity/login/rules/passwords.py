@@ -16,8 +16,7 @@ _WORDS = re.compile(r"[^\W\d_]+")
 def validate_password(
     password: str, *, personal: Iterable[str], common: Callable[[str], bool]
 ) -> None:
-    """Raise WeakPassword, with `why` set to short, long, common or personal, if the policy is not
-    met.
+    """Raise WeakPassword if the password is short, long, common or personal (the `why` fact).
 
     `personal` holds the user's name and email address. `common` tests against the blocklist.
     """

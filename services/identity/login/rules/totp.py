@@ -29,9 +29,7 @@ def step_at(at: datetime) -> int:
 
 
 def step_of(key: str, code: str, at: datetime) -> int | None:
-    """Return the time step that the code matches, if it is the current or previous one; otherwise
-    None.
-    """
+    """Return the current or previous time step if the TOTP code matches it, otherwise None."""
     typed = "".join(code.split()).encode()
     app, now = pyotp.TOTP(key), step_at(at)
     found = None

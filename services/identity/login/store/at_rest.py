@@ -14,9 +14,7 @@ class DecryptionError(Exception):
 
 
 def encrypt(owner: str, secret: str) -> str:
-    """Encrypt a secret with the first configured key, bound to `owner` so it cannot be reused in
-    another row.
-    """
+    """Encrypt a secret with the first key, bound to `owner` to prevent reuse in another row."""
     box = SecretBox(bytes.fromhex(identity_settings().factor_keys[0]))
     return box.encrypt(f"{owner}\0{secret}".encode(), encoder=Base64Encoder).decode()
 

@@ -35,8 +35,7 @@ def save(session: Session, purpose: CodePurpose, bound_to: str, code: str, at: d
 
 
 def check(session: Session, purpose: CodePurpose, bound_to: str, code: str, at: datetime) -> None:
-    """Count a guess, then compare it with the code. Raises CodeExpired without comparing, or
-    WrongCode.
+    """Count a guess, then compare it. Raises CodeExpired without comparing, or WrongCode.
 
     The count is one conditional UPDATE, so at most five guesses are compared even if concurrent.
     Its row lock lasts until the transaction ends, so a correct code works only once.

@@ -39,9 +39,7 @@ def available_factors(session: Session, person_id: str, portal: Portal) -> froze
 
 
 def remove_all(session: Session, person_id: str) -> None:
-    """Delete the TOTP key, passkeys, recovery codes and pending mobile change, which often share a
-    phone.
-    """
+    """Delete the person's TOTP key, passkeys, recovery codes and pending mobile change."""
     for table in (Totp, Passkey, RecoveryCode, MobileChange):
         session.execute(delete(table).where(table.person_id == person_id))
 

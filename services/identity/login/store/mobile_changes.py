@@ -15,9 +15,7 @@ from services.identity.login.model.factors import MobileChange
 
 
 def begin(session: Session, person_id: str, mobile: str, at: datetime) -> str:
-    """Store a pending mobile number, replacing any earlier one; return the id that its code is
-    bound to.
-    """
+    """Store a pending mobile number, replacing any earlier one; return the change's id."""
     fresh = {"change_id": new_id(), "mobile": mobile, "expires_at": at + MOBILE_CHANGE}
     session.execute(
         insert(MobileChange)

@@ -18,9 +18,7 @@ from services.identity.store import guards
 
 @dataclass(frozen=True)
 class Proofs:
-    """The state, nonce and PKCE verifier that bind an SSO callback to the browser that started
-    it.
-    """
+    """The state, nonce and PKCE verifier that bind an SSO callback to the user's browser."""
 
     state: str
     nonce: str
@@ -28,9 +26,7 @@ class Proofs:
 
     @classmethod
     def of(cls, secret: str) -> Proofs:
-        """Derive the three values from the cookie secret, as 64 hex digits each (valid under RFC
-        7636).
-        """
+        """Derive state, nonce and verifier from the secret, as 64 hex digits each (RFC 7636)."""
         return cls(*(keyed_hash(f"provider-{part}", secret) for part in ("s", "n", "v")))
 
 
@@ -82,9 +78,7 @@ def utilities_of(session: Session, person_id: str) -> frozenset[str]:
 
 
 def next_due(session: Session, before: datetime, at: datetime) -> ProviderAccount | None:
-    """Lock and return one SSO account that has an active session and was last checked by
-    `before`.
-    """
+    """Lock and return one SSO account with an active session, last checked by `before`."""
     return session.scalars(
         select(ProviderAccount)
         .join(

@@ -40,9 +40,7 @@ def take_requests(session: Session) -> Sequence[ResetRequest]:
 
 
 def has_new_link(session: Session, person_id: str, at: datetime) -> bool:
-    """Return whether a valid reset link was sent so recently that the email may still be in
-    transit.
-    """
+    """Return whether a reset link was sent so recently that the email may still be in transit."""
     made_after = at - timedelta(seconds=identity_settings().resend_seconds)
     recent = exists().where(
         PasswordReset.person_id == person_id,

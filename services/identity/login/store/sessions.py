@@ -54,9 +54,7 @@ def get_by_secret(
 def of_person(
     session: Session, person_id: str, at: datetime, *, vouched_by: str = ""
 ) -> Sequence[LoginSession]:
-    """Return a person's active sessions, newest first, optionally only those from one utility's
-    SSO.
-    """
+    """Return a person's active sessions, newest first, optionally from one utility's SSO only."""
     query = select(LoginSession).where(LoginSession.person_id == person_id, is_active(at))
     if vouched_by:
         query = query.where(LoginSession.vouched_by == vouched_by)
@@ -66,9 +64,7 @@ def of_person(
 
 
 def find(session: Session, person_id: str, session_id: str, at: datetime) -> LoginSession | None:
-    """Return the person's active session with this id; None if it has ended or is not a user
-    session.
-    """
+    """Return the person's active session with this id, or None (always for an API key)."""
     return session.scalars(
         select(LoginSession).where(
             LoginSession.session_id == session_id,

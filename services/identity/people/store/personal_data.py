@@ -105,9 +105,7 @@ def _memberships(session: Session, person_id: str) -> list[tuple[Membership, str
 
 
 def erase(session: Session, person: Person) -> None:
-    """Delete a person's memberships, factors, devices and invitations, and anonymise related
-    rows.
-    """
+    """Delete a person's memberships, factors, devices and invitations; anonymise the rest."""
     person_id, email = person.person_id, person.email.lower()
     factors.remove_all(session, person_id)
     for table in (
@@ -142,9 +140,7 @@ def scrub_events(session: Session, person_id: str, email: str) -> None:
 
 
 def scrub_late_events(session: Session, at: datetime) -> int:
-    """Clear outbox events about erased people that were published after the erasure; return the
-    count.
-    """
+    """Clear outbox events about a person published after their erasure; return the count."""
     lately = select(Person.person_id).where(Person.erased_at > at - EVENT_RETENTION)
     late = Outbox.aggregate.in_(lately), Outbox.published_at.is_not(None), Outbox.data != {}
     emptied = session.execute(update(Outbox).where(*late).values(data={}).returning(Outbox.id))

@@ -1,6 +1,4 @@
-"""RPC operations for wall displays, which read the duty centre's board through a permanent secret
-URL.
-"""
+"""RPC operations for wall displays, which read the duty centre's board by secret URL."""
 
 from __future__ import annotations
 

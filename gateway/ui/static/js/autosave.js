@@ -15,7 +15,7 @@ function contentOf(form, move = "autosave") {
 class Saver {
   constructor(form) {
     this.form = form;
-    this.said = form.querySelector("[data-saved]");
+    this.status = form.querySelector("[data-saved]");
     this.timer = 0;
     this.running = null;
   }
@@ -34,7 +34,7 @@ class Saver {
   }
 
   async send() {
-    this.tell("saving", this.said.dataset.saving);
+    this.showStatus("saving", this.status.dataset.saving);
     try {
       const answer = await fetch(this.form.action || location.href, {
         method: "POST", body: contentOf(this.form), credentials: "same-origin", keepalive: true, headers: { Accept: "application/json" },
@@ -44,10 +44,10 @@ class Saver {
       if (answer.ok && !this.timer) discardInput(this.form);
       else saveInput(this.form); // store the input with the new version number
       this.behind(Boolean(result.behind));
-      this.tell(answer.ok ? "saved" : "failed", result.words ?? this.said.dataset.failed);
+      this.showStatus(answer.ok ? "saved" : "failed", result.words ?? this.status.dataset.failed);
       if (answer.status >= 500) this.soon(RETRY_MS);
     } catch {
-      this.tell("failed", this.said.dataset.failed);
+      this.showStatus("failed", this.status.dataset.failed);
       this.soon(RETRY_MS);
     }
   }
@@ -57,9 +57,9 @@ class Saver {
     if (button) button.hidden = !is;
   }
 
-  tell(state, words) {
-    this.said.dataset.state = state;
-    this.said.querySelector("span").textContent = words;
+  showStatus(state, words) {
+    this.status.dataset.state = state;
+    this.status.querySelector("span").textContent = words;
   }
 
   leave(event) {

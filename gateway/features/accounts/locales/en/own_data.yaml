@@ -3,88 +3,88 @@ refusal:
 refusal_detail:
   UnreadableFile: Save the table as an Excel workbook (.xlsx) or as CSV, and try again.
 field:
-  firm_unknown: The firm is not known here. Approve or import the firm first.
+  firm_unknown: This firm is not registered here. Approve or import it first.
   last_administrator: The firm would lose its last administrator.
-  repeated: The same person and firm stand further up in the file.
+  repeated: The same person and firm appear earlier in the file.
 frame:
-  choose_firm: On whose behalf do you act?
+  choose_firm: Who are you acting for?
   switch: Switch
 users:
-  administer: Administer the users
-  search_people: Search by name or e-mail
+  administer: Manage users
+  search_people: Search by name or email
   done: The change has been saved.
 import:
   title: Import users
-  lead: Bring in users from another system. They choose a password and register a mobile themselves at their next login.
+  lead: Import users from another system. They choose a password and register a mobile number when they next log in.
   file_title: Choose a file
-  how: One row per person and firm. Separate several roles with +. The columns may come in any order.
+  how: One row per person and firm. Separate roles with +. The columns can be in any order.
   file: Excel or CSV file
-  try: Try without saving
-  run: Carry out the import
+  try: Preview
+  run: Run import
   report: Report
-  dry: This is a trial. Nothing has been saved yet.
-  done: The import has been carried out.
-  line: Line
+  dry: This is a preview. Nothing has been saved yet.
+  done: The import is complete.
+  line: Row
   becomes: Result
   why: Note
   outcome:
     new: New user
-    added: Known user added to another firm
-    changed: Changed roles
+    added: Existing user added to another firm
+    changed: Roles changed
     unchanged: No change
-    refused: Refused
+    refused: Rejected
   column:
-    email: E-mail
+    email: Email
     name: Name
     orgnr: Org. no.
     roles: Roles
     language: Language
 trail:
-  title: Audit trail
-  lead: Who has done what in the portal, and who has tried. Looking here is logged too.
+  title: Audit log
+  lead: Who has done or attempted what in the portal. Viewing this log is also logged.
   person: Person
-  stream: Changes or reads
+  stream: Changes or views
   streams:
     all: Both
     changes: Changes
-    tries: Reading and failed tries
+    tries: Views and failed attempts
   since: From
-  until: Until
+  until: To
   who: Who
-  about: About
+  about: Subject
   kind:
     person: Person
     firm: Firm
     utility: Utility
     invitation: Invitation
     address: Address
-  facts: Facts
+  facts: Details
   none: Nothing to show.
 own_data:
   title: Privacy
-  export: Download what is known about you
-  export_words: "You get one file with all the portal keeps about you: profile, access, logins and trail, and besides"
+  export: Download your personal data
+  export_words: "You get one file with all the data the portal holds about you: your profile, access, logins and audit log, as well as"
   kept:
-    cases: "Cases: messages you wrote and read, what you sent in and saved, and your views."
-    documents: "Documents: the files you sent in, and which you opened. The files themselves are with the cases."
-    notify: "Messages: what was sent to you by SMS and e-mail, with the address it went to. Sign-ups for seminars and what you have said of them."
+    cases: "Cases: messages you wrote and read, what you submitted and saved, and your views."
+    documents: "Documents: the files you submitted and opened. The files themselves are stored with the cases."
+    notify: "Messages: SMS messages and emails sent to you, with the address used. Seminar sign-ups and your feedback."
   download: Download
-  only_here: The file is about {utility} and this portal. If you have access at more utilities, or in the other portal, download there too.
-  missing: Something is missing just now
-  missing_words: These parts do not answer. Try again in a while, or download what there is. The file says what is missing.
+  only_here: The file covers {utility} and this portal. If you have access at other utilities or in the other portal, download your data there too.
+  missing: Some data is unavailable
+  missing_words: These services are not responding. Try again shortly, or download what is available. The file lists what is missing.
   again: Try again
   anyway: Download without them
   part:
     cases: Cases
     documents: Documents
     notify: Messages
-  erase: Delete your user
-  erase_words: You are logged out everywhere, and name, e-mail, mobile and password are deleted. Your name stays in cases and documents that were sent in. This cannot be undone.
-  sure: I understand that the user is deleted for good
-  tick: Tick that you understand that the user is deleted for good.
-  erase_yes: Delete my user
-  erased: The user has been deleted
-  erased_words: Thank you for using the portal. To come back, somebody must invite you again.
+  erase: Delete your account
+  erase_words: You will be logged out everywhere, and your name, email address, mobile number and password will be deleted. Your name remains in submitted cases and documents. This cannot be undone.
+  sure: I understand that my account will be permanently deleted
+  tick: Tick the box to confirm that your account will be permanently deleted.
+  erase_yes: Delete my account
+  erased: Your account has been deleted
+  erased_words: Thank you for using the portal. You will need a new invitation to use it again.
   leave: Leave {firm}
-  leave_words: You lose access to the firm's cases and are logged out everywhere. You keep your user.
+  leave_words: You will lose access to the firm's cases and be logged out everywhere. You keep your account.
   leave_yes: Leave the firm

@@ -1,12 +1,12 @@
 ready:
   title: Ready to open?
-  lead: This is what you need before firms can begin. It is checked anew each time the page is opened.
-  count: "{done} of {all} are in place."
-  see_to: See to it
+  lead: What you need before firms can start. The checks run each time you open this page.
+  count: "{done} of {all} complete."
+  see_to: Fix this
   state:
-    ready: In place
+    ready: Complete
     missing: Missing
-    unknown: No answer now
+    unknown: No response
   doctor:
     title: Servers and providers
     has_failed: The last check of servers and providers found errors.
@@ -19,48 +19,48 @@ ready:
       failed: Failed
       skipped: Not applicable
   point:
-    sms: Text messages arrive
-    email: E-mail arrives
-    encryption: The addresses are encrypted
-    clock: The clock is right
+    sms: SMS messages are delivered
+    email: Emails are delivered
+    encryption: Web addresses use encryption
+    clock: The clock is correct
     files: Files can be stored
-    backup: A backup was taken
-    office: Text documents and spreadsheets can be seen
+    backup: A backup has been made
+    office: Text documents and spreadsheets can be previewed
     administrators: Two administrators
-    caseworkers: Somebody who handles cases
-    approvers: Somebody who approves
-    registrars: Somebody who approves firms
+    caseworkers: At least one caseworker
+    approvers: At least one approver
+    registrars: At least one firm registrar
     zones: Zones
     contacts: Contact points
-    on_call: Somebody is on call
+    on_call: Someone is on call
     opening: Opening date
   help:
-    sms: No message was delivered lately, or the last one did not arrive. Under Operations you see what the provider said.
-    email: No e-mail was sent lately, or the last one was not accepted. Under Operations you see what the mail server said.
-    encryption: Both portals need addresses that begin with https. Whoever runs the portal sees to it.
-    clock: The machine's clock is wrong, or could not be checked. Codes of authenticator apps do not work then. Whoever runs the portal sees to it.
-    files: The file store does not answer. Whoever runs the portal sees to it.
-    backup: No backup was taken since yesterday. Whoever runs the portal sees to it.
-    office: LibreOffice is missing where the portal runs, or cannot be kept apart from the rest of the machine. Such files have to be downloaded to be read. Whoever runs the portal sees to it.
-    administrators: Invite one more. If you lose your phone, another administrator has to let you in.
+    sms: No SMS has been delivered recently, or the last one failed. See the provider's response under Operations.
+    email: No email has been sent recently, or the last one was rejected. See the mail server's response under Operations.
+    encryption: Both portals need addresses that start with https. Contact the portal's system administrator.
+    clock: The server clock is wrong or has not been checked, so authenticator app codes may not work. Contact the portal's system administrator.
+    files: File storage is not responding. Contact the portal's system administrator.
+    backup: No backup has been made since yesterday. Contact the portal's system administrator.
+    office: LibreOffice is not installed on the server, or cannot be isolated from the rest of it. These files must be downloaded to be read. Contact the portal's system administrator.
+    administrators: Invite one more. If you lose your phone, another administrator must restore your access.
     caseworkers: Invite at least one caseworker.
-    approvers: Invite at least one approver. Nobody approves their own proposal.
-    registrars: Invite somebody who approves the firms that want to join.
-    zones: Make at least one zone, so that cases come to somebody.
-    contacts: Fill in the duty centre, help with the portal and registration of firms.
-    on_call: Nobody is on call now. Set up the roster, so that somebody is rung when it is urgent.
-    opening: Choose when firms can begin to send in.
+    approvers: Invite at least one approver. No one can approve their own proposal.
+    registrars: Invite someone to approve the firms that register.
+    zones: Create at least one zone so that cases reach a caseworker.
+    contacts: Add contact points for the duty centre, portal help and firm registration.
+    on_call: No one is on call. Set up the on-call roster so that someone is called in an emergency.
+    opening: Choose when firms can start submitting cases.
 utility:
   title: The utility
-  lead: Name and colours are shown on all pages, and the name stands in letters and e-mail.
+  lead: The name and colours appear on every page. The name also appears in letters and emails.
   name: Name
   short_name: Short name
-  short_name_help: Where there is little room, for example in text messages.
+  short_name_help: Used where space is limited, for example in SMS messages.
   logo: Logo
-  logo_help: PNG, JPEG or WebP, at most 100 kB. Choose no file to get back the portal's own.
-  save_logo: Save the logo
-  logo_text: Words beside the logo
-  logo_text_help: When the field is empty, the name stands there.
+  logo_help: PNG, JPEG or WebP, up to 100 kB. Save without a file to restore the default logo.
+  save_logo: Save logo
+  logo_text: Text next to the logo
+  logo_text_help: Leave blank to show the name.
   colours: Colours
   theme:
     fjord: Fjord (blue)
@@ -69,23 +69,23 @@ utility:
     hav: Sea (teal)
     tegl: Brick (red)
     skifer: Slate (grey)
-  language: Own language
-  language_help: The portal exists in all three languages. This one is used when we do not know what the reader wants.
-  private_forms: Forms for private persons
-  private_forms_help: Where residents find their forms. Private persons who come here get the address.
-  coordinate_system: Surveys are delivered in
-  coordinate_system_help: Files in another coordinate system get a remark.
-  centre: Where maps open
+  language: Default language
+  language_help: The portal is available in all three languages. This one is used when we do not know the reader's preference.
+  private_forms: Forms for private individuals
+  private_forms_help: The web address of your forms for residents. Private individuals who visit the portal are directed there.
+  coordinate_system: Coordinate system for surveys
+  coordinate_system_help: Files in another coordinate system are flagged.
+  centre: Default map centre
   centre_help: Latitude and longitude, for example 60.39, 5.32.
-  professions: Professions you work with
-  professions_help: Firms choose among these, and news and seminars can be addressed to them. A firm that already has another one keeps it.
+  professions: Trades you work with
+  professions_help: Firms choose from these, and news articles and seminars can be targeted at them. A firm that already has another trade keeps it.
   contractors: Firms log in at
   operators: You log in at
   save: Save
 refusal:
-  NotAPicture: The file is no picture we can show.
-  NoSuchLogo: The logo is not there any more.
+  NotAPicture: The file is not an image we can display.
+  NoSuchLogo: The logo no longer exists.
 trail:
   did:
     logo_set: Changed the logo
-    utility_described: Changed the utility's name, colours or setup
+    utility_described: Changed the utility's name, colours or settings

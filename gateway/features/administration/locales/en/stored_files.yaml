@@ -1,24 +1,24 @@
 stored_files:
   title: Files
-  lead: Every night the file store is compared with the documents of the cases. Each file is read again at least every {nights} nights.
-  compared: Last compared {when}
-  never: Not compared yet
-  none: No file is missing or damaged.
+  lead: File storage is checked against the case documents every night. Each file is reread at least every {nights} nights.
+  compared: Last checked {when}
+  never: Not checked yet
+  none: No files are missing or damaged.
   restore: Some files must be restored from the backup
-  restore_words: Put the files back in the store. They are read again the next night, and those that are whole leave the list.
+  restore_words: Restore the files to storage. They are checked again the next night, and intact files are removed from this list.
   document: Document
-  fault: Fault
+  fault: Problem
   since: Found
   kind:
     missing: Missing
     damaged: Damaged
   unsent:
-    one: 1 more file has such a fault. It is uploaded, but not sent.
-    other: '{count} more files have such a fault. They are uploaded, but not sent.'
+    one: 1 other file has the same problem. It has been uploaded but not submitted.
+    other: "{count} other files have the same problem. They have been uploaded but not submitted."
   unclaimed:
-    one: 1 file in the store belongs to no document. It is erased 30 days after it was found.
-    other: '{count} files in the store belong to no document. They are erased 30 days after they were found.'
+    one: 1 stored file does not belong to any document. It will be deleted 30 days after it was found.
+    other: "{count} stored files do not belong to any document. They will be deleted 30 days after they were found."
   to_move:
-    one: 1 file ({size}) is still to be moved to the new store.
-    other: '{count} files ({size}) are still to be moved to the new store.'
-  moved: All files have been moved to the new store.
+    one: 1 file ({size}) still needs moving to the new storage.
+    other: "{count} files ({size}) still need moving to the new storage."
+  moved: All files have been moved to the new storage.

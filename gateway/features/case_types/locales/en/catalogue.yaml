@@ -1,43 +1,43 @@
 rows:
   row: Row
   add: Add a row
-  remove: Remove the row
+  remove: Remove row
 field:
-  case_unknown: We cannot find the case among yours. Check the case number.
-  case_not_open: The case has ended, or was not sent in.
+  case_unknown: We cannot find this among your cases. Check the case number.
+  case_not_open: The case is closed or has not been submitted.
   case_not_approved: The case is not approved.
-  case_not_decided: No decision has been made in the case.
+  case_not_decided: No decision has been made on the case.
 catalogue:
   closes: "Open {day}"
   utility_opens: "The portal opens for new cases on {day}"
-  drafts_before: "You may read the catalogue and write drafts already."
-  draft_now: "You may write the draft now and send it in when it opens."
-  search: Find the form
-  search_help: "Search for what it is about, or for the old name of the form."
+  drafts_before: You can already browse the catalogue and write drafts.
+  draft_now: You can write a draft now and submit it when submissions open.
+  search: Find a form
+  search_help: Search by subject or by the form's old name.
   hits:
-    one: One hit for "{q}"
-    other: '{count} hits for "{q}"'
-  no_hits: No hits for "{q}"
+    one: 1 result for "{q}"
+    other: "{count} results for \"{q}\""
+  no_hits: No results for "{q}"
   topics: What do you want to do?
   topic:
-    plan: Clarify before you apply
+    plan: Get advice before you apply
     connect: Connect to water and sewer
     work: Work on private pipes
     meter: Fit or replace a water meter
-    discharge: Discharge wastewater
-    mains: Build pipes the municipality takes over
-    running: Follow up a case you have
+    discharge: Discharge wastewater to a sewer or the environment
+    mains: Build pipes for the municipality to adopt
+    running: Follow up an existing case
   sometimes: "(depends on the answers)"
   qualifications: Qualifications needed
-  firm_proves: "The firm must have proven:"
+  firm_proves: "The firm must have proof of:"
   or: or
-  qualifications_lead: "Whoever does the work must hold one of these:"
-  for_private: Are you a private person?
-  private_too: "Private persons send this in on the municipality's website, not here."
-  private_hires: "Only a firm can send this in. Contact a plumbing, contracting or consulting firm."
+  qualifications_lead: "The person doing the work must hold one of these:"
+  for_private: Are you a private individual?
+  private_too: Private individuals submit this on the municipality's website, not here.
+  private_hires: Only a firm can submit this. Contact a plumbing, contracting or consulting firm.
   appeal: Appeal
-  appeal_words: "The decision may be appealed within {weeks} weeks. The appeal is decided by:"
-  old_names: Was called
+  appeal_words: "You can appeal the decision within {weeks} weeks. The appeal is decided by:"
+  old_names: Previously called
   printable: Printable page
 timeline:
   refer: A new case refers to this one

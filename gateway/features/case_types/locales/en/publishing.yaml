@@ -1,105 +1,105 @@
 field:
   fault_not_yaml: "The text cannot be read as YAML."
-  fault_not_a_mapping: "A case type is a list of keys and values."
+  fault_not_a_mapping: A case type must be a mapping of keys to values.
   fault_missing: "The key is missing."
-  fault_unknown_key: "There is no such key. Check the spelling."
-  fault_wrong_value: "The value does not fit here."
+  fault_unknown_key: Unknown key. Check the spelling.
+  fault_wrong_value: The value is not valid here.
   fault_unknown_block: "There is no block called {name}."
-  fault_unknown_attachment: "There is no kind of attachment called {name}."
+  fault_unknown_attachment: There is no attachment type called {name}.
   fault_unknown_list: "There is no list called {name}."
   fault_unknown_number: "There is no number called {name}."
-  fault_stands_twice: "{name} stands more than once."
+  fault_stands_twice: "{name} appears more than once."
   fault_language_missing: "The text is missing in {language}."
   fault_help_missing: "The field has no help text."
   fault_no_earlier_field: "There is no field {field} before this one."
-  fault_not_a_decider: "{field} is not a choice, so nothing can depend on it."
-  fault_no_values: "Say which values of {field} it concerns."
+  fault_not_a_decider: "{field} is not a choice field, so nothing can depend on it."
+  fault_no_values: Specify which values of {field} this applies to.
   fault_impossible_value: "{field} can never be {value}."
-  fault_choices_misplaced: "Choice fields need choices, and only they have them."
-  fault_kind_misplaced: "Attachments need a kind, and only they have one."
-  fault_limits_misplaced: "Limits and units belong to numbers, and numbers of rows to tables."
-  fault_columns_misplaced: "Tables need columns of simple types, and only they have them."
+  fault_choices_misplaced: Choice fields must have choices. Other fields cannot have them.
+  fault_kind_misplaced: Attachment fields must have an attachment type. Other fields cannot have one.
+  fault_limits_misplaced: Limits and units apply only to numbers, and row counts only to tables.
+  fault_columns_misplaced: Tables must have columns of simple field types. Other fields cannot have columns.
   fault_column_conditions: "A column cannot depend on other answers."
-  fault_refers_misplaced: "References to cases must say how far the case must have come, and only they do."
-  fault_minimum_over_maximum: "The lowest value is above the highest."
-  fault_required_twice: "The field is required both always and sometimes."
+  fault_refers_misplaced: Case references must specify the stage the case must have reached. Other fields cannot specify one.
+  fault_minimum_over_maximum: The minimum is greater than the maximum.
+  fault_required_twice: The field cannot be both always required and conditionally required.
   fault_no_property: "The form needs one required property field, or a required reference to a case."
-  fault_no_time_zone: "The instant has no time zone."
-  fault_closes_before_opens: "The type closes before it opens."
-  fault_appeal_halfway: "Time to appeal and appeal body belong together."
-  fault_rule_field: "The field {field} is not there, or does not fit this rule."
-  fault_rule_kind: "The rule {kind} lacks something, or has too much."
-  fault_version_reserved: "Numbers below {own_from} are for versions that come with the product."
-  fault_version_taken: "Version {version} exists already. A published version never changes."
+  fault_no_time_zone: The date and time have no time zone.
+  fault_closes_before_opens: The case type closes before it opens.
+  fault_appeal_halfway: Specify both the appeal period and the appeal body, or neither.
+  fault_rule_field: The field {field} does not exist or cannot be used in this rule.
+  fault_rule_kind: The rule {kind} has missing or unexpected settings.
+  fault_version_reserved: Numbers below {own_from} are reserved for built-in versions.
+  fault_version_taken: Version {version} already exists. A published version cannot be changed.
   fault_version_not_newer: "The number must be above {last}."
 change:
   field_added: "New field"
-  field_removed: "The field is gone"
+  field_removed: Field removed
   field_moved: "Moved to another step"
-  type_changed: "Another kind of answer"
-  now_required: "Must be answered"
-  no_longer_required: "Need no longer be answered"
-  conditions_changed: "Shown or required in other cases"
-  choices_changed: "Other choices"
-  limits_changed: "Other limits"
-  words_changed: "Other words"
-  rules_changed: "Other rules between fields"
-  terms_changed: "Other facts about the type"
+  type_changed: Answer type changed
+  now_required: Now required
+  no_longer_required: No longer required
+  conditions_changed: Conditions for showing or requiring it changed
+  choices_changed: Choices changed
+  limits_changed: Limits changed
+  words_changed: Wording changed
+  rules_changed: Rules between fields changed
+  terms_changed: Case type details changed
 type_desk:
   not_offered: "Not offered"
-  offered: "Case types you take"
-  offered_help: "Firms see only these. Running cases go on as before."
+  offered: Case types you accept
+  offered_help: Firms only see these. Cases in progress are not affected.
   title: "Case types"
-  lead: "The forms firms fill in. A new version holds for new cases from the instant you choose. Running cases keep theirs."
+  lead: The forms that firms fill in. A new version applies to new cases from the time you choose. Cases in progress keep their version.
   next: "New version"
   version: "Version {version}"
-  own: "Our own"
-  shipped: "Comes with the product"
-  from: "Holds from {when}"
+  own: Custom
+  shipped: Built-in
+  from: Valid from {when}
   old_forms: "Old forms"
   old_forms_label: "Addresses and case types"
-  old_forms_help: "One form a line: the last part of the old address or its name, then the code of the type. Links to /skjema/ and the address then lead straight here."
+  old_forms_help: "One form per line: the last part of its old web address or its name, then the case type code. Links to /skjema/ followed by that address then redirect here."
   save: "Save"
-  how: "Change the text, check it, and publish when you are content. With another code it becomes a new type."
+  how: Edit the text, check it and publish when you are ready. Changing the code creates a new case type.
   source: "The case type as YAML"
-  source_help: "The number is set to the next free one. Every text must stand in bokmål, nynorsk and English."
+  source_help: The version number is set to the next available one. Every text must be in Bokmål, Nynorsk and English.
   file: "Or upload a file"
-  valid_from: "Holds from"
-  valid_from_help: "Leave empty to let it hold at once."
+  valid_from: Valid from
+  valid_from_help: Leave blank to apply it immediately.
   check: "Check and preview"
   publish: "Publish"
   line: "Line {line}"
-  sound: "Nothing wrong"
+  sound: No errors
   not_published: "Version {version} is not published yet."
   changes: "Changes from version {version}"
-  new_type: "This becomes a new case type"
-  no_changes: "No difference from the version that holds now."
-  where: "Place"
+  new_type: This will be a new case type
+  no_changes: No changes from the current version.
+  where: Location
   what: "Change"
   before: "Before"
   after: "After"
-  preview: "The form as it will be"
-  preview_help: "All fields are shown, those too that appear only with certain answers."
+  preview: Form preview
+  preview_help: All fields are shown, including those that only appear for certain answers.
   state:
-    current: "Holds now"
+    current: Current
     scheduled: "Scheduled"
-    earlier: "Earlier"
+    earlier: Previous
   faults:
-    one: "One fault"
-    other: "{count} faults"
+    one: 1 error
+    other: "{count} errors"
   drafts:
-    one: "One draft is open, and its writer is told when it is opened."
-    other: "{count} drafts are open, and their writers are told when they are opened."
+    one: 1 draft is in progress. Its author will be notified when they open it.
+    other: "{count} drafts are in progress. Their authors will be notified when they open them."
 newer:
   heading: "The form has a new version"
-  words: "You began on an older version. Only the wording has changed, so the draft can be submitted as it is."
-  must: "Something else is asked or holds now. Take the new version over before you submit; every answer that fits is kept."
-  dropped: "These answers have no place in the new version:"
-  take: "Take the new version"
+  words: You started on an older version. Only the wording has changed, so you can submit the draft as it is.
+  must: The questions or rules have changed. Switch to the new version before you submit. All answers that still apply are kept.
+  dropped: "These answers are not used in the new version:"
+  take: Use the new version
 timeline:
-  renew: "The form was taken to a new version"
+  renew: Form updated to a new version
 reason:
-  draft_outdated: "The form has a new version, which must be taken over first."
+  draft_outdated: The form has a new version. Switch to it first.
 refusal:
-  DraftOutdated: "The form has a new version since you began. Take it over, look through the answers and submit again."
+  DraftOutdated: The form has been updated since you started. Switch to the new version, check your answers and submit again.
   CaseTypeInvalid: "The case type cannot be published."

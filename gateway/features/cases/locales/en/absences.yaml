@@ -1,12 +1,12 @@
 absences:
   title: Absence
-  lead: When an approver is away, the stand-in is told of the proposals that wait.
+  lead: When an approver is away, their stand-in is notified of pending proposals.
   days: '{first} to {last}'
   by: 'Stand-in: {name}'
-  end: End the absence
+  end: End absence
   add: Add an absence
   who: Who is away?
-  choose: Choose
+  choose: Select
   first: First day
   last: Last day
   stand_in: Stand-in
@@ -15,18 +15,18 @@ absences:
   alone: There is no other approver. An administrator can give a colleague the role.
   on_case: '{name} is away until {last}. Stand-in: {stand_in}'
   stood_in: 'Stand-in for {name}'
-  nobody_here: 'Nobody who is here now can decide: whoever proposed it does not decide their own proposal. Ask the person who is away, or ask an administrator to make a colleague an approver.'
+  nobody_here: No one who is available can make this decision, because approvers cannot approve their own proposals. Ask the person who is away, or ask an administrator to make a colleague an approver.
   name_approver: Make a colleague an approver
 field:
   no_approver: Choose an approver.
-  already_away: The absence is entered already. End it first.
-  away_too: Choose somebody who is not away then.
+  already_away: This absence has already been added. End it first.
+  away_too: Choose someone who is not also away then.
   before_start: The last day is before the first.
-  in_the_past: That day has passed.
+  in_the_past: That date is in the past.
 trail:
   kind:
     absence: Absence
   did:
-    absence_added: Absence entered
+    absence_added: Absence added
     absence_ended: Absence ended
-    stand_in_began: Stand-in told
+    stand_in_began: Stand-in notified

@@ -1,7 +1,7 @@
 cases:
   title: Cases
   new: New case
-  search: Search the cases
+  search: Search cases
   views: Views
   view:
     alle: All
@@ -13,13 +13,13 @@ cases:
   none:
     alle: You have no cases yet.
     hos-dere: Nothing is waiting for you.
-    hos-oss: No cases are being handled.
+    hos-oss: No cases are in progress.
     kladder: You have no drafts.
-    avgjort: No cases are decided yet.
-    avsluttet: No cases are closed.
-    search: No cases match the search.
+    avgjort: No cases have been decided yet.
+    avsluttet: No closed cases.
+    search: No cases match your search.
   changed: Changed {when}
-  may_not_submit: The firm cannot submit now
+  may_not_submit: The firm cannot submit cases at the moment
   may_not_submit_words: You can write drafts.
   may_not_submit_why: See why
 status:
@@ -28,7 +28,7 @@ status:
   received: Received
   in_progress: In progress
   information_requested: Information requested
-  supplemented: Supplemented
+  supplemented: Reply submitted
   awaiting_approval: Awaiting approval
   approved: Approved
   approved_with_conditions: Approved with conditions
@@ -40,71 +40,71 @@ status:
   completion_reported: Completion reported
   documentation_returned: Documentation returned
   closed: Closed
-  closed_unanswered: Closed unanswered
+  closed_unanswered: Closed without reply
   withdrawn: Withdrawn
   lapsed: Lapsed
 waiting_on:
-  firm: We need your answer
-  utility: We are handling the case
-  nobody: The case has been dealt with
+  firm: We need your reply
+  utility: We are processing the case
+  nobody: Processing is complete
   short:
-    firm: Your answer needed
+    firm: Reply needed
     utility: With the utility
   staff:
-    firm: The firm must answer
-    utility: We must handle the case
-    nobody: The case has been dealt with
+    firm: The firm must reply
+    utility: We must process the case
+    nobody: Processing is complete
 next:
   contractor:
-    draft: Fill it in and send it
-    submitted: The case is submitted. We are registering it.
-    received: We have received the case. A caseworker will take it soon.
-    in_progress: The case is being handled. You need not do anything now.
-    information_requested: We need more information. Answer the items below.
-    supplemented: We have your answer and are looking at it.
-    awaiting_approval: The case is assessed and awaits approval.
+    draft: Fill in and submit
+    submitted: The case has been submitted. We are registering it.
+    received: We have received the case. A caseworker will be assigned soon.
+    in_progress: We are processing the case. You do not need to do anything now.
+    information_requested: We need more information. Reply to the items below.
+    supplemented: We have received your reply and are reviewing it.
+    awaiting_approval: The case has been assessed and is awaiting approval.
     approved: The case is approved. Make sure that you have the other permits you need before you start.
     approved_with_conditions: The case is approved with conditions. Read them before work starts.
-    statement_given: The statement is given. You find the letter among the documents.
-    refused: The case is refused. The reasons are in the decision.
-    dismissed: The case is dismissed. The reasons are in the letter.
-    appealed: The appeal is received and being handled.
-    under_construction: Send a completion notice when the work is done.
+    statement_given: The statement has been issued. The letter is under Documents.
+    refused: The case has been refused. The reasons are in the decision.
+    dismissed: The case has been dismissed. The reasons are in the letter.
+    appealed: We have received the appeal and are processing it.
+    under_construction: Submit a completion notice when the work is done.
     completion_reported: We are reviewing the completion notice.
-    documentation_returned: The documentation must be corrected and sent again.
+    documentation_returned: Correct the documentation and submit it again.
     closed: The case is closed.
-    closed_unanswered: The case was closed because we got no answer.
+    closed_unanswered: The case was closed because we did not receive a reply.
     withdrawn: You have withdrawn the case.
     lapsed: The permit has lapsed.
   operator:
-    draft: The firm is writing the case.
-    submitted: The case is submitted and being registered.
-    received: The case awaits a caseworker.
-    in_progress: The case is being handled.
-    information_requested: The firm is to answer the deficiency letter.
-    supplemented: The firm has answered.
-    awaiting_approval: The proposal waits for an approver.
+    draft: The firm is working on the draft.
+    submitted: The case has been submitted and is being registered.
+    received: The case is waiting for a caseworker.
+    in_progress: The case is being processed.
+    information_requested: The firm must reply to the deficiency letter.
+    supplemented: The firm has replied.
+    awaiting_approval: The proposal is waiting for an approver.
     approved: The case is approved.
     approved_with_conditions: The case is approved with conditions.
-    statement_given: The statement is given.
-    refused: The case is refused.
-    dismissed: The case is dismissed.
+    statement_given: The statement has been issued.
+    refused: The case has been refused.
+    dismissed: The case has been dismissed.
     appealed: Handle the appeal.
     under_construction: The firm is doing the work.
     completion_reported: Review the completion notice.
-    documentation_returned: The firm is to correct the documentation.
+    documentation_returned: The firm must correct the documentation.
     closed: The case is closed.
-    closed_unanswered: The case was closed unanswered.
+    closed_unanswered: The case was closed without a reply.
     withdrawn: The firm has withdrawn the case.
     lapsed: The permit has lapsed.
 case:
   contact: Contact at the firm
   due: Due {day}
   overdue: Overdue.
-  expected: Answer by {day}
-  expected_long: You will have an answer by {day}.
-  answer: Expected answer
-  answer_by: Answer {day}.
+  expected: Response by {day}
+  expected_long: You will get a response by {day}.
+  answer: Expected response
+  answer_by: "Reply deadline: {day}."
   firm_answers_by: 'The firm''s deadline: {day}.'
   submitted: Submitted {day}
   firm: Firm
@@ -112,51 +112,51 @@ case:
   caseworker: Caseworker
   nobody_yet: Unassigned
   zone: Zone and contact
-  sent_in: What was sent in
-  changed: 'The case is updated: {status}'
-  to_items: Answer the items
+  sent_in: Submitted information
+  changed: "Case updated: {status}"
+  to_items: Reply to the items
   moves: Actions
   withdraw: Withdraw the case
-  withdraw_words: The case is closed. If you want it handled later you must send it in again.
-  withdraw_reason: Why?
+  withdraw_words: The case will be closed. If you want it processed later, you must submit it again.
+  withdraw_reason: Reason
   withdraw_now: Yes, withdraw the case
 timeline:
   title: Progress
   create: Draft created
   submit: Submitted
   receive: Received
-  assign: A caseworker has taken the case
+  assign: Caseworker assigned
   request_information: Deficiency letter sent
   reject_document: An attachment could not be used
-  supplement: Answer to the deficiency letter
-  accept_supplement: The answers are accepted
+  supplement: Reply to the deficiency letter
+  accept_supplement: Replies accepted
   propose_decision: Decision proposed
   decline_proposal: Proposal sent back
   decide: Decision made
-  answer_statement: Statement given
-  issue_letter: Letter put in the case
-  withdraw: The case is withdrawn
+  answer_statement: Statement issued
+  issue_letter: Letter added to the case
+  withdraw: Case withdrawn
 action:
   submit: Submit
   withdraw: Withdraw
-  supplement: Answer the deficiency letter
-  assign: Take the case
+  supplement: Reply to the deficiency letter
+  assign: Assign to me
   request_information: Send a deficiency letter
-  accept_supplement: Accept the answers
+  accept_supplement: Accept replies
   propose_decision: Propose a decision
   decline_proposal: Send the proposal back
-  decide: Decide
-  answer_statement: Give the statement
+  decide: Make decision
+  answer_statement: Issue statement
 reason:
-  role_missing: You do not have the role.
+  role_missing: You do not have the required role.
   firm_not_approved: The firm must be approved.
-  profession_not_allowed: The case type is for other professions.
-  qualification_missing: The case type asks for a qualification the firm has not proven.
+  profession_not_allowed: This case type is for other trades.
+  qualification_missing: This case type requires a qualification that the firm has not provided proof of.
   type_not_open: The case type is not open.
-  intake_frozen: Submission is closed because of planned downtime.
-  form_incomplete: Something is missing in the form.
-  own_proposal: Whoever proposed the decision may not make it.
-  status: Not possible as the case stands.
+  intake_frozen: Submissions are closed because of a planned freeze.
+  form_incomplete: The form is incomplete.
+  own_proposal: The person who proposed the decision cannot approve it.
+  status: Not possible in the case's current status.
   other: Not possible right now.
 items:
   title: Deficiency letter {number}
@@ -169,48 +169,48 @@ items:
     clarify: Clarify
     other: Other
   state:
-    open: Waiting for an answer
+    open: Awaiting reply
     answered: Answered
     accepted: Accepted
     cancelled: Cancelled
-  your_answer: Your answer
-  firm_answer: Answer from the firm
-  answer: Answer
-  answer_help: Write an answer, attach a file, or both.
-  send: Send answers
-  send_help: Items without an answer stay open, and you can answer them later before the deadline.
-  letter_help: The items are sent as one letter. The firm gets an SMS and an e-mail.
-  mark_help: To show a place on a drawing, open it under “Documents” and press “Mark a deficiency”.
+  your_answer: Your reply
+  firm_answer: Reply from the firm
+  answer: Reply
+  answer_help: Write a reply, attach a file, or both.
+  send: Submit replies
+  send_help: Items without a reply stay open. You can reply to them later, up to the deadline.
+  letter_help: The items are sent as one letter. The firm gets an SMS and an email.
+  mark_help: To point to something on a drawing, open it under “Documents” and select “Mark a deficiency”.
   heading: Item
-  kind: What kind of lack?
+  kind: Type of deficiency
   text: What is missing?
   add: Add an item
-  remove: Remove the item
-  due: Last day to answer
-  due_help: Up to and including this day. The date suggested is the usual one for this case type.
-  severity: How much is missing?
+  remove: Remove item
+  due: Reply deadline
+  due_help: Includes this day. The suggested date is based on the case type.
+  severity: How serious is the deficiency?
 severity_of:
-  minor: Minor lack
-  minor_help: The time limit is paused
-  major: Major lack
-  major_help: The time limit begins anew when the answer comes
+  minor: Minor deficiency
+  minor_help: The processing time is paused
+  major: Major deficiency
+  major_help: The processing time restarts when the reply arrives
 decision:
-  conditions_when: One condition a line. The firm must document each of them. Needed when the outcome is approved with conditions.
+  conditions_when: One condition per line. The firm must document each one. Required when the outcome is “Approved with conditions”.
   undocumented: Conditions that need no documentation
-  undocumented_help: 'What you do yourselves, or what only has to be followed. For example: The utility shuts off the water.'
+  undocumented_help: "Things the utility does itself, or that the firm only has to comply with. For example: The utility shuts off the water."
   outcome: Outcome
   conditions: Conditions
   assumptions: Assumptions
-  conditions_help: One condition on each line.
+  conditions_help: One condition per line.
   text: Reasons
   text_help: The text goes into the decision letter.
   statement: Statement
   statement_help: The text goes into the letter to the firm.
-  decide_help: The proposal is filled in. You can change it before deciding. The firm gets the letter at once.
-  decline_reason: Why is it sent back?
+  decide_help: The proposal is filled in. You can change it before you make the decision. The firm gets the letter immediately.
+  decline_reason: Why are you sending it back?
   proposed: 'Proposal: {outcome}'
   by: Decided by {name} on {day}
-  appeal: 'Appeal: {day}'
+  appeal: "Appeal deadline: {day}"
 outcome:
   approved: Approved
   approved_with_conditions: Approved with conditions
@@ -231,8 +231,8 @@ documents:
     statement: Statement
 file:
   same: This is the same file as {name}. Remove one of them unless you meant to add it twice.
-  most: At most {most} files.
-  full: 'Not added: there is room for {most} files here. Remove another one, or add this one under another point.'
+  most: Up to {most} files.
+  full: "Not added: the limit here is {most} files. Remove another file, or add this one under a different item."
   not_removed: The file was not removed. Try again.
   unnamed: File
   choose: Choose files
@@ -240,26 +240,26 @@ file:
   send: Upload
   sending: Uploading …
   quarantined: Received, being checked
-  waits: 'Waiting to be checked, cannot be opened yet. Arrived {when}.'
+  waits: Waiting to be checked and cannot be opened yet. Received {when}.
   accepted: Checked and accepted
   rejected: Rejected.
   failed: The upload stopped. Choose the file again.
-  remove: Remove the file
+  remove: Remove file
   reason:
-    checksum: The content did not arrive whole. Upload again.
-    size: The size does not match. Upload again.
+    checksum: The upload was incomplete. Upload the file again.
+    size: The file size does not match. Upload the file again.
     type_not_allowed: This file type cannot be used here.
-    type_mismatch: The content is not a {ending}.
+    type_mismatch: The content is not a {ending} file.
     unreadable: The file cannot be read.
     encrypted: The file, or something attached inside it, is protected by a password. Remove the password.
     too_large_image: The image has too many pixels.
-    too_complex: The file takes too much work to check. Save it again in a common program, or split it.
-    nested: There are files inside the file that cannot be checked. Upload them one by one.
-    has_programs: The file holds macros or other programs. Save it without them, or as a PDF.
-    infected: There is a virus in the file. Check the computer it came from.
+    too_complex: The file is too complex to check. Save it again using a standard program, or split it up.
+    nested: The file contains other files that cannot be checked. Upload them separately.
+    has_programs: The file contains macros or other programs. Save it without them, or as a PDF.
+    infected: The file contains a virus. Check the computer it came from.
     other: The file cannot be used.
 property:
-  elsewhere: '{utility} serves no area in municipality {number}. Check the number. If it is right, just go on.'
+  elsewhere: "{utility} does not serve any area in municipality {number}. Check the number. If it is correct, you can continue."
   heading: Property
   kommunenr: Municipality no.
   gnr: Gnr.
@@ -268,27 +268,27 @@ property:
   snr: Section no.
   address: Address
   add: Add a property
-  remove: Remove the property
+  remove: Remove property
   line: gnr. {gnr} bnr. {bnr}
 wizard:
   steps: Steps
   step_of: Step {at} of {of}
   all_steps: Show all steps
   complete: Complete
-  incomplete: Not complete
+  incomplete: Incomplete
   summary: Summary
-  summary_lead: Review what you send to {utility}. Everything can be changed until you submit.
+  summary_lead: Check what you are submitting to {utility}. You can change anything until you submit.
   next: Save and continue
-  to_summary: To the summary
+  to_summary: Go to summary
   before: Previous step
   later: Continue later
-  manual: Manual for this case type
+  manual: Guidance for this case type
   saves_itself: Everything is saved as you go
   saving: Saving …
   saved: Saved at {time}
   saved_but: Saved at {time}. Some fields need correcting.
   not_saved: Not saved. We will try again.
-  go_on_anyway: Go on and fill this in later
+  go_on_anyway: Continue and fill this in later
   missing:
     one: One thing is missing before you can submit
     other: '{count} things are missing before you can submit'
@@ -297,15 +297,15 @@ wizard:
   declare: By submitting, {firm} confirms that the information is correct.
   submit: Submit
 receipt:
-  title: The case is submitted
+  title: Case submitted
   number: Case number
   at: Received {when}
-  next: What happens now?
-  mail: The receipt is e-mailed and stands as a PDF in the case.
-  inspected: We check that the attachments can be opened and are of the right type. If one is rejected, you are told.
-  expected: You will have an answer by {day}.
-  handled: A caseworker at {utility} takes the case.
-  told: If we need more from you, you get an SMS and an e-mail.
+  next: What happens next
+  mail: We will email you the receipt. It is also saved as a PDF on the case.
+  inspected: We check that the attachments can be opened and are the right file type. We will notify you if any are rejected.
+  expected: You will get a response by {day}.
+  handled: A caseworker at {utility} will process the case.
+  told: If we need more from you, we will send you an SMS and an email.
   to_case: Go to the case
   pdf: Download the receipt (PDF)
-  pdf_soon: The PDF receipt is being made and will soon be in the case.
+  pdf_soon: The PDF receipt is being generated and will appear on the case shortly.

@@ -11,11 +11,11 @@ from random import Random
 
 from deploy.local.description import Description
 from gateway.settings import Portal
-from services.notify.delivery.rules.call_limits import A_MINUTE
+from services.notify.delivery.rules.call_limits import RATE_WINDOW
 from tests.journeys.visitor import Visitor
 from tests.support.waiting import until
 
-RECOVERY_SECONDS = A_MINUTE.total_seconds() + 20
+RECOVERY_SECONDS = RATE_WINDOW.total_seconds() + 20
 """Seconds for a ring: a phone that was called three times within a minute has to wait for it."""
 ADDRESSES = itertools.count(1)
 

@@ -25,7 +25,7 @@ from deploy.local.description import Description
 from deploy.local.testbed import Testbed
 from services.chassis import clock
 from services.notify.delivery.model.deliveries import Delivery
-from services.notify.delivery.rules.call_limits import A_MINUTE, MOST_CALLS, MOST_TEXTS
+from services.notify.delivery.rules.call_limits import MAX_CALLS, MAX_SMS, RATE_WINDOW
 from tests.bench.report import quantile
 from tests.journeys.breaking import dying
 from tests.journeys.phones import NO_CERTIFICATES, Phones
@@ -41,7 +41,7 @@ RANDOM = Random(int(os.environ.get("SEED", "20261124")))
 ON_CALL = {"fjordby": "+4799900001", "vestvik": "+4799900004"}
 """Whose phone rings at each utility."""
 AHEAD = 2000
-SECONDS_BETWEEN_REPORTS = 1.3 * A_MINUTE.total_seconds() / (MOST_TEXTS[0] * len(ON_CALL))
+SECONDS_BETWEEN_REPORTS = 1.3 * RATE_WINDOW.total_seconds() / (MAX_SMS[0] * len(ON_CALL))
 """A little fewer than the phones take: beyond that reports are gathered, and not told by name."""
 PARTS = (
     "gateway",
@@ -148,7 +148,7 @@ def test_the_phone_rings_at_once_with_2000_texts_queued_ahead(
         keep_texts_ahead(settings["DATABASE_URL"])
         after += [ring(bed, utility, len(after) + n) for n, utility in enumerate(ON_CALL)]
         if len(after) < RINGS:  # each phone is called so often a minute, counted from its rings
-            time.sleep(A_MINUTE.total_seconds() / MOST_CALLS)
+            time.sleep(RATE_WINDOW.total_seconds() / MAX_CALLS)
     p50, p99 = quantile(after, 0.5), quantile(after, 0.99)
     say(capsys, f"{len(after)} calls behind {AHEAD} texts: p50 {p50:.2f} s, p99 {p99:.2f} s")
     if JUDGED:

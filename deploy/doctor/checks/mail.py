@@ -11,7 +11,7 @@ from deploy.doctor.check import Problem
 from services.notify.delivery.providers import mail_oauth
 from services.notify.delivery.providers.imap import open_inbox
 from services.notify.delivery.providers.mail_tls import LoginFailed
-from services.notify.delivery.providers.smtp_session import announce, open_session
+from services.notify.delivery.providers.smtp_session import open_session, send_envelope
 from services.notify.delivery.rules.outcome import AccountFault, NotTaken, Refused
 from services.notify.settings import MailSettings, mail_settings, mailbox
 
@@ -32,7 +32,7 @@ def check_smtp() -> Iterator[Problem]:
         yield _problem(failure.outcome, server)
         return
     with closing(session):
-        refusal = announce(session, sender, sender, with_data=False)
+        refusal = send_envelope(session, sender, sender, with_data=False)
         with suppress(OSError):
             session.quit()
     if isinstance(refusal, Refused):

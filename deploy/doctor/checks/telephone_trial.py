@@ -14,7 +14,7 @@ from services.chassis import clock
 from services.notify.contract.references import TEST
 from services.notify.delivery.providers.telephone import Provider, open_providers
 from services.notify.delivery.providers.twilio import open_client
-from services.notify.delivery.rules.callback import meaning
+from services.notify.delivery.rules.callback import state_for_status
 from services.notify.delivery.rules.outcome import Accepted, AccountFault, Outcome
 from services.notify.delivery.rules.telephone_errors import classify
 from services.notify.settings import twilio_settings
@@ -57,9 +57,9 @@ def _final_status(resource: Any, phone: str) -> Problem:
             found = resource.fetch()
         except (requests.RequestException, TwilioException):
             break
-        if meaning(found.status) == "delivered":
+        if state_for_status(found.status) == "delivered":
             return Problem("arrived", {"provider": "Twilio"}, "ok")
-        if meaning(found.status) == "failed":
+        if state_for_status(found.status) == "failed":
             code = str(getattr(found, "error_code", None) or found.status)
             return _failure("Twilio", code, classify(code, phone, code))
         time.sleep(0.5)

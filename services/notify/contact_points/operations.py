@@ -53,8 +53,8 @@ def set_contact(request: SetContact, work: Work) -> ContactPoint:
     rules.ensure_reachable(request)
     utility, facts = work.actor.utility, request.model_dump(exclude={"seen"})
     known = work.session.get(Utility, utility, with_for_update=True)  # serialises edits
-    stands = {point.purpose: point.version for point in _shown(work, known, utility)}
-    request.ensure_newest(stands.get(request.purpose))
+    versions = {point.purpose: point.version for point in _shown(work, known, utility)}
+    request.ensure_newest(versions.get(request.purpose))
     store.put(work.session, utility=utility, **facts, changed_at=work.now, removed=False)
     work.emit(ContactPointChanged(utility_id=utility, **facts))
     return ContactPoint(**facts, changed_at=work.now)

@@ -9,7 +9,7 @@ from prometheus_client import Gauge
 from services.chassis.db.work import Work
 from services.chassis.messages import is_practice
 from services.notify.delivery import links
-from services.notify.delivery.enqueue import tell
+from services.notify.delivery.enqueue import queue_message
 from services.notify.delivery.model.deliveries import RejectedAccount
 from services.notify.delivery.rules.account_faults import ALERT_AFTER, SENDER_FAULT_LASTS
 from services.notify.delivery.store import account_faults
@@ -47,7 +47,7 @@ def _text_administrators(work: Work, fault: RejectedAccount) -> int:
     day = (work.now - fault.since) // REMIND_EVERY
     values = {"setting": fault.setting, "link": links.operator("/drift")}
     return sum(
-        tell(
+        queue_message(
             work,
             "mail_paused",
             contacts.staff_with(work.session, utility, ["administrator"]),

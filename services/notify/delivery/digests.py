@@ -6,7 +6,7 @@ from collections.abc import Sequence
 
 from services.chassis.db.work import Work
 from services.notify.delivery import links
-from services.notify.delivery.enqueue import active_person, tell
+from services.notify.delivery.enqueue import active_person, queue_message
 from services.notify.delivery.messages.rendering import email_of
 from services.notify.delivery.model.preferences import Gathered
 from services.notify.directory import store as contacts
@@ -20,7 +20,7 @@ def send(work: Work, gathered: Sequence[Gathered]) -> int:
     first = gathered[0]
     utility = contacts.find_utility(work.session, first.utility)
     items = "\n\n".join(_line(each, utility) for each in gathered)
-    tell(
+    queue_message(
         work,
         "digest",
         active_person(work, first.person_id),

@@ -14,7 +14,7 @@ from services.notify.delivery.store import deliveries
 from services.notify.delivery.store.deliveries import NewDelivery
 from services.notify.directory import store as contacts
 from services.notify.directory.store import Recipient
-from services.notify.domain.delivery import KEEP_TRYING
+from services.notify.domain.delivery import DEFAULT_LIFETIME
 
 LANES = {
     "code": "deliver_codes",
@@ -24,11 +24,11 @@ LANES = {
 }
 
 
-class NotHeardOfYet(Exception):
+class RecipientUnknown(Exception):
     """The recipient is not in the directory yet. The event is retried and eventually parked."""
 
 
-def tell(
+def queue_message(
     work: Work,
     key: str,
     recipients: Iterable[Recipient],
@@ -65,7 +65,7 @@ def tell(
             trace=work.trace,
             person_id=to.person_id,
             sealed=sealed,
-            expires_at=expires_at or work.now + KEEP_TRYING,
+            expires_at=expires_at or work.now + DEFAULT_LIFETIME,
             case_id=case_id or None,
             while_case=case_id if while_status else None,
             while_status=while_status,
@@ -75,8 +75,8 @@ def tell(
         if to.address(channel)
     ]
     if kind.can_wait:
-        new = preferences.heed(work, new, case_id)
-    return send(work, new, unless_told="" if others_follow else cause)
+        new = preferences.apply_preferences(work, new, case_id)
+    return send(work, new, unless_cause="" if others_follow else cause)
 
 
 def event_id(work: Work) -> str:
@@ -84,9 +84,9 @@ def event_id(work: Work) -> str:
     return work.cause.id if work.cause else work.trace
 
 
-def send(work: Work, new: Sequence[NewDelivery], *, unless_told: str = "") -> int:
+def send(work: Work, new: Sequence[NewDelivery], *, unless_cause: str = "") -> int:
     """Store deliveries and wake their lane after commit; return the number of new ones."""
-    added = deliveries.add(work.session, new, work.now, unless_told=unless_told)
+    added = deliveries.add(work.session, new, work.now, unless_cause=unless_cause)
     if added:
         work.after_commit.append(lambda: wake(LANES[new[0].urgency], added))
     return added
@@ -132,5 +132,5 @@ def active_person(work: Work, person_id: str | None) -> Sequence[Recipient]:
 
 def _known(found: Sequence[Recipient]) -> Sequence[Recipient]:
     if not found:
-        raise NotHeardOfYet
+        raise RecipientUnknown
     return found

@@ -36,7 +36,7 @@ from services.notify.settings import mail_settings, seal_settings
 log = logger(__name__)
 ACTOR = Actor.system("notify")
 MAILS_AT_ONCE = 25
-MOST_SECONDS = 45
+MAX_BATCH_SECONDS = 45
 """The time limit for sending a claimed batch of mails. Must be shorter than `LEASE`."""
 
 
@@ -64,7 +64,7 @@ def deliver_emergencies() -> int:
 
 def deliver_ordinary() -> int:
     """Send the next delivery of ordinary urgency."""
-    return _deliver_next("ordinary") or _rest()
+    return _deliver_next("ordinary") or _close_idle_connections()
 
 
 def deliver_bulk() -> int:
@@ -72,10 +72,10 @@ def deliver_bulk() -> int:
 
     The batch shares two transactions, so a crash between them sends its messages again.
     """
-    return _deliver_next("bulk", at_once=MAILS_AT_ONCE) or _rest()
+    return _deliver_next("bulk", at_once=MAILS_AT_ONCE) or _close_idle_connections()
 
 
-def _rest() -> int:
+def _close_idle_connections() -> int:
     """Close idle SMTP connections when nothing is due."""
     post_office().close_idle()
     return 0
@@ -85,7 +85,7 @@ def _deliver_next(urgency: Urgency, *, at_once: int = 1) -> int:
     """Claim and send the lane's next deliveries; return the number claimed."""
     tasks = claim(urgency, at_once)
     claimed_at, mailed, untried = clock.monotonic(), [], list(tasks)
-    while untried and clock.monotonic() <= claimed_at + MOST_SECONDS:
+    while untried and clock.monotonic() <= claimed_at + MAX_BATCH_SECONDS:
         task = untried.pop(0)
         with traced(task.trace, delivery_id=task.delivery_id, message=task.message):
             faults.point("between-claim-and-send")
@@ -138,7 +138,7 @@ def finish(task: Task, outcome: Outcome | NeverSeen) -> None:
     """Record a task's outcome without undoing a callback that arrived in the meantime."""
     with begin(ACTOR, trace=task.trace) as work:
         if isinstance(outcome, Accepted):
-            callbacks.lock_name(work.session, outcome.provider_id)
+            callbacks.lock_provider_id(work.session, outcome.provider_id)
             if callbacks.is_resent(work.session, outcome.provider_id):
                 return
         delivery = LockedDelivery.load(work, task.delivery_id)

@@ -14,8 +14,8 @@ from services.notify.delivery.enqueue import LANES
 from services.notify.delivery.messages.catalogue import messages
 from services.notify.delivery.model.deliveries import Delivery, RejectedAccount
 from services.notify.delivery.rules.account_faults import OTHERS_FIRST, pause_after_bounce
-from services.notify.delivery.rules.call_limits import A_MINUTE, free_at
-from services.notify.delivery.rules.callback import furthest, meaning
+from services.notify.delivery.rules.call_limits import RATE_WINDOW, free_at
+from services.notify.delivery.rules.callback import furthest, state_for_status
 from services.notify.delivery.rules.daytime import Daytime
 from services.notify.delivery.rules.outcome import (
     Accepted,
@@ -36,8 +36,8 @@ from services.notify.delivery.store import (
 from services.notify.delivery.store.deliveries import Task
 from services.notify.directory import store as contacts
 from services.notify.domain.delivery import (
-    MOST_ATTEMPTS,
-    OVER,
+    FINAL_STATES,
+    MAX_ATTEMPTS,
     UNKNOWN_PAUSE,
     Due,
     State,
@@ -64,20 +64,22 @@ class LockedDelivery:
         return cls(work, row) if row else None
 
     @classmethod
-    def load_named(cls, work: Work, provider_id: str, delivery_id: str) -> LockedDelivery | None:
+    def load_by_provider_id(
+        cls, work: Work, provider_id: str, delivery_id: str
+    ) -> LockedDelivery | None:
         """Lock and return the delivery with this provider id.
 
         If the provider's response was lost, find the delivery by `delivery_id` and store the
         provider id on it.
         """
-        row = callbacks.lock_named(work.session, provider_id)
+        row = callbacks.lock_by_provider_id(work.session, provider_id)
         if row is not None:
             return cls(work, row)
         unnamed = cls.load(work, delivery_id) if delivery_id else None
         lost = callbacks.last_unanswered(work.session, delivery_id) if unnamed else None
         if unnamed is None or lost is None:
             return None
-        unnamed._name_attempt(lost, provider_id)
+        unnamed._store_provider_id(lost, provider_id)
         return unnamed
 
     @property
@@ -92,7 +94,7 @@ class LockedDelivery:
         """
         row, work = self.row, self.work
         if is_practice(row.utility):
-            self._keep_inside()
+            self._simulate()
             return None
         pause = self._pause()
         if pause and row.expires_at and row.expires_at <= work.now:
@@ -132,7 +134,7 @@ class LockedDelivery:
             return None
         return replace(deliveries.take(work.session, row.id, "send", work.now), is_probe=True)
 
-    def _keep_inside(self) -> None:
+    def _simulate(self) -> None:
         """Mark a practice delivery as delivered without contacting a provider."""
         row, now = self.row, self.work.now
         self._paging.simulated(self.work, row)
@@ -183,7 +185,7 @@ class LockedDelivery:
             return None
         session, phone = self.work.session, self.row.recipient
         phone_use.lock(session, phone)
-        return free_at(1, phone_use.calls(session, phone, self.work.now - A_MINUTE))
+        return free_at(1, phone_use.calls(session, phone, self.work.now - RATE_WINDOW))
 
     def finish(self, task: Task, outcome: Outcome | NeverSeen) -> None:
         """Record a task's outcome and schedule the next step.
@@ -191,13 +193,13 @@ class LockedDelivery:
         Never undoes a callback or a later attempt that happened in the meantime.
         """
         if task.step == "end_ringing":
-            self._fall_silent(outcome)
+            self._finish_cancellation(outcome)
             return
         if task.step == "send":
             self._note_attempt(task.attempt, outcome)
         if self.row.attempts != task.attempt:
             return
-        is_over = self.row.state in OVER
+        is_over = self.row.state in FINAL_STATES
         match outcome:
             case Accepted():
                 self._accept(task, outcome)
@@ -250,7 +252,7 @@ class LockedDelivery:
             account_faults.extend_waiting(session, channel, self.work.now)
             account_faults.requeue_probes(session, channel)
 
-    def _fall_silent(self, outcome: Outcome | NeverSeen) -> None:
+    def _finish_cancellation(self, outcome: Outcome | NeverSeen) -> None:
         """Record an attempt to cancel a call.
 
         No retry: the call then says who took the incident.
@@ -274,38 +276,38 @@ class LockedDelivery:
         row, work = self.row, self.work
         row.sealed, row.sent_at = None, row.sent_at or work.now
         if task.step == "look_up" and row.provider_id != answer.provider_id:
-            self._name_attempt(task.attempt, answer.provider_id)
+            self._store_provider_id(task.attempt, answer.provider_id)
         row.provider_id = answer.provider_id or row.provider_id
-        if row.state not in OVER:
+        if row.state not in FINAL_STATES:
             row.state, row.problem, row.updated_at = "sent", None, work.now
             row.execute_after = None
             pause = check_after_acceptance(task.urgency, task.channel)
             if pause and task.step == "send":
-                self._look_again_after(pause)
+                self._reschedule(pause)
         self._paging.accepted(work, row)
         if task.step == "look_up":
-            self.advance(meaning(answer.status), "")
+            self.advance(state_for_status(answer.status), "")
         early = callbacks.take_early(work.session, answer.provider_id)
         if early is not None:
             self.advance(early.state, early.error)
 
-    def _name_attempt(self, number: int, provider_id: str) -> None:
+    def _store_provider_id(self, number: int, provider_id: str) -> None:
         """Store the provider's id on the delivery and on the attempt."""
         self.row.provider_id = provider_id
         deliveries.note_attempt(self.work.session, self.row.id, number, provider_id=provider_id)
 
     def _try_again(self, problem: str, pause: timedelta) -> None:
         """Schedule a retry, or fail the delivery if it has no attempts left."""
-        if self.row.attempts >= MOST_ATTEMPTS[self.row.urgency]:
+        if self.row.attempts >= MAX_ATTEMPTS[self.row.urgency]:
             self._fail(problem)
             return
         self._wait("waiting", problem, pause)
 
     def _wait(self, state: State, problem: str, pause: timedelta) -> None:
         self.row.state, self.row.problem, self.row.updated_at = state, problem, self.work.now
-        self._look_again_after(pause)
+        self._reschedule(pause)
 
-    def _look_again_after(self, pause: timedelta) -> None:
+    def _reschedule(self, pause: timedelta) -> None:
         """Reschedule the delivery.
 
         Codes and emergencies also wake their lane at that exact time.
@@ -341,7 +343,7 @@ class LockedDelivery:
         Return False if it must fail instead: an emergency escalates, and a secret is erased.
         """
         row, kind = self.row, messages().get(self.row.message)
-        is_open = row.state not in OVER and row.provider_id == provider_id
+        is_open = row.state not in FINAL_STATES and row.provider_id == provider_id
         if not is_open or row.urgency in {"emergency", "code"} or kind is None or kind.secret:
             return False
         self._note_attempt(row.attempts, NotTaken(problem))

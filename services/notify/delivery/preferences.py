@@ -11,7 +11,7 @@ from services.notify.delivery.store import preferences
 from services.notify.delivery.store.deliveries import NewDelivery
 
 
-def heed(work: Work, new: Sequence[NewDelivery], case_id: str) -> list[NewDelivery]:
+def apply_preferences(work: Work, new: Sequence[NewDelivery], case_id: str) -> list[NewDelivery]:
     """Return the deliveries to send now. Digest items are stored, and muted ones are dropped."""
     people = {each.person_id for each in new if each.person_id}
     chosen = preferences.of(work.session, people) if people else {}
@@ -27,11 +27,11 @@ def heed(work: Work, new: Sequence[NewDelivery], case_id: str) -> list[NewDelive
             later += [each] if each.channel == "email" else []
         elif each.channel == "email" or wishes.texts:
             now.append(each)
-    preferences.gather(work.session, [_kept(work, each) for each in later])
+    preferences.add_digest_items(work.session, [_digest_row(work, each) for each in later])
     return now
 
 
-def _kept(work: Work, new: NewDelivery) -> dict[str, object]:
+def _digest_row(work: Work, new: NewDelivery) -> dict[str, object]:
     return {
         "id": new_id(),
         "told_as": new.row()["dedup_key"],

@@ -8,7 +8,7 @@ DUTY = ("duty_officer", "administrator")
 """The roles that handle incidents and manage the duty number and the on-call roster."""
 SCREEN = "screen"
 """The only role of a wall display, on which no person is logged in."""
-PUBLIC_VOICES = ("duty_officer", "zone_operator", "administrator")
+NOTICE_AUTHORS = ("duty_officer", "zone_operator", "administrator")
 """The roles that may write and release public notices."""
 
 
@@ -23,6 +23,6 @@ def is_editor(actor: Actor, utility: str) -> bool:
     return actor.audience == "operator" and actor.has("editor") and actor.utility == utility
 
 
-def speaks_to_the_public(actor: Actor, utility: str) -> bool:
+def may_write_notices(actor: Actor, utility: str) -> bool:
     """Return whether the actor may write the utility's public notices."""
-    return actor.audience == "operator" and actor.has(*PUBLIC_VOICES) and actor.utility == utility
+    return actor.audience == "operator" and actor.has(*NOTICE_AUTHORS) and actor.utility == utility

@@ -17,7 +17,7 @@ Urgency = Literal["code", "emergency", "ordinary", "bulk"]
 State = Literal["waiting", "sending", "sent", "delivered", "failed", "expired"]
 Step = Literal["send", "look_up", "expire", "give_up"]
 
-OVER: frozenset[str] = frozenset({"delivered", "failed", "expired"})
+FINAL_STATES: frozenset[str] = frozenset({"delivered", "failed", "expired"})
 """The final states. Only a late callback can still change one to `delivered`."""
 
 LEASE: dict[Channel, timedelta] = {
@@ -37,9 +37,9 @@ UNKNOWN_PAUSE: dict[Urgency, timedelta] = {
     "bulk": timedelta(seconds=60),
 }
 """How long to wait for a callback after an attempt whose response was lost."""
-KEEP_TRYING = timedelta(days=3)
+DEFAULT_LIFETIME = timedelta(days=3)
 """The default lifetime of a delivery, after which it expires unsent."""
-MOST_ATTEMPTS: dict[Urgency, int] = {
+MAX_ATTEMPTS: dict[Urgency, int] = {
     "code": 5,
     "emergency": 12,
     "ordinary": 7,
@@ -69,17 +69,17 @@ def next_step(due: Due, now: datetime) -> Step:
     if due.urgency == "code":
         return "give_up"
     if due.urgency == "ordinary" and due.channel == "sms":
-        return "give_up" if _is_worthless(due, now) else "look_up"
+        return "give_up" if _is_expired(due, now) else "look_up"
     return _first_or_next_try(due, now)
 
 
 def _first_or_next_try(due: Due, now: datetime) -> Step:
-    if _is_worthless(due, now):
+    if _is_expired(due, now):
         return "expire"
-    return "give_up" if due.attempts >= MOST_ATTEMPTS[due.urgency] else "send"
+    return "give_up" if due.attempts >= MAX_ATTEMPTS[due.urgency] else "send"
 
 
-def _is_worthless(due: Due, now: datetime) -> bool:
+def _is_expired(due: Due, now: datetime) -> bool:
     return due.expires_at is not None and due.expires_at <= now
 
 

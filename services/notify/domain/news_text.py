@@ -43,13 +43,13 @@ def ensure_own_pictures(text: Texts, field: str = "body") -> None:
 
 def _has_foreign_picture(text: str) -> bool:
     return any(
-        part.type == "image" and not _stands_alone(block, part)
+        part.type == "image" and not _is_own_block(block, part)
         for block in _reader().parse(text)
         for part in block.children or []
     )
 
 
-def _stands_alone(block: Token, picture: Token) -> bool:
+def _is_own_block(block: Token, picture: Token) -> bool:
     source = str(picture.attrGet("src") or "")
     return source.startswith(OWN_PICTURE) and block.level == 1 and block.children == [picture]
 

@@ -53,7 +53,7 @@ def ask_to_take_over(work: Work, incident: Incident, colleague: Contact, by: str
     send(work, [call, text])
 
 
-def tell_taken_over(work: Work, incident: Incident, phone: str, by: str) -> None:
+def notify_taken_over(work: Work, incident: Incident, phone: str, by: str) -> None:
     """Notify the previous officer by SMS that a colleague has taken over."""
     report = EmergencyReport.model_validate(incident.report)
     link = links.incident(incident.reference)
@@ -64,10 +64,10 @@ def tell_taken_over(work: Work, incident: Incident, phone: str, by: str) -> None
 def call_ended(work: Work, call: Delivery) -> None:
     """Handle a failed or ended call, which may have been a handover request."""
     if call.channel == "call" and call.subject is not None:
-        tell_not_taken_over(work, call.subject, call.recipient, call.id)
+        notify_not_taken_over(work, call.subject, call.recipient, call.id)
 
 
-def tell_not_taken_over(work: Work, reference: str, asked: str, call: str) -> None:
+def notify_not_taken_over(work: Work, reference: str, asked: str, call: str) -> None:
     """Notify the responsible officer, once per call, that the colleague did not take over."""
     incident = work.session.get(Incident, reference)
     if incident is None or incident.asked_phone != asked:

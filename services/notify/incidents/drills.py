@@ -28,7 +28,7 @@ from services.notify.on_call.store import escalation, roster
 log = logger(__name__)
 Message = Literal["test_alarm", "test_alarm_untaken"]
 CHANNELS: tuple[Channel, ...] = ("call", "sms")
-HARMLESS = 4
+TEST_SEVERITY = 4
 """The severity of a test incident."""
 ESCALATE_AFTER = timedelta(minutes=10)
 """How long the person on call has to acknowledge a test before the duty leader is paged."""
@@ -51,24 +51,24 @@ def begin(work: Work, utility: str, due: datetime) -> bool:
         reported_at=work.now,
         place=Place(text=word("test_alarm.title", "nb")),
         description=word("test_alarm.what_to_do", "nb"),
-        severity=HARMLESS,
+        severity=TEST_SEVERITY,
         reporter=Reporter(name=known.name, phone=phones[0], role="employee"),
     )
     if not incidents.add(work.session, new_incident(work, report)):
         return False
-    work.emit(IncidentReported(reference=reference, severity=HARMLESS), utility=utility)
+    work.emit(IncidentReported(reference=reference, severity=TEST_SEVERITY), utility=utility)
     incident = work.session.get_one(Incident, reference)
     incident.escalate_at = work.now + ESCALATE_AFTER
-    _ring(work, incident, phones[0], "test_alarm")
+    _page(work, incident, phones[0], "test_alarm")
     return True
 
 
-def tell_leaders(work: Work, untaken: Sequence[Incident]) -> int:
+def page_leaders(work: Work, untaken: Sequence[Incident]) -> int:
     """Page the duty leader once about each unacknowledged test; return the number of tests."""
     for incident in untaken:
         incident.escalate_at = None
         if phones := _phones(work, incident.utility):
-            _ring(work, incident, phones[-1], "test_alarm_untaken")
+            _page(work, incident, phones[-1], "test_alarm_untaken")
     return len(untaken)
 
 
@@ -100,7 +100,7 @@ def _phones(work: Work, utility: str) -> list[str]:
     return [*phones, on_call["leader"]] if "leader" in on_call else phones
 
 
-def _ring(work: Work, incident: Incident, phone: str, message: Message) -> None:
+def _page(work: Work, incident: Incident, phone: str, message: Message) -> None:
     """Queue a test call and SMS. If the phone is not reached, the test escalates immediately."""
     incident.called_with, incident.called_at = incident.reference, work.now
     incident.rung_steps = incident.texted_steps = incident.rung_steps + 1

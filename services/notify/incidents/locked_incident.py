@@ -12,10 +12,10 @@ from services.notify.contract.events.incidents import IncidentAcknowledged, Inci
 from services.notify.contract.types.incidents import IncidentPhoto, IncidentRow, LogKind
 from services.notify.delivery.messages.catalogue import word
 from services.notify.domain.access import DUTY, ensure_role
-from services.notify.incidents.colleagues import Officer, tell_taken_over
+from services.notify.incidents.colleagues import Officer, notify_taken_over
 from services.notify.incidents.model.incidents import Incident, IncidentEntry
-from services.notify.incidents.pager import fall_silent
-from services.notify.incidents.reporters import tell_reporters
+from services.notify.incidents.pager import cancel_calls
+from services.notify.incidents.reporters import notify_reporters
 from services.notify.incidents.store import incident_log, incidents
 from services.notify.incidents.views import view
 
@@ -88,8 +88,8 @@ class LockedIncident:
         self._give_to(officer)
         write_log(work, row.reference, "acknowledge", by=officer.name, at=at)
         work.emit(IncidentAcknowledged(reference=row.reference, by=officer.name, at=at))
-        tell_reporters(work, row.utility, [row.reference])
-        fall_silent(work, [row.reference])
+        notify_reporters(work, row.utility, [row.reference])
+        cancel_calls(work, [row.reference])
 
     def take_over(self, officer: Officer) -> None:
         """Make `officer` responsible and notify the previous officer. Raises IncidentMovedOn."""
@@ -100,10 +100,10 @@ class LockedIncident:
         if officer == former:
             return
         self._give_to(officer)
-        fall_silent(self.work, [row.reference])
+        cancel_calls(self.work, [row.reference])
         self.note("take_over", former.name if former else "", by=officer.name)
         if former and former.phone and former.phone != officer.phone:
-            tell_taken_over(self.work, row, former.phone, officer.name)
+            notify_taken_over(self.work, row, former.phone, officer.name)
 
     def grade(self, severity: int) -> str:
         """Set the severity; return the log text for the change, or an empty string if unchanged."""

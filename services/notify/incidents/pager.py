@@ -15,12 +15,12 @@ from services.notify.delivery import links
 from services.notify.delivery.enqueue import LANES, send
 from services.notify.delivery.model.deliveries import Delivery
 from services.notify.delivery.rules.call_limits import (
-    A_MINUTE,
-    GATHERING,
+    BATCH_DELAY,
+    RATE_WINDOW,
     call_order,
     free_at,
-    has_own_text,
-    is_gathered,
+    has_own_sms,
+    is_batched,
 )
 from services.notify.delivery.store import phone_use
 from services.notify.delivery.store.deliveries import NewDelivery
@@ -31,7 +31,7 @@ from services.notify.incidents.texts import gathered_values, page_values
 from services.notify.on_call.rules.escalation import (
     AFTER_A_CALL,
     ESCALATE_AFTER,
-    NOBODY_YET,
+    NO_PHONE_RETRY,
     Ring,
     ring_at,
 )
@@ -64,14 +64,14 @@ def page_first(work: Work, incident: Incident) -> None:
     """Send an incident's first page now, or schedule it if the report is batched or
     rate-limited.
     """
-    if is_gathered(incident.source_count):
-        incident.escalate_at = work.now + GATHERING
+    if is_batched(incident.source_count):
+        incident.escalate_at = work.now + BATCH_DELAY
     else:
         incident.escalate_at = work.now
         page(work, [incident])
 
 
-def note_first_ring(work: Work, incident: Incident) -> None:
+def note_first_page(work: Work, incident: Incident) -> None:
     """Record that the first page was made elsewhere, and schedule escalation to the next phone."""
     round_ = escalation.rounds(work.session, [incident.utility], work.now)
     ring = ring_at(round_[incident.utility, incident.severity], 0)
@@ -93,18 +93,20 @@ def page(work: Work, waiting: Sequence[Incident]) -> int:
             due[ring.phone, incident.utility].append(incident)
         else:
             log.error("nobody_to_ring", reference=incident.reference, step=incident.rung_steps)
-            incident.escalate_at = None if round_ else work.now + NOBODY_YET
-    return sum(_tell(work, phone, due[phone, utility], rounds) for phone, utility in sorted(due))
+            incident.escalate_at = None if round_ else work.now + NO_PHONE_RETRY
+    return sum(
+        _page_phone(work, phone, due[phone, utility], rounds) for phone, utility in sorted(due)
+    )
 
 
-def _tell(work: Work, phone: str, due: list[Incident], rounds: Rounds) -> int:
+def _page_phone(work: Work, phone: str, due: list[Incident], rounds: Rounds) -> int:
     phone_use.lock(work.session, phone)
-    since = work.now - A_MINUTE
+    since = work.now - RATE_WINDOW
     due.sort(key=lambda each: call_order(each.source_count, each.reported_at))
     new = _own_texts(work, phone, due)
     texted = [each for each in due if _is_only_texted(each, rounds)]
     for incident in texted:
-        _wait(work, incident, rounds)
+        _schedule_next_step(work, incident, rounds)
     if to_call := [each for each in due if each not in texted]:
         calls = [
             *phone_use.calls(work.session, phone, since),
@@ -118,7 +120,7 @@ def _tell(work: Work, phone: str, due: list[Incident], rounds: Rounds) -> int:
     return len(due)
 
 
-def _ring(incident: Incident, rounds: Rounds) -> Ring:
+def _current_step(incident: Incident, rounds: Rounds) -> Ring:
     """Return the incident's current escalation step. The caller has checked that one exists."""
     round_ = rounds[incident.utility, incident.severity]
     return round_[incident.rung_steps % len(round_)]
@@ -126,22 +128,22 @@ def _ring(incident: Incident, rounds: Rounds) -> Ring:
 
 def _is_only_texted(incident: Incident, rounds: Rounds) -> bool:
     """Return whether the current step is SMS-only and the incident already has its own SMS."""
-    return not _ring(incident, rounds).calls and incident.texted_steps > incident.rung_steps
+    return not _current_step(incident, rounds).calls and incident.texted_steps > incident.rung_steps
 
 
-def _wait(work: Work, incident: Incident, rounds: Rounds) -> None:
+def _schedule_next_step(work: Work, incident: Incident, rounds: Rounds) -> None:
     """Advance the incident to its next step, due when the current step's wait is over."""
-    incident.escalate_at = work.now + _ring(incident, rounds).wait
+    incident.escalate_at = work.now + _current_step(incident, rounds).wait
     incident.rung_steps += 1
 
 
 def _own_texts(work: Work, phone: str, due: Sequence[Incident]) -> list[NewDelivery]:
     """Build an SMS for each incident that has none at this step and is not batched."""
-    sent = phone_use.texts(work.session, phone, work.now - A_MINUTE)
+    sent = phone_use.texts(work.session, phone, work.now - RATE_WINDOW)
     new: list[NewDelivery] = []
     for incident in due:
-        untold = incident.texted_steps <= incident.rung_steps
-        if untold and has_own_text(incident.source_count, sent + len(new)):
+        needs_sms = incident.texted_steps <= incident.rung_steps
+        if needs_sms and has_own_sms(incident.source_count, sent + len(new)):
             incident.texted_steps = incident.rung_steps + 1
             new.append(_delivery(work, phone, incident, "sms", _values(incident)))
     return new
@@ -162,19 +164,19 @@ def _call(work: Work, phone: str, due: Sequence[Incident], rounds: Rounds) -> li
     joined = incidents.join_call(work.session, lead, known, waits, work.now)
     values, more = _values(lead), len(due) - 1 + joined
     new = [_delivery(work, phone, lead, "call", {**values, "more": str(more)})]
-    untold = [each for each in due if each.texted_steps <= each.rung_steps]
-    count = len(untold) + joined
-    if count == 1 and untold:
-        new.append(_delivery(work, phone, untold[0], "sms", _values(untold[0])))
+    needs_sms = [each for each in due if each.texted_steps <= each.rung_steps]
+    count = len(needs_sms) + joined
+    if count == 1 and needs_sms:
+        new.append(_delivery(work, phone, needs_sms[0], "sms", _values(needs_sms[0])))
     elif count:
-        named = EmergencyReport.model_validate((untold or due)[0].report)
+        named = EmergencyReport.model_validate((needs_sms or due)[0].report)
         gathered = gathered_values(
-            named, count if untold else count + 1, links.incident(named.reference)
+            named, count if needs_sms else count + 1, links.incident(named.reference)
         )
         new.append(_delivery(work, phone, lead, "sms", gathered, message="incidents_gathered"))
     for incident in due:
         incident.called_with, incident.called_at = lead.reference, work.now
-        _wait(work, incident, rounds)
+        _schedule_next_step(work, incident, rounds)
     return new
 
 
@@ -188,8 +190,8 @@ def page_accepted(work: Work, row: Delivery) -> None:
     by_call = row.channel == "call"
     if paged := incidents.note_paged(work.session, row.subject, work.now, by_call=by_call):
         first, *also = paged
-        news = PageAccepted(reference=first, channel=row.channel, at=work.now, also=also)
-        work.emit(news, utility=row.utility)
+        event = PageAccepted(reference=first, channel=row.channel, at=work.now, also=also)
+        work.emit(event, utility=row.utility)
 
 
 def page_failed(work: Work, row: Delivery) -> None:
@@ -199,13 +201,15 @@ def page_failed(work: Work, row: Delivery) -> None:
     """
     if row.subject is not None:
         text_of = row.created_at if row.channel == "sms" else None
-        incidents.hurry(work.session, row.subject, work.now, text_of=text_of)
+        incidents.escalate_early(work.session, row.subject, work.now, text_of=text_of)
 
 
 def call_ended(work: Work, row: Delivery) -> None:
     """Escalate critical incidents early when a call ends without an acknowledgement."""
     if row.channel == "call" and row.subject is not None:
-        incidents.hurry(work.session, row.subject, work.now + AFTER_A_CALL, only_critical=True)
+        incidents.escalate_early(
+            work.session, row.subject, work.now + AFTER_A_CALL, only_critical=True
+        )
 
 
 def note_answered(work: Work, reference: str, phone: str) -> None:
@@ -215,17 +219,17 @@ def note_answered(work: Work, reference: str, phone: str) -> None:
             call.state, call.execute_after = "delivered", None
 
 
-def fall_silent(work: Work, references: Collection[str]) -> None:
+def cancel_calls(work: Work, references: Collection[str]) -> None:
     """Cancel unanswered calls about these incidents, unless they cover another that is still open.
 
     The calls are made due again, and the emergency lane ends them as unwanted.
     """
     ringing = ringing_calls(work.session, references)
-    in_vain = [each for each in ringing if not is_wanted(work, each)]
-    for call in in_vain:
+    unwanted = [each for each in ringing if not is_wanted(work, each)]
+    for call in unwanted:
         call.execute_after = work.now
-    if in_vain:
-        work.after_commit.append(lambda: wake(LANES["emergency"], len(in_vain)))
+    if unwanted:
+        work.after_commit.append(lambda: wake(LANES["emergency"], len(unwanted)))
 
 
 def is_wanted(work: Work, row: Delivery) -> bool:

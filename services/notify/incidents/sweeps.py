@@ -23,7 +23,7 @@ def escalate_incidents(work: Work) -> int:
     due = incidents.due(work.session, work.now)
     tests = [incident for incident in due if is_test(incident.reference)]
     real = [incident for incident in due if incident not in tests]
-    return page(work, real) + drills.tell_leaders(work, tests)
+    return page(work, real) + drills.page_leaders(work, tests)
 
 
 def try_the_alarm(work: Work) -> int:

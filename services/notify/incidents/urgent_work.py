@@ -15,7 +15,7 @@ from services.notify.contract.references import reference_for
 from services.notify.contract.types.emergencies import EmergencyReport, Place, Reporter
 from services.notify.contract.types.incidents import IncidentFacts
 from services.notify.delivery import links
-from services.notify.delivery.enqueue import NotHeardOfYet, known_firm, tell
+from services.notify.delivery.enqueue import RecipientUnknown, known_firm, queue_message
 from services.notify.delivery.messages.case_words import Words
 from services.notify.delivery.messages.catalogue import in_language
 from services.notify.directory import store as contacts
@@ -47,7 +47,7 @@ def link_to_incident(work: Work, event: UrgentOrderRegistered | ApplicationOwed)
         incident.note("application", event.firm.name, by="")
 
 
-def tell_of_documentation(work: Work, event: DocumentationOwed) -> None:
+def notify_documentation_owed(work: Work, event: DocumentationOwed) -> None:
     """Notify a firm that cannot submit the documentation itself of what to retain, and for whom."""
 
     def values(language: Language) -> Words:
@@ -59,13 +59,13 @@ def tell_of_documentation(work: Work, event: DocumentationOwed) -> None:
             "link": links.contractor(event.manual),
         }
 
-    tell(work, "documentation_kept", known_firm(work, event.firm.firm_id), values)
+    queue_message(work, "documentation_kept", known_firm(work, event.firm.firm_id), values)
     row = incidents.lock(work.session, event.incident)
     if row is not None and row.utility == work.actor.utility:
         LockedIncident(work, row).note("documentation", event.firm.name, by="")
 
 
-def ring_for_order(work: Work, event: OrderPlaced) -> None:
+def page_for_order(work: Work, event: OrderPlaced) -> None:
     """Create an incident for an urgent order and page the person on call.
 
     Raises RecipientUnknown, so that the event is retried, until a callback number is known.
@@ -73,12 +73,12 @@ def ring_for_order(work: Work, event: OrderPlaced) -> None:
     order, contact = event.order, event.order.contact
     utility = contacts.find_utility(work.session, work.actor.utility)
     if utility is None:
-        raise NotHeardOfYet
+        raise RecipientUnknown
     mobile = contacts.mobile_of(work.session, contact.person_id) if contact else None
     duty = phones.phones(work.session, utility.utility)
     phone = _first_number(mobile, utility.duty_phone, *duty)
     if phone is None:
-        raise NotHeardOfYet
+        raise RecipientUnknown
     kind = in_language(order.kind_title, "nb")
     said = " ".join(part for part in (event.description, event.on_site) if part)
     source = f"firm:{order.firm.firm_id}"

@@ -21,7 +21,7 @@ from services.chassis.logging import logger
 from services.notify.contract.telephony import TWILIO_VOICE, fallback_name
 from services.notify.contract.types.on_call import MOST_AT_ONCE, RING_SECONDS
 from services.notify.delivery.messages.catalogue import word
-from services.notify.lifeline.disk import write_whole
+from services.notify.lifeline.disk import write_atomically
 from services.notify.lifeline.on_call import OnCallList
 
 log = logger(__name__)
@@ -105,7 +105,7 @@ class Fallback:
             for path, document in fallback_documents(name, phones, self._caller_id).items():
                 if self._written.get(path) != document:
                     (self._folder / path).parent.mkdir(parents=True, exist_ok=True)
-                    write_whole(self._folder / path, document)
+                    write_atomically(self._folder / path, document)
                     self._written[path] = document
 
     def run(self, stopping: threading.Event) -> None:

@@ -12,7 +12,7 @@ from threading import Lock
 
 from services.chassis.logging import logger
 from services.notify.contract.events.on_call import OnCallChanged, read_on_call
-from services.notify.lifeline.disk import write_whole
+from services.notify.lifeline.disk import write_atomically
 
 log = logger(__name__)
 
@@ -44,7 +44,7 @@ class OnCallList:
             latest = {**self._by_utility, change.utility_id: change}
             written = {utility: each.model_dump(mode="json") for utility, each in latest.items()}
             self._file.parent.mkdir(parents=True, exist_ok=True)
-            write_whole(self._file, json.dumps(written, indent=2))
+            write_atomically(self._file, json.dumps(written, indent=2))
             self._by_utility = latest
 
     @property

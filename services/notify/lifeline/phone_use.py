@@ -9,7 +9,7 @@ from collections import defaultdict
 from datetime import datetime
 from threading import Lock
 
-from services.notify.delivery.rules.call_limits import A_MINUTE, free_at, has_own_text
+from services.notify.delivery.rules.call_limits import RATE_WINDOW, free_at, has_own_sms
 
 
 class PhoneUse:
@@ -38,7 +38,7 @@ class PhoneUse:
         """Count an SMS and return True if the rate limit allows the report its own SMS."""
         with self._lock:
             texts = self._texts[phone] = _of_last_minute(self._texts[phone], now)
-            if not has_own_text(source_count, len(texts)):
+            if not has_own_sms(source_count, len(texts)):
                 return False
             texts.append(now)
             return True
@@ -46,4 +46,4 @@ class PhoneUse:
 
 def _of_last_minute(times: list[datetime], now: datetime) -> list[datetime]:
     """Return the times within the rate-limit window. Future times (clock set back) are dropped."""
-    return [at for at in times if at <= now < at + A_MINUTE]
+    return [at for at in times if at <= now < at + RATE_WINDOW]

@@ -5,7 +5,7 @@ from __future__ import annotations
 from datetime import datetime, timedelta
 
 from services.notify.contract.types.emergencies import EmergencyReport
-from services.notify.delivery.rules.call_limits import is_gathered
+from services.notify.delivery.rules.call_limits import is_batched
 
 GRACE = timedelta(seconds=3)
 """How long notify has after a report to get its call accepted before the lifeline calls."""
@@ -35,4 +35,4 @@ def is_due(
 
 
 def _grace(source_count: int) -> timedelta:
-    return GRACE_GATHERED if is_gathered(source_count) else GRACE
+    return GRACE_GATHERED if is_batched(source_count) else GRACE

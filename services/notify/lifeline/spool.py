@@ -11,13 +11,13 @@ from pathlib import Path
 
 from services.chassis.logging import logger
 from services.notify.contract.types.emergencies import EmergencyReport
-from services.notify.lifeline.disk import flush_folder, write_whole
+from services.notify.lifeline.disk import flush_folder, write_atomically
 from services.notify.lifeline.report import bare_report, read_report
 
 log = logger(__name__)
 REFERENCE = re.compile(r"[A-Za-z0-9][A-Za-z0-9_-]{0,63}")
-OURS = ("rung", "stood_down")
-MARKS = (*OURS, "acked")
+OWN_MARKS = ("rung", "stood_down")
+MARKS = (*OWN_MARKS, "acked")
 
 
 class Spool:
@@ -78,7 +78,7 @@ class Spool:
         """Write one marker file atomically, and hard-link it for each further reference."""
         files = [self._folder / f"{reference}.{mark}" for reference in references]
         if files:
-            write_whole(files[0], json.dumps(facts))
+            write_atomically(files[0], json.dumps(facts))
         for file in files[1:]:
             with contextlib.suppress(FileExistsError):
                 file.hardlink_to(files[0])
@@ -89,13 +89,13 @@ class Spool:
         """Return whether a report has a marker on disk now. Checked just before calling."""
         return any((self._folder / f"{reference}.{mark}").exists() for mark in MARKS)
 
-    def forget_strays(self, before: datetime) -> int:
+    def delete_orphaned_markers(self, before: datetime) -> int:
         """Delete the lifeline's old markers whose report the gateway has removed; return the count.
 
         Reports are deleted only by the gateway, once notify has received everything.
         """
         dropped = 0
-        for mark in OURS:
+        for mark in OWN_MARKS:
             for file in self._folder.glob(f"*.{mark}"):
                 gone = not file.with_suffix(".json").exists()
                 if gone and file.stat().st_mtime < before.timestamp():

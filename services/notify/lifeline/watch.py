@@ -22,13 +22,13 @@ from services.notify.lifeline.spool import Spool
 
 log = logger(__name__)
 LOOK_EVERY_SECONDS = 0.2
-REST_PER_LOOK = 4
+PAUSE_FACTOR = 4
 """The pause after a scan as a multiple of its duration, since a full folder takes longer."""
-LONGEST_REST_SECONDS = 1.0
+MAX_PAUSE_SECONDS = 1.0
 RING_AT_ONCE = 8
-MOST_IN_A_CALL = 5000
+MAX_REPORTS_PER_CALL = 5000
 STALE_SECONDS = 5.0
-VOUCH_EVERY_SECONDS = 5.0
+HEARTBEAT_SECONDS = 5.0
 TIDY_EVERY_SECONDS = 3600.0
 
 
@@ -68,7 +68,7 @@ class Watch:
             except Exception:
                 log.exception("poll_failed")
             took = clock.monotonic() - began
-            stopping.wait(min(max(LOOK_EVERY_SECONDS, took * REST_PER_LOOK), LONGEST_REST_SECONDS))
+            stopping.wait(min(max(LOOK_EVERY_SECONDS, took * PAUSE_FACTOR), MAX_PAUSE_SECONDS))
         self._pool.shutdown(wait=True, cancel_futures=True)
 
     def look(self) -> None:
@@ -82,17 +82,17 @@ class Watch:
                 due[report.utility].append(report)
         for reports in due.values():
             reports.sort(key=lambda each: call_order(each.source_count, each.reported_at))
-            self._start(reports[:MOST_IN_A_CALL])
+            self._start(reports[:MAX_REPORTS_PER_CALL])
         PENDING.set(len(waiting))
         self._looked_at = clock.monotonic()
         if not any(is_late(report, now) for report in waiting):
-            self._vouch()
+            self._touch_heartbeat()
         if self._looked_at - self._tidied_at > TIDY_EVERY_SECONDS:
             self._tidied_at = self._looked_at
-            self._spool.forget_strays(now - KEEP_MARKERS)
+            self._spool.delete_orphaned_markers(now - KEEP_MARKERS)
 
-    def _vouch(self) -> None:
-        if self._looked_at - self._vouched_at > VOUCH_EVERY_SECONDS:
+    def _touch_heartbeat(self) -> None:
+        if self._looked_at - self._vouched_at > HEARTBEAT_SECONDS:
             self._vouched_at = self._looked_at
             self._vouched.parent.mkdir(parents=True, exist_ok=True)
             self._vouched.touch()

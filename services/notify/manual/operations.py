@@ -29,8 +29,8 @@ from services.notify.domain.access import ensure_role, is_editor
 from services.notify.domain.news_text import ensure_own_pictures
 from services.notify.manual import store
 from services.notify.manual.model import ManualChapter
-from services.notify.manual.rules import kept_question
-from services.notify.public_files.pages import files_of, tell_documents
+from services.notify.manual.rules import normalise_question
+from services.notify.public_files.pages import files_of, publish_files_changed
 
 
 def list_manual_chapters(request: ListManualChapters, work: Work) -> ManualChapters:
@@ -78,7 +78,7 @@ def drop_manual_chapter(request: DropManualChapter, work: Work) -> Nothing:
 
 def note_manual_question(request: NoteManualQuestion, work: Work) -> Nothing:
     """Count a search that found nothing, unless it could identify a person."""
-    words = kept_question(request.words)
+    words = normalise_question(request.words)
     if words:
         store.note_question(work.session, request.utility, request.portal, words, work.now)
     return Nothing()
@@ -116,7 +116,7 @@ def _add(work: Work, latest: ManualChapter | None, **values: Any) -> ManualChapt
     work.session.add(chapter)
     work.session.flush()
     work.emit(ManualChanged(slug=chapter.slug, number=version, dropped=chapter.dropped))
-    tell_documents(work, _page(chapter), None if chapter.dropped else work.now)
+    publish_files_changed(work, _page(chapter), None if chapter.dropped else work.now)
     return chapter
 
 

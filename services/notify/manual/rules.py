@@ -5,12 +5,12 @@ from __future__ import annotations
 import re
 
 LONGEST_QUESTION = 100
-_NAMES_SOMEBODY = re.compile(r"@|\d[\d\s.-]{5,}")
+_PERSONAL_DATA = re.compile(r"@|\d[\d\s.-]{5,}")
 """Personal data in a search: an e-mail address, or a phone, case or identity number."""
 
 
-def kept_question(words: str) -> str:
+def normalise_question(words: str) -> str:
     """Return the normalised search, or an empty string if it has personal data or no letters."""
     asked = " ".join(words.lower().split()).strip(" ?!.,")[:LONGEST_QUESTION]
     says_something = any(sign.isalpha() for sign in asked)
-    return asked if says_something and not _NAMES_SOMEBODY.search(asked) else ""
+    return asked if says_something and not _PERSONAL_DATA.search(asked) else ""

@@ -14,7 +14,7 @@ from services.notify.contract.types.manual import ManualPortal
 from services.notify.manual.model import ManualChapter, ManualQuestion
 
 QUESTIONS_KEPT = timedelta(days=180)
-MOST_QUESTIONS = 300
+MAX_QUESTIONS = 300
 """The stored searches per utility, capped so that anonymous clients cannot fill the database."""
 
 
@@ -71,7 +71,7 @@ def note_question(
         select(*names)
         .where(own, ManualQuestion.asked_at > at - QUESTIONS_KEPT)
         .order_by(ManualQuestion.asked_at.desc())
-        .limit(MOST_QUESTIONS)
+        .limit(MAX_QUESTIONS)
     )
     session.execute(delete(ManualQuestion).where(own, tuple_(*names).not_in(kept)))
 

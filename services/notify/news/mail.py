@@ -11,7 +11,7 @@ from datetime import timedelta
 from services.chassis.db.work import Work
 from services.chassis.wake import wake
 from services.notify.delivery import links
-from services.notify.delivery.enqueue import tell
+from services.notify.delivery.enqueue import queue_message
 from services.notify.delivery.messages.catalogue import in_language
 from services.notify.delivery.store import deliveries
 from services.notify.directory.store import Recipient
@@ -24,41 +24,41 @@ AT_ONCE = 100
 """The number of addresses mailed per transaction."""
 
 
-def begin(work: Work, post: News) -> None:
+def begin(work: Work, article: News) -> None:
     """Start mailing an article; `send_some` then works through its recipients."""
-    post.mailed_at, post.mailed_upto = work.now, ""
-    if post.professions:
-        subscribers.add_firms(work.session, post.utility, post.professions)
+    article.mailed_at, article.mailed_upto = work.now, ""
+    if article.professions:
+        subscribers.add_firms(work.session, article.utility, article.professions)
     work.after_commit.append(lambda: wake("mail_news", 1))
 
 
-def send_some(work: Work, post: News) -> int:
+def send_some(work: Work, article: News) -> int:
     """Queue the article for the next batch of addresses; return the batch size."""
-    readers = subscribers.next_to_mail(work.session, post, AT_ONCE)
-    post.mailed_upto = readers[-1].email if len(readers) == AT_ONCE else None
-    tell(
+    readers = subscribers.next_to_mail(work.session, article, AT_ONCE)
+    article.mailed_upto = readers[-1].email if len(readers) == AT_ONCE else None
+    queue_message(
         work,
         "news_post",
         [_addressed(reader) for reader in readers],
         lambda language: {
-            "title": in_language(post.title, language),
-            "lead": in_language(post.lead, language),
-            "link": links.contractor(f"/nyheter/{post.slug}"),
+            "title": in_language(article.title, language),
+            "lead": in_language(article.lead, language),
+            "link": links.contractor(f"/nyheter/{article.slug}"),
         },
-        about=_about(post),
+        about=_about(article),
         others_follow=True,
-        utility=post.utility,
+        utility=article.utility,
     )
     return len(readers)
 
 
-def count_receivers(work: Work, post: News) -> int:
+def count_receivers(work: Work, article: News) -> int:
     """Return the number of recipients that the article has been queued for so far."""
-    return deliveries.count_told(work.session, f"news_post:{_about(post)}")
+    return deliveries.count_by_cause(work.session, f"news_post:{_about(article)}")
 
 
-def _about(post: News) -> str:
-    return f"{post.utility}:{post.slug}"
+def _about(article: News) -> str:
+    return f"{article.utility}:{article.slug}"
 
 
 def _addressed(reader: NewsReader) -> Recipient:

@@ -13,14 +13,14 @@ CONFIRMED_WITHIN = timedelta(days=7)
 
 def mail_news(work: Work) -> int:
     """Mail one published article to its next batch of recipients; return the batch size."""
-    post = articles.lock_to_mail(work.session, work.now, work.now - mail.STAYS_NEW)
-    if post is None:
+    article = articles.lock_to_mail(work.session, work.now, work.now - mail.STAYS_NEW)
+    if article is None:
         return 0
-    if post.mailed_at is None:  # it was scheduled for later publication
-        mail.begin(work, post)
-    return mail.send_some(work, post)
+    if article.mailed_at is None:  # it was scheduled for later publication
+        mail.begin(work, article)
+    return mail.send_some(work, article)
 
 
 def forget_unconfirmed_readers(work: Work) -> int:
     """Delete expired unconfirmed subscriptions; return the number deleted."""
-    return subscribers.forget_unconfirmed(work.session, work.now - CONFIRMED_WITHIN)
+    return subscribers.delete_unconfirmed(work.session, work.now - CONFIRMED_WITHIN)

@@ -33,7 +33,7 @@ E = TypeVar("E", bound=CaseEvent)
 
 
 @dataclass(frozen=True)
-class News(Generic[E]):
+class Notification(Generic[E]):
     """A rule that maps a case event to a message and its recipients."""
 
     event: type[E]
@@ -104,7 +104,7 @@ def _is_given(event: life.CaseAssigned) -> bool:
     return bool(alone and event.caseworker and event.caseworker.person_id not in knows)
 
 
-def _firm_post(work: Work, firm_id: str) -> Sequence[Recipient]:
+def _firm_address(work: Work, firm_id: str) -> Sequence[Recipient]:
     """Return the firm's own address, for a firm that has no contact person on the case."""
     return enqueue.known_firm(work, firm_id)
 
@@ -118,48 +118,48 @@ def _former_firm(work: Work, event: firms_on_case.FirmChangedOnCase) -> Sequence
 STAFF = (caseworker, _former_caseworker, _approvers, _author)
 """The recipient functions for staff, whose links lead to the operator portal."""
 _UNANSWERED = "information_requested"
-NEWS = (
-    News(life.CaseReceived, "case_received", contact, case_words.received_and_expected),
-    News(
+NOTIFICATIONS = (
+    Notification(life.CaseReceived, "case_received", contact, case_words.received_and_expected),
+    Notification(
         life.CaseAssigned,
         "caseworker_replaced",
         _former_caseworker,
         case_words.new_caseworker,
         when=_is_taken,
     ),
-    News(
+    Notification(
         life.CaseAssigned,
         "caseworker_chosen",
         caseworker,
         lambda event, _language: {"by": event.assigned_by.name if event.assigned_by else ""},
         when=_is_given,
     ),
-    News(  # withdrawing a draft, which has no number, notifies no one
+    Notification(  # withdrawing a draft, which has no number, notifies no one
         life.CaseWithdrawn, "case_withdrawn", contact, when=lambda event: event.number is not None
     ),
-    News(
+    Notification(
         life.CaseWithdrawn,
         "case_withdrawn",
         caseworker,
         when=lambda event: event.number is not None,
     ),
-    News(
+    Notification(
         deficiencies.InformationRequested,
         "information_requested",
         firm,
         case_words.deficiency_letter,
     ),
-    News(deficiencies.ItemsWaived, "items_waived", firm, case_words.waived),
-    News(
+    Notification(deficiencies.ItemsWaived, "items_waived", firm, case_words.waived),
+    Notification(
         deficiencies.AnswerDateSet,
         "answer_date_set",
         firm,
         lambda event, language: {"reason": event.reason, **case_words.due(event, language)},
     ),
-    News(deficiencies.SupplementSent, "supplement_sent", caseworker, case_words.supplement),
-    News(life.CaseFollowed, "supplement_sent", caseworker, case_words.following),
-    News(deficiencies.SupplementAccepted, "supplement_accepted", contact),
-    News(
+    Notification(deficiencies.SupplementSent, "supplement_sent", caseworker, case_words.supplement),
+    Notification(life.CaseFollowed, "supplement_sent", caseworker, case_words.following),
+    Notification(deficiencies.SupplementAccepted, "supplement_accepted", contact),
+    Notification(
         waiting.LetterReminded,
         "letter_reminder",
         firm,
@@ -167,7 +167,7 @@ NEWS = (
         when=lambda event: event.when == "before",
         while_status=lambda _: _UNANSWERED,
     ),
-    News(
+    Notification(
         waiting.LetterReminded,
         "letter_overdue",
         firm,
@@ -178,7 +178,7 @@ NEWS = (
         when=lambda event: event.when == "overdue",
         while_status=lambda _: _UNANSWERED,
     ),
-    News(
+    Notification(
         exemptions.FreezeComesUp,
         "freeze_comes_up",
         firm,
@@ -189,7 +189,7 @@ NEWS = (
         },
         while_status=lambda _: _UNANSWERED,
     ),
-    News(
+    Notification(
         decisions.DecisionProposed,
         "decision_proposed",
         _approvers,
@@ -199,18 +199,18 @@ NEWS = (
         },
         while_status=lambda event: event.status,
     ),
-    News(
+    Notification(
         decisions.ProposalDeclined,
         "proposal_declined",
         _author,
         lambda event, _language: {"by": _name(event.declined_by), "reason": event.reason},
     ),
-    News(decisions.DecisionRecorded, "decision_recorded", firm, case_words.decision),
-    News(decisions.DecisionCorrected, "decision_corrected", firm, case_words.correction),
-    News(decisions.StatementGiven, "statement_given", firm),
-    News(appeals.CaseAppealed, "case_appealed", firm, case_words.appeal),
-    News(appeals.CaseAppealed, "case_appealed", caseworker, case_words.appeal),
-    News(
+    Notification(decisions.DecisionRecorded, "decision_recorded", firm, case_words.decision),
+    Notification(decisions.DecisionCorrected, "decision_corrected", firm, case_words.correction),
+    Notification(decisions.StatementGiven, "statement_given", firm),
+    Notification(appeals.CaseAppealed, "case_appealed", firm, case_words.appeal),
+    Notification(appeals.CaseAppealed, "case_appealed", caseworker, case_words.appeal),
+    Notification(
         appeals.AppealHandled,
         "appeal_handled",
         firm,
@@ -219,8 +219,8 @@ NEWS = (
             "reason": event.reason,
         },
     ),
-    News(waiting.InterimAnswerGiven, "interim_answer", firm, case_words.interim_answer),
-    News(
+    Notification(waiting.InterimAnswerGiven, "interim_answer", firm, case_words.interim_answer),
+    Notification(
         waiting.CaseExtended,
         "case_extended",
         firm,
@@ -229,74 +229,74 @@ NEWS = (
             "reason": event.reason,
         },
     ),
-    News(
+    Notification(
         waiting.LapseWarned,
         "lapse_warning",
         firm,
         lambda event, language: {"day": show_deadline(event.lapses_at, language)},
         while_status=lambda event: event.status,
     ),
-    News(waiting.CaseLapsed, "case_lapsed", firm),
-    News(
+    Notification(waiting.CaseLapsed, "case_lapsed", firm),
+    Notification(
         drafts.DraftExpiring,
         "draft_expiring",
         firm,
         lambda event, language: {"day": show_date(event.expires_at, language)},
         while_status=lambda _: "draft",
     ),
-    News(endings.CaseClosed, "case_closed", firm, case_words.reason),
-    News(endings.CaseClosedUnanswered, "case_closed_unanswered", firm, case_words.reason),
-    News(endings.CaseReopened, "case_reopened", firm, case_words.reopened),
-    News(
+    Notification(endings.CaseClosed, "case_closed", firm, case_words.reason),
+    Notification(endings.CaseClosedUnanswered, "case_closed_unanswered", firm, case_words.reason),
+    Notification(endings.CaseReopened, "case_reopened", firm, case_words.reopened),
+    Notification(
         dialogue.MessagesWaiting,
         "messages_for_firm",
         contact,
         when=lambda event: event.to == "firm",
     ),
-    News(
+    Notification(
         dialogue.MessagesWaiting,
         "messages_for_caseworker",
         caseworker,
         when=lambda event: event.to != "firm",
     ),
-    News(
+    Notification(
         firms_on_case.PartyInvited,
         "party_invited",
-        lambda work, event: _firm_post(work, event.party.firm_id),
+        lambda work, event: _firm_address(work, event.party.firm_id),
         lambda _event, _language: {"link": links.contractor("/saker/invitasjoner")},
     ),
-    News(firms_on_case.PartyAnswered, "party_answered", contact, case_words.party_answer),
-    News(
+    Notification(firms_on_case.PartyAnswered, "party_answered", contact, case_words.party_answer),
+    Notification(
         firms_on_case.PartyEnded,
         "party_ended",
-        lambda work, event: _firm_post(work, event.party.firm_id),
+        lambda work, event: _firm_address(work, event.party.firm_id),
     ),
-    News(
+    Notification(
         firms_on_case.FirmChangedOnCase,
         "case_given_away",
         _former_firm,
         case_words.reason,
     ),
-    News(
+    Notification(
         firms_on_case.FirmChangedOnCase,
         "case_taken_over",
-        lambda work, event: _firm_post(work, event.firm.firm_id),
+        lambda work, event: _firm_address(work, event.firm.firm_id),
         lambda event, _language: {"former": event.former.name, "reason": event.reason},
     ),
-    News(
+    Notification(
         firms_on_case.NewApplicationNeeded,
         "new_application_to_begin",
-        lambda work, event: _firm_post(work, event.taken_by.firm_id),
+        lambda work, event: _firm_address(work, event.taken_by.firm_id),
         lambda event, _language: {
             "former": event.firm.name,
             "reason": event.reason,
             "link": links.contractor(f"/saker/{event.new_case_id}"),
         },
     ),
-    News(
+    Notification(
         firms_on_case.NewApplicationNeeded,
         "new_application_elsewhere",
-        lambda work, event: _firm_post(work, event.firm.firm_id),
+        lambda work, event: _firm_address(work, event.firm.firm_id),
         lambda event, _language: {"firm": event.taken_by.name, "reason": event.reason},
     ),
 )

@@ -15,7 +15,7 @@ from services.notify.delivery.messages import case_words
 from services.notify.delivery.messages.case_words import Words
 from services.notify.delivery.messages.catalogue import in_language, word
 from services.notify.directory.store import Recipient
-from services.notify.notifications.case_events import News, caseworker, contact, firm
+from services.notify.notifications.case_events import Notification, caseworker, contact, firm
 
 
 def zone(
@@ -122,7 +122,7 @@ def visited_order(event: orders.OrderProgressed, language: Language) -> Words:
     return {**urgent_order(event, language), "reason": event.reason}
 
 
-def _has_words(event: orders.OrderProgressed) -> bool:
+def _has_remark(event: orders.OrderProgressed) -> bool:
     """Return whether a completed order has a remark. Inspections have their own messages."""
     about = event.order
     return about.status == "done" and about.kind != "inspection" and bool(event.reason)
@@ -134,31 +134,33 @@ def duty(event: duties.DutyReminded, language: Language) -> Words:
     return {"duty": in_language(event.label, language), "day": day}
 
 
-WORK_NEWS = (
-    News(completion.NoticeAccepted, "notice_accepted", firm, case_words.reason),
-    News(
+WORK_NOTIFICATIONS = (
+    Notification(completion.NoticeAccepted, "notice_accepted", firm, case_words.reason),
+    Notification(
         completion.CompletionReported,
         "documentation_delivered",
         caseworker,
         when=lambda event: event.missing == 0,
     ),
-    News(completion.DocumentationDelivered, "documentation_delivered", caseworker),
-    News(completion.DocumentationReturned, "documentation_returned", firm, returned_parts),
-    News(
+    Notification(completion.DocumentationDelivered, "documentation_delivered", caseworker),
+    Notification(completion.DocumentationReturned, "documentation_returned", firm, returned_parts),
+    Notification(
         completion.ItemDelivered,
         "part_delivered_anew",
         caseworker,
         when=lambda event: event.anew,
     ),
-    News(
+    Notification(
         completion.ItemChecked,
         "part_returned",
         firm,
         returned_part,
         when=lambda event: event.at_once,
     ),
-    News(completion.DocumentationApproved, "documentation_approved", firm, case_words.reason),
-    News(
+    Notification(
+        completion.DocumentationApproved, "documentation_approved", firm, case_words.reason
+    ),
+    Notification(
         completion.DocumentationReminded,
         "documentation_reminder",
         contact,
@@ -169,7 +171,7 @@ WORK_NEWS = (
         when=lambda event: not event.late,
         while_status=lambda event: event.status,
     ),
-    News(
+    Notification(
         completion.DocumentationReminded,
         "documentation_overdue",
         firm,
@@ -180,7 +182,7 @@ WORK_NEWS = (
         when=lambda event: event.late,
         while_status=lambda event: event.status,
     ),
-    News(
+    Notification(
         completion.DocumentationReminded,
         "documentation_late",
         caseworker,
@@ -188,131 +190,133 @@ WORK_NEWS = (
         when=lambda event: event.late,
         while_status=lambda event: event.status,
     ),
-    News(duties.DutyReminded, "duty_reminder", contact, duty, when=lambda event: not event.late),
-    News(duties.DutyReminded, "duty_overdue", firm, duty, when=lambda event: event.late),
-    News(
+    Notification(
+        duties.DutyReminded, "duty_reminder", contact, duty, when=lambda event: not event.late
+    ),
+    Notification(duties.DutyReminded, "duty_overdue", firm, duty, when=lambda event: event.late),
+    Notification(
         orders.OrderPlaced,
         "order_placed",
         zone,
         order_of_firm,
         when=lambda event: not event.changed,
     ),
-    News(
+    Notification(
         orders.OrderPlaced,
         "order_changed",
         zone,
         order_of_firm,
         when=lambda event: event.changed,
     ),
-    News(orders.OrderRouted, "order_placed", zone, order_of_firm),
-    News(
+    Notification(orders.OrderRouted, "order_placed", zone, order_of_firm),
+    Notification(
         orders.OrderCancelled,
         "order_cancelled",
         zone,
         cancelled_order,
         when=lambda event: not event.turn_on_missing,
     ),
-    News(
+    Notification(
         orders.OrderCancelled,
         "turn_on_cancelled",
         zone,
         cancelled_order,
         when=lambda event: event.turn_on_missing,
     ),
-    News(
+    Notification(
         orders.OrderCancelled,
         "turn_on_missing",
         _orderer,
         when=lambda event: event.turn_on_missing,
     ),
-    News(
+    Notification(
         orders.OrderCancelled,
         "order_called_off",
         _orderer,
         order_called_off,
         when=lambda event: event.called_off,
     ),
-    News(orders.UrgentOrderRegistered, "urgent_order_registered", _orderer, urgent_order),
-    News(orders.UrgentOrderRegistered, "order_placed", zone, order_of_firm),
-    News(urgent_work.ApplicationOwed, "application_owed", firm),
-    News(
+    Notification(orders.UrgentOrderRegistered, "urgent_order_registered", _orderer, urgent_order),
+    Notification(orders.UrgentOrderRegistered, "order_placed", zone, order_of_firm),
+    Notification(urgent_work.ApplicationOwed, "application_owed", firm),
+    Notification(
         orders.OrderPlanned,
         "order_planned",
         _orderer,
         order_with_reason,
         when=lambda event: event.before is None and not event.told_wrong_time,
     ),
-    News(
+    Notification(
         orders.OrderPlanned,
         "order_moved",
         _orderer,
         moved_order,
         when=lambda event: event.before is not None and not event.told_wrong_time,
     ),
-    News(
+    Notification(
         orders.OrderPlanned,
         "order_to_tell_anew",
         _orderer,
         order_with_reason,
         when=lambda event: event.told_wrong_time,
     ),
-    News(
+    Notification(
         orders.OrderProgressed,
         "turn_on_missing",
         _orderer,
         when=lambda event: event.turn_on_missing,
     ),
-    News(orders.OrderProgressed, "order_done", _orderer, visited_order, when=_has_words),
-    News(
+    Notification(orders.OrderProgressed, "order_done", _orderer, visited_order, when=_has_remark),
+    Notification(
         orders.OrderProgressed,
         "inspection_passed",
         _orderer,
         visited_order,
         when=lambda event: event.order.kind == "inspection" and event.order.status == "done",
     ),
-    News(
+    Notification(
         orders.OrderProgressed,
         "inspection_failed",
         _orderer,
         visited_order,
         when=lambda event: event.order.status == "not_in_order",
     ),
-    News(
+    Notification(
         orders.OrderReopened,
         "order_reopened",
         _orderer,
         order_with_reason,
         when=lambda event: event.order.kind != "inspection",
     ),
-    News(
+    Notification(
         orders.OrderReopened,
         "inspection_taken_back",
         _orderer,
         order_with_reason,
         when=lambda event: event.order.kind == "inspection",
     ),
-    News(
+    Notification(
         orders.OrderRejected,
         "order_rejected",
         _orderer,
         order_with_reason,
         when=lambda event: not event.turn_on_missing,
     ),
-    News(
+    Notification(
         orders.OrderRejected,
         "turn_on_rejected",
         _orderer,
         order_with_reason,
         when=lambda event: event.turn_on_missing,
     ),
-    News(
+    Notification(
         orders.OrderPostponed,
         "order_postponed",
         _orderer,
         order_with_reason,
         when=lambda event: not event.wasted,
     ),
-    News(
+    Notification(
         orders.OrderPostponed,
         "order_wasted",
         _orderer,

@@ -11,12 +11,12 @@ from services.notify.directory import store as contacts
 from services.notify.on_call.store import phones as on_call
 from services.notify.on_call.store import roster
 
-TOLD_AHEAD = timedelta(weeks=8)
-TOLD_AGAIN = timedelta(weeks=4)
+HORIZON = timedelta(weeks=8)
+REPUBLISH_MARGIN = timedelta(weeks=4)
 """How long before the published schedule ends it is published again."""
 
 
-def tell(work: Work, utility: str) -> None:
+def publish(work: Work, utility: str) -> None:
     """Publish the utility's schedule as `OnCallChanged`. Does nothing for a practice.
 
     Call whenever the people on call may have changed, or the published schedule nears its end.
@@ -24,7 +24,7 @@ def tell(work: Work, utility: str) -> None:
     if is_practice(utility):
         return
     roster.lock(work.session, utility)
-    until = work.now + TOLD_AHEAD
+    until = work.now + HORIZON
     shifts = _shifts(work, utility, until)
     told_until = until if shifts else None
     revision = on_call.next_revision(work.session, utility, told_until, work.now)
@@ -33,10 +33,10 @@ def tell(work: Work, utility: str) -> None:
     work.emit(changed, utility=utility)
 
 
-def tell_of_person(work: Work, person_id: str) -> None:
+def publish_for_person(work: Work, person_id: str) -> None:
     """Republish the schedule of every utility whose roster includes the person."""
     for utility in roster.utilities_of(work.session, person_id, work.now):
-        tell(work, utility)
+        publish(work, utility)
 
 
 def _shifts(work: Work, utility: str, until: datetime) -> list[PhonesFrom]:

@@ -7,7 +7,7 @@ from datetime import datetime, timedelta
 from services.chassis.db.work import Work
 from services.chassis.i18n import Language, show_datetime
 from services.notify.delivery import links
-from services.notify.delivery.enqueue import tell
+from services.notify.delivery.enqueue import queue_message
 from services.notify.delivery.messages.catalogue import word
 from services.notify.directory import store as contacts
 from services.notify.domain.access import DUTY
@@ -20,32 +20,32 @@ SOON = timedelta(days=2)
 """After a rotation change, only shifts that start within this time cause a notification."""
 
 
-def tell_of_change(
+def notify_change(
     work: Work, before: Roster, line: Line, starts_at: datetime, ends_at: datetime
 ) -> None:
     """Notify the new and previous holders of a changed period, except the actor."""
     after = roster.roster(work.session, work.actor.utility, work.now)
     shifts = [plan.shifts(line, starts_at, ends_at) for plan in (before, after)]
     for change in handovers(*shifts):
-        _tell_both(work, line, change)
+        _notify_both(work, line, change)
 
 
-def tell_of_turns(work: Work, before: Roster, line: Line) -> None:
+def notify_rotation_change(work: Work, before: Roster, line: Line) -> None:
     """After a rotation change, notify the new and previous holders of shifts that start soon."""
     after = roster.roster(work.session, work.actor.utility, work.now)
     until = work.now + LOOKED_AHEAD
     shifts = [plan.shifts(line, work.now, until) for plan in (before, after)]
     for change in handovers(*shifts):
         if change.starts_at < work.now + SOON:
-            _tell_both(work, line, change)
+            _notify_both(work, line, change)
 
 
-def _tell_both(work: Work, line: Line, change: Handover) -> None:
-    _tell(work, "shift_given", line, change, to=change.taker)
-    _tell(work, "shift_taken", line, change, to=change.holder)
+def _notify_both(work: Work, line: Line, change: Handover) -> None:
+    _notify(work, "shift_given", line, change, to=change.taker)
+    _notify(work, "shift_taken", line, change, to=change.holder)
 
 
-def _tell(work: Work, key: str, line: Line, change: Handover, *, to: str | None) -> None:
+def _notify(work: Work, key: str, line: Line, change: Handover, *, to: str | None) -> None:
     if to in (None, work.actor.user_id):
         return
     names = roster.names(work.session, [change.taker] if change.taker else [])
@@ -63,10 +63,10 @@ def _tell(work: Work, key: str, line: Line, change: Handover, *, to: str | None)
         return {**said, "name": names.get(change.taker or "", nobody)}
 
     about = f"{work.trace}:{change.starts_at.isoformat()}"
-    tell(work, key, contacts.find(work.session, person=to), values, about=about)
+    queue_message(work, key, contacts.find(work.session, person=to), values, about=about)
 
 
-def tell_if_unreachable(work: Work, person_id: str) -> None:
+def notify_if_unreachable(work: Work, person_id: str) -> None:
     """If a person on the roster has lost their role or mobile number, notify the other planners.
 
     One notification is sent for the person's next shift on each tier.
@@ -78,13 +78,13 @@ def tell_if_unreachable(work: Work, person_id: str) -> None:
         for line in plan.lines:
             shifts = plan.shifts(line, work.now, work.now + LOOKED_AHEAD)
             if shift := next((each for each in shifts if each.person == person_id), None):
-                _tell_unmanned(work, utility, person_id, line, shift)
+                _notify_unstaffed(work, utility, person_id, line, shift)
 
 
-def _tell_unmanned(work: Work, utility: str, person_id: str, line: Line, shift: Shift) -> None:
+def _notify_unstaffed(work: Work, utility: str, person_id: str, line: Line, shift: Shift) -> None:
     planners = contacts.staff_with(work.session, utility, DUTY)
     name = roster.names(work.session, [person_id]).get(person_id, "")
-    tell(
+    queue_message(
         work,
         "shift_unmanned",
         [each for each in planners if each.person_id != person_id],

@@ -139,7 +139,7 @@ RECORDS = Records(
 )
 
 
-def forget(session: Session, person_id: str, revision: int, at: datetime) -> None:
+def erase(session: Session, person_id: str, revision: int, at: datetime) -> None:
     """Erase a person's addresses, name and message contents, but retain the delivery records.
 
     Older events about the person are ignored from now on, and queued deliveries expire.
@@ -156,13 +156,13 @@ def forget(session: Session, person_id: str, revision: int, at: datetime) -> Non
     )
     session.execute(update(Delivery).where(own).values(recipient="", values={}))
     if email:
-        _forget_address(session, email, at)
-    issues.forget_reporter(session, person_id, email or "")
-    preferences.forget(session, person_id)
+        _erase_address(session, email, at)
+    issues.anonymise_reporter(session, person_id, email or "")
+    preferences.erase(session, person_id)
     inbox.erase_payloads(session, person_id, email or "")
 
 
-def _forget_address(session: Session, email: str, at: datetime) -> None:
+def _erase_address(session: Session, email: str, at: datetime) -> None:
     """Erase deliveries to the address under another or no person id, such as invitations.
 
     Queued deliveries to a firm with the same address are still sent.

@@ -7,16 +7,16 @@ from collections.abc import Sequence
 from services.chassis.clock import OSLO
 from services.chassis.db.work import Work
 from services.notify.delivery import links
-from services.notify.delivery.enqueue import tell
+from services.notify.delivery.enqueue import queue_message
 from services.notify.delivery.messages.catalogue import word
 from services.notify.directory import store as contacts
 from services.notify.directory.store import Recipient
 from services.notify.problem_reports.model import Issue
 
 
-def tell_administrators(work: Work, utility: str) -> None:
+def notify_administrators(work: Work, utility: str) -> None:
     """Notify administrators of new problem reports, at most once a day."""
-    tell(
+    queue_message(
         work,
         "issue_reported",
         contacts.staff_with(work.session, utility, ["administrator"]),
@@ -26,10 +26,10 @@ def tell_administrators(work: Work, utility: str) -> None:
     )
 
 
-def tell_reporters(work: Work, issue: Issue, reports: Sequence[Issue], answer: str) -> None:
+def notify_reporters(work: Work, issue: Issue, reports: Sequence[Issue], answer: str) -> None:
     """Mail the state and the answer once to each reporter, quoting their own report."""
     recipients = {each.key: each for report in reports for each in _reporter(work, report)}
-    tell(
+    queue_message(
         work,
         "issue_answered",
         recipients.values(),

@@ -34,7 +34,7 @@ from services.notify.problem_reports import mail, store
 from services.notify.problem_reports.model import Issue
 
 HANDLER = "administrator"
-SHOWN_WHEN_MENDED = timedelta(days=14)
+SHOWN_AFTER_FIX = timedelta(days=14)
 """How long a fixed issue stays in the public list."""
 
 
@@ -63,8 +63,8 @@ def report_issue(request: ReportIssue, work: Work) -> IssueProgress:
         published_at=None,
     )
     work.session.add(issue)
-    mail.tell_administrators(work, issue.utility)
-    work.record("issue_reported", **_trail(issue))
+    mail.notify_administrators(work, issue.utility)
+    work.record("issue_reported", **_audit_arguments(issue))
     return _progress(issue, issue)
 
 
@@ -112,8 +112,10 @@ def settle_issue(request: SettleIssue, work: Work) -> IssueView:
         issue.answer, issue.answered_by = request.answer, work.actor.name
     if request.answer or is_mended_now:
         parts = store.parts_of(work.session, issue.reference)
-        mail.tell_reporters(work, issue, [issue, *parts], request.answer)
-    work.record("issue_settled", **_trail(issue, state=issue.state, answered=bool(request.answer)))
+        mail.notify_reporters(work, issue, [issue, *parts], request.answer)
+    work.record(
+        "issue_settled", **_audit_arguments(issue, state=issue.state, answered=bool(request.answer))
+    )
     return _view(work, issue)
 
 
@@ -125,7 +127,7 @@ def join_issues(request: JoinIssues, work: Work) -> IssueView:
     if not request.into:
         issue = _find(work, request.reference, lock=True)
         issue.part_of = None
-        work.record("issue_parted", **_trail(issue))
+        work.record("issue_parted", **_audit_arguments(issue))
         return _view(work, issue)
     if request.into == request.reference:
         raise IssueNotFound
@@ -136,8 +138,8 @@ def join_issues(request: JoinIssues, work: Work) -> IssueView:
     for each in joined:
         each.part_of = into.reference
     if into.answer or into.state == "mended":
-        mail.tell_reporters(work, into, joined, into.answer)
-    work.record("issue_joined", **_trail(issue, into=into.reference))
+        mail.notify_reporters(work, into, joined, into.answer)
+    work.record("issue_joined", **_audit_arguments(issue, into=into.reference))
     work.session.flush()
     return _view(work, into)
 
@@ -154,13 +156,13 @@ def publish_issue(request: PublishIssue, work: Work) -> IssueView:
     issue.published_at = issue.published_at or work.now
     if issue.state != "known":
         issue.state, issue.changed_at = "known", work.now
-    work.record("issue_published", **_trail(issue))
+    work.record("issue_published", **_audit_arguments(issue))
     return _view(work, issue)
 
 
 def list_known_issues(request: ListKnownIssues, work: Work) -> KnownIssues:
     """List known issues, newest first. Fixed ones remain for two weeks."""
-    found = store.list_known(work.session, request.utility, work.now - SHOWN_WHEN_MENDED)
+    found = store.list_known(work.session, request.utility, work.now - SHOWN_AFTER_FIX)
     return KnownIssues(
         items=[
             KnownIssue(
@@ -189,7 +191,7 @@ def _lock_whole(work: Work, reference: str) -> Issue:
     return issue
 
 
-def _trail(issue: Issue, **facts: str | bool) -> dict[str, Any]:
+def _audit_arguments(issue: Issue, **facts: str | bool) -> dict[str, Any]:
     """Return audit log arguments without the report's text, because the audit log is never
     erased.
     """

@@ -59,7 +59,7 @@ def list_known(session: Session, utility: str, mended_after: datetime) -> Sequen
     return session.scalars(told.order_by(Issue.published_at.desc())).all()
 
 
-def forget_settled(session: Session, before: datetime, most: int) -> Sequence[tuple[str, str]]:
+def delete_closed(session: Session, before: datetime, most: int) -> Sequence[tuple[str, str]]:
     """Delete reports closed before `before`, with their duplicates; return (reference, utility)
     pairs.
     """
@@ -72,7 +72,7 @@ def forget_settled(session: Session, before: datetime, most: int) -> Sequence[tu
     return [(reference, utility) for reference, utility in gone]
 
 
-def forget_reporter(session: Session, person_id: str, email: str) -> None:
+def anonymise_reporter(session: Session, person_id: str, email: str) -> None:
     """Anonymise a person's problem reports, retaining their text."""
     theirs = Issue.person_id == person_id
     if email:

@@ -10,13 +10,13 @@ from services.notify.problem_reports import store
 
 ISSUES_KEPT = timedelta(days=180)
 """Retention of a closed problem report and its pictures."""
-MOST_FORGOTTEN = 100
+BATCH_SIZE = 100
 """The number of problem reports deleted per run."""
 
 
 def forget_issues(work: Work) -> int:
     """Delete closed problem reports past their retention; return the number deleted."""
-    gone = store.forget_settled(work.session, work.now - ISSUES_KEPT, MOST_FORGOTTEN)
+    gone = store.delete_closed(work.session, work.now - ISSUES_KEPT, BATCH_SIZE)
     for reference, utility in gone:
         work.emit(IssueForgotten(reference=reference), utility=utility)
     return len(gone)

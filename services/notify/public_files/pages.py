@@ -23,7 +23,7 @@ def files_of(
     return [file for file in files if to_editor or file.state == "accepted"]
 
 
-def tell_documents(
+def publish_files_changed(
     work: Work, shown_on: str, public_since: datetime | None, *, removed: Sequence[str] = ()
 ) -> None:
     """Publish a locked page's files and visibility. `public_since` is None for editors only.
@@ -46,7 +46,7 @@ def remove_all(work: Work, shown_on: str) -> None:
     files = store.of_page(work.session, work.actor.utility, shown_on)
     for file, _ in files:
         work.session.delete(file)
-    tell_documents(work, shown_on, None, removed=[file.document_id for file, _ in files])
+    publish_files_changed(work, shown_on, None, removed=[file.document_id for file, _ in files])
 
 
 def view(file: PublicFile, inspected: InspectedFile | None) -> PublicFileView:

@@ -15,24 +15,24 @@ from services.chassis.db.work import Work
 from services.notify.contract.references import NOTICE
 from services.notify.contract.types.incidents import Colleague
 from services.notify.delivery import links
-from services.notify.delivery.enqueue import send, tell
+from services.notify.delivery.enqueue import queue_message, send
 from services.notify.delivery.store.deliveries import NewDelivery
 from services.notify.directory import store as contacts
-from services.notify.domain.access import PUBLIC_VOICES
+from services.notify.domain.access import NOTICE_AUTHORS
 from services.notify.on_call.store import roster
 from services.notify.public_notices.model import PublicNotice
 
 RING_AFTER = timedelta(minutes=5)
 """The delay before the first reminder call, and between calls."""
-MOST_CALLS = 6
+MAX_CALLS = 6
 CHANNELS: tuple[Literal["call", "sms"], ...] = ("call", "sms")
 
 
-def who_may(session: Session, notice: PublicNotice) -> list[Colleague]:
+def releasers(session: Session, notice: PublicNotice) -> list[Colleague]:
     """Return the staff who may release the notice and have a mobile number, except its last
     author.
     """
-    may = contacts.staff_with(session, notice.utility, PUBLIC_VOICES)
+    may = contacts.staff_with(session, notice.utility, NOTICE_AUTHORS)
     mobiles = {each.person_id: each.mobile for each in may if each.person_id and each.mobile}
     mobiles.pop(notice.writer_id, None)
     names = roster.names(session, list(mobiles))
@@ -47,9 +47,9 @@ def ask(work: Work, draft: PublicNotice) -> None:
 
     Repeated after each edit, as the author may change.
     """
-    may = contacts.staff_with(work.session, draft.utility, PUBLIC_VOICES)
+    may = contacts.staff_with(work.session, draft.utility, NOTICE_AUTHORS)
     link = _link(draft)
-    tell(
+    queue_message(
         work,
         "notice_waits",
         [each for each in may if each.person_id != draft.writer_id],
@@ -64,9 +64,9 @@ def ring(work: Work, draft: PublicNotice) -> bool:
     """
     if draft.written_at is None:
         return False
-    calls = min((work.now - draft.written_at) // RING_AFTER, MOST_CALLS)
+    calls = min((work.now - draft.written_at) // RING_AFTER, MAX_CALLS)
     on_call = roster.roster(work.session, draft.utility, work.now).holders(work.now).values()
-    may = {each.person_id: each.phone for each in who_may(work.session, draft)}
+    may = {each.person_id: each.phone for each in releasers(work.session, draft)}
     phones = [may[person] for person in dict.fromkeys([*on_call, *may]) if person in may]
     if calls < 1 or not phones:
         return False

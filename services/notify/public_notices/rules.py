@@ -10,7 +10,7 @@ from typing import Literal
 from services.chassis.messages import FieldError, InvalidRequest
 from services.notify.contract.types.public_notices import PublicNoticeKind
 
-GOOD_NEWS_SHOWN = timedelta(days=1)
+FINAL_NOTICE_SHOWN = timedelta(days=1)
 """How long a notice that ends a matter stays on the front page."""
 FURTHEST = timedelta(days=366)
 """How far ahead a notice's times may be. A later time is rejected as a mistyped year."""
@@ -89,7 +89,7 @@ def shown_until(
     kind: PublicNoticeKind, ends_at: datetime | None, published_at: datetime
 ) -> datetime | None:
     """Return when a notice expires from the front page, or None if it stays until superseded."""
-    return published_at + GOOD_NEWS_SHOWN if RULES[kind].ends_matter else ends_at
+    return published_at + FINAL_NOTICE_SHOWN if RULES[kind].ends_matter else ends_at
 
 
 def _wrong(field: str, code: str) -> InvalidRequest:

@@ -12,9 +12,9 @@ from services.chassis.messages import FieldError, InvalidRequest
 from services.notify.contract.errors import SeminarNotFound, SignUpClosed, SlotFull, SlotInUse
 from services.notify.contract.types.seminars import NewSlot, SeminarState, SeminarView
 from services.notify.seminars import views
-from services.notify.seminars.mail import tell_slot
+from services.notify.seminars.mail import notify_slot
 from services.notify.seminars.model import Seminar, SeminarSignUp, SeminarSlot
-from services.notify.seminars.rules import address_of, free_address, hours_of, moving_up
+from services.notify.seminars.rules import hours_of, moving_up, slug_of, unused_slug
 from services.notify.seminars.store import seminars
 
 
@@ -41,12 +41,12 @@ class LockedSeminar:
     @classmethod
     def begin(cls, work: Work, title: str, day: date) -> Self:
         """Create a draft with an unused slug."""
-        address = address_of(title, day)
-        taken = seminars.addresses(work.session, work.actor.utility, address)
+        address = slug_of(title, day)
+        taken = seminars.slugs(work.session, work.actor.utility, address)
         row = Seminar(
             seminar_id=new_id(),
             utility=work.actor.utility,
-            slug=free_address(address, taken),
+            slug=unused_slug(address, taken),
             revision=0,
             venue={},
             published_at=None,
@@ -151,7 +151,7 @@ class LockedSeminar:
 
     def _confirm(self, key: str, slot: SeminarSlot, own: SeminarSignUp, **more: str) -> None:
         about = f"{own.sign_up_id}:{self.work.trace}"
-        tell_slot(self.work, key, self.row, slot, [own], about=about, **more)
+        notify_slot(self.work, key, self.row, slot, [own], about=about, **more)
 
     def own(self, slot: SeminarSlot) -> SeminarSignUp | None:
         """Return the actor's firm's sign-up.
@@ -178,7 +178,7 @@ class LockedSeminar:
             key = "seminar_signed_up" if lucky is newcomer else "seminar_moved_up"
             about = f"{lucky.sign_up_id}:{self.work.trace}"
             count = str(lucky.headcount)
-            tell_slot(self.work, key, self.row, slot, [lucky], about=about, count=count)
+            notify_slot(self.work, key, self.row, slot, [lucky], about=about, count=count)
         slot.taken = sum(each.headcount for each in every if each.seated_at)
         slot.waiting = sum(each.headcount for each in every if each.seated_at is None)
 

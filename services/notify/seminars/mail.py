@@ -11,14 +11,14 @@ from services.chassis.db.work import Work
 from services.chassis.i18n import Language, show_date, show_time
 from services.chassis.keyed_hash import keyed_hash, same
 from services.notify.delivery import links
-from services.notify.delivery.enqueue import tell
+from services.notify.delivery.enqueue import queue_message
 from services.notify.delivery.messages.catalogue import in_language, message, word
 from services.notify.directory import store as contacts
 from services.notify.directory.store import Recipient
 from services.notify.seminars.model import Seminar, SeminarSignUp, SeminarSlot
 
 
-def tell_slot(
+def notify_slot(
     work: Work,
     key: str,
     seminar: Seminar,
@@ -31,10 +31,10 @@ def tell_slot(
     """Queue a message about a slot, deduplicated by `about`; return the number of new
     deliveries.
     """
-    return tell(
+    return queue_message(
         work,
         key,
-        speakers(work.session, [(each.contact_id, each.firm_id) for each in to]),
+        contact_recipients(work.session, [(each.contact_id, each.firm_id) for each in to]),
         lambda language: {
             "title": in_language(seminar.title, language),
             "when": when(slot, language),
@@ -73,7 +73,7 @@ def invite(
         return {name: value for name, value in whole.items() if name in named}
 
     to = [replace(each, own={"stop_link": _stop_link(utility, each.key)}) for each in firms]
-    return tell(work, key, to, values, about=about, utility=utility)
+    return queue_message(work, key, to, values, about=about, utility=utility)
 
 
 def _stop_link(utility: str, firm: str) -> str:
@@ -114,7 +114,7 @@ def place(seminar: Seminar) -> str:
     return ", ".join(filter(None, (venue["name"], venue["address"])))
 
 
-def speakers(session: Session, who: Sequence[tuple[str, str]]) -> list[Recipient]:
+def contact_recipients(session: Session, who: Sequence[tuple[str, str]]) -> list[Recipient]:
     """Return a recipient for each (person, firm) pair: the person, or the firm if they have
     left.
     """

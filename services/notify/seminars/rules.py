@@ -16,7 +16,7 @@ PLANNER = "editor"
 SIGNS_UP = ("firm_admin", "applicant", "field_worker")
 """The roles that may sign a firm up for a seminar."""
 _PLAIN = str.maketrans({"æ": "ae", "ø": "o", "å": "a"})
-LONGEST_ADDRESS = 60
+MAX_SLUG_LENGTH = 60
 
 
 def state_of(
@@ -63,13 +63,13 @@ def hours_of(day: date, slot: NewSlot) -> tuple[datetime, datetime]:
     return at_local_time(day, slot.starts), at_local_time(day, slot.ends)
 
 
-def address_of(title: str, day: date) -> str:
+def slug_of(title: str, day: date) -> str:
     """Return a slug from title and date, such as `fagdag-om-vannmalere-2027-03-02`."""
     words = re.sub(r"[^a-z0-9]+", "-", title.lower().translate(_PLAIN)).strip("-")
-    return f"{words[:LONGEST_ADDRESS].strip('-')}-{day.isoformat()}".lstrip("-")
+    return f"{words[:MAX_SLUG_LENGTH].strip('-')}-{day.isoformat()}".lstrip("-")
 
 
-def free_address(address: str, taken: Collection[str]) -> str:
+def unused_slug(address: str, taken: Collection[str]) -> str:
     """Return the slug, with a number appended if it is taken."""
     numbered = (f"{address}-{number}" for number in count(2))
     return next(each for each in (address, *islice(numbered, len(taken))) if each not in taken)

@@ -6,7 +6,7 @@ from datetime import timedelta
 
 from services.chassis.clock import OSLO
 from services.chassis.db.work import Work
-from services.notify.seminars.mail import invite, tell_slot
+from services.notify.seminars.mail import invite, notify_slot
 from services.notify.seminars.store import invitations, seminars
 
 GUESTS_KEPT = timedelta(days=90)
@@ -25,7 +25,7 @@ def remind_of_seminars(work: Work) -> int:
         every = seminars.sign_ups_of(work.session, seminar.seminar_id)
         coming = [each for each in every if each.slot == slot.number and each.seated_at]
         about = slot.starts_at.isoformat()
-        tell_slot(work, "seminar_reminder", seminar, slot, coming, about=about)
+        notify_slot(work, "seminar_reminder", seminar, slot, coming, about=about)
     return len(due)
 
 
@@ -51,4 +51,4 @@ def remind_invited_firms(work: Work) -> int:
 
 def forget_seminar_guests(work: Work) -> int:
     """Erase attendee details past their retention; return the number of sign-ups changed."""
-    return seminars.forget_guests(work.session, (work.now - GUESTS_KEPT).date())
+    return seminars.erase_attendee_details(work.session, (work.now - GUESTS_KEPT).date())

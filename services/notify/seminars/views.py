@@ -62,7 +62,7 @@ def view(
     """Return a seminar's full view, with a firm's own sign-ups or the editor-only fields."""
     reader = work.actor
     is_its_editor = is_editor(reader, seminar.utility)
-    said = remarks.said(work.session, seminar.seminar_id)
+    said = remarks.stored_remarks(work.session, seminar.seminar_id)
     return SeminarView(
         **dict(row(seminar, slots, work.now)),
         revision=seminar.revision,

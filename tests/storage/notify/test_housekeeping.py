@@ -106,7 +106,7 @@ def test_a_parked_event_is_replayed_once(desk: Desk) -> None:
         inbox.store(work.session, envelope, work.now)
         row = inbox.lock_unhandled(work.session, envelope.id)
         assert row is not None
-        row.parked_at, row.attempts, row.problem = work.now, 6, "NotHeardOfYet"
+        row.parked_at, row.attempts, row.problem = work.now, 6, "RecipientUnknown"
     (parked,) = desk.ask(ListParked(), ADMINISTRATOR).items
     assert parked.event_id == envelope.id
     desk.ask(ReplayParked(event_id=envelope.id), ADMINISTRATOR)

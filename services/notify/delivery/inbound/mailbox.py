@@ -20,7 +20,7 @@ from services.notify.domain.returned_mail import Answered, Bounced, understand
 from services.notify.settings import Mailbox, mail_settings, mailbox
 
 ACTOR = Actor.system("notify")
-MOST_AT_ONCE = 20
+BATCH_SIZE = 20
 MAX_BYTES = 36 * 1024 * 1024
 """The size limit of a whole mail: 25 MiB of attachments in base64, as at the common providers."""
 
@@ -69,7 +69,7 @@ def _process_oldest(inbox: Inbox) -> int:
     the other mails have been tried. Any other failure flags the mail for an operator.
     """
     outage = None
-    waiting = inbox.waiting()[:MOST_AT_ONCE]
+    waiting = inbox.waiting()[:BATCH_SIZE]
     for uid in waiting:
         outage = _process(inbox, uid) or outage
     SET_ASIDE.set(inbox.count_set_aside())
@@ -127,6 +127,6 @@ def handle(content: bytes, *, is_too_large: bool = False) -> str | None:
             replies.publish(work, delivery.row, about, content)
             return None
         if is_open or is_recipient:
-            receipts.tell_unread(work, delivery.row)
+            receipts.notify_unread(work, delivery.row)
     # Our mail promised that a reply reaches the case, so one that does not is never deleted.
     return ("too large" if is_too_large else "other sender") if is_open else None

@@ -5,26 +5,26 @@ from __future__ import annotations
 from services.cases.contract.events.mail_answers import MailAnswerSettled
 from services.chassis.db.work import Work
 from services.notify.delivery import links
-from services.notify.delivery.enqueue import tell
+from services.notify.delivery.enqueue import queue_message
 from services.notify.delivery.messages.catalogue import message, word
 from services.notify.delivery.model.deliveries import Delivery
 from services.notify.directory.store import Recipient
 
-OURS = ("reply_unread", "reply_taken", "reply_partly_taken")
+RECEIPT_KEYS = ("reply_unread", "reply_taken", "reply_partly_taken")
 """The keys of the receipt messages.
 
 Replies to them get no receipt, to avoid auto-responder loops.
 """
 
 
-def tell_unread(work: Work, mail: Delivery) -> None:
+def notify_unread(work: Work, mail: Delivery) -> None:
     """Notify the sender, once per mail, that the reply was not read and where to write instead."""
     is_open = message(mail.message).secret is None
     link = mail.values.get("link", "") if is_open else ""
-    _tell(work, "reply_unread", mail, mail.id, link=link or links.contractor())
+    _notify(work, "reply_unread", mail, mail.id, link=link or links.contractor())
 
 
-def tell_taken(work: Work, mail: Delivery, reply: MailAnswerSettled) -> None:
+def notify_accepted(work: Work, mail: Delivery, reply: MailAnswerSettled) -> None:
     """Confirm that the reply was added to the case, and list what is only in the original mail.
 
     This also alerts a person whose address was used by someone else.
@@ -32,13 +32,13 @@ def tell_taken(work: Work, mail: Delivery, reply: MailAnswerSettled) -> None:
     link = links.contractor(f"/saker/{mail.case_id}")
     ending = [word("reply.end_of_text", mail.language)] if reply.text_shortened else []
     if left_out := "\n".join(f"– {each}" for each in (*ending, *reply.files_left_out)):
-        _tell(work, "reply_partly_taken", mail, reply.answer_id, link=link, left_out=left_out)
+        _notify(work, "reply_partly_taken", mail, reply.answer_id, link=link, left_out=left_out)
     else:
-        _tell(work, "reply_taken", mail, reply.answer_id, link=link)
+        _notify(work, "reply_taken", mail, reply.answer_id, link=link)
 
 
-def _tell(work: Work, key: str, mail: Delivery, about: str, **values: str) -> None:
-    if mail.message in OURS or not mail.recipient:
+def _notify(work: Work, key: str, mail: Delivery, about: str, **values: str) -> None:
+    if mail.message in RECEIPT_KEYS or not mail.recipient:
         return
     reader = Recipient(f"mail:{mail.recipient}", mail.language, mail.recipient)
-    tell(work, key, [reader], lambda _: values, about=about, utility=mail.utility)
+    queue_message(work, key, [reader], lambda _: values, about=about, utility=mail.utility)

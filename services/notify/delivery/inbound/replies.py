@@ -21,9 +21,9 @@ from services.notify.domain.returned_mail import Answered
 
 ANSWERED_WITHIN = timedelta(days=30)
 """How long the reply address of a mail is valid."""
-LONGEST_TEXT, MOST_FILES = 4000, 19
+MAX_TEXT_LENGTH, MAX_FILES = 4000, 19
 """The limits of a message on a case, whose twentieth file is the original mail."""
-LONGEST_NAME = 150
+MAX_NAME_LENGTH = 150
 
 
 def accepts_replies(work: Work, mail: Delivery) -> bool:
@@ -34,7 +34,7 @@ def accepts_replies(work: Work, mail: Delivery) -> bool:
 def publish(work: Work, mail: Delivery, reply: Answered, original: bytes) -> None:
     """Emit the events. Whatever exceeds a message's limits remains in the original mail."""
     answer_id = hashlib.sha256(original).hexdigest()[:32]
-    taken = [each for each in reply.files if each.content][:MOST_FILES]
+    taken = [each for each in reply.files if each.content][:MAX_FILES]
     left_out = [each for each in reply.files if not any(each is file for file in taken)]
     stored = without_reply_address(original, mail.id)
     files = {
@@ -49,15 +49,15 @@ def publish(work: Work, mail: Delivery, reply: Answered, original: bytes) -> Non
             work.emit(part, utility=mail.utility)
     text = _own_text(work, mail, reply) or word("reply.no_text", mail.language)
     ending = f" …\n\n{word('reply.continues', mail.language)}"
-    is_long = len(text) > LONGEST_TEXT
+    is_long = len(text) > MAX_TEXT_LENGTH
     answered = MailAnswered(
         case_id=mail.case_id or "",
         answer_id=answer_id,
         delivery_id=mail.id,
         person_id=mail.person_id or "",
-        text=text[: LONGEST_TEXT - len(ending)] + ending if is_long else text,
+        text=text[: MAX_TEXT_LENGTH - len(ending)] + ending if is_long else text,
         document_ids=list(files),
-        files_left_out=[each.filename[-LONGEST_NAME:] for each in left_out],
+        files_left_out=[each.filename[-MAX_NAME_LENGTH:] for each in left_out],
         text_shortened=is_long,
     )
     work.emit(answered, utility=mail.utility)

@@ -17,9 +17,9 @@ from services.notify.domain.delivery import Channel, Urgency
 FOLDER = Path(__file__).parent
 WORDS = FOLDER / "texts"
 NO_NUMBER = "–"
-ALWAYS = frozenset({"utility"})
+IMPLICIT_PLACEHOLDERS = frozenset({"utility"})
 """Placeholders that every template may use without declaring them."""
-OURS = frozenset(
+TRUSTED_PLACEHOLDERS = frozenset(
     {"utility", "number", "type", "outcome", "title", "starts", "day", "order", "kind", "window"}
 )
 """Placeholders that only the utility and the portal fill in.
@@ -32,7 +32,7 @@ _NEEDED: dict[Channel, frozenset[str]] = {
     "email": frozenset({"email.subject", "email.body"}),
     "call": frozenset(),
 }
-FRAMED = frozenset({"link", "stop_link"})
+LAYOUT_PLACEHOLDERS = frozenset({"link", "stop_link"})
 """Placeholders that the e-mail layout renders itself."""
 _MAY_HAVE = {"sms", "email.subject", "email.body", "email.action", "email.stop"}
 
@@ -70,12 +70,12 @@ class Message(BaseModel):
         if ("email.stop" in texts) != ("stop_link" in self.values):
             found.append("a link to have no more needs words, and the words a link")
         subjects = (each.get("email.subject", "") for each in self.texts.values())
-        theirs = frozenset().union(*map(placeholders, subjects)) - OURS
+        theirs = frozenset().union(*map(placeholders, subjects)) - TRUSTED_PLACEHOLDERS
         found += [f"{{{name}}} in a subject may be somebody else's words" for name in theirs]
         used = frozenset().union(*(placeholders(text) for text in texts.values()))
-        offered = {*self.values, *ALWAYS, *([self.secret] if self.secret else [])}
+        offered = {*self.values, *IMPLICIT_PLACEHOLDERS, *([self.secret] if self.secret else [])}
         found += [f"uses {{{name}}} without naming it" for name in used - offered]
-        found += [f"never uses {{{name}}}" for name in {*self.values} - used - FRAMED]
+        found += [f"never uses {{{name}}}" for name in {*self.values} - used - LAYOUT_PLACEHOLDERS]
         return [f"{self.key}: {line}" for line in sorted(found)]
 
 

@@ -13,10 +13,10 @@ from jinja2 import Environment, FileSystemLoader, StrictUndefined
 from services.chassis.i18n import as_language
 from services.chassis.i18n.catalogue import fill
 from services.chassis.messages import holds_link
-from services.notify.delivery.messages.catalogue import OURS, message, word
+from services.notify.delivery.messages.catalogue import TRUSTED_PLACEHOLDERS, message, word
 from services.notify.delivery.rules.text_length import with_gsm_punctuation
 
-MAY_LINK = OURS | {"link", "stop_link", "lead", "reason", "note", "items"}
+MAY_LINK = TRUSTED_PLACEHOLDERS | {"link", "stop_link", "lead", "reason", "note", "items"}
 """Placeholders that may contain links, because only the portal and the utility's staff write
 them.
 """
@@ -49,7 +49,7 @@ def email_of(key: str, language: str, values: Mapping[str, str], *, reply_to: st
     defanged, so that mail clients do not link them.
     """
     texts = message(key).texts[as_language(language)]
-    values = {name: _shown(name, value) for name, value in values.items()}
+    values = {name: _defanged(name, value) for name, value in values.items()}
     subject = " ".join(fill(texts["email.subject"], values).split())
     paragraphs = [part for part in _paragraphs(fill(texts["email.body"], values)) if part]
     action = fill(texts["email.action"], values) if "email.action" in texts else ""
@@ -78,7 +78,7 @@ def email_of(key: str, language: str, values: Mapping[str, str], *, reply_to: st
     return Mail(subject, text + "\n", html, stop=values.get("stop_link", ""), reply_to=reply_to)
 
 
-def _shown(name: str, value: str) -> str:
+def _defanged(name: str, value: str) -> str:
     """Defang URLs in an untrusted value by inserting zero-width spaces."""
     harmless = name in MAY_LINK or not holds_link(value)
     return value if harmless else _ADDRESS.sub("\\g<0>\u200b", value)

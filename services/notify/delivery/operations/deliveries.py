@@ -36,20 +36,20 @@ from services.notify.delivery.messages import previews
 from services.notify.delivery.messages.catalogue import messages
 from services.notify.delivery.model.deliveries import Delivery
 from services.notify.delivery.providers.rejected_accounts import note_rejected
-from services.notify.delivery.rules.callback import CALL_ENDED, meaning
+from services.notify.delivery.rules.callback import CALL_ENDED, state_for_status
 from services.notify.delivery.rules.outcome import AccountFault, NotTaken
 from services.notify.delivery.rules.telephone_errors import classify, provider_of
 from services.notify.delivery.store import account_faults, callbacks, deliveries, failed_deliveries
 from services.notify.delivery.store.deliveries import NewDelivery
 from services.notify.directory import store as contacts
 from services.notify.domain.access import ensure_role
-from services.notify.domain.delivery import KEEP_TRYING
+from services.notify.domain.delivery import DEFAULT_LIFETIME
 from services.notify.settings import text_price_ore
 
 log = logger(__name__)
 HANDLERS = ("caseworker", "approver", "zone_operator", "administrator")
 """The roles that may see and resend a case's failed notifications."""
-LATELY = 200
+HEALTH_SAMPLE_SIZE = 200
 """The number of recent deliveries from which channel health is judged."""
 ARRIVED = {"sms": {"delivered"}, "email": {"sent", "delivered"}}
 """The states that count as delivered. For e-mail, only the server's acceptance is known."""
@@ -62,14 +62,14 @@ def record_delivery_status(request: RecordDeliveryStatus, work: Work) -> Nothing
     A callback may arrive before the provider's response, or instead of it. `delivery_id` then
     identifies the delivery; without it, the callback is stored until the response arrives.
     """
-    state = meaning(request.status)
+    state = state_for_status(request.status)
     if state is None:
         log.info("unknown_status", status_known=False)
         return Nothing()
-    callbacks.lock_name(work.session, request.provider_id)
+    callbacks.lock_provider_id(work.session, request.provider_id)
     if callbacks.is_resent(work.session, request.provider_id):
         return Nothing()
-    delivery = LockedDelivery.load_named(work, request.provider_id, request.delivery_id)
+    delivery = LockedDelivery.load_by_provider_id(work, request.provider_id, request.delivery_id)
     if delivery is not None:
         if state == "failed" and _resend_if_our_fault(delivery, request):
             return Nothing()
@@ -150,13 +150,13 @@ def resend_delivery(request: ResendDelivery, work: Work) -> Nothing:
         channel=row.channel,
         message=row.message,
         urgency=row.urgency,
-        recipient=_address_of_today(work, key, row),
+        recipient=_current_address(work, key, row),
         language=row.language,
         values=row.values,
         trace=work.trace,
         person_id=row.person_id,
         case_id=row.case_id,
-        expires_at=work.now + KEEP_TRYING,
+        expires_at=work.now + DEFAULT_LIFETIME,
     )
     send(work, [again])
     work.record("delivery_resent", chain=f"delivery:{row.id}", facts={"message": row.message})
@@ -169,7 +169,7 @@ def _may_be_resent(row: Delivery) -> bool:
     return row.state == "failed" and row.resent_at is None and kind is not None and not kind.secret
 
 
-def _address_of_today(work: Work, key: str, row: Delivery) -> str:
+def _current_address(work: Work, key: str, row: Delivery) -> str:
     kind, _, id = key.partition(":")
     person, firms = (id if kind == "person" else None), ([id] if kind == "firm" else [])
     known = contacts.find(work.session, person=person, firms=firms)
@@ -206,7 +206,7 @@ def check_channels(request: CheckChannels, work: Work) -> Channels:
     """Return the health of SMS and e-mail, judged by recent deliveries. Raises RoleMissing."""
     del request
     ensure_role(work.actor, "administrator")
-    rows = deliveries.list_page(work.session, work.actor.utility, "", LATELY)
+    rows = deliveries.list_page(work.session, work.actor.utility, "", HEALTH_SAMPLE_SIZE)
     return Channels(items=[_channel("sms", rows), _channel("email", rows)])
 
 

@@ -24,7 +24,7 @@ def get_preferences(request: GetPreferences, work: Work) -> Preferences:
     return Preferences(
         wishes=wishes,
         muted=[_muted(work, case_id) for case_id in (own.muted_cases if own else [])],
-        always=sorted(key for key, kind in messages().items() if _is_told_anyway(kind)),
+        always=sorted(key for key, kind in messages().items() if _is_mandatory(kind)),
     )
 
 
@@ -49,7 +49,7 @@ def _changed(work: Work) -> Preferences:
     return get_preferences(GetPreferences(), work)
 
 
-def _is_told_anyway(kind: Message) -> bool:
+def _is_mandatory(kind: Message) -> bool:
     """Return whether this is a case notification that preferences cannot suppress."""
     return not kind.can_wait and kind.urgency == "ordinary" and "number" in kind.values
 

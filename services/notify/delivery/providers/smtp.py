@@ -13,7 +13,7 @@ from threading import BoundedSemaphore
 from services.chassis import clock
 from services.notify.delivery.messages.rendering import Mail
 from services.notify.delivery.providers.mail_tls import NOT_REACHED, LoginFailed
-from services.notify.delivery.providers.smtp_session import announce, open_session
+from services.notify.delivery.providers.smtp_session import open_session, send_envelope
 from services.notify.delivery.rules.outcome import (
     NOT_AN_ADDRESS,
     Accepted,
@@ -28,11 +28,11 @@ from services.notify.settings import MailSettings
 EOL = "\r\n"
 KEEP_OPEN_SECONDS = 5.0
 """How long an idle SMTP connection stays open. Servers close theirs after minutes."""
-MOST_CONNECTIONS = 3
+MAX_CONNECTIONS = 3
 """Exchange Online's limit on concurrent connections per mailbox."""
 WAIT_SECONDS = 15.0
 """How long to wait for a free SMTP connection."""
-NO_NEW_LOGIN = timedelta(seconds=5)
+LOGIN_BACKOFF = timedelta(seconds=5)
 """The pause after a rejected login, so that concurrent workers do not each repeat it."""
 
 
@@ -43,7 +43,7 @@ class PostOffice:
         self._settings = settings
         self._idle: list[tuple[float, smtplib.SMTP]] = []
         """Open connections, and when each was last used."""
-        self._connections = BoundedSemaphore(MOST_CONNECTIONS)
+        self._connections = BoundedSemaphore(MAX_CONNECTIONS)
         self._rejected: tuple[AccountFault, datetime] | None = None
 
     def send(self, to: str, mail: Mail, *, delivery_id: str, sender: str) -> Outcome:
@@ -76,7 +76,7 @@ class PostOffice:
     def _submit(self, to: str, letter: bytes) -> Outcome:
         if self._idle:
             _, server = self._idle.pop()
-            if announce(server, self._settings.mail_from, to) is None:
+            if send_envelope(server, self._settings.mail_from, to) is None:
                 return self._hand_over(server, letter)
             server.close()  # the session or its token may have expired; retry on a new one
         if self._rejected and clock.now() < self._rejected[1]:
@@ -85,9 +85,9 @@ class PostOffice:
             server = open_session(self._settings)
         except LoginFailed as failure:
             if isinstance(failure.outcome, AccountFault):
-                self._rejected = failure.outcome, clock.now() + NO_NEW_LOGIN
+                self._rejected = failure.outcome, clock.now() + LOGIN_BACKOFF
             return failure.outcome
-        if refusal := announce(server, self._settings.mail_from, to):
+        if refusal := send_envelope(server, self._settings.mail_from, to):
             server.close()
             return refusal
         return self._hand_over(server, letter)
@@ -115,7 +115,7 @@ class PostOffice:
             "Date": format_datetime(clock.now()),
             "Message-ID": f"<{delivery_id}@{domain}>",
             "Auto-Submitted": "auto-generated",
-            **(_one_press(mail.stop) if mail.stop else {}),
+            **(_unsubscribe_headers(mail.stop) if mail.stop else {}),
             **({"Reply-To": mail.reply_to} if mail.reply_to else {}),
             "MIME-Version": "1.0",
             "Content-Type": f'multipart/alternative; boundary="{boundary}"',
@@ -133,7 +133,7 @@ class PostOffice:
         return EOL.join(lines).encode()
 
 
-def _one_press(address: str) -> dict[str, str]:
+def _unsubscribe_headers(address: str) -> dict[str, str]:
     """Return the one-click unsubscribe headers (RFC 8058)."""
     return {
         "List-Unsubscribe": f"<{address}>",

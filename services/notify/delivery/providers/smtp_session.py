@@ -44,7 +44,7 @@ def open_session(settings: MailSettings) -> smtplib.SMTP:
         raise connection_failure(error, host="SMTP_HOST", mode="SMTP_TLS") from error
 
 
-def announce(
+def send_envelope(
     server: smtplib.SMTP, sender: str, to: str, *, with_data: bool = True
 ) -> NotTaken | Refused | None:
     """Send the envelope (ASCII addresses).

@@ -28,10 +28,10 @@ TIMEOUT_SECONDS = 6.0
 
 Two hung providers must not outlast a delivery's lease.
 """
-REST_SECONDS = 30.0
+COOLDOWN_SECONDS = 30.0
 """How long a provider that failed is tried last, so that deliveries do not wait for it again."""
 SENT = Counter(
-    "telephone_requests", "What providers were asked to carry", ["provider", "kind", "outcome"]
+    "telephone_requests", "Requests to telephony providers", ["provider", "kind", "outcome"]
 )
 
 
@@ -129,7 +129,7 @@ class Telephone:
             if isinstance(outcome, Accepted):
                 return outcome
             if not isinstance(outcome, Refused):
-                self._rests_until[provider.name] = clock.monotonic() + REST_SECONDS
+                self._rests_until[provider.name] = clock.monotonic() + COOLDOWN_SECONDS
             if isinstance(outcome, Unknown) and not urgent:
                 return outcome
             outcomes.append(outcome)

@@ -13,7 +13,7 @@ from twilio.rest import Client
 from twilio.twiml.voice_response import VoiceResponse
 
 from services.notify.contract.telephony import TWILIO_RETRIES, TWILIO_VOICE
-from services.notify.delivery.providers.unanswered import rate_limited, what_of
+from services.notify.delivery.providers.unanswered import classify_exception, rate_limited
 from services.notify.delivery.rules.outcome import (
     Accepted,
     AccountFault,
@@ -29,7 +29,7 @@ from services.notify.settings import TwilioSettings
 
 RING_SECONDS = 45
 LONGEST_TEXT = 1600
-A_CALL = "CA"
+CALL_SID_PREFIX = "CA"
 """The prefix of Twilio's call SIDs."""
 CALL_EVENTS = ["initiated", "ringing", "answered", "completed"]
 LONGEST_VALIDITY = 36_000
@@ -130,7 +130,7 @@ class Twilio:
 
     def end_ringing(self, provider_id: str) -> Found:
         """Cancel a queued or ringing call. A call in progress is not affected."""
-        if not provider_id.startswith(A_CALL):
+        if not provider_id.startswith(CALL_SID_PREFIX):
             return NeverSeen()
         return _look_up(
             lambda: [self._client.calls(provider_id).update(status="canceled")], lambda _: True
@@ -149,7 +149,7 @@ def _attempt(to: str, request: Callable[[], Any]) -> Outcome:
     except TwilioRestException as error:
         return _outcome_of(error, to)
     except (requests.RequestException, TwilioException) as problem:
-        return what_of(problem)
+        return classify_exception(problem)
     return Accepted(str(answer.sid), str(answer.status))
 
 

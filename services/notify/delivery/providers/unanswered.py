@@ -18,7 +18,7 @@ def rate_limited(problem: str, headers: Mapping[str, str]) -> NotTaken:
     return NotTaken(problem, retry_after=wait)
 
 
-def what_of(problem: Exception) -> NotTaken | Unknown:
+def classify_exception(problem: Exception) -> NotTaken | Unknown:
     """Return `NotTaken` if the request was certainly never sent, and `Unknown` otherwise."""
     if isinstance(problem, requests.ConnectTimeout) or _never_connected(problem):
         return NotTaken("not reached")

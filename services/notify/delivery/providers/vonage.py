@@ -15,7 +15,7 @@ import requests
 from services.chassis import clock
 from services.notify.contract.call_addresses import call_address
 from services.notify.contract.telephony import talk_actions
-from services.notify.delivery.providers.unanswered import rate_limited, what_of
+from services.notify.delivery.providers.unanswered import classify_exception, rate_limited
 from services.notify.delivery.rules.outcome import (
     Accepted,
     AccountFault,
@@ -105,7 +105,9 @@ class Vonage:
             return NeverSeen()
         answer = self._ask("PUT", f"/v1/calls/{call}", {"action": "hangup"})
         if isinstance(answer, requests.Response):
-            return Accepted(provider_id, "cancelled") if answer.ok else Unknown(_said(answer))
+            return (
+                Accepted(provider_id, "cancelled") if answer.ok else Unknown(_problem_text(answer))
+            )
         return NeverSeen() if isinstance(answer, Refused) else Unknown(answer.problem)
 
     def check_credentials(self) -> NotTaken | Refused | Unknown | None:
@@ -113,7 +115,7 @@ class Vonage:
         answer = self._ask("GET", "/v1/calls?page_size=1", None)
         if not isinstance(answer, requests.Response):
             return answer
-        return None if answer.ok else Unknown(_said(answer))
+        return None if answer.ok else Unknown(_problem_text(answer))
 
     def _address(self, step: str, **about: object) -> str:
         secret = self._account.signature_secret.get_secret_value()
@@ -126,7 +128,7 @@ class Vonage:
         try:
             return Accepted(str(answer.json()[name]))
         except (ValueError, KeyError, TypeError):
-            return Unknown(_said(answer))
+            return Unknown(_problem_text(answer))
 
     def _ask(
         self, method: str, path: str, body: dict[str, Any] | None, to: str = ""
@@ -146,7 +148,7 @@ class Vonage:
                 allow_redirects=False,
             )
         except requests.RequestException as problem:
-            return what_of(problem)
+            return classify_exception(problem)
         is_rejected = 400 <= answer.status_code < 500 or answer.status_code == 503
         return _outcome_of(answer, to) if is_rejected else answer
 
@@ -163,7 +165,7 @@ class Vonage:
 
 
 def _outcome_of(answer: requests.Response, to: str) -> NotTaken | Refused:
-    problem = _said(answer)
+    problem = _problem_text(answer)
     if answer.status_code in {401, 402, 403}:
         return AccountFault(problem, "VONAGE")
     if answer.status_code in {429, 503}:
@@ -179,5 +181,5 @@ def _error_code(answer: requests.Response) -> str:
         return ""
 
 
-def _said(answer: requests.Response) -> str:
+def _problem_text(answer: requests.Response) -> str:
     return f"vonage {answer.status_code}"

@@ -10,31 +10,31 @@ from __future__ import annotations
 from collections.abc import Sequence
 from datetime import datetime, timedelta
 
-A_MINUTE = timedelta(seconds=70)
+RATE_WINDOW = timedelta(seconds=70)
 """The rate-limit window: one minute plus the delay between queueing a call and the phone
 ringing.
 """
-MOST_CALLS = 3
+MAX_CALLS = 3
 """Calls to one phone per window. The service and the lifeline together can make six."""
-MOST_GATHERED_CALLS = 2
+MAX_BATCHED_CALLS = 2
 """Calls per window about batched reports only, so that one call is left for another source."""
-MOST_TEXTS = (90, 20, 10)
+MAX_SMS = (90, 20, 10)
 """SMS per phone and window, above which a source's first, second and third report is batched.
 
 The first has the highest limit, so that flooding sources leave room for a new one.
 """
-GATHERING = timedelta(seconds=10)
+BATCH_DELAY = timedelta(seconds=10)
 """How long batched reports wait for more before the phone is called."""
 
 
-def is_gathered(source_count: int) -> bool:
+def is_batched(source_count: int) -> bool:
     """Return whether a report is batched because its source has already sent several."""
-    return source_count > len(MOST_TEXTS)
+    return source_count > len(MAX_SMS)
 
 
-def has_own_text(source_count: int, texts_lately: int) -> bool:
+def has_own_sms(source_count: int, texts_lately: int) -> bool:
     """Return whether a report gets its own SMS, given how many the phone was sent recently."""
-    return not is_gathered(source_count) and texts_lately < MOST_TEXTS[source_count - 1]
+    return not is_batched(source_count) and texts_lately < MAX_SMS[source_count - 1]
 
 
 def free_at(source_count: int, calls: Sequence[datetime]) -> datetime | None:
@@ -43,8 +43,8 @@ def free_at(source_count: int, calls: Sequence[datetime]) -> datetime | None:
     `calls` are the times of its calls in the current window, oldest first. `source_count` is the
     lowest among the reports in the call.
     """
-    most = MOST_GATHERED_CALLS if is_gathered(source_count) else MOST_CALLS
-    return calls[-most] + A_MINUTE if len(calls) >= most else None
+    most = MAX_BATCHED_CALLS if is_batched(source_count) else MAX_CALLS
+    return calls[-most] + RATE_WINDOW if len(calls) >= most else None
 
 
 def call_order(source_count: int, reported_at: datetime) -> tuple[int, float]:

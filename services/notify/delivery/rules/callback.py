@@ -46,7 +46,7 @@ _RANK: dict[State, int] = {
 }
 
 
-def meaning(word: str) -> State | None:
+def state_for_status(word: str) -> State | None:
     """Return the delivery state for a provider status, or None if the status is unknown.
 
     A cancelled call also gives None: the portal cancelled it and has already recorded that.

@@ -46,7 +46,7 @@ _NORWAY = re.compile(r"\+47(?!8|79)")
 
 Service numbers (8) and Svalbard (79) may have their own permissions.
 """
-_PASSING = {"10004", "14107", "20429", "21611", "30001", "30017", "30036", "1000", "1241"}
+_TRANSIENT = {"10004", "14107", "20429", "21611", "30001", "30017", "30036", "1000", "1241"}
 """Transient errors: rate limits, a full queue, and a message that expired in the queue."""
 _RECIPIENT = {
     *("13223", "13224", "13225", "13226", "21201", "21202", "21211", "21214", "21216", "21217"),
@@ -61,7 +61,7 @@ def classify(code: str, to: str, problem: str) -> NotTaken | Refused | None:
         return AccountFault(problem, _ACCOUNT[code])
     if code in _PER_COUNTRY:
         return AccountFault(problem, _PER_COUNTRY[code]) if _NORWAY.match(to) else Refused(problem)
-    if code in _PASSING:
+    if code in _TRANSIENT:
         return NotTaken(problem)
     return Refused(problem) if code in _RECIPIENT else None
 

@@ -17,7 +17,7 @@ from services.notify.delivery.rules.account_faults import (
     pause_before_probe,
 )
 from services.notify.delivery.rules.outcome import AccountFault
-from services.notify.domain.delivery import KEEP_TRYING, Channel
+from services.notify.domain.delivery import DEFAULT_LIFETIME, Channel
 
 _UNSYNCHRONIZED = {"synchronize_session": False}
 
@@ -92,9 +92,9 @@ def extend_waiting(session: Session, channel: Channel, now: datetime) -> None:
         session,
         channel,
         Delivery.sealed.is_(None),
-        Delivery.expires_at >= Delivery.created_at + KEEP_TRYING,
+        Delivery.expires_at >= Delivery.created_at + DEFAULT_LIFETIME,
         Delivery.created_at > now - LONGEST_WAIT,
-        expires_at=func.greatest(Delivery.expires_at, now + KEEP_TRYING),
+        expires_at=func.greatest(Delivery.expires_at, now + DEFAULT_LIFETIME),
     )
 
 

@@ -13,7 +13,7 @@ from services.notify.delivery.rules.callback import furthest
 from services.notify.domain.delivery import State
 
 
-def lock_named(session: Session, provider_id: str) -> Delivery | None:
+def lock_by_provider_id(session: Session, provider_id: str) -> Delivery | None:
     """Lock and return the delivery that has an attempt with this provider id."""
     return session.scalars(
         select(Delivery)
@@ -29,7 +29,7 @@ def is_resent(session: Session, provider_id: str) -> bool:
     return bool(provider_id) and session.scalar(outcome) == "nottaken"
 
 
-def lock_name(session: Session, provider_id: str) -> None:
+def lock_provider_id(session: Session, provider_id: str) -> None:
     """Serialise the response and the callbacks for a provider id. Call before locking any row."""
     session.execute(select(func.pg_advisory_xact_lock(func.hashtextextended(provider_id, 0))))
 

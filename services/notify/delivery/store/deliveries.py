@@ -92,13 +92,13 @@ SELECT id, dedup_key, cause, utility, channel, message, urgency, person_id,
     recipient, language, "values", sealed, subject, case_id, while_case, while_status, expires_at,
     trace, 'waiting', 0, execute_after, %(at)s, %(at)s
 FROM json_populate_recordset(NULL::delivery, %(rows)s)
-WHERE NOT EXISTS (SELECT 1 FROM delivery WHERE cause = %(unless_told)s)
+WHERE NOT EXISTS (SELECT 1 FROM delivery WHERE cause = %(unless_cause)s)
 ON CONFLICT (dedup_key) DO NOTHING
 """
 
 
 def add(
-    session: Session, new: Sequence[NewDelivery], at: datetime, *, unless_told: str = ""
+    session: Session, new: Sequence[NewDelivery], at: datetime, *, unless_cause: str = ""
 ) -> int:
     """Insert deliveries, skipping duplicate keys; return the number inserted.
 
@@ -111,7 +111,7 @@ def add(
         {**each.row(), "execute_after": (at + timedelta(microseconds=place)).isoformat()}
         for place, each in enumerate(new)
     ]
-    given = {"rows": json.dumps(rows), "at": at, "unless_told": unless_told}
+    given = {"rows": json.dumps(rows), "at": at, "unless_cause": unless_cause}
     return session.connection().exec_driver_sql(_ADD, given, PLANNED).rowcount
 
 
@@ -252,7 +252,7 @@ def note_attempt(session: Session, delivery_id: str, number: int, **result: Any)
     )
 
 
-def keys_of_told(
+def notified_keys(
     session: Session, causes: Sequence[str], *, before: datetime | None = None
 ) -> set[str]:
     """Return the keys of the recipients notified of causes with these prefixes.
@@ -267,7 +267,7 @@ def keys_of_told(
     return {key.removeprefix(f"{cause}:").rpartition(":")[0] for key, cause in rows}
 
 
-def count_told(session: Session, cause: str) -> int:
+def count_by_cause(session: Session, cause: str) -> int:
     """Return the number of deliveries, sent or queued, with this cause."""
     told = select(func.count()).select_from(Delivery).where(Delivery.cause == cause)
     return session.scalar(told) or 0

@@ -30,12 +30,12 @@ def daytime_of(session: Session, person_id: str | None) -> Daytime | None:
 
 def put(session: Session, person_id: str, **values: Any) -> None:
     """Upsert the given preferences. Other fields retain their values or get the defaults."""
-    first = {**_UNCHOSEN, **values, "person_id": person_id}
+    first = {**_DEFAULTS, **values, "person_id": person_id}
     new = insert(Preference).values(first)
     session.execute(new.on_conflict_do_update(index_elements=["person_id"], set_=values))
 
 
-_UNCHOSEN: Mapping[str, Any] = {
+_DEFAULTS: Mapping[str, Any] = {
     "texts": True,
     "gathered": False,
     "quiet_until": 7,
@@ -45,7 +45,7 @@ _UNCHOSEN: Mapping[str, Any] = {
 }
 
 
-def gather(session: Session, rows: Sequence[Mapping[str, Any]]) -> None:
+def add_digest_items(session: Session, rows: Sequence[Mapping[str, Any]]) -> None:
     """Store digest items, skipping duplicates."""
     if rows:
         session.execute(insert(Gathered).values(rows).on_conflict_do_nothing())
@@ -71,7 +71,7 @@ def take_due(session: Session, at: datetime) -> Sequence[Gathered]:
     return sorted(taken, key=lambda each: each.id)
 
 
-def forget(session: Session, person_id: str) -> None:
+def erase(session: Session, person_id: str) -> None:
     """Delete a person's preferences and pending digest items."""
     session.execute(delete(Preference).where(Preference.person_id == person_id))
     session.execute(delete(Gathered).where(Gathered.person_id == person_id))

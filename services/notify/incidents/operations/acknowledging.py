@@ -23,11 +23,11 @@ from services.notify.delivery.enqueue import send
 from services.notify.delivery.messages.catalogue import word
 from services.notify.delivery.store.deliveries import NewDelivery
 from services.notify.directory import store as contacts
-from services.notify.incidents.colleagues import Officer, ask_to_take_over, tell_not_taken_over
+from services.notify.incidents.colleagues import Officer, ask_to_take_over, notify_not_taken_over
 from services.notify.incidents.locked_incident import LockedIncident, write_log
 from services.notify.incidents.model.incidents import Incident
-from services.notify.incidents.pager import fall_silent, note_answered
-from services.notify.incidents.reporters import tell_reporters
+from services.notify.incidents.pager import cancel_calls, note_answered
+from services.notify.incidents.reporters import notify_reporters
 from services.notify.incidents.store import incidents
 from services.notify.incidents.texts import headline, written_phone
 from services.notify.incidents.views import public_view, view
@@ -54,20 +54,20 @@ def acknowledge_incident(request: AcknowledgeIncident, work: Work) -> IncidentRo
         raise IncidentNotFound
     note_answered(work, incident.reference, request.phone)
     _take_by_phone(work, incident, request.phone, at)
-    return _told_on_the_phone(work, incident)
+    return _key_press_response(work, incident)
 
 
-def _told_on_the_phone(work: Work, incident: Incident) -> IncidentRow:
+def _key_press_response(work: Work, incident: Incident) -> IncidentRow:
     """Return the response to a key press: no report details, but who acknowledged first."""
-    whole = _whole(work, incident)
-    told = public_view(incident).model_copy(update={"state": whole.state})
+    whole = _main_incident(work, incident)
+    paged = public_view(incident).model_copy(update={"state": whole.state})
     if whole.acknowledged_by is None:
-        return told
+        return paged
     has_it = {"acknowledged_by": _name(whole), "acknowledged_phone": whole.acknowledged_phone}
-    return told.model_copy(update=has_it)
+    return paged.model_copy(update=has_it)
 
 
-def _whole(work: Work, incident: Incident) -> Incident:
+def _main_incident(work: Work, incident: Incident) -> Incident:
     """Return the incident that this one was merged into, or else itself."""
     whole = work.session.get(Incident, incident.part_of) if incident.part_of else None
     return whole or incident
@@ -87,8 +87,8 @@ def acknowledge_by_text(request: AcknowledgeByText, work: Work) -> TextAnswer:
     first. Any other text is answered only while an incident is open. A phone that has not been
     paged for a day gets no information.
     """
-    told, waiting = _told_and_waiting(work, request.phone)
-    if not told:
+    paged, waiting = _paged_and_open(work, request.phone)
+    if not paged:
         return TextAnswer(outcome="not_on_call")
     if not request.is_one:
         said = (
@@ -97,22 +97,22 @@ def acknowledge_by_text(request: AcknowledgeByText, work: Work) -> TextAnswer:
         answer = TextAnswer(outcome="not_understood", said=said)
     elif waiting:
         _take_by_phone(work, waiting[0], request.phone, min(request.at, work.now))
-        _, left = _told_and_waiting(work, request.phone)
+        _, left = _paged_and_open(work, request.phone)
         answer = TextAnswer(outcome="taken", said=_thanks(waiting[0], left))
     else:
-        answer = TextAnswer(outcome="nothing_open", said=_too_late(work, told[0], request.phone))
+        answer = TextAnswer(outcome="nothing_open", said=_too_late(work, paged[0], request.phone))
     if request.answer and answer.said:
-        _text_back(work, request.phone, answer.said, (waiting or told)[0].utility)
+        _text_back(work, request.phone, answer.said, (waiting or paged)[0].utility)
     return answer
 
 
-def _told_and_waiting(work: Work, phone: str) -> tuple[list[Incident], list[Incident]]:
+def _paged_and_open(work: Work, phone: str) -> tuple[list[Incident], list[Incident]]:
     """Return the incidents paged to the phone (latest first) and those it can take (most severe
     first).
     """
-    told = incidents.told_to(work.session, phone, work.now - TEXTS_ANSWERED)
-    waiting = [each for each in told if each.state == incidents.OPEN or each.asked_phone == phone]
-    return told, sorted(waiting, key=lambda each: (is_test(each.reference), each.severity))
+    paged = incidents.paged_to(work.session, phone, work.now - TEXTS_ANSWERED)
+    waiting = [each for each in paged if each.state == incidents.OPEN or each.asked_phone == phone]
+    return paged, sorted(waiting, key=lambda each: (is_test(each.reference), each.severity))
 
 
 def _headline(incident: Incident) -> str:
@@ -139,7 +139,7 @@ def _too_late(work: Work, incident: Incident, phone: str) -> str:
     """Compose the reply when nothing is left to acknowledge, naming any other responsible
     officer.
     """
-    whole = _whole(work, incident)
+    whole = _main_incident(work, incident)
     if whole.state == "resolved" or whole.acknowledged_phone == phone:
         return word("text_answer.nothing_open", "nb")
     return word("text_answer.taken_by", "nb", name=_name(whole), place=view(whole).place)
@@ -179,8 +179,8 @@ def _take_by_phone(work: Work, incident: Incident, phone: str, at: datetime) -> 
         first, *also = sorted(taken, key=lambda reference: reference != incident.reference)
         acknowledged = IncidentAcknowledged(reference=first, by=officer.name, at=at, also=also)
         work.emit(acknowledged, utility=incident.utility)
-        tell_reporters(work, incident.utility, taken)
-        fall_silent(work, taken)
+        notify_reporters(work, incident.utility, taken)
+        cancel_calls(work, taken)
         work.session.refresh(incident)
     else:
         asked = incidents.lock(work.session, incident.reference)
@@ -213,7 +213,7 @@ def ask_colleague(request: AskColleague, work: Work) -> IncidentRow:
     if asked is None:
         raise ColleagueNotFound
     incident.row.asked_phone = asked.mobile
-    fall_silent(work, [incident.row.reference])  # cancel the call to any colleague asked earlier
+    cancel_calls(work, [incident.row.reference])  # cancel the call to any colleague asked earlier
     incident.note("ask_colleague", asked.name)
     ask_to_take_over(work, incident.row, asked, work.actor.name)
     return incident.view()
@@ -227,7 +227,7 @@ def hear_incident(request: HearIncident, work: Work) -> Alarm:
     waits = incidents.waits_for(work.session, incident.reference, request.phone)
     return Alarm(
         report=EmergencyReport.model_validate(incident.report),
-        taken_by="" if waits else _name(_whole(work, incident)),
+        taken_by="" if waits else _name(_main_incident(work, incident)),
         asked_by=_name(incident) if incident.asked_phone == request.phone else "",
     )
 
@@ -241,13 +241,13 @@ def pass_on_incident(request: PassOnIncident, work: Work) -> IncidentRow:
     if incident is None:
         raise IncidentNotFound
     officer = Officer.with_phone(work, incident.utility, request.phone)
-    for reference in incidents.ring_on(work.session, incident.reference, work.now):
+    for reference in incidents.escalate_call(work.session, incident.reference, work.now):
         write_log(work, reference, "ring_next", by=officer.name, at=work.now)
     asked = incidents.lock(work.session, incident.reference)
     if asked is not None and asked.asked_phone == request.phone:
-        tell_not_taken_over(work, asked.reference, request.phone, work.trace)
+        notify_not_taken_over(work, asked.reference, request.phone, work.trace)
         asked.asked_phone = None
-    return _told_on_the_phone(work, incident)
+    return _key_press_response(work, incident)
 
 
 def ring_next(request: RingNext, work: Work) -> IncidentRow:

@@ -21,11 +21,11 @@ from services.notify.contract.operations.closing import (
 from services.notify.contract.types.incidents import ClosedIncidents, IncidentFacts, IncidentRow
 from services.notify.incidents.locked_incident import LockedIncident, find_incident, write_log
 from services.notify.incidents.model.incidents import Incident
-from services.notify.incidents.pager import fall_silent
+from services.notify.incidents.pager import cancel_calls
 from services.notify.incidents.store import incidents
 from services.notify.incidents.views import view
 
-MOST_OF_PLACE = 200
+MAX_PLACE_LENGTH = 200
 
 
 def resolve_incident(request: ResolveIncident, work: Work) -> IncidentRow:
@@ -78,7 +78,7 @@ def _close(
     )
     for reference in closed:
         write_log(work, reference, "resolve", by=work.actor.name, at=work.now, text=request.note)
-    fall_silent(work, closed)
+    cancel_calls(work, closed)
     return closed
 
 
@@ -92,7 +92,7 @@ def _ask_the_firm(incident: LockedIncident) -> None:
     handled = FirmHandledIncident(
         reference=row.reference,
         orgnr=facts.orgnr,
-        place=shown.place[:MOST_OF_PLACE],
+        place=shown.place[:MAX_PLACE_LENGTH],
         description=shown.description,
     )
     incident.work.emit(handled)

@@ -96,11 +96,11 @@ def describe_incident(request: DescribeIncident, work: Work) -> IncidentRow:
             incident.row.escalate_at = work.now
         incident.row.facts = found.model_dump()
         graver = incident.grade(request.severity)
-        incident.note("describe", _said(graver, found))
+        incident.note("describe", _log_text(graver, found))
     return incident.view()
 
 
-def _said(severity: str, found: IncidentFacts) -> str:
+def _log_text(severity: str, found: IncidentFacts) -> str:
     """Return the log text for updated findings."""
     said = (severity, found.streets, found.crew, found.firm, found.case_number)
     return "\n".join(part for part in said if part)

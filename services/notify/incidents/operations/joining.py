@@ -6,7 +6,7 @@ from services.chassis.db.work import Work
 from services.notify.contract.errors import NotToBeJoined
 from services.notify.contract.operations.joining import JoinIncidents, PartIncident
 from services.notify.contract.types.incidents import IncidentFacts, IncidentRow
-from services.notify.incidents.colleagues import Officer, tell_taken_over
+from services.notify.incidents.colleagues import Officer, notify_taken_over
 from services.notify.incidents.locked_incident import LockedIncident, find_incident
 from services.notify.incidents.rules.transitions import furthest
 from services.notify.incidents.store import incidents
@@ -51,7 +51,7 @@ def _bring_along(into: LockedIncident, joined: LockedIncident) -> None:
     whole.facts = _all_facts(*known).model_dump()
     had = officers[1]
     if had and had.phone and had.phone != keeps.phone:
-        tell_taken_over(into.work, whole, had.phone, keeps.name)
+        notify_taken_over(into.work, whole, had.phone, keeps.name)
 
 
 def _all_facts(into: IncidentFacts, joined: IncidentFacts) -> IncidentFacts:

@@ -25,7 +25,7 @@ def read_logbook(request: ReadLogbook, work: Work) -> Logbook:
     period = start_of_day(request.since), end_of_day(request.until)
     after = cursors.read_time(request.cursor)
     found = logbook.page(work.session, work.actor.utility, *period, after)
-    rows, more = found[: logbook.A_PAGE], len(found) > logbook.A_PAGE
+    rows, more = found[: logbook.PAGE_SIZE], len(found) > logbook.PAGE_SIZE
     parts = incidents.parts_of(work.session, [row.reference for row in rows])
     return Logbook(
         items=[logged(work.session, row, parts.get(row.reference, ())) for row in rows],

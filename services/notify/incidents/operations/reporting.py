@@ -20,7 +20,7 @@ from services.notify.contract.types.incidents import IncidentRow
 from services.notify.domain.access import DUTY, ensure_role
 from services.notify.incidents.locked_incident import LockedIncident, write_log
 from services.notify.incidents.model.incidents import Incident
-from services.notify.incidents.pager import new_incident, note_first_ring, page_first
+from services.notify.incidents.pager import new_incident, note_first_page, page_first
 from services.notify.incidents.store import incident_log, incidents
 from services.notify.incidents.texts import describe_place
 from services.notify.incidents.views import public_view, version
@@ -39,7 +39,7 @@ def report_emergency(request: ReportEmergency, work: Work) -> IncidentRow:
         reported = IncidentReported(reference=incident.reference, severity=incident.severity)
         work.emit(reported, utility=incident.utility)
         if request.paged_by_lifeline or request.taken:
-            note_first_ring(work, incident)
+            note_first_page(work, incident)
         else:
             page_first(work, incident)
     _note_ring_of_lifeline(incident, request, work)

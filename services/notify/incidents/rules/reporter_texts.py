@@ -13,25 +13,25 @@ from datetime import timedelta
 from services.chassis.norway import parse_mobile
 from services.notify.contract.references import is_test
 from services.notify.contract.types.emergencies import EmergencyReport
-from services.notify.delivery.rules.call_limits import is_gathered
+from services.notify.delivery.rules.call_limits import is_batched
 
-LATELY = timedelta(hours=1)
-MOST_OF_A_SOURCE = 3
-MOST = 30
+LIMIT_WINDOW = timedelta(hours=1)
+MAX_PER_SOURCE = 3
+MAX_PER_UTILITY = 30
 """The maximum number of SMS per hour to the reporters of one utility."""
 
 
-def may_text(report: EmergencyReport, told: Collection[tuple[str, str]]) -> bool:
+def may_text(report: EmergencyReport, notified: Collection[tuple[str, str]]) -> bool:
     """Return whether the reporter may be sent an SMS, given the last hour's (number, source)
     pairs.
     """
     return (
-        not is_gathered(report.source_count)
+        not is_batched(report.source_count)
         and not is_test(report.reference)
         and _is_mobile(report.reporter.phone)
-        and len(told) < MOST
-        and all(phone != report.reporter.phone for phone, _ in told)
-        and sum(source == report.source for _, source in told) < MOST_OF_A_SOURCE
+        and len(notified) < MAX_PER_UTILITY
+        and all(phone != report.reporter.phone for phone, _ in notified)
+        and sum(source == report.source for _, source in notified) < MAX_PER_SOURCE
     )
 
 

@@ -8,9 +8,9 @@ from sqlalchemy import case, func, select
 from sqlalchemy.orm import Session
 
 from services.notify.incidents.model.incidents import Incident
-from services.notify.incidents.store.incidents import IS_GATHERED, OPEN
+from services.notify.incidents.store.incidents import IS_BATCHED, OPEN
 
-MOST_LISTED = 200
+MAX_LISTED = 200
 
 
 def for_utility(session: Session, utility: str, *, open_only: bool) -> Sequence[Incident]:
@@ -28,11 +28,11 @@ def for_utility(session: Session, utility: str, *, open_only: bool) -> Sequence[
         is_closed,
         case((is_closed, 0), else_=Incident.severity),
         Incident.state != OPEN,
-        IS_GATHERED,
+        IS_BATCHED,
         Incident.reported_at.desc(),
         Incident.reference,
     )
-    shown = found.order_by(is_closed, IS_GATHERED, *worst_first[1:]).limit(MOST_LISTED)
+    shown = found.order_by(is_closed, IS_BATCHED, *worst_first[1:]).limit(MAX_LISTED)
     return session.scalars(
         select(Incident).where(Incident.reference.in_(shown)).order_by(*worst_first)
     ).all()

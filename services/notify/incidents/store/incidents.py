@@ -26,14 +26,14 @@ from sqlalchemy.orm import Session
 
 from services.notify.contract.types.incidents import IncidentCause, IncidentState
 from services.notify.delivery.model.deliveries import Delivery
-from services.notify.delivery.rules.call_limits import MOST_TEXTS
+from services.notify.delivery.rules.call_limits import MAX_SMS
 from services.notify.incidents.model.incidents import Incident
-from services.notify.on_call.rules.escalation import MOST_HURRIED
+from services.notify.on_call.rules.escalation import MAX_EARLY_STEPS
 
-MOST_AT_ONCE = 200
+BATCH_SIZE = 200
 OPEN: IncidentState = "reported"
-IS_GATHERED = Incident.source_count > len(MOST_TEXTS)
-"""The SQL equivalent of `call_limits.is_gathered`."""
+IS_BATCHED = Incident.source_count > len(MAX_SMS)
+"""The SQL equivalent of `call_limits.is_batched`."""
 IS_TEST = Incident.reference.startswith("T-")
 """The SQL equivalent of `contract.references.is_test` for incidents."""
 
@@ -83,8 +83,8 @@ def due(session: Session, at: datetime) -> Sequence[Incident]:
     return session.scalars(
         select(Incident)
         .where(Incident.escalate_at <= at)
-        .order_by(IS_GATHERED, Incident.escalate_at)
-        .limit(MOST_AT_ONCE)
+        .order_by(IS_BATCHED, Incident.escalate_at)
+        .limit(BATCH_SIZE)
         .with_for_update(skip_locked=True)
     ).all()
 
@@ -94,7 +94,7 @@ def is_one_late(session: Session, before: datetime) -> bool:
 
     Batched reports are exempt from the first-page check.
     """
-    untold = and_(Incident.paged_at.is_(None), Incident.created_at < before, ~IS_GATHERED)
+    untold = and_(Incident.paged_at.is_(None), Incident.created_at < before, ~IS_BATCHED)
     waits = select(Incident.reference).where(Incident.escalate_at.is_not(None))
     late = waits.where(or_(Incident.escalate_at < before, untold))
     return session.scalar(late.limit(1)) is not None
@@ -112,22 +112,20 @@ def taken_tests(session: Session) -> Sequence[Incident]:
     """Lock and return the test incidents that are acknowledged but not closed."""
     taken = Incident.state == "acknowledged"
     found = select(Incident).where(IS_TEST, taken).with_for_update(skip_locked=True)
-    return session.scalars(found.limit(MOST_AT_ONCE)).all()
+    return session.scalars(found.limit(BATCH_SIZE)).all()
 
 
-def told_in_own_words(
-    session: Session, references: Collection[str], most: int
-) -> Sequence[Incident]:
+def unbatched(session: Session, references: Collection[str], most: int) -> Sequence[Incident]:
     """Return up to `most` of these incidents that are not batched, least active source first."""
     return session.scalars(
         select(Incident)
-        .where(Incident.reference.in_(references), ~IS_GATHERED)
+        .where(Incident.reference.in_(references), ~IS_BATCHED)
         .order_by(Incident.source_count, Incident.reported_at)
         .limit(most)
     ).all()
 
 
-def reporters_told(
+def notified_reporters(
     session: Session, utility: str, cause: str, since: datetime
 ) -> list[tuple[str, str]]:
     """Return the (phone, source) pairs of the reporters who were sent an SMS after `since`.
@@ -164,7 +162,7 @@ def join_call(
     joined = _change(
         session,
         [
-            IS_GATHERED,
+            IS_BATCHED,
             Incident.utility == lead.utility,
             Incident.rung_steps == lead.rung_steps,
             Incident.severity.in_(waits),
@@ -192,7 +190,7 @@ def note_paged(session: Session, reference: str, at: datetime, *, by_call: bool)
     return _change(session, chosen, {"paged_at": at})
 
 
-def hurry(
+def escalate_early(
     session: Session,
     reference: str,
     at: datetime,
@@ -217,20 +215,20 @@ def hurry(
     chosen = [
         told,
         Incident.state == OPEN,
-        Incident.rung_steps <= MOST_HURRIED,
+        Incident.rung_steps <= MAX_EARLY_STEPS,
         Incident.escalate_at > at,
         *([Incident.severity == 1] if only_critical else []),
     ]
     _change(session, chosen, {"escalate_at": at})
 
 
-def ring_on(session: Session, reference: str, at: datetime) -> list[str]:
+def escalate_call(session: Session, reference: str, at: datetime) -> list[str]:
     """Escalate a call's unacknowledged incidents at `at`; return their references."""
     chosen = [called_with(reference), Incident.state == OPEN]
     return _change(session, chosen, {"escalate_at": at})
 
 
-def told_to(session: Session, phone: str, since: datetime) -> list[Incident]:
+def paged_to(session: Session, phone: str, since: datetime) -> list[Incident]:
     """Return the incidents paged to the phone after `since`, most recent first."""
     last = (
         select(Delivery.subject, func.max(Delivery.created_at).label("at"))

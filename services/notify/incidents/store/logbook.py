@@ -11,7 +11,7 @@ from sqlalchemy.orm import Session
 from services.notify.contract.types.logbook import IncidentCount
 from services.notify.incidents.model.incidents import Incident
 
-A_PAGE = 50
+PAGE_SIZE = 50
 _COUNTS = """
 SELECT date_trunc('month', reported_at AT TIME ZONE 'Europe/Oslo')::date AS month, severity,
     count(*) AS count,
@@ -67,4 +67,4 @@ def page(
     if after is not None:
         chosen = chosen.where(tuple_(Incident.reported_at, Incident.reference) > after)
     ordered = chosen.order_by(Incident.reported_at, Incident.reference)
-    return session.scalars(ordered.limit(A_PAGE + 1)).all()
+    return session.scalars(ordered.limit(PAGE_SIZE + 1)).all()

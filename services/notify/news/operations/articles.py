@@ -19,7 +19,7 @@ from services.notify.domain.news_text import ensure_own_pictures, slug_of
 from services.notify.news import mail
 from services.notify.news.model import News
 from services.notify.news.store import articles
-from services.notify.public_files.pages import files_of, tell_documents
+from services.notify.public_files.pages import files_of, publish_files_changed
 
 
 def list_news(request: ListNews, work: Work) -> NewsList:
@@ -41,13 +41,13 @@ def list_news(request: ListNews, work: Work) -> NewsList:
 
 def get_news(request: GetNews, work: Work) -> NewsView:
     """Return a published article, or a draft to the utility's editors. Raises NewsNotFound."""
-    post = articles.get(work.session, request.utility, request.slug)
-    if post is None:
+    article = articles.get(work.session, request.utility, request.slug)
+    if article is None:
         raise NewsNotFound
     to_editor = is_editor(work.actor, request.utility)
-    if not to_editor and not _is_public(post, work):
+    if not to_editor and not _is_public(article, work):
         raise NewsNotFound
-    return _view(post, work, to_editor=to_editor)
+    return _view(article, work, to_editor=to_editor)
 
 
 def write_news(request: WriteNews, work: Work) -> NewsView:
@@ -59,22 +59,24 @@ def write_news(request: WriteNews, work: Work) -> NewsView:
     ensure_role(work.actor, "editor")
     _ensure_bokmal(request)
     ensure_own_pictures(request.body)
-    post = articles.lock(work.session, work.actor.utility, request.slug) if request.slug else None
-    if post is None:
-        post = _new_post(request, work)
+    article = (
+        articles.lock(work.session, work.actor.utility, request.slug) if request.slug else None
+    )
+    if article is None:
+        article = _new_article(request, work)
     elif request.new:
         raise SlugTaken
     else:
-        request.ensure_newest(_version(post))
+        request.ensure_newest(_version(article))
     texts = request.model_dump()
-    if request.correction and _is_public(post, work):
+    if request.correction and _is_public(article, work):
         correction = Correction(at=work.now, words=request.correction)
-        post.corrections = [*post.corrections, correction.model_dump(mode="json")]
-    post.title, post.lead, post.body = texts["title"], texts["lead"], texts["body"]
-    post.updated_at = work.now
-    work.record("news_written", chain=f"news:{post.slug}", facts={"slug": post.slug})
+        article.corrections = [*article.corrections, correction.model_dump(mode="json")]
+    article.title, article.lead, article.body = texts["title"], texts["lead"], texts["body"]
+    article.updated_at = work.now
+    work.record("news_written", chain=f"news:{article.slug}", facts={"slug": article.slug})
     work.session.flush()
-    return _view(post, work)
+    return _view(article, work)
 
 
 def publish_news(request: PublishNews, work: Work) -> NewsView:
@@ -84,24 +86,24 @@ def publish_news(request: PublishNews, work: Work) -> NewsView:
     Raises RoleMissing and NewsNotFound.
     """
     ensure_role(work.actor, "editor")
-    post = articles.lock(work.session, work.actor.utility, request.slug)
-    if post is None:
+    article = articles.lock(work.session, work.actor.utility, request.slug)
+    if article is None:
         raise NewsNotFound
     published_at = request.published_at or work.now
-    if published_at != post.published_at:
-        post.published_at = published_at
-        post.updated_at = min(published_at, work.now)  # only later edits count as updates
-    further = [each for each in request.professions if each not in post.professions]
-    if post.mailed_at is None:
-        post.professions = request.professions
-    elif _is_public(post, work):
-        post.professions = [*post.professions, *further]
-    is_new = post.mailed_at is None and published_at > work.now - mail.STAYS_NEW
-    if _is_public(post, work) and (further or is_new):
-        mail.begin(work, post)
-    work.emit(NewsPublished(slug=post.slug, published_at=post.published_at))
-    tell_documents(work, _page(post), post.published_at)
-    return _view(post, work)
+    if published_at != article.published_at:
+        article.published_at = published_at
+        article.updated_at = min(published_at, work.now)  # only later edits count as updates
+    further = [each for each in request.professions if each not in article.professions]
+    if article.mailed_at is None:
+        article.professions = request.professions
+    elif _is_public(article, work):
+        article.professions = [*article.professions, *further]
+    is_new = article.mailed_at is None and published_at > work.now - mail.STAYS_NEW
+    if _is_public(article, work) and (further or is_new):
+        mail.begin(work, article)
+    work.emit(NewsPublished(slug=article.slug, published_at=article.published_at))
+    publish_files_changed(work, _page(article), article.published_at)
+    return _view(article, work)
 
 
 def withdraw_news(request: WithdrawNews, work: Work) -> NewsView:
@@ -110,14 +112,14 @@ def withdraw_news(request: WithdrawNews, work: Work) -> NewsView:
     Raises RoleMissing and NewsNotFound.
     """
     ensure_role(work.actor, "editor")
-    post = articles.lock(work.session, work.actor.utility, request.slug)
-    if post is None:
+    article = articles.lock(work.session, work.actor.utility, request.slug)
+    if article is None:
         raise NewsNotFound
-    if post.published_at is not None:
-        work.emit(NewsWithdrawn(slug=post.slug, published_at=post.published_at))
-        post.published_at, post.updated_at = None, work.now
-        tell_documents(work, _page(post), post.published_at)
-    return _view(post, work)
+    if article.published_at is not None:
+        work.emit(NewsWithdrawn(slug=article.slug, published_at=article.published_at))
+        article.published_at, article.updated_at = None, work.now
+        publish_files_changed(work, _page(article), article.published_at)
+    return _view(article, work)
 
 
 def _ensure_bokmal(request: WriteNews) -> None:
@@ -126,11 +128,11 @@ def _ensure_bokmal(request: WriteNews) -> None:
             raise TextMissing(field=field)
 
 
-def _new_post(request: WriteNews, work: Work) -> News:
+def _new_article(request: WriteNews, work: Work) -> News:
     if not request.new:
         raise NewsNotFound
     utility = work.actor.utility
-    post = News(
+    article = News(
         utility=utility,
         slug=request.slug or slug_of(request.title["nb"], articles.slugs(work.session, utility)),
         title={},
@@ -143,44 +145,44 @@ def _new_post(request: WriteNews, work: Work) -> News:
         corrections=[],
         professions=[],
     )
-    work.session.add(post)
-    return post
+    work.session.add(article)
+    return article
 
 
-def _is_public(post: News, work: Work) -> bool:
-    return post.published_at is not None and post.published_at <= work.now
+def _is_public(article: News, work: Work) -> bool:
+    return article.published_at is not None and article.published_at <= work.now
 
 
-def _row(post: News) -> NewsRow:
+def _row(article: News) -> NewsRow:
     return NewsRow(
-        slug=post.slug,
-        title=post.title,
-        lead=post.lead,
-        published_at=post.published_at,
-        updated_at=post.updated_at,
+        slug=article.slug,
+        title=article.title,
+        lead=article.lead,
+        published_at=article.published_at,
+        updated_at=article.updated_at,
     )
 
 
-def _view(post: News, work: Work, *, to_editor: bool = True) -> NewsView:
-    files = files_of(work.session, post.utility, _page(post), to_editor=to_editor)
+def _view(article: News, work: Work, *, to_editor: bool = True) -> NewsView:
+    files = files_of(work.session, article.utility, _page(article), to_editor=to_editor)
     return NewsView(
-        **_row(post).model_dump(),
-        body=post.body,
-        version=_version(post),
-        author=post.author,
+        **_row(article).model_dump(),
+        body=article.body,
+        version=_version(article),
+        author=article.author,
         files=files,
-        corrections=post.corrections,
-        mailed_at=post.mailed_at,
-        mailed_to=mail.count_receivers(work, post) if to_editor and post.mailed_at else 0,
-        professions=post.professions if to_editor else [],
+        corrections=article.corrections,
+        mailed_at=article.mailed_at,
+        mailed_to=mail.count_receivers(work, article) if to_editor and article.mailed_at else 0,
+        professions=article.professions if to_editor else [],
     )
 
 
-def _version(post: News) -> str:
+def _version(article: News) -> str:
     """Return a version hash of the article's texts, unaffected by publishing or withdrawing."""
-    return version_of({part: getattr(post, part) for part in ("title", "lead", "body")})
+    return version_of({part: getattr(article, part) for part in ("title", "lead", "body")})
 
 
-def _page(post: News) -> str:
+def _page(article: News) -> str:
     """Return the article's `shown_on` key for public files."""
-    return f"news:{post.slug}"
+    return f"news:{article.slug}"

@@ -17,7 +17,7 @@ from services.notify.contract.operations.news_readers import (
 )
 from services.notify.contract.types.news import NewsReaders
 from services.notify.delivery import links
-from services.notify.delivery.enqueue import tell
+from services.notify.delivery.enqueue import queue_message
 from services.notify.directory.store import Recipient
 from services.notify.domain.access import ensure_role
 from services.notify.news.model import NewsReader
@@ -35,7 +35,7 @@ def ask_for_news(request: AskForNews, work: Work) -> Nothing:
     if reader.asked_at is not None and reader.asked_at > work.now - ASKED_AGAIN:
         return Nothing()
     reader.asked_at, reader.language = work.now, request.language
-    tell(
+    queue_message(
         work,
         "news_wanted",
         [Recipient(f"reader:{reader.utility}:{reader.email}", reader.language, reader.email)],
@@ -51,7 +51,7 @@ def confirm_news(request: ConfirmNews, work: Work) -> Nothing:
     reader = _lock(work, request.secret)
     if reader.confirmed_at is None or reader.ended_at is not None:
         reader.confirmed_at, reader.ended_at = work.now, None
-        work.record("news_confirmed", **_unnamed(reader))
+        work.record("news_confirmed", **_audit_arguments(reader))
     return Nothing()
 
 
@@ -60,7 +60,7 @@ def end_news(request: EndNews, work: Work) -> Nothing:
     reader = _lock(work, request.secret)
     if reader.ended_at is None:
         reader.ended_at = work.now
-        work.record("news_ended", **_unnamed(reader))
+        work.record("news_ended", **_audit_arguments(reader))
     return Nothing()
 
 
@@ -85,6 +85,6 @@ def _lock(work: Work, secret: str) -> NewsReader:
     return reader
 
 
-def _unnamed(reader: NewsReader) -> dict[str, Any]:
+def _audit_arguments(reader: NewsReader) -> dict[str, Any]:
     """Return audit log arguments without the address, because the audit log is never erased."""
     return {"chain": f"news_readers:{reader.utility}", "facts": {}, "utility": reader.utility}

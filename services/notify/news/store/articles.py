@@ -29,10 +29,10 @@ def slugs(session: Session, utility: str) -> Collection[str]:
 
 def lock_public_since(session: Session, utility: str, slug: str) -> datetime | None:
     """Lock an article and return its publication time, or None for a draft. Raises NewsNotFound."""
-    post = lock(session, utility, slug)
-    if post is None:
+    article = lock(session, utility, slug)
+    if article is None:
         raise NewsNotFound
-    return post.published_at
+    return article.published_at
 
 
 def lock_to_mail(session: Session, at: datetime, published_after: datetime) -> News | None:

@@ -48,7 +48,7 @@ def add_firms(session: Session, utility: str, professions: Collection[str]) -> N
     _add(session, utility, [(email, language) for email, language in firms])
 
 
-def next_to_mail(session: Session, post: News, limit: int) -> Sequence[NewsReader]:
+def next_to_mail(session: Session, article: News, limit: int) -> Sequence[NewsReader]:
     """Return an article's next recipients: confirmed subscribers and firms of its professions.
 
     Unsubscribed addresses are excluded.
@@ -56,12 +56,12 @@ def next_to_mail(session: Session, post: News, limit: int) -> Sequence[NewsReade
     has_profession = (
         select(FirmContact.firm_id)
         .join(FirmStanding, FirmStanding.firm_id == FirmContact.firm_id)
-        .where(*_firms(post.utility), _is_any_of(post.professions))
+        .where(*_firms(article.utility), _is_any_of(article.professions))
         .where(func.lower(FirmContact.email) == NewsReader.email)
     )
     theirs = select(NewsReader).where(
-        NewsReader.utility == post.utility,
-        NewsReader.email > (post.mailed_upto or ""),
+        NewsReader.utility == article.utility,
+        NewsReader.email > (article.mailed_upto or ""),
         NewsReader.ended_at.is_(None),
         or_(NewsReader.confirmed_at.is_not(None), has_profession.exists()),
     )
@@ -81,7 +81,7 @@ def professions_of_firms(session: Session, utility: str) -> Sequence[tuple[str, 
     return [(email, professions) for email, professions in found]
 
 
-def forget_unconfirmed(session: Session, asked_before: datetime) -> int:
+def delete_unconfirmed(session: Session, asked_before: datetime) -> int:
     """Delete subscriptions that were never confirmed; return the number deleted."""
     unproven = NewsReader.confirmed_at.is_(None) & NewsReader.ended_at.is_(None)
     gone = delete(NewsReader).where(unproven, NewsReader.asked_at < asked_before)

@@ -10,7 +10,7 @@ from services.notify.delivery import enqueue, links
 
 def on_stand_in_began(event: StandInBegan, work: Work) -> None:
     """Notify a stand-in of whom they cover, until when, and how many proposals are waiting."""
-    enqueue.tell(
+    enqueue.queue_message(
         work,
         "stand_in_began",
         enqueue.active_person(work, event.stand_in.person_id),

@@ -29,16 +29,16 @@ from services.notify.directory import store as contacts
 from services.notify.directory.model import CaseParty
 from services.notify.incidents.urgent_work import (
     link_to_incident,
-    ring_for_order,
-    tell_of_documentation,
+    notify_documentation_owed,
+    page_for_order,
 )
-from services.notify.notifications.case_events import NEWS, STAFF, News
-from services.notify.notifications.work_events import WORK_NEWS, zone
+from services.notify.notifications.case_events import NOTIFICATIONS, STAFF, Notification
+from services.notify.notifications.work_events import WORK_NOTIFICATIONS, zone
 
-_NEWS_OF: defaultdict[type[CaseEvent], list[News[Any]]] = defaultdict(list)
-for _news in (*NEWS, *WORK_NEWS):
-    _NEWS_OF[_news.event].append(_news)
-UNTOLD = (
+_NOTIFICATIONS_BY_EVENT: defaultdict[type[CaseEvent], list[Notification[Any]]] = defaultdict(list)
+for _notification in (*NOTIFICATIONS, *WORK_NOTIFICATIONS):
+    _NOTIFICATIONS_BY_EVENT[_notification.event].append(_notification)
+SILENT_EVENTS = (
     completion.FileTakenBack,
     decisions.ProposalTakenBack,
     duties.DutyAnswered,
@@ -48,7 +48,7 @@ UNTOLD = (
     parties.FirmReplaced,
 )
 """Case events that only update the read model and cause no notification."""
-EVENTS: tuple[type[CaseEvent], ...] = (*UNTOLD, *_NEWS_OF)
+EVENTS: tuple[type[CaseEvent], ...] = (*SILENT_EVENTS, *_NOTIFICATIONS_BY_EVENT)
 
 
 def on_case_event(event: CaseEvent, work: Work) -> None:
@@ -72,17 +72,17 @@ def on_case_event(event: CaseEvent, work: Work) -> None:
         },
     )
     if isinstance(event, orders.OrderPlaced) and event.order.urgent:
-        ring_for_order(work, event)
+        page_for_order(work, event)
     if isinstance(event, orders.UrgentOrderRegistered | urgent_work.ApplicationOwed):
         link_to_incident(work, event)
-    for news in _NEWS_OF.get(type(event), ()):
-        if news.when(event):
-            _tell(news, event, work)
+    for notification in _NOTIFICATIONS_BY_EVENT.get(type(event), ()):
+        if notification.when(event):
+            _notify(notification, event, work)
 
 
 def on_documentation_owed(event: urgent_work.DocumentationOwed, work: Work) -> None:
     """Notify a firm of the documentation to retain for a case that another firm will create."""
-    tell_of_documentation(work, event)
+    notify_documentation_owed(work, event)
 
 
 def on_mail_answer_settled(event: MailAnswerSettled, work: Work) -> None:
@@ -91,9 +91,9 @@ def on_mail_answer_settled(event: MailAnswerSettled, work: Work) -> None:
     if mail is None:
         return
     if event.taken:
-        receipts.tell_taken(work, mail, event)
+        receipts.notify_accepted(work, mail, event)
     else:
-        receipts.tell_unread(work, mail)
+        receipts.notify_unread(work, mail)
 
 
 def _about(event: CaseEvent, *, to_staff: bool) -> str:
@@ -104,11 +104,11 @@ def _about(event: CaseEvent, *, to_staff: bool) -> str:
     return f"/saker/{event.case_id}"
 
 
-def _tell(news: News[Any], event: CaseEvent, work: Work) -> None:
+def _notify(notification: Notification[Any], event: CaseEvent, work: Work) -> None:
     """Queue one notification, with a link to the portal that its recipients use."""
-    to_staff = news.to in (*STAFF, zone)
+    to_staff = notification.to in (*STAFF, zone)
     page = links.operator if to_staff else links.contractor
-    named = message(news.message).values
+    named = message(notification.message).values
 
     def values(language: Language) -> Words:
         common = {
@@ -118,15 +118,15 @@ def _tell(news: News[Any], event: CaseEvent, work: Work) -> None:
             "firm": event.firm.name,
             "link": page(_about(event, to_staff=to_staff)),
         }
-        own: Words = news.values(event, language)
+        own: Words = notification.values(event, language)
         return {**{name: common[name] for name in named if name in common}, **own}
 
-    enqueue.tell(
+    enqueue.queue_message(
         work,
-        news.message,
-        news.to(work, event),
+        notification.message,
+        notification.to(work, event),
         values,
         about=f"{enqueue.event_id(work)}:staff" if to_staff else "",
         case_id=event.case_id,
-        while_status=news.while_status(event) if news.while_status else None,
+        while_status=notification.while_status(event) if notification.while_status else None,
     )

@@ -22,11 +22,11 @@ from services.notify.contract.types.emergencies import EmergencyReport
 from services.notify.contract.types.incidents import IncidentPhoto
 from services.notify.delivery import links
 from services.notify.delivery.enqueue import (
-    NotHeardOfYet,
+    RecipientUnknown,
     active_person,
     contact_and_firm,
     contact_or_firm,
-    tell,
+    queue_message,
 )
 from services.notify.delivery.messages.catalogue import NO_NUMBER, in_language, word
 from services.notify.directory import store as contacts
@@ -44,7 +44,7 @@ def on_document_published(event: DocumentPublished, work: Work) -> None:
     Raises RecipientUnknown, so that the event is retried, until the case is known.
     """
     party = _party(work, event.case_id)
-    tell(
+    queue_message(
         work,
         "document_published",
         contact_and_firm(work, party.contact_id, party.firm_id),
@@ -63,7 +63,7 @@ def on_document_rejected(event: DocumentRejected, work: Work) -> None:
     if not is_case(event.case_id) or event.direction != "incoming":
         return
     party = _party(work, event.case_id)
-    tell(
+    queue_message(
         work,
         "document_rejected",
         contact_or_firm(work, event.uploader_id or party.contact_id, party.firm_id),
@@ -91,7 +91,7 @@ def on_document_withdrawn(event: DocumentWithdrawn, work: Work) -> None:
         firm = contact_and_firm(work, party.contact_id, party.firm_id)
         told["firm"] = (firm, links.contractor(page))
     for side, (recipients, link) in told.items():
-        tell(
+        queue_message(
             work,
             "document_withdrawn",
             recipients,
@@ -149,7 +149,7 @@ def on_public_file_inspected(event: PublicFileInspected, work: Work) -> None:
 def _party(work: Work, case_id: str) -> CaseParty:
     party = contacts.case_party(work.session, case_id)
     if party is None:
-        raise NotHeardOfYet
+        raise RecipientUnknown
     return party
 
 

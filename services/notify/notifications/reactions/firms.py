@@ -19,7 +19,7 @@ from services.identity.contract.events.firms import (
     SuspensionLifted,
 )
 from services.notify.delivery import links
-from services.notify.delivery.enqueue import active_person, tell
+from services.notify.delivery.enqueue import active_person, queue_message
 from services.notify.directory import store as contacts
 from services.notify.directory.model import FirmStanding
 from services.notify.directory.store import Recipient
@@ -31,32 +31,32 @@ _Judged = FirmRegistered | FirmApproved | FirmRejected | FirmSuspended | Suspens
 def on_firm_registered(event: FirmRegistered, work: Work) -> None:
     """Store the firm as waiting for approval, and confirm its registration."""
     _store(work, event, "waiting")
-    _tell(work, event, "firm_registered")
+    _notify(work, event, "firm_registered")
 
 
 def on_firm_approved(event: FirmApproved, work: Work) -> None:
     """Store the approval and notify the firm, including the registrar's note."""
     _store(work, event, "approved")
     more = {"note": event.note, "link": links.contractor()}
-    _tell(work, event, "firm_approved", _who_registered(work, event), **more)
+    _notify(work, event, "firm_approved", _who_registered(work, event), **more)
 
 
 def on_firm_rejected(event: FirmRejected, work: Work) -> None:
     """Store the rejection and notify the firm of the reason."""
     _store(work, event, "rejected")
-    _tell(work, event, "firm_rejected", _who_registered(work, event), reason=event.reason)
+    _notify(work, event, "firm_rejected", _who_registered(work, event), reason=event.reason)
 
 
 def on_firm_suspended(event: FirmSuspended, work: Work) -> None:
     """Store the suspension and notify the firm of the reason."""
     _store(work, event, "suspended")
-    _tell(work, event, "firm_suspended", reason=event.reason)
+    _notify(work, event, "firm_suspended", reason=event.reason)
 
 
 def on_suspension_lifted(event: SuspensionLifted, work: Work) -> None:
     """Store the firm as approved again, and notify it."""
     _store(work, event, "approved")
-    _tell(work, event, "suspension_lifted", link=links.contractor())
+    _notify(work, event, "suspension_lifted", link=links.contractor())
 
 
 def on_firm_changed(event: FirmChanged, work: Work) -> None:
@@ -68,7 +68,7 @@ def on_firm_merged(event: FirmMerged, work: Work) -> None:
     """Mark the old firm as merged, move its seminar sign-ups to the surviving firm, and notify
     it.
     """
-    _store_standing(work, event, "merged")
+    _store_status(work, event, "merged")
     into = {
         "firm_id": event.into,
         "firm_name": event.into_name,
@@ -81,20 +81,20 @@ def on_firm_merged(event: FirmMerged, work: Work) -> None:
         "firm": event.into_name,
         "orgnr": format_orgnr(event.into_orgnr),
     }
-    tell(work, "firm_merged", [_recipient(event)], lambda _: values)
+    queue_message(work, "firm_merged", [_recipient(event)], lambda _: values)
 
 
 def on_firm_name_decided(event: FirmNameDecided, work: Work) -> None:
     """Notify the firm of the decision on its name change, with the reason if refused."""
     refused = {"wanted": event.wanted, "reason": event.reason} if event.state == "refused" else {}
     values = {"firm": event.name, **refused}
-    tell(work, f"firm_name_{event.state}", [_recipient(event)], lambda _: values)
+    queue_message(work, f"firm_name_{event.state}", [_recipient(event)], lambda _: values)
 
 
 def on_firm_professions_decided(event: FirmProfessionsDecided, work: Work) -> None:
     """Notify the firm of the decision on its professions, with the reason if refused."""
     refused = {"reason": event.reason} if event.state == "refused" else {}
-    tell(
+    queue_message(
         work,
         f"firm_professions_{event.state}",
         [_recipient(event)],
@@ -105,13 +105,15 @@ def on_firm_professions_decided(event: FirmProfessionsDecided, work: Work) -> No
     )
 
 
-def _tell(
+def _notify(
     work: Work, event: _Judged, key: str, people: Sequence[Recipient] = (), **more: str
 ) -> None:
     """Notify the given people, and the firm's own address unless one of them has it."""
     values = {"firm": event.name, "orgnr": format_orgnr(event.orgnr), **more}
     firm, told = _recipient(event), {each.email.lower() for each in people}
-    tell(work, key, [*people, *([] if firm.email.lower() in told else [firm])], lambda _: values)
+    queue_message(
+        work, key, [*people, *([] if firm.email.lower() in told else [firm])], lambda _: values
+    )
 
 
 def _who_registered(work: Work, event: FirmApproved | FirmRejected) -> list[Recipient]:
@@ -140,10 +142,10 @@ def _store(work: Work, event: _Judged | FirmChanged, status: str) -> None:
     if isinstance(event, FirmRegistered | FirmApproved | FirmChanged):
         facts["professions"] = event.professions
     contacts.upsert_firm(work.session, facts, event.language)
-    _store_standing(work, event, status)
+    _store_status(work, event, status)
 
 
-def _store_standing(work: Work, event: _Judged | FirmChanged | FirmMerged, status: str) -> None:
+def _store_status(work: Work, event: _Judged | FirmChanged | FirmMerged, status: str) -> None:
     facts = {
         "utility": work.actor.utility,
         "firm_id": event.firm_id,

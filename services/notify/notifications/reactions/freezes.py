@@ -9,7 +9,7 @@ from services.cases.contract.events.freezes import FreezeChanged
 from services.chassis.db.work import Work
 from services.chassis.i18n import Language, show_datetime
 from services.notify.delivery import links
-from services.notify.delivery.enqueue import known_firm, tell
+from services.notify.delivery.enqueue import known_firm, queue_message
 from services.notify.delivery.messages.catalogue import NO_NUMBER, in_language, word
 from services.notify.delivery.store import deliveries
 from services.notify.directory import store as contacts
@@ -32,15 +32,15 @@ def on_freeze_changed(event: FreezeChanged, work: Work) -> None:
     if not contacts.upsert(work.session, Freeze, facts):
         return
     about = f"{event.freeze_id}:{event.revision}"
-    told = _told_before(work, event.freeze_id)
+    notified = _already_notified(work, event.freeze_id)
     if event.state == "cancelled":
-        tell(work, "freeze_cancelled", told, _period(event), about=about)
+        queue_message(work, "freeze_cancelled", notified, _period(event), about=about)
     if event.state in {"announced", "active"} and is_other:
-        tell(work, "freeze_moved", told, _everything(event), about=about)
+        queue_message(work, "freeze_moved", notified, _everything(event), about=about)
     if event.state == "announced":
         approved = contacts.approved_firms(work.session, work.actor.utility)
-        new = [firm for firm in approved if firm not in told]
-        tell(work, "freeze_announced", new, _everything(event), about=about)
+        new = [firm for firm in approved if firm not in notified]
+        queue_message(work, "freeze_announced", new, _everything(event), about=about)
 
 
 def on_exemption_granted(event: ExemptionGranted, work: Work) -> None:
@@ -48,7 +48,7 @@ def on_exemption_granted(event: ExemptionGranted, work: Work) -> None:
     time.
     """
     case = event.case
-    tell(
+    queue_message(
         work,
         "exemption_granted",
         known_firm(work, event.firm_id),
@@ -63,9 +63,9 @@ def on_exemption_granted(event: ExemptionGranted, work: Work) -> None:
     )
 
 
-def _told_before(work: Work, freeze_id: str) -> list[Recipient]:
+def _already_notified(work: Work, freeze_id: str) -> list[Recipient]:
     causes = [f"{key}:{freeze_id}:" for key in ("freeze_announced", "freeze_moved")]
-    keys = deliveries.keys_of_told(work.session, causes)
+    keys = deliveries.notified_keys(work.session, causes)
     firms = [key.removeprefix("firm:") for key in keys if key.startswith("firm:")]
     return contacts.find(work.session, firms=firms)
 

@@ -27,14 +27,14 @@ from services.identity.contract.events import (
 )
 from services.identity.contract.events.practice import PracticeErased
 from services.notify.delivery import links
-from services.notify.delivery.enqueue import known_firm, tell
+from services.notify.delivery.enqueue import known_firm, queue_message
 from services.notify.delivery.messages.catalogue import message, word
 from services.notify.delivery.store import failed_deliveries
 from services.notify.directory import store as contacts
 from services.notify.directory.model import Contact, Utility
 from services.notify.directory.store import Recipient
 from services.notify.on_call import phone_schedule
-from services.notify.on_call.roster_changes import tell_if_unreachable
+from services.notify.on_call.roster_changes import notify_if_unreachable
 from services.notify.privacy import personal_data, practice
 
 E = TypeVar("E", bound=Event)
@@ -70,7 +70,7 @@ def _firm(event: _OfFirm) -> Recipient:
 
 
 @dataclass(frozen=True)
-class News(Generic[E]):
+class Notification(Generic[E]):
     """A rule that maps an account event to a message to the account's owner."""
 
     event: type[E]
@@ -85,23 +85,23 @@ def _standing(event: standing.StandingChanged, language: Language) -> Words:
     return {"what": word(f"standing.{event.what}", language, place=event.place, roles=roles)}
 
 
-NEWS = (
-    News(
+NOTIFICATIONS = (
+    Notification(
         factors.FactorChanged,
         "factor_changed",
         _person,
         lambda event, language: {"what": word(f"factor.{event.change}", language, name=event.name)},
     ),
-    News(
+    Notification(
         factors.RecoveryCodeUsed,
         "recovery_code_used",
         _person,
         lambda event, _: {"left": str(event.left)},
     ),
-    News(  # also by SMS: after a reset the mailbox may be compromised
+    Notification(  # also by SMS: after a reset the mailbox may be compromised
         factors.PasswordChanged, "password_changed", lambda event: _person(event, event.mobile)
     ),
-    News(
+    Notification(
         factors.DeviceSeen,
         "device_seen",
         _person,
@@ -110,15 +110,19 @@ NEWS = (
             "device": event.device or word("device.unknown", language),
         },
     ),
-    News(secrets.MobileEnrolled, "mobile_enrolled", lambda event: _person(event, event.old_mobile)),
-    News(  # also to the phone that is reported lost
+    Notification(
+        secrets.MobileEnrolled, "mobile_enrolled", lambda event: _person(event, event.old_mobile)
+    ),
+    Notification(  # also to the phone that is reported lost
         standing.PhoneReleaseAsked,
         "phone_release_asked",
         lambda event: _person(event, event.mobile),
     ),
-    News(standing.PhoneReleased, "phone_released", lambda event: _person(event, event.old_mobile)),
-    News(standing.StandingChanged, "standing_changed", _person, _standing),
-    News(
+    Notification(
+        standing.PhoneReleased, "phone_released", lambda event: _person(event, event.old_mobile)
+    ),
+    Notification(standing.StandingChanged, "standing_changed", _person, _standing),
+    Notification(
         privacy.InactivityWarned,
         "inactivity_warning",
         _person,
@@ -128,32 +132,40 @@ NEWS = (
         },
     ),
 )
-_NEWS_OF: Mapping[type[Event], News[Any]] = {news.event: news for news in NEWS}
-EVENTS = tuple(_NEWS_OF)
+_NOTIFICATIONS_BY_EVENT: Mapping[type[Event], Notification[Any]] = {
+    notification.event: notification for notification in NOTIFICATIONS
+}
+EVENTS = tuple(_NOTIFICATIONS_BY_EVENT)
 
 
 def on_account_event(event: Event, work: Work) -> None:
     """Send the message that `NOTIFICATIONS` lists for the event, to the address in the event."""
-    news = _NEWS_OF[type(event)]
+    notification = _NOTIFICATIONS_BY_EVENT[type(event)]
     at = work.cause.at if work.cause else work.now
 
     def values(language: Language) -> Words:
-        common = {"at": show_datetime(at, language)} if "at" in message(news.message).values else {}
-        return {**common, **news.values(event, language)}
+        common = (
+            {"at": show_datetime(at, language)}
+            if "at" in message(notification.message).values
+            else {}
+        )
+        return {**common, **notification.values(event, language)}
 
-    tell(work, news.message, [news.to(event)], values)
+    queue_message(work, notification.message, [notification.to(event)], values)
 
 
 def on_qualification_decided(event: qualifications.QualificationDecided, work: Work) -> None:
     """Notify the firm of the decision on a qualification, with the reason if refused."""
     reason = {"reason": event.reason} if event.state == "refused" else {}
     key = f"qualification_{event.state}"
-    tell(work, key, [_firm(event)], lambda language: {**_qualification(event, language), **reason})
+    queue_message(
+        work, key, [_firm(event)], lambda language: {**_qualification(event, language), **reason}
+    )
 
 
 def on_qualification_ending(event: qualifications.QualificationEnding, work: Work) -> None:
     """Notify the firm that a qualification expires soon."""
-    tell(
+    queue_message(
         work,
         "qualification_ending",
         [_firm(event)],
@@ -175,18 +187,18 @@ def _qualification(event: qualifications.QualificationEvent, language: Language)
 
 def on_api_key_created(event: api_keys.ApiKeyCreated, work: Work) -> None:
     """Notify the firm's own address of a new API key, in case it was created without authority."""
-    _tell_of_key(event, work, "api_key_created", {"created_by": event.created_by})
+    _notify_about_key(event, work, "api_key_created", {"created_by": event.created_by})
 
 
 def on_api_key_expiring(event: api_keys.ApiKeyExpiring, work: Work) -> None:
     """Notify the firm that an API key expires soon."""
-    _tell_of_key(event, work, "api_key_expiring", {})
+    _notify_about_key(event, work, "api_key_expiring", {})
 
 
-def _tell_of_key(
+def _notify_about_key(
     event: api_keys.ApiKeyCreated | api_keys.ApiKeyExpiring, work: Work, key: str, more: Words
 ) -> None:
-    tell(
+    queue_message(
         work,
         key,
         known_firm(work, event.firm_id),
@@ -203,7 +215,7 @@ def on_code_issued(event: secrets.CodeIssued, work: Work) -> None:
     """Send a one-time code by SMS. The code stays encrypted until send time."""
     key = f"person:{event.person_id}"
     to = Recipient(key, event.language, mobile=event.mobile, person_id=event.person_id)
-    tell(
+    queue_message(
         work,
         f"{event.purpose}_code",
         [to],
@@ -246,7 +258,7 @@ def _send_link(
     **more: str,
 ) -> None:
     """Queue a message with a secret link. The token stays encrypted until send time."""
-    tell(
+    queue_message(
         work,
         key,
         [to],
@@ -264,14 +276,14 @@ def on_person_changed(event: people.PersonChanged, work: Work) -> None:
     """Store a person's contact details, and update the on-call schedules that include them."""
     needed = {column.name for column in Contact.__table__.columns}
     if contacts.upsert(work.session, Contact, event.model_dump(include=needed)):
-        phone_schedule.tell_of_person(work, event.person_id)
-        tell_if_unreachable(work, event.person_id)
+        phone_schedule.publish_for_person(work, event.person_id)
+        notify_if_unreachable(work, event.person_id)
 
 
 def on_person_erased(event: privacy.PersonErased, work: Work) -> None:
     """Erase a person's data. The contact's id and revision, and anonymised deliveries, remain."""
-    personal_data.forget(work.session, event.person_id, event.revision, work.now)
-    phone_schedule.tell_of_person(work, event.person_id)
+    personal_data.erase(work.session, event.person_id, event.revision, work.now)
+    phone_schedule.publish_for_person(work, event.person_id)
 
 
 def on_session_ended(event: sessions.SessionEnded, work: Work) -> None:

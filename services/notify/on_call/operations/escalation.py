@@ -17,7 +17,7 @@ from services.notify.domain.access import DUTY, ensure_role
 from services.notify.on_call.rules.escalation import CRITICAL, LONGEST_CRITICAL, Plan, Step
 from services.notify.on_call.store import escalation, roster
 
-A_MINUTE = timedelta(minutes=1)
+ONE_MINUTE = timedelta(minutes=1)
 
 
 def list_escalation_plans(request: ListEscalationPlans, work: Work) -> EscalationPlans:
@@ -38,13 +38,13 @@ def set_escalation_plan(request: SetEscalationPlan, work: Work) -> EscalationPla
     if request.severity == CRITICAL and not all(step.calls for step in request.steps):
         raise CriticalIsCalled
     if request.severity == CRITICAL and any(
-        step.minutes * A_MINUTE > LONGEST_CRITICAL for step in request.steps
+        step.minutes * ONE_MINUTE > LONGEST_CRITICAL for step in request.steps
     ):
         raise InvalidRequest(errors=[FieldError(field="steps", code="critical_waits")])
     roster.lock(work.session, work.actor.utility)
-    stands = escalation.plans(work.session, work.actor.utility)[request.severity]
-    request.ensure_newest(_view(request.severity, stands).version)
-    steps = (Step(step.line, step.calls, step.minutes * A_MINUTE) for step in request.steps)
+    current = escalation.plans(work.session, work.actor.utility)[request.severity]
+    request.ensure_newest(_view(request.severity, current).version)
+    steps = (Step(step.line, step.calls, step.minutes * ONE_MINUTE) for step in request.steps)
     plan = Plan(tuple(steps), request.times)
     escalation.set_plan(work.session, work.actor.utility, request.severity, plan)
     facts = request.model_dump(exclude={"seen"})
@@ -56,7 +56,7 @@ def _view(severity: int, plan: Plan) -> EscalationPlanView:
     return EscalationPlanView(
         severity=severity,
         steps=[
-            EscalationStep(line=step.line, calls=step.calls, minutes=step.wait // A_MINUTE)
+            EscalationStep(line=step.line, calls=step.calls, minutes=step.wait // ONE_MINUTE)
             for step in plan.steps
         ],
         times=plan.times,

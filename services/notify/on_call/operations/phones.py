@@ -36,7 +36,7 @@ def set_on_call(request: SetOnCall, work: Work) -> OnCall:
     roster.lock(work.session, request.utility)
     request.ensure_newest(phones.phones_version(work.session, request.utility))
     phones.set_phones(work.session, request.utility, request.on_call.phones, work.now)
-    phone_schedule.tell(work, request.utility)
+    phone_schedule.publish(work, request.utility)
     return request.on_call
 
 

@@ -30,7 +30,7 @@ from services.notify.contract.types.roster import (
 from services.notify.domain.access import DUTY, ensure_role
 from services.notify.on_call import phone_schedule
 from services.notify.on_call.model import DutyOverride, DutyRotation
-from services.notify.on_call.roster_changes import tell_of_change, tell_of_turns
+from services.notify.on_call.roster_changes import notify_change, notify_rotation_change
 from services.notify.on_call.rules.roster import LINES, Roster, flaws
 from services.notify.on_call.store import phones, roster
 from services.notify.on_call.views import People, duty_officers, swap_view, watch, with_former
@@ -117,8 +117,8 @@ def set_rotation(request: SetRotation, work: Work) -> RotationView:
     turns = {name: value for name, value in request if name != "seen"}
     row = work.session.merge(DutyRotation(utility=work.actor.utility, **turns))
     work.record("rotation_set", chain=_chain(work), facts=_facts(request))
-    _tell(work)
-    tell_of_turns(work, before, request.line)
+    _publish_schedule(work)
+    notify_rotation_change(work, before, request.line)
     return _rotation(row, known)
 
 
@@ -134,8 +134,8 @@ def remove_rotation(request: RemoveRotation, work: Work) -> Nothing:
         raise RosterEntryNotFound
     work.session.delete(row)
     work.record("rotation_removed", chain=_chain(work), facts=_facts(request))
-    _tell(work)
-    tell_of_turns(work, before, request.line)
+    _publish_schedule(work)
+    notify_rotation_change(work, before, request.line)
     return Nothing()
 
 
@@ -161,8 +161,8 @@ def make_override(request: MakeOverride, work: Work) -> OverrideView:
     )
     work.session.add(override)
     work.record("override_made", chain=_chain(work), facts=request.model_dump(mode="json"))
-    _tell(work)
-    tell_of_change(work, before, request.line, starts_at, request.ends_at)
+    _publish_schedule(work)
+    notify_change(work, before, request.line, starts_at, request.ends_at)
     return _override(override, known)
 
 
@@ -183,8 +183,8 @@ def remove_override(request: RemoveOverride, work: Work) -> Nothing:
         work.session.delete(row)
     facts = {"line": row.line, "person_id": row.person_id}
     work.record("override_removed", chain=_chain(work), facts=facts)
-    _tell(work)
-    tell_of_change(work, before, line, starts_at, ends_at)
+    _publish_schedule(work)
+    notify_change(work, before, line, starts_at, ends_at)
     return Nothing()
 
 
@@ -203,9 +203,9 @@ def _chain(work: Work) -> str:
     return f"on_call:{work.actor.utility}"
 
 
-def _tell(work: Work) -> None:
+def _publish_schedule(work: Work) -> None:
     work.session.flush()
-    phone_schedule.tell(work, work.actor.utility)
+    phone_schedule.publish(work, work.actor.utility)
 
 
 def _duty_officers(work: Work, wanted: Iterable[str]) -> People:

@@ -17,7 +17,7 @@ from services.notify.contract.errors import (
 from services.notify.contract.operations.swaps import AnswerSwap, AskSwap
 from services.notify.contract.types.roster import SwapView
 from services.notify.delivery import links
-from services.notify.delivery.enqueue import tell
+from services.notify.delivery.enqueue import queue_message
 from services.notify.delivery.messages.catalogue import word
 from services.notify.directory import store as contacts
 from services.notify.domain.access import DUTY, ensure_role
@@ -28,7 +28,7 @@ from services.notify.on_call.views import duty_officers, given_shifts, swap_view
 
 LONGEST = timedelta(days=366)
 PAGE = "/vaktplan"
-NEWS = {"accept": "swap_accepted", "decline": "swap_declined"}
+ANSWER_MESSAGES = {"accept": "swap_accepted", "decline": "swap_declined"}
 """The message sent to the requester, by answer."""
 
 
@@ -57,7 +57,7 @@ def ask_swap(request: AskSwap, work: Work) -> SwapView:
     _ensure_possible(work, swap)
     work.session.add(swap)
     work.record("swap_asked", chain=f"on_call:{swap.utility}", facts=_facts(swap))
-    _tell(work, "swap_asked", swap, to=swap.asked)
+    _notify(work, "swap_asked", swap, to=swap.asked)
     officers = duty_officers(work.session, swap.utility)
     known = with_former(work.session, officers, [swap.asked_by])
     return swap_view(swap, known, roster.roster(work.session, swap.utility, work.now), work.now)
@@ -82,8 +82,8 @@ def answer_swap(request: AnswerSwap, work: Work) -> Nothing:
     if request.answer == "accept":
         _end_others(work, swap)
     work.record("swap_answered", chain=f"on_call:{swap.utility}", facts=_facts(swap))
-    if news := NEWS.get(request.answer):
-        _tell(work, news, swap, to=swap.asked_by)
+    if message_key := ANSWER_MESSAGES.get(request.answer):
+        _notify(work, message_key, swap, to=swap.asked_by)
     return Nothing()
 
 
@@ -116,7 +116,7 @@ def _exchange(work: Work, swap: DutySwap) -> None:
         )
         work.session.add(override)
     work.session.flush()
-    phone_schedule.tell(work, swap.utility)
+    phone_schedule.publish(work, swap.utility)
 
 
 def _end_others(work: Work, swap: DutySwap) -> None:
@@ -138,7 +138,7 @@ def _facts(swap: DutySwap) -> dict[str, str]:
     }
 
 
-def _tell(work: Work, key: str, swap: DutySwap, *, to: str) -> None:
+def _notify(work: Work, key: str, swap: DutySwap, *, to: str) -> None:
     def values(language: Language) -> dict[str, str]:
         said = {
             "name": work.actor.name,
@@ -150,7 +150,7 @@ def _tell(work: Work, key: str, swap: DutySwap, *, to: str) -> None:
             return said
         return {**said, "in_return": _in_return(swap, key, work.actor.name, language)}
 
-    tell(work, key, contacts.find(work.session, person=to), values, about=swap.id)
+    queue_message(work, key, contacts.find(work.session, person=to), values, about=swap.id)
 
 
 def _in_return(swap: DutySwap, key: str, name: str, language: Language) -> str:

@@ -20,14 +20,14 @@ LONGEST_CRITICAL = timedelta(minutes=15)
 """The longest wait that a plan may set for a step of a critical incident."""
 AFTER_A_CALL = timedelta(seconds=30)
 """How soon a critical incident escalates after a call ends without an acknowledgement."""
-MOST_HURRIED = 12
+MAX_EARLY_STEPS = 12
 """The number of steps that escalate early when a phone is not reached.
 
 Later steps wait their full time, so that busy phones do not use up all steps within minutes.
 """
-MOST_STEPS = 96
+MAX_STEPS = 96
 """The number of escalation steps after which paging stops. The incident stays in the list."""
-NOBODY_YET = timedelta(minutes=1)
+NO_PHONE_RETRY = timedelta(minutes=1)
 """The retry interval when the utility has no phone to page."""
 
 
@@ -58,7 +58,7 @@ class Ring:
     wait: timedelta
 
 
-def usual_plan(severity: int) -> Plan:
+def default_plan(severity: int) -> Plan:
     """Return the default plan, which calls each on-call tier in turn."""
     return Plan(tuple(Step(line, calls=True, wait=ESCALATE_AFTER[severity]) for line in LINES))
 
@@ -80,6 +80,6 @@ def ring_at(round_: Sequence[Ring], step: int) -> Ring | None:
     """Return step number `step` (from 0), cycling; None if there are no phones or `MAX_STEPS` is
     reached.
     """
-    if not round_ or step >= MOST_STEPS:
+    if not round_ or step >= MAX_STEPS:
         return None
     return round_[step % len(round_)]

@@ -16,8 +16,8 @@ from services.notify.on_call.rules.escalation import (
     Plan,
     Ring,
     Step,
+    default_plan,
     rings,
-    usual_plan,
 )
 from services.notify.on_call.store import phones as on_call
 from services.notify.on_call.store import roster
@@ -41,7 +41,7 @@ def plans(session: Session, utility: str) -> dict[int, Plan]:
     """Return the plan for each severity: the utility's own, or else the default."""
     chosen = select(EscalationPlan).where(EscalationPlan.utility == utility)
     own = {row.severity: _read(row) for row in session.scalars(chosen)}
-    return {severity: usual_plan(severity) for severity in ESCALATE_AFTER} | own
+    return {severity: default_plan(severity) for severity in ESCALATE_AFTER} | own
 
 
 def set_plan(session: Session, utility: str, severity: int, plan: Plan) -> None:

@@ -16,7 +16,7 @@ from services.notify.contract.types.public_files import PublicFileKind
 from services.notify.domain.access import ensure_role
 from services.notify.public_files import store
 from services.notify.public_files.model import InspectedFile, PublicFile
-from services.notify.public_files.pages import tell_documents, view
+from services.notify.public_files.pages import publish_files_changed, view
 from services.notify.publishing.pages import lock_page
 
 
@@ -47,7 +47,7 @@ def remove_public_file(request: RemovePublicFile, work: Work) -> Nothing:
     since = lock_page(work.session, file.utility, file.shown_on)
     work.session.delete(file)
     work.session.flush()
-    tell_documents(work, file.shown_on, since, removed=[file.document_id])
+    publish_files_changed(work, file.shown_on, since, removed=[file.document_id])
     return Nothing()
 
 
@@ -75,7 +75,7 @@ def _put(
         raise PublicFileNotFound
     file.caption, file.alt, file.credit = request.caption.written(), alt, credit
     work.session.flush()
-    tell_documents(work, request.shown_on, since)
+    publish_files_changed(work, request.shown_on, since)
     return _view(work, file)
 
 

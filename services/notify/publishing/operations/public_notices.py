@@ -30,10 +30,10 @@ from services.notify.contract.types.public_notices import (
     PublicNoticeView,
 )
 from services.notify.delivery import links
-from services.notify.delivery.enqueue import tell
+from services.notify.delivery.enqueue import queue_message
 from services.notify.directory import store as contacts
 from services.notify.directory.store import Recipient
-from services.notify.domain.access import PUBLIC_VOICES, ensure_role, speaks_to_the_public
+from services.notify.domain.access import NOTICE_AUTHORS, ensure_role, may_write_notices
 from services.notify.incidents.locked_incident import find_incident, write_log
 from services.notify.public_notices import approval, store
 from services.notify.public_notices.model import PublicNotice
@@ -44,7 +44,7 @@ from services.notify.settings import notice_lists
 
 def list_public_notices(request: ListPublicNotices, work: Work) -> PublicNotices:
     """List notices, newest first. Only staff who write notices see drafts."""
-    writes = speaks_to_the_public(work.actor, request.utility)
+    writes = may_write_notices(work.actor, request.utility)
     if request.which == "drafts" and not writes:
         return PublicNotices(items=[])
     found = store.list_page(
@@ -68,12 +68,12 @@ def get_public_notice(request: GetPublicNotice, work: Work) -> PublicNotices:
     Raises PublicNoticeNotFound.
     """
     found = store.get(work.session, request.utility, request.notice_id, work.now)
-    writes = speaks_to_the_public(work.actor, request.utility)
+    writes = may_write_notices(work.actor, request.utility)
     if found is None or (found[0].published_at is None and not writes):
         raise PublicNoticeNotFound
     reader = work.actor if writes else None
     if reader and found[0].published_at is None:
-        asked = approval.who_may(work.session, found[0])
+        asked = approval.releasers(work.session, found[0])
         return PublicNotices(items=[_view(*found, reader, asked)])
     matter = store.published_of(work.session, request.utility, found[0].matter, work.now)
     return PublicNotices(items=[_view(row, holds, reader) for row, holds in matter])
@@ -85,12 +85,12 @@ def write_public_notice(request: WritePublicNotice, work: Work) -> PublicNoticeV
     Raises RoleMissing, PublicNoticeNotFound, PublicNoticeMisplaced, IncidentNotFound, Overtaken,
     and InvalidRequest for invalid times.
     """
-    ensure_role(work.actor, *PUBLIC_VOICES)
+    ensure_role(work.actor, *NOTICE_AUTHORS)
     draft = _draft(work, request.notice_id) if request.notice_id else _new_draft(request, work)
     if request.notice_id:
         request.ensure_newest(f"{draft.revision}")
     elif request.incident:
-        draft.incident = find_incident(work, request.incident, *PUBLIC_VOICES).reference
+        draft.incident = find_incident(work, request.incident, *NOTICE_AUTHORS).reference
     before = _published(work, draft.follows).kind if draft.follows else None
     if not fits(request.kind, before, correction=draft.correction):
         raise PublicNoticeMisplaced
@@ -121,7 +121,7 @@ def publish_public_notice(request: PublishPublicNotice, work: Work) -> PublicNot
     Raises RoleMissing, PublicNoticeNotFound, PublicNoticeOvertaken, SecondPersonNeeded, and
     InvalidRequest if its end time has passed.
     """
-    ensure_role(work.actor, *PUBLIC_VOICES)
+    ensure_role(work.actor, *NOTICE_AUTHORS)
     draft = _draft(work, request.notice_id)
     if draft.revision != request.revision:
         raise PublicNoticeOvertaken
@@ -152,7 +152,7 @@ def discard_public_notice(request: DiscardPublicNotice, work: Work) -> Nothing:
 
     Raises RoleMissing, and PublicNoticeNotFound (also for a published notice).
     """
-    ensure_role(work.actor, *PUBLIC_VOICES)
+    ensure_role(work.actor, *NOTICE_AUTHORS)
     draft = _draft(work, request.notice_id)
     work.session.delete(draft)
     work.record("public_notice_discarded", chain=_chain(draft), facts={"kind": draft.kind})
@@ -217,7 +217,7 @@ def _send_by_mail(work: Work, notice: PublicNotice, *, to_firms: bool) -> None:
     utility = notice.utility
     lists = [Recipient(f"list:{each}", "nb", email=each) for each in notice_lists(utility)]
     firms = contacts.approved_firms(work.session, utility) if to_firms else []
-    tell(
+    queue_message(
         work,
         "public_notice",
         [*lists, *firms],

@@ -40,7 +40,7 @@ def get_seminar_mail(request: GetSeminarMail, work: Work) -> SeminarMail:
     """Return whether the caller's firm receives invitations, which is the default."""
     del request
     actor = work.actor
-    said_no = invitations.has_said_no(work.session, actor.utility, actor.firm_id)
+    said_no = invitations.has_opted_out(work.session, actor.utility, actor.firm_id)
     return SeminarMail(wanted=not said_no)
 
 
@@ -49,7 +49,7 @@ def choose_seminar_mail(request: ChooseSeminarMail, work: Work) -> SeminarMail:
     actor = work.actor
     if not actor.firm_id or not actor.has(*SIGNS_UP):
         raise RoleMissing(needs=SIGNS_UP[0])
-    choose = invitations.want if request.wanted else invitations.say_no
+    choose = invitations.opt_in if request.wanted else invitations.opt_out
     choose(work.session, actor.utility, actor.firm_id)
     facts = {"wanted": request.wanted}
     work.record("seminar_mail_chosen", chain=f"firm:{actor.firm_id}", facts=facts)
@@ -62,8 +62,8 @@ def end_seminar_mail(request: EndSeminarMail, work: Work) -> Nothing:
     if whose is None:
         raise InvitationLinkUnknown
     utility, firm_id = whose
-    if not invitations.has_said_no(work.session, utility, firm_id):
-        invitations.say_no(work.session, utility, firm_id)
+    if not invitations.has_opted_out(work.session, utility, firm_id):
+        invitations.opt_out(work.session, utility, firm_id)
         facts = {"wanted": False}
         work.record("seminar_mail_chosen", chain=f"firm:{firm_id}", facts=facts, utility=utility)
     return Nothing()

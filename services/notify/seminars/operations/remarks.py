@@ -12,11 +12,11 @@ from services.notify.contract.operations.seminar_remarks import (
 )
 from services.notify.contract.types.seminars import Remarks, RemarkView, SeminarView
 from services.notify.delivery import links
-from services.notify.delivery.enqueue import tell
+from services.notify.delivery.enqueue import queue_message
 from services.notify.delivery.messages.catalogue import in_language
 from services.notify.domain.access import ensure_role
 from services.notify.seminars.locked_seminar import LockedSeminar
-from services.notify.seminars.mail import speakers
+from services.notify.seminars.mail import contact_recipients
 from services.notify.seminars.model import Seminar, SeminarRemark
 from services.notify.seminars.rules import PLANNER
 from services.notify.seminars.store import remarks, seminars
@@ -31,7 +31,7 @@ def give_feedback(request: GiveFeedback, work: Work) -> SeminarView:
     had_seats = any(each.firm_id == actor.firm_id and each.seated_at for each in seminar.sign_ups)
     if seminar.state != "held" or not had_seats:
         raise SeminarNotHeld
-    every = remarks.said(work.session, seminar.row.seminar_id)
+    every = remarks.stored_remarks(work.session, seminar.row.seminar_id)
     own = next(
         (
             each
@@ -83,16 +83,16 @@ def answer_remark(request: AnswerRemark, work: Work) -> RemarkView:
     remark.is_public = request.is_public and bool(request.answer)
     work.session.add(remark)
     if remark.answer:
-        _tell(work, seminar.row, remark)
+        _send_answer(work, seminar.row, remark)
     seminar.record("seminar_remark_settled", answered=bool(remark.answer))
     return _view(remark)
 
 
-def _tell(work: Work, seminar: Seminar, remark: SeminarRemark) -> None:
-    tell(
+def _send_answer(work: Work, seminar: Seminar, remark: SeminarRemark) -> None:
+    queue_message(
         work,
         "seminar_answer",
-        speakers(work.session, [(remark.person_id, remark.firm_id)]),
+        contact_recipients(work.session, [(remark.person_id, remark.firm_id)]),
         lambda language: {
             "title": in_language(seminar.title, language),
             "question": remark.text,

@@ -21,13 +21,13 @@ from services.notify.contract.operations.seminars import (
 )
 from services.notify.contract.types.seminars import SeminarList, SeminarView
 from services.notify.delivery import links
-from services.notify.delivery.enqueue import tell
+from services.notify.delivery.enqueue import queue_message
 from services.notify.delivery.messages.catalogue import in_language
 from services.notify.domain.access import ensure_role, is_editor
-from services.notify.public_files.pages import remove_all, tell_documents
+from services.notify.public_files.pages import publish_files_changed, remove_all
 from services.notify.seminars import views
 from services.notify.seminars.locked_seminar import LockedSeminar
-from services.notify.seminars.mail import speakers, tell_slot
+from services.notify.seminars.mail import contact_recipients, notify_slot
 from services.notify.seminars.rules import PLANNER, ensure_bokmal, ensure_sound
 from services.notify.seminars.store import seminars
 
@@ -88,7 +88,7 @@ def write_seminar(request: WriteSeminar, work: Work) -> SeminarView:
     for slot in seminar.slots if is_elsewhere else moved:
         if slot.starts_at > work.now:
             who, about = seminar.of_slot(slot), f"{row.revision}"
-            tell_slot(work, "seminar_moved", row, slot, who, about=about)
+            notify_slot(work, "seminar_moved", row, slot, who, about=about)
     seminar.record("seminar_written", day=f"{row.day}")
     return seminar.view()
 
@@ -100,7 +100,7 @@ def publish_seminar(request: PublishSeminar, work: Work) -> SeminarView:
     row = seminar.row
     if row.published_at is None:
         row.published_at = work.now
-        tell_documents(work, views.page_of(row), row.published_at)
+        publish_files_changed(work, views.page_of(row), row.published_at)
         work.emit(SeminarPublished(slug=row.slug, title=row.title, day=row.day))
     return seminar.view()
 
@@ -123,10 +123,10 @@ def thank_for_seminar(request: ThankForSeminar, work: Work) -> SeminarView:
     row.thanks = thanks["thanks"]
     row.revision, row.changed_at = row.revision + 1, work.now
     came = [each for each in seminar.sign_ups if each.seated_at and each.came != 0]
-    told = tell(
+    told = queue_message(
         work,
         "seminar_thanks",
-        speakers(work.session, [(each.contact_id, each.firm_id) for each in came]),
+        contact_recipients(work.session, [(each.contact_id, each.firm_id) for each in came]),
         lambda language: {
             "title": in_language(row.title, language),
             "note": in_language(row.thanks, language),
@@ -161,5 +161,5 @@ def call_off_seminar(request: CallOffSeminar, work: Work) -> Nothing:
     work.emit(SeminarCalledOff(slug=row.slug, title=row.title, day=row.day))
     for slot in seminar.slots:
         who = seminar.of_slot(slot)
-        tell_slot(work, "seminar_called_off", row, slot, who, about="", reason=request.reason)
+        notify_slot(work, "seminar_called_off", row, slot, who, about="", reason=request.reason)
     return Nothing()

@@ -72,22 +72,22 @@ def invited(
     session: Session, seminar: Seminar, *, before: datetime | None = None
 ) -> Collection[str]:
     """Return the ids of the invited firms, optionally only those invited before `before`."""
-    keys = deliveries.keys_of_told(session, [cause(seminar)], before=before)
+    keys = deliveries.notified_keys(session, [cause(seminar)], before=before)
     return {key.removeprefix("firm:") for key in keys}
 
 
-def has_said_no(session: Session, utility: str, firm_id: str) -> bool:
+def has_opted_out(session: Session, utility: str, firm_id: str) -> bool:
     """Return whether the firm has opted out of the utility's invitations."""
     return session.get(SeminarOptOut, (utility, firm_id)) is not None
 
 
-def say_no(session: Session, utility: str, firm_id: str) -> None:
+def opt_out(session: Session, utility: str, firm_id: str) -> None:
     """Opt a firm out of invitations; idempotent."""
     firm = {"utility": utility, "firm_id": firm_id}
     session.execute(insert(SeminarOptOut).values(firm).on_conflict_do_nothing())
 
 
-def want(session: Session, utility: str, firm_id: str) -> None:
+def opt_in(session: Session, utility: str, firm_id: str) -> None:
     """Remove a firm's opt-out from invitations."""
     session.execute(
         delete(SeminarOptOut).where(

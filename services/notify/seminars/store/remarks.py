@@ -10,7 +10,7 @@ from sqlalchemy.orm import Session
 from services.notify.seminars.model import SeminarRemark, SeminarSignUp
 
 
-def said(session: Session, seminar_id: str) -> Sequence[SeminarRemark]:
+def stored_remarks(session: Session, seminar_id: str) -> Sequence[SeminarRemark]:
     """Return the stored remarks (feedback and handled questions) in order of arrival."""
     found = select(SeminarRemark).where(SeminarRemark.seminar_id == seminar_id)
     return session.scalars(found.order_by(SeminarRemark.remark_id)).all()
@@ -20,7 +20,7 @@ def with_questions(
     session: Session, seminar_id: str, sign_ups: Sequence[SeminarSignUp]
 ) -> list[SeminarRemark]:
     """Return the stored remarks, plus unsaved ones for the open questions in the sign-ups."""
-    known = {each.remark_id: each for each in said(session, seminar_id)}
+    known = {each.remark_id: each for each in stored_remarks(session, seminar_id)}
     asked = [each for each in sign_ups if each.questions and each.sign_up_id not in known]
     every = [*known.values(), *map(_question, asked)]
     return sorted(every, key=lambda each: each.remark_id)

@@ -56,7 +56,7 @@ def sign_ups_of(session: Session, seminar_id: str) -> list[SeminarSignUp]:
     return list(session.scalars(found.order_by(SeminarSignUp.sign_up_id)))
 
 
-def addresses(session: Session, utility: str, begin: str) -> set[str]:
+def slugs(session: Session, utility: str, begin: str) -> set[str]:
     """Return the utility's seminar slugs that start with `begin`."""
     found = select(Seminar.slug).where(Seminar.utility == utility, Seminar.slug.startswith(begin))
     return set(session.scalars(found))
@@ -128,7 +128,7 @@ def list_of_firm(
     return session.scalars(theirs.order_by(Seminar.day, Seminar.seminar_id)).all()
 
 
-def forget_guests(session: Session, before: date) -> int:
+def erase_attendee_details(session: Session, before: date) -> int:
     """Erase attendee names and needs for seminars before a date; return the number of sign-ups."""
     held = select(Seminar.seminar_id).where(Seminar.day < before)
     told = or_(SeminarSignUp.names != literal([], JSONB), SeminarSignUp.needs != "")

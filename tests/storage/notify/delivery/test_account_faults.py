@@ -18,7 +18,7 @@ from services.notify.delivery.enqueue import send
 from services.notify.delivery.messages.rendering import Mail
 from services.notify.delivery.rules.outcome import Accepted, AccountFault, Outcome
 from services.notify.delivery.store.deliveries import NewDelivery
-from services.notify.domain.delivery import KEEP_TRYING, Channel, Urgency
+from services.notify.domain.delivery import DEFAULT_LIFETIME, Channel, Urgency
 from tests.storage.notify.desk import NORAS_MOBILE, SYSTEM, UTILITY, Desk, code_issued, staff
 from tests.support import seeded
 
@@ -47,7 +47,7 @@ def queue(
                 language="nb",
                 values=values,
                 trace=work.trace,
-                expires_at=work.now + KEEP_TRYING,
+                expires_at=work.now + DEFAULT_LIFETIME,
             )
             for recipient in recipients
         ]

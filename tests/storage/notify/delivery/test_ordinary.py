@@ -11,7 +11,7 @@ from services.chassis import clock
 from services.chassis.db.transaction import begin
 from services.identity.contract.events.secrets import MobileEnrolled
 from services.notify.contract.operations.deliveries import ListDeliveries
-from services.notify.delivery.enqueue import tell
+from services.notify.delivery.enqueue import queue_message
 from services.notify.delivery.lanes import claim, finish
 from services.notify.delivery.model.deliveries import Delivery
 from services.notify.delivery.rules.outcome import Accepted, NotTaken, Outcome, Refused, Unknown
@@ -215,5 +215,5 @@ def test_what_another_has_dealt_with_since_it_was_found_is_left_alone(
 def test_a_message_is_given_exactly_the_values_it_names(desk: Desk, values: dict[str, str]) -> None:
     reader = Recipient("reader:nora", "nb", NORAS_EMAIL)
     with pytest.raises(KeyError, match="news_wanted wants"), begin(SYSTEM) as work:
-        tell(work, "news_wanted", [reader], lambda _: values, utility=UTILITY)
+        queue_message(work, "news_wanted", [reader], lambda _: values, utility=UTILITY)
     assert desk.deliveries() == []

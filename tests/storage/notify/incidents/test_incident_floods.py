@@ -17,7 +17,7 @@ from services.notify.contract.operations.taking import AcknowledgeIncident
 from services.notify.contract.types.emergencies import EmergencyReport, Place, Reporter
 from services.notify.contract.types.incidents import IncidentRow
 from services.notify.contract.types.on_call import OnCall
-from services.notify.delivery.rules.call_limits import MOST_CALLS, MOST_GATHERED_CALLS
+from services.notify.delivery.rules.call_limits import MAX_BATCHED_CALLS, MAX_CALLS
 from services.notify.delivery.rules.outcome import NotTaken, Refused
 from services.notify.incidents.store import incident_list, incidents
 from services.notify.incidents.sweeps import escalate_incidents
@@ -97,7 +97,7 @@ def test_a_flood_is_told_by_a_few_calls_and_texts(watch: Desk) -> None:
 def test_one_call_tells_of_more_than_are_looked_at_one_by_one(
     watch: Desk, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr(incidents, "MOST_AT_ONCE", 5)
+    monkeypatch.setattr(incidents, "BATCH_SIZE", 5)
     for number in range(20):
         report(watch, f"S-{number}", "S", 9)
     watch.later(seconds=11)
@@ -114,7 +114,7 @@ def test_another_source_is_texted_at_once_and_begins_the_next_call(watch: Desk) 
     flood(watch, "S", 10)
     send(watch, "REAL", "T")
     assert "Hendelse REAL" in watch.telephone.texts[-1][1]
-    assert len(watch.telephone.rings) == MOST_CALLS
+    assert len(watch.telephone.rings) == MAX_CALLS
     assert watch.emitted("page_accepted")[-1]["reference"] == "REAL"
     assert sweep(watch) == 0
     watch.later(seconds=75)
@@ -163,11 +163,11 @@ def test_each_phone_has_its_own_calls_and_texts_and_a_new_minute_has_room_again(
 
 
 def test_calls_about_gathered_reports_leave_one_for_another_source(watch: Desk) -> None:
-    for number in range(MOST_GATHERED_CALLS + 2):
+    for number in range(MAX_BATCHED_CALLS + 2):
         send(watch, f"S-{number}", "S", 10)
         watch.later(seconds=11)
         sweep(watch)
-    assert len(watch.telephone.rings) == MOST_GATHERED_CALLS
+    assert len(watch.telephone.rings) == MAX_BATCHED_CALLS
     send(watch, "REAL", "T")
     assert watch.telephone.rings[-1] == (FIRST, "REAL")
 
@@ -178,11 +178,11 @@ def test_a_call_without_an_answer_is_repeated_within_the_limit(watch: Desk) -> N
     for second in range(5, 70, 5):
         watch.later(seconds=5)
         watch.deliver()
-        assert len(watch.telephone.rings) <= MOST_CALLS, second
-    assert len(watch.telephone.rings) == MOST_CALLS
+        assert len(watch.telephone.rings) <= MAX_CALLS, second
+    assert len(watch.telephone.rings) == MAX_CALLS
     watch.later(seconds=20)
     watch.deliver()
-    assert len(watch.telephone.rings) == MOST_CALLS + 1
+    assert len(watch.telephone.rings) == MAX_CALLS + 1
 
 
 def test_what_the_provider_did_not_take_does_not_count(watch: Desk) -> None:
@@ -277,7 +277,7 @@ def test_the_fourth_of_a_network_stands_first_while_nobody_has_it_and_rings_on(
 def test_a_flood_leaves_the_list_room_for_others(
     watch: Desk, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr(incident_list, "MOST_LISTED", 4)
+    monkeypatch.setattr(incident_list, "MAX_LISTED", 4)
     report(watch, "REAL", "T", severity=4)
     for number in range(1, 7):
         report(watch, f"S-{number}", "S", number)

@@ -10,7 +10,7 @@ from services.notify.contract.operations.on_call import SetOnCall
 from services.notify.contract.operations.taking import AcknowledgeIncident
 from services.notify.contract.types.escalation import EscalationStep
 from services.notify.contract.types.on_call import OnCall
-from services.notify.on_call.rules.escalation import MOST_HURRIED
+from services.notify.on_call.rules.escalation import MAX_EARLY_STEPS
 from tests.storage.notify.desk import OTHER_UTILITY, UTILITY, Desk, staff
 from tests.storage.notify.duty_roster import ADA, RESERVE, officer, roster
 from tests.storage.notify.incidents.test_incidents import (
@@ -65,7 +65,7 @@ def test_busy_lines_do_not_use_up_the_rings_of_a_night(watch: Desk) -> None:
         not_reached(watch)
         watch.later(minutes=1)
         escalate(watch)
-    assert MOST_HURRIED < len(watch.telephone.rings) < 20
+    assert MAX_EARLY_STEPS < len(watch.telephone.rings) < 20
 
 
 def test_a_text_that_does_not_arrive_brings_the_next_at_once(roster: Desk) -> None:

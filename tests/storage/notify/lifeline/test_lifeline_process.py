@@ -16,8 +16,8 @@ import pytest
 
 from services.chassis import clock
 from services.notify.contract.types.emergencies import EmergencyReport, Place, Reporter
-from services.notify.delivery.rules.call_limits import MOST_CALLS
-from services.notify.lifeline.disk import write_whole
+from services.notify.delivery.rules.call_limits import MAX_CALLS
+from services.notify.lifeline.disk import write_atomically
 from services.notify.lifeline.policy import GRACE_GATHERED
 from tests.storage.notify.outside import Outside
 from tests.support import seeded
@@ -82,7 +82,7 @@ class Lifeline:
             reporter=Reporter(name="Kari Eksempel", phone="+4799900009"),
             source_count=source_count,
         )
-        write_whole(self.spool / f"{report.reference}.json", report.model_dump_json())
+        write_atomically(self.spool / f"{report.reference}.json", report.model_dump_json())
         return report.reference
 
     def rung(self, reference: str) -> dict[str, str]:
@@ -135,7 +135,7 @@ def spooled_at(lifeline: Lifeline, reference: str) -> datetime:
 @pytest.mark.parametrize("mark", ["stood_down", "acked", "rung"])
 def test_it_is_silent_when_somebody_has(lifeline: Lifeline, mark: str) -> None:
     settled = lifeline.report(old())
-    write_whole(lifeline.spool / f"{settled}.{mark}", "{}")
+    write_atomically(lifeline.spool / f"{settled}.{mark}", "{}")
     open_one = lifeline.report(old())
     lifeline.start()
     marker = lifeline.rung(open_one)
@@ -159,12 +159,12 @@ def texts(lifeline: Lifeline) -> list[str]:
 
 def test_a_flood_is_gathered_and_hides_no_other(lifeline: Lifeline) -> None:
     lifeline.start()
-    for _ in range(MOST_CALLS):
+    for _ in range(MAX_CALLS):
         lifeline.rung(lifeline.report(old()))
     flood = [lifeline.report(old() - GRACE_GATHERED, source_count=9) for _ in range(30)]
     real = lifeline.report(old())
     until(lambda: any(real in text for text in texts(lifeline)), within=5, what="the real one")
-    assert len(lifeline.calls(lifeline.phones[0])) == MOST_CALLS
+    assert len(lifeline.calls(lifeline.phones[0])) == MAX_CALLS
     assert lifeline.calls(lifeline.phones[1]) == []
     assert not any(reference in text for text in texts(lifeline) for reference in flood)
 

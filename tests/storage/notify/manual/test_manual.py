@@ -83,7 +83,7 @@ def test_it_is_written_in_by_the_utilitys_editor_in_bokmal_with_own_pictures(des
 def test_what_nobody_found_is_counted_without_who_asked(
     desk: Desk, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr(manual, "MOST_QUESTIONS", 2)
+    monkeypatch.setattr(manual, "MAX_QUESTIONS", 2)
 
     def ask(*questions: str) -> None:
         for words in questions:
@@ -114,7 +114,7 @@ def test_what_nobody_found_is_counted_without_who_asked(
 
 
 def test_the_neighbours_questions_take_no_room(desk: Desk, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(manual, "MOST_QUESTIONS", 2)
+    monkeypatch.setattr(manual, "MAX_QUESTIONS", 2)
     for utility, words in ((UTILITY, "gebyr"), (OTHER_UTILITY, "graving"), (UTILITY, "nøkkel")):
         desk.later(minutes=1)
         desk.ask(NoteManualQuestion(utility=utility, portal="contractor", words=words))

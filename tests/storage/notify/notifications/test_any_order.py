@@ -19,7 +19,7 @@ from services.identity.contract.events.firms import FirmChanged
 from services.identity.contract.events.people import PersonChanged
 from services.identity.contract.events.secrets import MobileEnrolled
 from services.identity.contract.types.firms import FirmEmails
-from services.notify.delivery.enqueue import NotHeardOfYet
+from services.notify.delivery.enqueue import RecipientUnknown
 from services.notify.delivery.model.deliveries import Delivery
 from services.notify.directory.base import Base
 from services.notify.directory.model import CaseParty, Contact, FirmContact, FirmStanding
@@ -106,7 +106,7 @@ def handled(session: Session, event: Event, envelope: Envelope) -> bool:
     try:
         with session.begin_nested():
             REACTIONS[event.type_name()](event, work)
-    except NotHeardOfYet:
+    except RecipientUnknown:
         return False
     return True
 

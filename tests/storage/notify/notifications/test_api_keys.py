@@ -9,7 +9,7 @@ import pytest
 from services.identity.contract.events.api_keys import ApiKeyCreated, ApiKeyExpiring
 from services.identity.contract.events.firms import FirmApproved
 from services.identity.contract.types.firms import FirmEmails
-from services.notify.delivery.enqueue import NotHeardOfYet
+from services.notify.delivery.enqueue import RecipientUnknown
 from tests.storage.notify.desk import Desk
 
 ENDS = datetime(2027, 9, 17, 8, tzinfo=UTC)
@@ -75,5 +75,5 @@ def test_the_firm_is_warned_in_its_language_before_a_key_runs_out(desk: Desk) ->
 
 
 def test_a_firm_not_heard_of_yet_is_waited_for(desk: Desk) -> None:
-    with pytest.raises(NotHeardOfYet):
+    with pytest.raises(RecipientUnknown):
         desk.hear(created())

@@ -32,7 +32,7 @@ from services.identity.contract.events.firms import (
     FirmRejected,
 )
 from services.identity.contract.types.firms import FirmEmails
-from services.notify.delivery.enqueue import NotHeardOfYet
+from services.notify.delivery.enqueue import RecipientUnknown
 from services.notify.directory.model import CaseParty
 from tests.storage.notify.case_events import (
     CASE,
@@ -127,7 +127,7 @@ def test_somebody_who_has_left_is_not_written_to(known: Desk) -> None:
 def test_with_nobody_known_the_news_waits(desk: Desk) -> None:
     event = requested()
     envelope = desk.told(event)
-    with pytest.raises(NotHeardOfYet):
+    with pytest.raises(RecipientUnknown):
         desk.react(event, envelope)
     assert desk.deliveries() == []
     desk.know_nora()
@@ -163,7 +163,7 @@ def test_an_answer_to_a_case_without_a_caseworker_waits_in_the_queue(known: Desk
 def test_an_answer_for_an_unknown_caseworker_is_tried_again(known: Desk) -> None:
     unknown = PersonRef(person_id="ukjent", name="Ukjent")
     event = happened(SupplementSent, letter=1, complete=True, document_ids=[], caseworker=unknown)
-    with pytest.raises(NotHeardOfYet):
+    with pytest.raises(RecipientUnknown):
         known.hear(event)
 
 
@@ -234,7 +234,7 @@ def test_a_rejected_file_is_told_with_its_reason(known: Desk) -> None:
 
 
 def test_a_rejected_file_of_an_unknown_case_waits(known: Desk) -> None:
-    with pytest.raises(NotHeardOfYet):
+    with pytest.raises(RecipientUnknown):
         known.hear(rejected())
 
 

@@ -10,7 +10,7 @@ from services.documents.contract.events import (
     DocumentRejected,
     DocumentWithdrawn,
 )
-from services.notify.delivery.enqueue import NotHeardOfYet
+from services.notify.delivery.enqueue import RecipientUnknown
 from tests.storage.notify.case_events import CASE, FIRM_EMAIL, NUMBER, happened
 from tests.storage.notify.desk import NORAS_EMAIL, Desk
 from tests.storage.notify.notifications.test_case_news import mailed
@@ -36,7 +36,7 @@ def test_what_it_is_called_stands_in_no_message(known: Desk) -> None:
 
 
 def test_a_document_of_an_unknown_case_waits(known: Desk) -> None:
-    with pytest.raises(NotHeardOfYet):
+    with pytest.raises(RecipientUnknown):
         known.hear(DocumentPublished(**FILE))
 
 

@@ -16,7 +16,7 @@ from services.cases.contract.events.firms_on_case import (
 )
 from services.cases.contract.types.parties import FirmRef, PersonRef
 from services.identity.contract.types.firms import FirmEmails
-from services.notify.delivery.enqueue import NotHeardOfYet
+from services.notify.delivery.enqueue import RecipientUnknown
 from tests.storage.notify.case_events import CASE, FIRM_EMAIL, approved, happened
 from tests.storage.notify.desk import NORAS_EMAIL, Desk
 from tests.storage.notify.notifications.test_case_news import mailed
@@ -84,7 +84,7 @@ def test_where_a_new_application_is_needed_each_gets_the_link_to_its_own(both: D
 
 def test_a_firm_nobody_has_heard_of_is_tried_again(known: Desk) -> None:
     event = happened(PartyInvited, party_id="p", party=SLUK, role="PRO", right="read")
-    with pytest.raises(NotHeardOfYet):
+    with pytest.raises(RecipientUnknown):
         known.hear(event)
 
 

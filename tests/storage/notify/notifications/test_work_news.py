@@ -31,7 +31,7 @@ from services.notify.contract.operations.incidents import GetIncident, ListIncid
 from services.notify.contract.operations.on_call import SetOnCall
 from services.notify.contract.references import is_reference
 from services.notify.contract.types.on_call import OnCall
-from services.notify.delivery.enqueue import NotHeardOfYet
+from services.notify.delivery.enqueue import RecipientUnknown
 from tests.storage.notify.case_events import FIRM_EMAIL, happened, local
 from tests.storage.notify.desk import NORAS_EMAIL, NORAS_MOBILE, OTHER_UTILITY, UTILITY, Desk, staff
 from tests.storage.notify.incidents.test_incidents import report
@@ -128,14 +128,14 @@ def test_an_order_is_counted_with_the_firms_of_ten_minutes_at_this_utility(known
 def test_an_urgent_order_is_tried_again_until_there_is_a_number_to_ring_back(desk: Desk) -> None:
     urgent = order(urgent=True, starts_at=None, ends_at=None, contact=None)
     placed = happened(OrderPlaced, order=urgent)
-    with pytest.raises(NotHeardOfYet):
+    with pytest.raises(RecipientUnknown):
         desk.hear(placed)
     desk.hear(
         UtilityConfigured(
             utility_id=UTILITY, name="Eksempel", short_name="E", duty_phone="", training=False
         )
     )
-    with pytest.raises(NotHeardOfYet):
+    with pytest.raises(RecipientUnknown):
         desk.hear(placed)
     desk.ask(SetOnCall(utility=UTILITY, on_call=OnCall(phones=[ON_CALL])), Actor.system("seed"))
     desk.hear(placed)

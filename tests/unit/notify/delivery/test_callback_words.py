@@ -9,7 +9,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from services.notify.delivery.rules.callback import furthest, meaning
+from services.notify.delivery.rules.callback import furthest, state_for_status
 from services.notify.domain.delivery import State
 
 STATES: list[State] = ["waiting", "sending", "sent", "delivered", "failed"]
@@ -21,7 +21,7 @@ MISSED = ["initiated", "ringing", "no-answer"]
 
 def after(words: list[str], state: State = "sent") -> State:
     """Where a delivery stands when these words have come in this order."""
-    meant = [meaning(word) for word in words]
+    meant = [state_for_status(word) for word in words]
     return reduce(furthest, [each for each in meant if each], state)
 
 
@@ -56,4 +56,4 @@ def test_what_was_delivered_stays_delivered() -> None:
 
 @pytest.mark.parametrize("word", ["", "DELIVERED", "exploded", "delivered\n"])
 def test_an_unknown_word_means_nothing(word: str) -> None:
-    assert meaning(word) is None
+    assert state_for_status(word) is None

@@ -10,14 +10,14 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from services.notify.delivery.rules.call_limits import (
-    A_MINUTE,
-    MOST_CALLS,
-    MOST_GATHERED_CALLS,
-    MOST_TEXTS,
+    MAX_BATCHED_CALLS,
+    MAX_CALLS,
+    MAX_SMS,
+    RATE_WINDOW,
     call_order,
     free_at,
-    has_own_text,
-    is_gathered,
+    has_own_sms,
+    is_batched,
 )
 from services.notify.lifeline.phone_use import PhoneUse
 
@@ -47,15 +47,15 @@ class Phone:
 
     def _text(self, source: int, now: datetime) -> int:
         self._sent[source] += 1
-        lately = sum(now - at < A_MINUTE for at, _ in self.own_texts)
-        if has_own_text(self._sent[source], lately):
+        lately = sum(now - at < RATE_WINDOW for at, _ in self.own_texts)
+        if has_own_sms(self._sent[source], lately):
             self.own_texts.append((now, source))
         return self._sent[source]
 
     def _call(
         self, waiting: list[tuple[int, datetime, int]], now: datetime
     ) -> list[tuple[int, datetime, int]]:
-        lately = [at for at in self.calls if now - at < A_MINUTE]
+        lately = [at for at in self.calls if now - at < RATE_WINDOW]
         if not waiting or free_at(min(waiting)[0], lately) is not None:
             return waiting
         self.calls.append(now)
@@ -71,7 +71,7 @@ def test_every_report_is_told_once_and_the_phone_is_not_called_too_often(
     assert phone.untold == []
     assert sorted(phone.told) == list(range(len(flood)))
     for first in phone.calls:
-        assert sum(first <= at < first + A_MINUTE for at in phone.calls) <= MOST_CALLS
+        assert sum(first <= at < first + RATE_WINDOW for at in phone.calls) <= MAX_CALLS
 
 
 @given(FLOODS)
@@ -82,17 +82,17 @@ def test_the_first_report_of_every_source_is_texted_in_its_own_words(
 
 
 def test_calls_about_gathered_reports_leave_one_for_another_source() -> None:
-    calls = [BEGAN] * MOST_GATHERED_CALLS
-    assert free_at(len(MOST_TEXTS) + 1, calls) == BEGAN + A_MINUTE
+    calls = [BEGAN] * MAX_BATCHED_CALLS
+    assert free_at(len(MAX_SMS) + 1, calls) == BEGAN + RATE_WINDOW
     assert free_at(1, calls) is None
-    assert free_at(1, [BEGAN] * MOST_CALLS) == BEGAN + A_MINUTE
+    assert free_at(1, [BEGAN] * MAX_CALLS) == BEGAN + RATE_WINDOW
 
 
 def test_the_more_a_source_sends_the_less_room_it_has() -> None:
-    assert list(MOST_TEXTS) == sorted(MOST_TEXTS, reverse=True)
-    assert not has_own_text(len(MOST_TEXTS) + 1, 0)
-    assert [has_own_text(2, lately) for lately in (19, 20)] == [True, False]
-    assert [is_gathered(count) for count in range(1, 6)] == [False, False, False, True, True]
+    assert list(MAX_SMS) == sorted(MAX_SMS, reverse=True)
+    assert not has_own_sms(len(MAX_SMS) + 1, 0)
+    assert [has_own_sms(2, lately) for lately in (19, 20)] == [True, False]
+    assert [is_batched(count) for count in range(1, 6)] == [False, False, False, True, True]
 
 
 def test_a_call_begins_with_the_newest_of_those_who_sent_the_fewest() -> None:

@@ -11,7 +11,7 @@ import pytest
 from prometheus_client import REGISTRY
 
 from services.chassis import clock
-from services.notify.delivery.providers.telephone import REST_SECONDS, Telephone
+from services.notify.delivery.providers.telephone import COOLDOWN_SECONDS, Telephone
 from services.notify.delivery.rules.outcome import (
     Accepted,
     Found,
@@ -98,7 +98,7 @@ def test_nobody_waits_again_for_a_provider_that_failed_and_later_it_is_the_first
     telephone.text(PHONE, "Koden er 824615")
     first.answer = Accepted("1")
     assert telephone.text(PHONE, "Koden er 111222") == Accepted("2")
-    now += REST_SECONDS
+    now += COOLDOWN_SECONDS
     assert telephone.text(PHONE, "Koden er 333444") == Accepted("1")
     assert (first.asked, second.asked) == (2, 1)
 

@@ -12,7 +12,7 @@ from services.notify.delivery import lanes
 from services.notify.delivery.providers import smtp, smtp_session, telephone
 from services.notify.domain.delivery import (
     LEASE,
-    MOST_ATTEMPTS,
+    MAX_ATTEMPTS,
     UNKNOWN_PAUSE,
     Due,
     Step,
@@ -67,7 +67,7 @@ def test_a_code_is_sent_only_by_a_try_that_is_known_not_to_have_reached_anyone(d
 def test_nothing_is_sent_after_its_time_nor_for_ever(due: Due) -> None:
     if next_step(due, NOW) == "send":
         assert due.expires_at is None or due.expires_at > NOW
-        assert due.attempts < MOST_ATTEMPTS[due.urgency]
+        assert due.attempts < MAX_ATTEMPTS[due.urgency]
 
 
 @given(_dues)
@@ -105,6 +105,6 @@ def test_a_lease_outlasts_every_wait_of_its_providers() -> None:
     assert LEASE["call"].total_seconds() > connect_and_read
     steps = 8
     assert LEASE["email"].total_seconds() > steps * smtp_session.TIMEOUT_SECONDS
-    last_of_a_batch = lanes.MOST_SECONDS + smtp.WAIT_SECONDS
+    last_of_a_batch = lanes.MAX_BATCH_SECONDS + smtp.WAIT_SECONDS
     hangs_twice = 2 * smtp_session.TIMEOUT_SECONDS  # on the open connection, and on a new one
     assert LEASE["email"].total_seconds() > last_of_a_batch + hangs_twice

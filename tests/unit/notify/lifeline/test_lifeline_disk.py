@@ -109,7 +109,7 @@ def test_markers_without_their_report_go_after_a_while(spool: Spool, tmp_path: P
         put(tmp_path, name)
         os.utime(tmp_path / name, (AT.timestamp(), AT.timestamp()))
     put(tmp_path, "A-444444.stood_down")
-    assert spool.forget_strays(datetime(2026, 3, 1, tzinfo=UTC)) == 2
+    assert spool.delete_orphaned_markers(datetime(2026, 3, 1, tzinfo=UTC)) == 2
     left = sorted(file.name for file in tmp_path.iterdir())
     assert left == ["A-444444.stood_down", "A-7K3M9Q.json", "A-7K3M9Q.stood_down"]
 

@@ -7,7 +7,7 @@ from datetime import UTC, datetime, timedelta
 from hypothesis import given
 from hypothesis import strategies as st
 
-from services.notify.delivery.rules.call_limits import MOST_TEXTS
+from services.notify.delivery.rules.call_limits import MAX_SMS
 from services.notify.lifeline.policy import (
     GRACE,
     GRACE_GATHERED,
@@ -27,7 +27,7 @@ def test_notify_has_three_seconds() -> None:
 
 
 def test_notify_has_longer_for_what_it_gathers() -> None:
-    gathered = len(MOST_TEXTS) + 1
+    gathered = len(MAX_SMS) + 1
     assert not is_due(REPORTED, gathered, None, REPORTED + GRACE_GATHERED - A_MOMENT)
     assert is_due(REPORTED, gathered, None, REPORTED + GRACE_GATHERED)
 

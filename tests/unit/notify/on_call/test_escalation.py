@@ -7,13 +7,13 @@ from datetime import timedelta
 import pytest
 
 from services.notify.on_call.rules.escalation import (
-    MOST_STEPS,
+    MAX_STEPS,
     Plan,
     Ring,
     Step,
+    default_plan,
     ring_at,
     rings,
-    usual_plan,
 )
 
 PHONES = ["+4799900001", "+4799900002", "+4799900003"]
@@ -22,13 +22,13 @@ FIRST, SECOND, LEADER = "+4799900011", "+4799900012", "+4799900013"
 
 @pytest.mark.parametrize(("severity", "minutes"), [(1, 5), (2, 15), (3, 60), (4, 60)])
 def test_the_graver_the_sooner(severity: int, minutes: int) -> None:
-    waits = {ring.wait for ring in rings(usual_plan(severity), {"first": FIRST}, PHONES)}
+    waits = {ring.wait for ring in rings(default_plan(severity), {"first": FIRST}, PHONES)}
     assert waits == {timedelta(minutes=minutes)}
 
 
 def phones_of(on_call: dict[str, str], phones: list[str]) -> list[str]:
     """Who is rung in one round by the usual plan."""
-    return [ring.phone for ring in rings(usual_plan(1), on_call, phones)]  # type: ignore[arg-type]  # lines
+    return [ring.phone for ring in rings(default_plan(1), on_call, phones)]  # type: ignore[arg-type]  # lines
 
 
 def test_the_roster_comes_first_and_the_other_phones_after_it() -> None:
@@ -59,8 +59,8 @@ def test_whoever_is_on_call_is_rung_although_the_plan_names_others(phones: list[
 
 
 def test_round_and_round_until_somebody_takes_it_but_not_for_ever() -> None:
-    round_ = rings(usual_plan(1), {}, PHONES)
-    rung = [ring_at(round_, step) for step in (0, 1, 2, 3, MOST_STEPS - 1)]
+    round_ = rings(default_plan(1), {}, PHONES)
+    rung = [ring_at(round_, step) for step in (0, 1, 2, 3, MAX_STEPS - 1)]
     assert [ring and ring.phone for ring in rung] == [*PHONES, PHONES[0], PHONES[2]]
-    assert ring_at(round_, MOST_STEPS) is None
+    assert ring_at(round_, MAX_STEPS) is None
     assert ring_at([], 0) is None

@@ -26,5 +26,5 @@ def is_ours(step: str, query: str, secret: str) -> bool:
 
 
 def _proof(step: str, query: str, secret: str) -> str:
-    told = f"{step}?{query}".encode()
-    return hmac.new(secret.encode(), told, hashlib.sha256).hexdigest()[:32]
+    payload = f"{step}?{query}".encode()
+    return hmac.new(secret.encode(), payload, hashlib.sha256).hexdigest()[:32]

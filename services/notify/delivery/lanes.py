@@ -17,7 +17,7 @@ from services.notify.delivery import links, paging
 from services.notify.delivery.locked_delivery import LockedDelivery
 from services.notify.delivery.messages.catalogue import message
 from services.notify.delivery.messages.rendering import call_opening, email_of, sms_of
-from services.notify.delivery.providers.smtp import PostOffice
+from services.notify.delivery.providers.smtp import MailClient
 from services.notify.delivery.providers.telephone import Telephone, open_telephone
 from services.notify.delivery.reply_addresses import reply_address
 from services.notify.delivery.rules.outcome import (
@@ -47,9 +47,9 @@ def telephone() -> Telephone:
 
 
 @lru_cache(maxsize=1)
-def post_office() -> PostOffice:
+def mail_client() -> MailClient:
     """Return this process's SMTP client."""
-    return PostOffice(mail_settings())
+    return MailClient(mail_settings())
 
 
 def deliver_codes() -> int:
@@ -77,7 +77,7 @@ def deliver_bulk() -> int:
 
 def _close_idle_connections() -> int:
     """Close idle SMTP connections when nothing is due."""
-    post_office().close_idle()
+    mail_client().close_idle()
     return 0
 
 
@@ -172,7 +172,7 @@ def _fill_in(task: Task) -> dict[str, str]:
     if placeholder is None or task.step == "look_up":
         return values
     if task.sealed is None:
-        raise ValueError("the secret is gone")
+        raise ValueError("the secret has been erased")
     secret = unseal(task.sealed, seal_settings().seal_private_key)
     if "link" in values:
         values["link"] = values["link"].replace(f"{{{placeholder}}}", secret)
@@ -204,7 +204,7 @@ def _send(task: Task, values: dict[str, str]) -> Outcome:
         )
     reply_to = reply_address(task.delivery_id) if task.is_answerable else ""
     mail = email_of(task.message, task.language, values, reply_to=reply_to)
-    return post_office().send(
+    return mail_client().send(
         task.recipient, mail, delivery_id=task.delivery_id, sender=task.sender
     )
 

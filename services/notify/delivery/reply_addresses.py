@@ -29,10 +29,10 @@ def delivery_of(address: str) -> str:
     """Return the delivery id in a reply address, or an empty string if the address is invalid."""
     token = address.partition("@")[0].rpartition("+")[2].lower()
     try:
-        told = b32decode(token.upper() + "=" * (-len(token) % 8))
+        decoded = b32decode(token.upper() + "=" * (-len(token) % 8))
     except ValueError:
         return ""
-    delivery_id = told[:_ID_BYTES].hex()
+    delivery_id = decoded[:_ID_BYTES].hex()
     return delivery_id if same(token, _token(delivery_id)) else ""
 
 

@@ -43,7 +43,7 @@ def begin(work: Work, utility: str, due: datetime) -> bool:
         return False
     phones = _phones(work, utility)
     if not phones:
-        log.error("nobody_to_ring", reference=reference, step=0)
+        log.error("no_phone_to_page", reference=reference, step=0)
         return False
     report = EmergencyReport(
         reference=reference,

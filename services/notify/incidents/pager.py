@@ -92,7 +92,7 @@ def page(work: Work, waiting: Sequence[Incident]) -> int:
         if ring := ring_at(round_, incident.rung_steps):
             due[ring.phone, incident.utility].append(incident)
         else:
-            log.error("nobody_to_ring", reference=incident.reference, step=incident.rung_steps)
+            log.error("no_phone_to_page", reference=incident.reference, step=incident.rung_steps)
             incident.escalate_at = None if round_ else work.now + NO_PHONE_RETRY
     return sum(
         _page_phone(work, phone, due[phone, utility], rounds) for phone, utility in sorted(due)

@@ -16,7 +16,7 @@ from services.notify.contract.types.emergencies import EmergencyReport, Place, R
 from services.notify.contract.types.incidents import IncidentFacts
 from services.notify.delivery import links
 from services.notify.delivery.enqueue import RecipientUnknown, known_firm, queue_message
-from services.notify.delivery.messages.case_words import Words
+from services.notify.delivery.messages.case_values import Words
 from services.notify.delivery.messages.catalogue import in_language
 from services.notify.directory import store as contacts
 from services.notify.incidents.locked_incident import LockedIncident

@@ -194,13 +194,13 @@ def _log(session: Session, reports: Sequence[Incident]) -> list[LogEntry]:
             LogEntry(at=ring.at, kind="ring", by=name, phone=ring.phone, answered=ring.answered)
         )
     for each in reports:
-        told = _report(each)
+        report_data = _report(each)
         entries.append(
             LogEntry(
                 at=each.reported_at,
                 kind="report",
-                by=reporter_name(told),
-                phone=told.reporter.phone,
+                by=reporter_name(report_data),
+                phone=report_data.reporter.phone,
                 report=about[each.reference],
             )
         )

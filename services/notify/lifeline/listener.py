@@ -19,7 +19,7 @@ from services.notify.contract.events.incidents import (
     SourceResolved,
 )
 from services.notify.contract.events.on_call import OnCallChanged
-from services.notify.lifeline.numbers import BROKER, STAND_DOWNS
+from services.notify.lifeline.metrics import BROKER, STAND_DOWNS
 from services.notify.lifeline.on_call import OnCallList
 from services.notify.lifeline.spool import Spool
 
@@ -100,8 +100,8 @@ def _attended_to(envelope: Envelope) -> list[str]:
     """Return the references that the event marks as paged, acknowledged or closed."""
     for kind in (PageAccepted, IncidentAcknowledged):
         if envelope.type == kind.type_name():
-            told = kind.model_validate(envelope.data)
-            return [told.reference, *told.also]
+            event = kind.model_validate(envelope.data)
+            return [event.reference, *event.also]
     if envelope.type == IncidentResolved.type_name():
         return [IncidentResolved.model_validate(envelope.data).reference]
     if envelope.type == SourceResolved.type_name():

@@ -63,4 +63,4 @@ class OnCallList:
         """Raise LookupError if there is no phone to call at all."""
         named = any(each.phones or each.shifts for each in self._by_utility.values())
         if not self._configured and not named:
-            raise LookupError("nobody to ring")
+            raise LookupError("no phone to page")

@@ -13,7 +13,7 @@ from services.notify.delivery.messages.rendering import call_opening, sms_of
 from services.notify.delivery.providers.telephone import Telephone
 from services.notify.delivery.rules.outcome import Accepted, Unknown
 from services.notify.incidents.texts import gathered_values, page_values
-from services.notify.lifeline.numbers import RINGS, TEXTS
+from services.notify.lifeline.metrics import RINGS, TEXTS
 from services.notify.lifeline.on_call import OnCallList
 from services.notify.lifeline.phone_use import PhoneUse
 from services.notify.lifeline.spool import Spool
@@ -42,7 +42,7 @@ class Ringer:
         """
         phones = self.on_call.phones(reports[0].utility, clock.now())
         if not phones:
-            log.error("nobody_to_ring", reference=reports[0].reference)
+            log.error("no_phone_to_page", reference=reports[0].reference)
             RINGS.labels("nobody").inc()
             return False
         open_ones = [each for each in reports if not self.spool.is_settled(each.reference)]
@@ -71,7 +71,7 @@ class Ringer:
         elif not isinstance(answer, Unknown):
             self.use.not_called(phone, at)
         log.warning(
-            "lifeline_rang",
+            "lifeline_called",
             reference=first.reference,
             reports=len(reports),
             try_number=tries + 1,

@@ -15,7 +15,7 @@ from services.chassis.logging import logger
 from services.notify.contract.types.emergencies import EmergencyReport
 from services.notify.contract.types.on_call import VOUCHED
 from services.notify.delivery.rules.call_limits import call_order
-from services.notify.lifeline.numbers import PENDING
+from services.notify.lifeline.metrics import PENDING
 from services.notify.lifeline.policy import KEEP_MARKERS, is_due, is_late
 from services.notify.lifeline.ringing import Ringer
 from services.notify.lifeline.spool import Spool
@@ -57,7 +57,7 @@ class Watch:
     def ensure_awake(self) -> None:
         """Raise TimeoutError if the spool has not been scanned recently."""
         if clock.monotonic() - self._looked_at > STALE_SECONDS:
-            raise TimeoutError("not looked lately")
+            raise TimeoutError("the spool has not been scanned recently")
 
     def run(self, stopping: threading.Event) -> None:
         """Scan until `stopping` is set. Errors are logged and do not end the loop."""

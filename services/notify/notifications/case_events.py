@@ -23,8 +23,8 @@ from services.cases.contract.types.parties import PersonRef
 from services.chassis.db.work import Work
 from services.chassis.i18n import Language, last_day, show_date, show_datetime, show_deadline
 from services.notify.delivery import enqueue, links
-from services.notify.delivery.messages import case_words
-from services.notify.delivery.messages.case_words import Words
+from services.notify.delivery.messages import case_values
+from services.notify.delivery.messages.case_values import Words
 from services.notify.delivery.messages.catalogue import word
 from services.notify.directory import store as contacts
 from services.notify.directory.store import Recipient
@@ -119,12 +119,12 @@ STAFF = (caseworker, _former_caseworker, _approvers, _author)
 """The recipient functions for staff, whose links lead to the operator portal."""
 _UNANSWERED = "information_requested"
 NOTIFICATIONS = (
-    Notification(life.CaseReceived, "case_received", contact, case_words.received_and_expected),
+    Notification(life.CaseReceived, "case_received", contact, case_values.received_and_expected),
     Notification(
         life.CaseAssigned,
         "caseworker_replaced",
         _former_caseworker,
-        case_words.new_caseworker,
+        case_values.new_caseworker,
         when=_is_taken,
     ),
     Notification(
@@ -147,23 +147,25 @@ NOTIFICATIONS = (
         deficiencies.InformationRequested,
         "information_requested",
         firm,
-        case_words.deficiency_letter,
+        case_values.deficiency_letter,
     ),
-    Notification(deficiencies.ItemsWaived, "items_waived", firm, case_words.waived),
+    Notification(deficiencies.ItemsWaived, "items_waived", firm, case_values.waived),
     Notification(
         deficiencies.AnswerDateSet,
         "answer_date_set",
         firm,
-        lambda event, language: {"reason": event.reason, **case_words.due(event, language)},
+        lambda event, language: {"reason": event.reason, **case_values.due(event, language)},
     ),
-    Notification(deficiencies.SupplementSent, "supplement_sent", caseworker, case_words.supplement),
-    Notification(life.CaseFollowed, "supplement_sent", caseworker, case_words.following),
+    Notification(
+        deficiencies.SupplementSent, "supplement_sent", caseworker, case_values.supplement
+    ),
+    Notification(life.CaseFollowed, "supplement_sent", caseworker, case_values.following),
     Notification(deficiencies.SupplementAccepted, "supplement_accepted", contact),
     Notification(
         waiting.LetterReminded,
         "letter_reminder",
         firm,
-        case_words.due,
+        case_values.due,
         when=lambda event: event.when == "before",
         while_status=lambda _: _UNANSWERED,
     ),
@@ -173,7 +175,7 @@ NOTIFICATIONS = (
         firm,
         lambda event, language: {
             "closes": show_deadline(event.closes_after or event.due_at, language),
-            **case_words.due(event, language),
+            **case_values.due(event, language),
         },
         when=lambda event: event.when == "overdue",
         while_status=lambda _: _UNANSWERED,
@@ -185,7 +187,7 @@ NOTIFICATIONS = (
         lambda event, language: {
             "starts": show_datetime(event.starts_at, language),
             "ends": show_datetime(event.ends_at, language),
-            **case_words.due(event, language),
+            **case_values.due(event, language),
         },
         while_status=lambda _: _UNANSWERED,
     ),
@@ -205,11 +207,11 @@ NOTIFICATIONS = (
         _author,
         lambda event, _language: {"by": _name(event.declined_by), "reason": event.reason},
     ),
-    Notification(decisions.DecisionRecorded, "decision_recorded", firm, case_words.decision),
-    Notification(decisions.DecisionCorrected, "decision_corrected", firm, case_words.correction),
+    Notification(decisions.DecisionRecorded, "decision_recorded", firm, case_values.decision),
+    Notification(decisions.DecisionCorrected, "decision_corrected", firm, case_values.correction),
     Notification(decisions.StatementGiven, "statement_given", firm),
-    Notification(appeals.CaseAppealed, "case_appealed", firm, case_words.appeal),
-    Notification(appeals.CaseAppealed, "case_appealed", caseworker, case_words.appeal),
+    Notification(appeals.CaseAppealed, "case_appealed", firm, case_values.appeal),
+    Notification(appeals.CaseAppealed, "case_appealed", caseworker, case_values.appeal),
     Notification(
         appeals.AppealHandled,
         "appeal_handled",
@@ -219,7 +221,7 @@ NOTIFICATIONS = (
             "reason": event.reason,
         },
     ),
-    Notification(waiting.InterimAnswerGiven, "interim_answer", firm, case_words.interim_answer),
+    Notification(waiting.InterimAnswerGiven, "interim_answer", firm, case_values.interim_answer),
     Notification(
         waiting.CaseExtended,
         "case_extended",
@@ -244,9 +246,9 @@ NOTIFICATIONS = (
         lambda event, language: {"day": show_date(event.expires_at, language)},
         while_status=lambda _: "draft",
     ),
-    Notification(endings.CaseClosed, "case_closed", firm, case_words.reason),
-    Notification(endings.CaseClosedUnanswered, "case_closed_unanswered", firm, case_words.reason),
-    Notification(endings.CaseReopened, "case_reopened", firm, case_words.reopened),
+    Notification(endings.CaseClosed, "case_closed", firm, case_values.reason),
+    Notification(endings.CaseClosedUnanswered, "case_closed_unanswered", firm, case_values.reason),
+    Notification(endings.CaseReopened, "case_reopened", firm, case_values.reopened),
     Notification(
         dialogue.MessagesWaiting,
         "messages_for_firm",
@@ -265,7 +267,7 @@ NOTIFICATIONS = (
         lambda work, event: _firm_address(work, event.party.firm_id),
         lambda _event, _language: {"link": links.contractor("/saker/invitasjoner")},
     ),
-    Notification(firms_on_case.PartyAnswered, "party_answered", contact, case_words.party_answer),
+    Notification(firms_on_case.PartyAnswered, "party_answered", contact, case_values.party_answer),
     Notification(
         firms_on_case.PartyEnded,
         "party_ended",
@@ -275,7 +277,7 @@ NOTIFICATIONS = (
         firms_on_case.FirmChangedOnCase,
         "case_given_away",
         _former_firm,
-        case_words.reason,
+        case_values.reason,
     ),
     Notification(
         firms_on_case.FirmChangedOnCase,

@@ -11,8 +11,8 @@ from services.cases.contract.events import completion, duties, orders, urgent_wo
 from services.chassis.db.work import Work
 from services.chassis.i18n import Language, last_day, show_date, show_deadline, show_time
 from services.notify.delivery import enqueue
-from services.notify.delivery.messages import case_words
-from services.notify.delivery.messages.case_words import Words
+from services.notify.delivery.messages import case_values
+from services.notify.delivery.messages.case_values import Words
 from services.notify.delivery.messages.catalogue import in_language, word
 from services.notify.directory.store import Recipient
 from services.notify.notifications.case_events import Notification, caseworker, contact, firm
@@ -135,7 +135,7 @@ def duty(event: duties.DutyReminded, language: Language) -> Words:
 
 
 WORK_NOTIFICATIONS = (
-    Notification(completion.NoticeAccepted, "notice_accepted", firm, case_words.reason),
+    Notification(completion.NoticeAccepted, "notice_accepted", firm, case_values.reason),
     Notification(
         completion.CompletionReported,
         "documentation_delivered",
@@ -158,7 +158,7 @@ WORK_NOTIFICATIONS = (
         when=lambda event: event.at_once,
     ),
     Notification(
-        completion.DocumentationApproved, "documentation_approved", firm, case_words.reason
+        completion.DocumentationApproved, "documentation_approved", firm, case_values.reason
     ),
     Notification(
         completion.DocumentationReminded,

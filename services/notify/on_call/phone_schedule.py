@@ -48,8 +48,8 @@ def _shifts(work: Work, utility: str, until: datetime) -> list[PhonesFrom]:
     changes = {
         shift.starts_at for line in plan.lines for shift in plan.shifts(line, work.now, until)
     }
-    told = [
+    schedule = [
         PhonesFrom(starts_at=at, phones=tuple(dict.fromkeys(plan.phones(at, mobiles).values())))
         for at in sorted(changes)
     ]
-    return [*told, PhonesFrom(starts_at=until, phones=())]
+    return [*schedule, PhonesFrom(starts_at=until, phones=())]

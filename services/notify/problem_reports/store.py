@@ -50,13 +50,13 @@ def list_page(
 def list_known(session: Session, utility: str, mended_after: datetime) -> Sequence[Issue]:
     """Return the published issues that are open or recently fixed, newest first."""
     lately = and_(Issue.state == "mended", Issue.changed_at > mended_after)
-    told = select(Issue).where(
+    published = select(Issue).where(
         Issue.utility == utility,
         Issue.part_of.is_(None),
         Issue.published_at.is_not(None),
         or_(Issue.state == "known", lately),
     )
-    return session.scalars(told.order_by(Issue.published_at.desc())).all()
+    return session.scalars(published.order_by(Issue.published_at.desc())).all()
 
 
 def delete_closed(session: Session, before: datetime, most: int) -> Sequence[tuple[str, str]]:
@@ -77,5 +77,5 @@ def anonymise_reporter(session: Session, person_id: str, email: str) -> None:
     theirs = Issue.person_id == person_id
     if email:
         theirs = or_(theirs, func.lower(Issue.email) == email.lower())
-    nobody = {"person_id": "", "reporter": "", "email": ""}
-    session.execute(update(Issue).where(theirs).values(nobody))
+    anonymous = {"person_id": "", "reporter": "", "email": ""}
+    session.execute(update(Issue).where(theirs).values(anonymous))

@@ -121,5 +121,7 @@ def contact_recipients(session: Session, who: Sequence[tuple[str, str]]) -> list
     people, firms = ([each[part] for each in who] for part in (0, 1))
     found = contacts.find(session, people=people, firms=firms)
     known = {each.key: each for each in found if each.active}
-    told = (known.get(f"person:{person}") or known.get(f"firm:{firm}") for person, firm in who)
-    return list(dict.fromkeys(each for each in told if each))
+    recipients = (
+        known.get(f"person:{person}") or known.get(f"firm:{firm}") for person, firm in who
+    )
+    return list(dict.fromkeys(each for each in recipients if each))

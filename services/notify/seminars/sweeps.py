@@ -33,7 +33,7 @@ def remind_invited_firms(work: Work) -> int:
     """Remind invited firms once before the deadline if seats are free; return the number
     reminded.
     """
-    today, told = work.now.astimezone(OSLO).date(), 0
+    today, reminded = work.now.astimezone(OSLO).date(), 0
     for seminar in seminars.list_closing(work.session, today, today + ANSWERS_ARE_DUE):
         slots = seminars.slots_of(work.session, [seminar.seminar_id])[seminar.seminar_id]
         if all(slot.taken >= slot.capacity for slot in slots):
@@ -45,8 +45,8 @@ def remind_invited_firms(work: Work) -> int:
             invited_before=work.now - TIME_TO_ANSWER,
         )
         key, about = "seminar_invitation_again", seminar.seminar_id
-        told += invite(work, key, seminar, slots, silent, about=about)
-    return told
+        reminded += invite(work, key, seminar, slots, silent, about=about)
+    return reminded
 
 
 def forget_seminar_guests(work: Work) -> int:

@@ -10,7 +10,7 @@ from services.identity.contract.events.people import PersonChanged
 from services.notify.delivery import lanes
 from services.notify.settings import addresses, seal_settings, text_pace
 from tests.storage.notify.case_events import approved
-from tests.storage.notify.desk import Desk, PostOffice, Telephone
+from tests.storage.notify.desk import Desk, MailClient, Telephone
 from tests.storage.notify.outside import Outside, outside
 
 
@@ -21,9 +21,9 @@ def desk(database: str, monkeypatch: pytest.MonkeyPatch) -> Desk:
     seal_settings.cache_clear()
     monkeypatch.setenv("TEXTS_A_MINUTE", "0")
     text_pace.cache_clear()
-    made = Desk(monkeypatch, Telephone(), PostOffice())
+    made = Desk(monkeypatch, Telephone(), MailClient())
     monkeypatch.setattr(lanes, "telephone", lambda: made.telephone)
-    monkeypatch.setattr(lanes, "post_office", lambda: made.post)
+    monkeypatch.setattr(lanes, "mail_client", lambda: made.post)
     return made
 
 

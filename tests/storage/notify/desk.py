@@ -110,7 +110,7 @@ class Telephone:
 
 
 @dataclass
-class PostOffice:
+class MailClient:
     """Answers with what is planned, else accepts."""
 
     planned: list[Outcome] = field(default_factory=list)
@@ -134,7 +134,7 @@ class Desk:
 
     monkeypatch: pytest.MonkeyPatch
     telephone: Telephone
-    post: PostOffice
+    post: MailClient
     passed: float = 0.0
     sequence: int = 0
 

@@ -66,12 +66,12 @@ class Message(BaseModel):
         found += [f"no {name}" for name in needed - texts.keys()]
         found += [f"unexpected {name}" for name in texts.keys() - _MAY_HAVE]
         if ("email.action" in texts) != ("link" in self.values and "email" in self.channels):
-            found.append("a link in an e-mail needs an action, and an action a link")
+            found.append("email.action and the link value must be used together")
         if ("email.stop" in texts) != ("stop_link" in self.values):
-            found.append("a link to have no more needs words, and the words a link")
+            found.append("email.stop and the stop_link value must be used together")
         subjects = (each.get("email.subject", "") for each in self.texts.values())
         theirs = frozenset().union(*map(placeholders, subjects)) - TRUSTED_PLACEHOLDERS
-        found += [f"{{{name}}} in a subject may be somebody else's words" for name in theirs]
+        found += [f"{{{name}}} is not trusted in a subject" for name in theirs]
         used = frozenset().union(*(placeholders(text) for text in texts.values()))
         offered = {*self.values, *IMPLICIT_PLACEHOLDERS, *([self.secret] if self.secret else [])}
         found += [f"uses {{{name}}} without naming it" for name in used - offered]

@@ -36,7 +36,7 @@ LOGIN_BACKOFF = timedelta(seconds=5)
 """The pause after a rejected login, so that concurrent workers do not each repeat it."""
 
 
-class PostOffice:
+class MailClient:
     """A pooled SMTP client. A connection is reused while the server accepts every mail on it."""
 
     def __init__(self, settings: MailSettings) -> None:
@@ -143,7 +143,7 @@ def _unsubscribe_headers(address: str) -> dict[str, str]:
 
 def _header(name: str, value: str) -> str:
     if "\r" in value or "\n" in value:
-        raise ValueError(f"{name} has one line")
+        raise ValueError(f"{name} contains a line break")
     if not value.isascii():
         value = Header(value, "utf-8", header_name=name).encode(linesep=EOL)
     return f"{name}: {value}"

@@ -259,24 +259,24 @@ def notified_keys(
 
     Failed and expired deliveries are ignored, as are those created at or after `before`.
     """
-    told = select(Delivery.dedup_key, Delivery.cause).where(
+    matched = select(Delivery.dedup_key, Delivery.cause).where(
         or_(*(Delivery.cause.startswith(cause, autoescape=True) for cause in causes)),
         Delivery.state.not_in(["failed", "expired"]),
     )
-    rows = session.execute(told.where(Delivery.created_at < before) if before else told)
+    rows = session.execute(matched.where(Delivery.created_at < before) if before else matched)
     return {key.removeprefix(f"{cause}:").rpartition(":")[0] for key, cause in rows}
 
 
 def count_by_cause(session: Session, cause: str) -> int:
     """Return the number of deliveries, sent or queued, with this cause."""
-    told = select(func.count()).select_from(Delivery).where(Delivery.cause == cause)
-    return session.scalar(told) or 0
+    matched = select(func.count()).select_from(Delivery).where(Delivery.cause == cause)
+    return session.scalar(matched) or 0
 
 
 def recipient_key(delivery: Delivery) -> str:
     """Return the delivery's recipient key, such as `person:<id>` or `firm:<id>`."""
-    told = delivery.dedup_key.removeprefix(f"{delivery.cause}:")
-    return told.removesuffix(f":{delivery.channel}")
+    matched = delivery.dedup_key.removeprefix(f"{delivery.cause}:")
+    return matched.removesuffix(f":{delivery.channel}")
 
 
 def list_page(

@@ -83,10 +83,10 @@ def rings(session: Session, incident: Incident) -> list[Ring]:
         )
         .order_by(Delivery.created_at, Delivery.id)
     )
-    told: defaultdict[tuple[str, datetime], dict[str, str]] = defaultdict(dict)
+    states_by_page: defaultdict[tuple[str, datetime], dict[str, str]] = defaultdict(dict)
     for phone, at, channel, state in session.execute(sent):
-        told[phone, at][channel] = state
-    return [Ring(phone, at, _answered(states)) for (phone, at), states in told.items()]
+        states_by_page[phone, at][channel] = state
+    return [Ring(phone, at, _answered(states)) for (phone, at), states in states_by_page.items()]
 
 
 def _answered(states: Mapping[str, str]) -> bool | None:

@@ -203,7 +203,7 @@ def escalate_early(
     `text_of` is the creation time of a failed SMS; nothing changes if a call was queued then or
     later, or a newer SMS exists. `only_critical` restricts the change to severity 1.
     """
-    told = Incident.called_with == reference
+    covered = Incident.called_with == reference
     if text_of is not None:
         not_called = or_(Incident.called_at.is_(None), Incident.called_at < text_of)
         texted_since = exists().where(
@@ -211,9 +211,9 @@ def escalate_early(
             Delivery.channel == "sms",
             Delivery.created_at > text_of,
         )
-        told = and_(Incident.reference == reference, not_called, ~texted_since)
+        covered = and_(Incident.reference == reference, not_called, ~texted_since)
     chosen = [
-        told,
+        covered,
         Incident.state == OPEN,
         Incident.rung_steps <= MAX_EARLY_STEPS,
         Incident.escalate_at > at,
@@ -240,8 +240,8 @@ def paged_to(session: Session, phone: str, since: datetime) -> list[Incident]:
         .group_by(Delivery.subject)
         .subquery()
     )
-    told = select(Incident).join(last, last.c.subject == Incident.reference)
-    ordered = told.order_by(last.c.at.desc(), Incident.reference)
+    covered = select(Incident).join(last, last.c.subject == Incident.reference)
+    ordered = covered.order_by(last.c.at.desc(), Incident.reference)
     return list(session.scalars(ordered.execution_options(populate_existing=True)))
 
 

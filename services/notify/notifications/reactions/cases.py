@@ -22,7 +22,7 @@ from services.chassis.db.work import Work
 from services.chassis.i18n import Language
 from services.notify.delivery import enqueue, links
 from services.notify.delivery.inbound import receipts
-from services.notify.delivery.messages.case_words import Words
+from services.notify.delivery.messages.case_values import Words
 from services.notify.delivery.messages.catalogue import NO_NUMBER, in_language, message
 from services.notify.delivery.store import deliveries
 from services.notify.directory import store as contacts

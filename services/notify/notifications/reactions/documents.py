@@ -86,11 +86,11 @@ def on_document_withdrawn(event: DocumentWithdrawn, work: Work) -> None:
     if not is_case(event.case_id):
         return
     party, page = _party(work, event.case_id), f"/saker/{event.case_id}"
-    told = {"staff": (active_person(work, party.caseworker_id), links.operator(page))}
+    targets = {"staff": (active_person(work, party.caseworker_id), links.operator(page))}
     if event.sent_to_firm:
         firm = contact_and_firm(work, party.contact_id, party.firm_id)
-        told["firm"] = (firm, links.contractor(page))
-    for side, (recipients, link) in told.items():
+        targets["firm"] = (firm, links.contractor(page))
+    for side, (recipients, link) in targets.items():
         queue_message(
             work,
             "document_withdrawn",

@@ -110,9 +110,9 @@ def _notify(
 ) -> None:
     """Notify the given people, and the firm's own address unless one of them has it."""
     values = {"firm": event.name, "orgnr": format_orgnr(event.orgnr), **more}
-    firm, told = _recipient(event), {each.email.lower() for each in people}
+    firm, notified = _recipient(event), {each.email.lower() for each in people}
     queue_message(
-        work, key, [*people, *([] if firm.email.lower() in told else [firm])], lambda _: values
+        work, key, [*people, *([] if firm.email.lower() in notified else [firm])], lambda _: values
     )
 
 

@@ -71,8 +71,8 @@ def rings(plan: Plan, on_call: Mapping[Line, str], phones: Sequence[str]) -> lis
     """
     known = [step for step in plan.steps if step.line in on_call]
     steps = [Ring(on_call[step.line], step.calls, step.wait) for step in known] * plan.times
-    told = {ring.phone for ring in steps}
-    others = [phone for phone in phones or on_call.values() if phone not in told]
+    paged = {ring.phone for ring in steps}
+    others = [phone for phone in phones or on_call.values() if phone not in paged]
     return [*steps, *(Ring(phone, calls=True, wait=plan.steps[-1].wait) for phone in others)]
 
 

@@ -58,5 +58,5 @@ def next_revision(session: Session, utility: str, told_until: datetime | None, a
 
 def running_out(session: Session, before: datetime) -> Sequence[str]:
     """Return the utilities whose published schedule ends before `before`."""
-    told = select(OnCallPhones.utility).where(OnCallPhones.told_until < before)
-    return session.scalars(told.order_by(OnCallPhones.utility)).all()
+    expiring = select(OnCallPhones.utility).where(OnCallPhones.told_until < before)
+    return session.scalars(expiring.order_by(OnCallPhones.utility)).all()

@@ -142,8 +142,8 @@ def publish_public_notice(request: PublishPublicNotice, work: Work) -> PublicNot
     if draft.incident:
         title = view.title["nb"]
         write_log(work, draft.incident, "tell_public", by=work.actor.name, at=work.now, text=title)
-    told = view.model_dump(exclude={"published_at", "holds", "desk"})
-    work.emit(PublicNoticePublished(**told))
+    content = view.model_dump(exclude={"published_at", "holds", "desk"})
+    work.emit(PublicNoticePublished(**content))
     return view
 
 

@@ -131,15 +131,15 @@ def list_of_firm(
 def erase_attendee_details(session: Session, before: date) -> int:
     """Erase attendee names and needs for seminars before a date; return the number of sign-ups."""
     held = select(Seminar.seminar_id).where(Seminar.day < before)
-    told = or_(SeminarSignUp.names != literal([], JSONB), SeminarSignUp.needs != "")
-    forgotten = session.execute(
+    has_details = or_(SeminarSignUp.names != literal([], JSONB), SeminarSignUp.needs != "")
+    erased = session.execute(
         update(SeminarSignUp)
-        .where(SeminarSignUp.seminar_id.in_(held), told)
+        .where(SeminarSignUp.seminar_id.in_(held), has_details)
         .values(names=[], needs="")
         .returning(SeminarSignUp.sign_up_id),
         execution_options={"synchronize_session": False},
     )
-    return len(forgotten.all())
+    return len(erased.all())
 
 
 def list_page(

@@ -72,9 +72,9 @@ def _notify(databases: Databases, monkeypatch: pytest.MonkeyPatch) -> notify_des
     databases.enter("notify", monkeypatch)
     addresses.cache_clear()
     seal_settings.cache_clear()
-    notify = notify_desk.Desk(monkeypatch, notify_desk.Telephone(), notify_desk.PostOffice())
+    notify = notify_desk.Desk(monkeypatch, notify_desk.Telephone(), notify_desk.MailClient())
     monkeypatch.setattr(lanes, "telephone", lambda: notify.telephone)
-    monkeypatch.setattr(lanes, "post_office", lambda: notify.post)
+    monkeypatch.setattr(lanes, "mail_client", lambda: notify.post)
     return notify
 
 

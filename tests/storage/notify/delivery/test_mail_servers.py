@@ -13,7 +13,7 @@ from services.notify.contract.operations.deliveries import ListDeliveries
 from services.notify.delivery import lanes
 from services.notify.delivery.inbound import mailbox
 from services.notify.delivery.providers import mail_oauth
-from services.notify.delivery.providers.smtp import PostOffice
+from services.notify.delivery.providers.smtp import MailClient
 from tests.storage.notify.delivery.test_account_faults import alarm, queue, wait
 from tests.storage.notify.desk import Desk, staff
 from tests.support import seeded
@@ -45,9 +45,9 @@ def configure(desk: Desk, monkeypatch: pytest.MonkeyPatch) -> Iterator[Configure
             for name, value in environment.items():
                 monkeypatch.setenv(name, value)
             forget_mail_settings()
-            office = PostOffice(settings.mail_settings())
+            office = MailClient(settings.mail_settings())
             stack.callback(office.close_idle, 0)
-            monkeypatch.setattr(lanes, "post_office", lambda: office)
+            monkeypatch.setattr(lanes, "mail_client", lambda: office)
 
         yield restart
 

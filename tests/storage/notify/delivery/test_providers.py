@@ -13,7 +13,7 @@ import pytest
 from pydantic import SecretStr
 
 from services.notify.delivery.messages.rendering import Mail
-from services.notify.delivery.providers.smtp import PostOffice
+from services.notify.delivery.providers.smtp import MailClient
 from services.notify.delivery.providers.telephone import Telephone
 from services.notify.delivery.providers.twilio import Twilio
 from services.notify.delivery.providers.vonage import Vonage
@@ -52,7 +52,7 @@ def second(outside: Outside, **own: str) -> Telephone:
     return Telephone([Vonage(VonageAccount.model_validate(account), HOME, timeout=0.5)])
 
 
-OPENED: list[PostOffice] = []
+OPENED: list[MailClient] = []
 
 
 @pytest.fixture(autouse=True)
@@ -62,9 +62,9 @@ def _connections_end_with_the_test() -> Iterator[None]:
         OPENED.pop().close_idle(0)
 
 
-def post_office(port: int, *, production: bool = False) -> PostOffice:
+def mail_client(port: int, *, production: bool = False) -> MailClient:
     """The mail server at that port."""
-    made = PostOffice(
+    made = MailClient(
         MailSettings(
             environment="production" if production else "sandbox",
             smtp_host="127.0.0.1",
@@ -191,7 +191,7 @@ def test_an_email_arrives_as_it_was_written(
 ) -> None:
     monkeypatch.setattr(SMTP, "has_extn", lambda _, name: name == "pipelining" and reads_ahead)
     to = f"{number[1:]}@muffe.example"
-    answer = post_office(healed.smtp_port).send(to, MAIL, delivery_id="d1", sender="Vann, øst")
+    answer = mail_client(healed.smtp_port).send(to, MAIL, delivery_id="d1", sender="Vann, øst")
     assert isinstance(answer, Accepted)
     (received,) = healed.received(to)
     assert received["subject"] == MAIL.subject
@@ -216,7 +216,7 @@ def connections(monkeypatch: pytest.MonkeyPatch) -> list[SMTP]:
 def test_mails_that_follow_each_other_share_a_connection(
     healed: Outside, number: str, connections: list[SMTP]
 ) -> None:
-    office, to = post_office(healed.smtp_port), f"{number[1:]}@muffe.example"
+    office, to = mail_client(healed.smtp_port), f"{number[1:]}@muffe.example"
     for each in ("d1", "d2", "d3"):
         assert isinstance(office.send(to, MAIL, delivery_id=each, sender="Vann"), Accepted)
     assert len(connections) == 1
@@ -229,7 +229,7 @@ def test_mails_that_follow_each_other_share_a_connection(
 def test_a_connection_the_server_has_ended_costs_no_mail(
     healed: Outside, number: str, connections: list[SMTP]
 ) -> None:
-    office, to = post_office(healed.smtp_port), f"{number[1:]}@muffe.example"
+    office, to = mail_client(healed.smtp_port), f"{number[1:]}@muffe.example"
     assert isinstance(office.send(to, MAIL, delivery_id="d1", sender="Vann"), Accepted)
     connections[0].close()
     assert isinstance(office.send(to, MAIL, delivery_id="d2", sender="Vann"), Accepted)
@@ -239,7 +239,7 @@ def test_a_connection_the_server_has_ended_costs_no_mail(
 def test_what_a_server_holds_against_a_mail_does_not_meet_the_next(
     healed: Outside, number: str, connections: list[SMTP]
 ) -> None:
-    office, to = post_office(healed.smtp_port), f"{number[1:]}@muffe.example"
+    office, to = mail_client(healed.smtp_port), f"{number[1:]}@muffe.example"
     healed.fail("smtp", "500", count=1)
     assert isinstance(office.send(to, MAIL, delivery_id="d1", sender="Vann"), Refused)
     assert isinstance(office.send(to, MAIL, delivery_id="d2", sender="Vann"), Accepted)
@@ -260,7 +260,7 @@ def test_what_a_failing_mail_server_leaves_us_with(
     healed: Outside, mode: str, outcome: type
 ) -> None:
     healed.fail("smtp", mode)
-    office = post_office(healed.smtp_port)
+    office = mail_client(healed.smtp_port)
     answer = office.send("en@muffe.example", MAIL, delivery_id="d1", sender="Vann")
     assert isinstance(answer, outcome)
 
@@ -270,19 +270,19 @@ def test_a_mail_server_that_falls_silent_after_the_data_leaves_an_unknown_outcom
 ) -> None:
     monkeypatch.setattr("services.notify.delivery.providers.smtp_session.TIMEOUT_SECONDS", 0.5)
     healed.fail("smtp", "hang")
-    office = post_office(healed.smtp_port)
+    office = mail_client(healed.smtp_port)
     answer = office.send("en@muffe.example", MAIL, delivery_id="d1", sender="Vann")
     assert isinstance(answer, Unknown)
 
 
 def test_a_mail_server_that_is_not_there_took_nothing() -> None:
-    answer = post_office(free_port()).send("en@muffe.example", MAIL, delivery_id="d", sender="V")
+    answer = mail_client(free_port()).send("en@muffe.example", MAIL, delivery_id="d", sender="V")
     assert answer == NotTaken("not reached")
 
 
 def test_in_production_nothing_is_sent_without_encryption(healed: Outside, number: str) -> None:
     to = f"{number[1:]}@muffe.example"
-    office = post_office(healed.smtp_port, production=True)
+    office = mail_client(healed.smtp_port, production=True)
     answer = office.send(to, MAIL, delivery_id="d1", sender="Vann")
     assert answer == AccountFault("no encryption", "SMTP_TLS")
     assert healed.received(to) == []
@@ -290,14 +290,14 @@ def test_in_production_nothing_is_sent_without_encryption(healed: Outside, numbe
 
 @pytest.mark.parametrize("to", ["en\r\nRCPT TO:<to@muffe.example>", "æøå@muffe.example"])
 def test_an_address_that_cannot_be_written_is_refused(healed: Outside, to: str) -> None:
-    answer = post_office(healed.smtp_port).send(to, MAIL, delivery_id="d1", sender="Vann")
+    answer = mail_client(healed.smtp_port).send(to, MAIL, delivery_id="d1", sender="Vann")
     assert isinstance(answer, Refused)
 
 
 def test_a_norwegian_domain_is_written_as_mail_servers_know_it(
     healed: Outside, number: str
 ) -> None:
-    office = post_office(healed.smtp_port)
+    office = mail_client(healed.smtp_port)
     to = f"{number[1:]}@rør.example"
     assert isinstance(office.send(to, MAIL, delivery_id="d1", sender="Vann"), Accepted)
     assert len(healed.received(f"{number[1:]}@xn--rr-lka.example")) == 1
@@ -305,7 +305,7 @@ def test_a_norwegian_domain_is_written_as_mail_servers_know_it(
 
 def test_a_mail_program_can_end_what_its_reader_is_sent(healed: Outside, number: str) -> None:
     stop, to = "https://vann.example/nyheter/avslutt/abc", f"{number[1:]}@muffe.example"
-    office = post_office(healed.smtp_port)
+    office = mail_client(healed.smtp_port)
     for mail in (MAIL, replace(MAIL, stop=stop)):
         office.send(to, mail, delivery_id="d1", sender="Vann")
     assert [received["stop"] for received in healed.received(to)] == [stop, ""]

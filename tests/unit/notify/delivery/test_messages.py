@@ -142,11 +142,11 @@ def test_an_unbroken_message_loads(copy: Path) -> None:
     [
         ("nn.yaml", "{reason}", "{raeson}", "other placeholders than nb"),
         ("nb.yaml", "{reason}", "", "never uses {reason}"),
-        ("message.yaml", "reason]", "reason, link]", "needs an action"),
+        ("message.yaml", "reason]", "reason, link]", "must be used together"),
         ("message.yaml", "orgnr, ", "", "uses {orgnr} without naming it"),
         ("nb.yaml", "sms:", "text:", "no sms"),
         ("en.yaml", "subject:", "suject:", "en email.subject: missing"),
-        ("en.yaml", "of the firm", "of {firm}", "somebody else's words"),
+        ("en.yaml", "of the firm", "of {firm}", "not trusted in a subject"),
     ],
 )
 def test_a_broken_message_keeps_the_process_from_starting(

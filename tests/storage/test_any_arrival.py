@@ -112,7 +112,8 @@ def _handled(service: str, spec: ListenerSpec, event: Event, told: Envelope) -> 
         with begin(actor, trace=told.trace, cause=told) as work:
             spec.run(spec.event.model_validate(told.data), work)
     except Exception as problem:
-        if not type(problem).__name__.endswith("Yet"):
+        retried = {"AttachmentNotKnownYet", "CaseNotKnownYet", "RecipientUnknown"}
+        if type(problem).__name__ not in retried:
             raise
         return False
     return True

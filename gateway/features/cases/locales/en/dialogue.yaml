@@ -1,11 +1,11 @@
 dialogue:
-  by_mail: Came by e-mail
+  by_mail: Received by email
   title: Messages
   older: See older messages
   older_title: Older messages
-  away: The messages cannot be fetched right now. Reload the page in a moment.
+  away: Messages cannot be loaded right now. Reload the page in a moment.
   none:
-    contractor: No messages yet. If you wonder about something, write to the caseworker here.
+    contractor: No messages yet. If you have a question, write to the caseworker here.
     operator: No messages yet.
   utility: The utility
   new: New
@@ -14,26 +14,26 @@ dialogue:
   unread:
     one: '{count} unread message'
     other: '{count} unread messages'
-  kind_label: What kind of message?
+  kind_label: Message type
   kind:
     question: Question
-    answer: Answer
+    answer: Reply
     notice: For information
     internal_note: Internal note
-  internal_help: Shown to staff only. Without attachments.
+  internal_help: Only visible to staff. No attachments.
   write:
     contractor: Write to the utility
     operator: Write to the firm
-  help: To answer a deficiency letter, answer under the letter itself. Messages can be sent while submission is closed, too.
+  help: To reply to a deficiency letter, use the form below the letter. You can send messages even when submissions are closed.
   files: Attachments
   send: Send message
 field:
   not_in_notes: An internal note cannot have attachments.
 sent_message:
-  reply_partly_taken: Answer to an e-mail partly put on the case
-  reply_taken: Answer to an e-mail put on the case
+  reply_partly_taken: Email reply partly added to the case
+  reply_taken: Email reply added to the case
 trail:
   did:
-    mail_answered: Answer by e-mail received
-    mail_answer_settled: Answer by e-mail handled
-    file_mailed: File received by e-mail
+    mail_answered: Email reply received
+    mail_answer_settled: Email reply processed
+    file_mailed: File received by email

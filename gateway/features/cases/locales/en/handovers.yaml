@@ -1,22 +1,22 @@
 handovers:
-  title: Hand over several cases
-  lead: Tick the cases, and choose who gets them. Those concerned are told.
-  all: Tick all
-  none: Untick all
-  who: Who gets the cases?
-  choose: Choose
-  nobody: Nobody, back to the queue
-  give: Hand over the cases
+  title: Assign several cases
+  lead: Select the cases and choose who to assign them to. Everyone affected is notified.
+  all: Select all
+  none: Clear selection
+  who: Assign to
+  choose: Select
+  nobody: No one (return to the queue)
+  give: Assign cases
   given:
-    one: One case has been given to {name}.
-    other: '{count} cases have been given to {name}.'
+    one: 1 case assigned to {name}.
+    other: "{count} cases assigned to {name}."
   returned:
-    one: One case is back in the queue.
-    other: '{count} cases are back in the queue.'
-  refused: These were not moved
-  tick: Tick case {number}
+    one: 1 case returned to the queue.
+    other: "{count} cases returned to the queue."
+  refused: These cases were not reassigned
+  tick: Select case {number}
 trail:
   kind:
-    handover: Cases handed over
+    handover: Reassigned cases
   did:
-    cases_handed_over: Several cases handed over
+    cases_handed_over: Several cases reassigned

@@ -1,8 +1,8 @@
 letters:
-  preview: Preview the letter
+  preview: Preview letter
 items:
-  see_mark: See the place on the drawing
-  unmark: Remove the mark
+  see_mark: View on the drawing
+  unmark: Remove mark
   code:
     fee: Fee
   reason:
@@ -10,108 +10,108 @@ items:
     incomplete: Incomplete
     illegible: Illegible
     outdated: Outdated
-    contradicts: Contradicts the rest
-    not_to_norm: Not to norm or requirement
+    contradicts: Inconsistent with other information
+    not_to_norm: Does not meet the standard or requirement
     not_signed: Not signed
     wrong_property: Wrong property
     other: Other
-  why: Why?
-  target: Concerns
+  why: Reason
+  target: Relates to
   target_none: The case as a whole
-  target_files: Files sent in
+  target_files: Submitted files
   waive: What do you no longer need?
-  waive_help: When no item is left, the case goes on. The firm is told by e-mail.
-  new_due_help: Up to and including this day. The firm is told by e-mail.
+  waive_help: When no items are left, the case continues. The firm is notified by email.
+  new_due_help: Includes this day. The firm is notified by email.
   prepare: Save as draft
   begun: '{letter} – draft saved {when}'
-  prepared: Draft of a deficiency letter, last changed {when} by {name}. The firm does not see it before it is sent.
-  about: 'Concerns: {what}'
+  prepared: Draft deficiency letter, last changed {when} by {name}. The firm cannot see it until it is sent.
+  about: "Relates to: {what}"
   unanswered: Not answered
   value_answered: 'Answer: {value}'
-  value_help: 'Now: {value}'
+  value_help: "Current value: {value}"
 refusal:
-  UnknownTarget: An item concerns a field or a file that the case does not have.
-  NothingPrepared: No deficiency letter has been written to send.
+  UnknownTarget: An item refers to a field or file that is not in the case.
+  NothingPrepared: There is no draft deficiency letter to send.
 field:
-  odd_time: The time is at night, on a day off or more than two months ahead. Correct it, or tick that it is right.
-  item_not_open: Choose items that still wait for an answer.
-  unknown_target: Choose a field or a file of the case.
+  odd_time: The time is at night, on a non-working day or more than two months ahead. Change it, or tick the box to confirm it.
+  item_not_open: Select items that are still awaiting a reply.
+  unknown_target: Select a field or file from the case.
 versions:
-  title: Versions of what was sent in
+  title: Submitted versions
   link: See what has changed
-  first: Sent in
+  first: Submitted
   number: Version {number}
-  answers: Answer to deficiency letter {letter}
+  answers: Reply to deficiency letter {letter}
   points: Item {numbers}
-  free: Sent of its own accord
+  free: Submitted on the firm's own initiative
   by: '{when} by {name}'
   field: Field
   before: Before
   after: Now
   nothing: Not answered
-  unchanged: No field or file changed in this version.
+  unchanged: No fields or files changed in this version.
   added: New file
   removed: Replaced or removed
-  beside: Beside the form
+  beside: In addition to the form
   files: Files
   changes: Changed fields
 unanswered:
   title: Unanswered deficiency letters
-  lead: Deficiency letters whose time is over. A case may be closed once the firm has been told and the time of the notice has passed.
-  none: No deficiency letter is overdue.
+  lead: Deficiency letters that are past their deadline. A case can be closed once the firm has been warned and the notice period has ended.
+  none: No deficiency letters are overdue.
   due: Due {day}
-  told: Told {day}
-  closes: May be closed after {day}
-  not_told: Not told yet
+  told: Warned {day}
+  closes: Can be closed after {day}
+  not_told: Not warned yet
   points:
     one: 1 item unanswered
     other: '{count} items unanswered'
-  choose: Choose {number}
-  preview: See what would happen
-  preview_title: This happens if you close
+  choose: Select {number}
+  preview: Preview
+  preview_title: What will happen if you close these cases
   close:
     one: Close 1 case
     other: Close {count} cases
   reason: Reasons
-  reason_help: Stand in the letter to each firm.
+  reason_help: This appears in the letter to each firm.
   outcome:
     closed: Closed
     would_close: Will be closed
-    already_closed: Is closed already
+    already_closed: Already closed
     refused: Cannot be closed
   done: Result
   back: Back to the list
-  leader: An approver can close several at once.
+  leader: An approver can close several cases at once.
 counts:
   title: Deficiency statistics
-  lead: Items of deficiency letters per case type and form step. Cancelled items are left out.
-  since: From and with
-  until: Up to and with
+  lead: Deficiency letter items by case type and form step. Waived items are not included.
+  since: From
+  until: To
   show: Show
-  training: This utility is for training. Nothing is counted here.
-  none: No deficiency letter was sent in the period.
-  asked: We asked for more in {asked} of {received} cases.
+  training: This is a training utility. No statistics are collected.
+  none: No deficiency letters were sent in this period.
+  asked: We asked for more information in {asked} of {received} cases.
   type: Case type
   step: Step
-  code: What
-  reason: Why
+  code: Type
+  reason: Reason
   items: Items
   cases: Cases
   no_step: The whole case
 action:
   waive_items: Waive items
   withdraw_letter: Withdraw the letter
-  set_answer_date: Change the date to answer
+  set_answer_date: Change reply deadline
 timeline:
-  waive_items: Items of the letter are no longer needed
-  withdraw_letter: The deficiency letter is withdrawn
-  set_answer_date: New date to answer the letter
+  waive_items: Deficiency letter items waived
+  withdraw_letter: Deficiency letter withdrawn
+  set_answer_date: New reply deadline for the deficiency letter
 trail:
   did:
-    proposal_taken_back: Proposed decision taken back
-    items_waived: Items of a deficiency letter waived
-    answer_date_set: Date to answer a deficiency letter changed
+    proposal_taken_back: Proposed decision withdrawn
+    items_waived: Deficiency letter items waived
+    answer_date_set: Reply deadline for deficiency letter changed
 sent_later:
-  title: Sent in later
+  title: Submitted later
   case: '{kind}, case {number}'
-  about: About case {number}
+  about: Relates to case {number}

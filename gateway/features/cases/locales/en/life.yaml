@@ -2,136 +2,136 @@ trail:
   did:
     appeal_handled: Appeal handled
     case_appealed: Decision appealed
-    case_closed_unanswered: Case closed unanswered
+    case_closed_unanswered: Case closed without reply
     case_closed: Case closed
-    case_extended: Time extended
+    case_extended: Deadline extended
     case_lapsed: Approval lapsed
     case_reopened: Case reopened
-    interim_answer_given: Interim answer given
-    lapse_warned: Warned of lapsing
-    letter_reminded: Reminded of a deficiency letter
+    interim_answer_given: Interim reply sent
+    lapse_warned: Warning sent that approval will lapse
+    letter_reminded: Deficiency letter reminder sent
     work_started: Work started
 action:
   appeal: Appeal against the decision
   withdraw_appeal: Withdraw the appeal
-  admit_appeal: Consider the appeal although it is late
-  reject_appeal: Reject the appeal
-  send_on_appeal: Report the appeal as sent to the appeal body
-  overturn_decision: Set the decision aside
-  uphold_decision: The decision stands
+  admit_appeal: Consider the late appeal
+  reject_appeal: Dismiss the appeal
+  send_on_appeal: Mark as sent to the appeal body
+  overturn_decision: Overturn the decision
+  uphold_decision: Decision upheld
   close: Close the case
-  close_unanswered: Close unanswered
-  reopen: Open the case again
-  extend: Extend the time
-  report_start: Report the start
+  close_unanswered: Close without reply
+  reopen: Reopen the case
+  extend: Extend the deadline
+  report_start: Report start of work
 timeline:
   appeal: Appeal received
   withdraw_appeal: Appeal withdrawn
-  admit_appeal: Appeal considered although late
-  reject_appeal: Appeal rejected
+  admit_appeal: Late appeal accepted for consideration
+  reject_appeal: Appeal dismissed
   send_on_appeal: Appeal sent to the appeal body
-  overturn_decision: Decision set aside
-  uphold_decision: 'Appeal body: the decision stands'
+  overturn_decision: Decision overturned
+  uphold_decision: Decision upheld by the appeal body
   close: Case closed
-  close_unanswered: Closed unanswered
-  reopen: Case opened again
-  extend: Time extended
-  report_start: Start reported
-  remind: Reminder of the deficiency letter
-  warn_of_lapse: Warning that the approval lapses
+  close_unanswered: Closed without reply
+  reopen: Case reopened
+  extend: Deadline extended
+  report_start: Start of work reported
+  remind: Deficiency letter reminder
+  warn_of_lapse: Warning that the approval will lapse
   lapse: Approval lapsed
-  answer_interim: Interim answer sent
+  answer_interim: Interim reply sent
 reason:
-  limit_passed: The time is over or does not run.
-  closing_not_announced: The case can be closed unanswered once the firm has been told and the notice period is over.
+  limit_passed: The deadline has passed or is not running.
+  closing_not_announced: The case can be closed without a reply once the firm has been warned and the notice period has ended.
   nothing_to_appeal: The case has no decision that can be appealed.
-  appeal_not_late: The appeal came in time.
+  appeal_not_late: The appeal was received on time.
   appeal_sent_on: The appeal is with the appeal body.
-  appeal_has_case: The appeal was sent in as a case of its own, and is handled there.
-  appeal_late: The appeal came too late. A leader decides whether it is considered.
+  appeal_has_case: The appeal was submitted as a separate case and is handled there.
+  appeal_late: The appeal was late. A manager decides whether it will be considered.
   appeal_not_sent_on: The appeal has not been sent to the appeal body.
-  already_started: The start has been reported.
-  not_yet: The time is not over.
+  already_started: The start of work has already been reported.
+  not_yet: The deadline has not passed yet.
 refusal:
-  CaseChanged: "The case has changed since you opened the page: the firm has sent something, or another decision is proposed. Read it again first."
-  LimitPassed: The time is over or does not run, and cannot be extended.
-  BadExtension: The new date must be later than the one the firm was told.
-  ClosingNotAnnounced: The case can be closed unanswered once the firm has been told and the notice period is over.
+  CaseChanged: "The case has changed since you opened this page: the firm has submitted something, or the proposal has changed. Review it again first."
+  LimitPassed: The deadline has passed or is not running, so it cannot be extended.
+  BadExtension: The new date must be later than the one given to the firm.
+  ClosingNotAnnounced: The case can be closed without a reply once the firm has been warned and the notice period has ended.
   NothingToAppeal: The case has no decision that can be appealed.
-  AppealElsewhere: This cannot be done with the appeal now.
+  AppealElsewhere: This action is not available for the appeal now.
 field:
-  water_off: The water is off, and nobody has ordered it on again.
-  somebody_comes: Somebody is to come to an order. It will be called off.
-  not_in_order: The trench was not in order when we last looked at it, and no new inspection has been ordered.
-  work_not_done: The work is approved but not reported as done. The firm can order and deliver nothing more in the case.
-  nobody_decides: Nobody but you can decide, and nobody decides their own proposal. Let a colleague propose.
-  approvers_away: 'Everybody who can decide is away now. They are told all the same. If it is urgent, an administrator can make a colleague an approver.'
+  water_off: The water is shut off, and there is no order to turn it back on.
+  somebody_comes: A visit is booked for an order. It will be cancelled.
+  not_in_order: The trench failed its last inspection, and no new inspection has been ordered.
+  work_not_done: The work is approved but has not been reported as complete. The firm will not be able to order or submit anything else on this case.
+  nobody_decides: You are the only approver, and you cannot approve your own proposal. Ask a colleague to propose the decision.
+  approvers_away: All approvers are away. They will still be notified. If it is urgent, an administrator can make a colleague an approver.
   question_open: The firm is waiting for an answer to a question.
   date_not_later: Choose a later date.
-  short_notice: The firm gets less than three working days. Correct the date, or tick that it is right.
-  far_ahead: The date is more than twelve weeks ahead. Correct it, or tick that it is right.
+  short_notice: This gives the firm less than three working days. Change the date, or tick the box to confirm it.
+  far_ahead: The date is more than 12 weeks ahead. Change it, or tick the box to confirm it.
 documents:
   letter:
-    interim: Interim answer
+    interim: Interim reply
     closing: Closing letter
 catalogue:
   class:
     appeal: Appeal
 life:
   close_anyway: Close the case anyway
-  sure: The time is right
+  sure: The time is correct
   received: Received
   complete: Everything received
   not_complete: Not yet
   lapses: Lapses
-  lapses_words: Unless work has begun {day}
-  started: Work begun
+  lapses_words: Unless work has started {day}
+  started: Work started
   reason: Reasons
-  reason_help: The firm can read them.
+  reason_help: The firm can see this.
   reason_optional: Note to the firm
-  until: New date for the answer
-  until_help: The firm is told. Must be done before the time is over.
-  close_words: The case is closed and the firm is told.
-  close_unanswered_words: The firm gets a letter saying that the case was closed unanswered and that a new application is needed.
-  take_note: Take note
-  take_note_words: The notice is recorded, the case is closed and the firm is told.
+  until: New response date
+  until_help: The firm will be notified. You must do this before the deadline passes.
+  close_words: The case will be closed and the firm notified.
+  close_unanswered_words: The firm gets a letter saying that the case was closed because it did not reply, and that a new application is needed.
+  take_note: Accept notice
+  take_note_words: The notice will be recorded, the case closed and the firm notified.
   closed_unapproved: The case is closed, and the work has not been approved.
   noted: We have recorded the notice. The case is closed.
-  reopen_words: The case is handled anew. The reasons stand in the history.
-  reopen_by_approver: An approver can open the case again.
-  reopen_closed_words: The case is again as it was before it was closed. The reasons stand in the history.
-  start_words: Once the work has begun, the approval does not lapse.
-  start_now: Yes, the work has begun
+  reopen_words: The case will be processed again. The reasons appear in the history.
+  reopen_by_approver: An approver can reopen the case.
+  reopen_closed_words: The case returns to the status it had before it was closed. The reasons appear in the history.
+  start_words: Once work has started, the approval does not lapse.
+  start_now: Yes, work has started
   again: New application based on this one
-  more: Send more to the case
+  more: Add more to the case
   more_text: What do you want to add?
   more_files: Files
-  more_send: Send
+  more_send: Submit
 appeals:
   title: Appeal
   own: Appeal case {number}
   received: Received {day}
-  limit: 'Time limit: {day}'
+  limit: "Appeal deadline: {day}"
   body: 'Appeal body: {body}'
   state:
-    in_time: In time
+    in_time: On time
     late: Late
-    admitted: Considered
+    admitted: Under consideration
     sent_on: With the appeal body
     withdrawn: Withdrawn
-  settled: Settled {day}
+  settled: Concluded {day}
   earlier: Earlier decisions
-  text: What do you appeal against, and what do you want changed?
-  text_help: Say why you find the decision wrong.
+  text: What are you appealing against, and what do you want changed?
+  text_help: Explain why you think the decision is wrong.
   files: Attachments
-  files_later: If you have attachments, send them in a message on the case when the appeal is sent.
-  late_words: The time limit was {day}. You may still appeal, and we decide whether it is considered.
-  in_time_words: The time limit is {day}.
-  work_goes_on: The permit holds while we handle the appeal, so you can go on working. Report the work done when the appeal is settled.
-  send: Send the appeal
+  files_later: If you have attachments, send them in a message on the case after you submit the appeal.
+  late_words: The appeal deadline was {day}. You can still appeal, and we will decide whether to consider it.
+  in_time_words: The appeal deadline is {day}.
+  work_goes_on: The permit remains valid while we process the appeal, so you can continue working. Report completion once the appeal has been decided.
+  send: Submit appeal
   view: Our assessment
-  view_help: Stands in the letter to the appeal body. The firm gets a copy.
-  with_body: The appeal is with the appeal body, which decides on it.
-  awaited: The appeal body has the appeal. Enter what it found when its answer is here.
-  found: What did the appeal body find?
-  withdraw_words: The decision stands as it is.
+  view_help: This appears in the letter to the appeal body. The firm gets a copy.
+  with_body: The appeal is with the appeal body for a decision.
+  awaited: The appeal is with the appeal body. Enter its decision when you receive it.
+  found: What did the appeal body decide?
+  withdraw_words: The decision remains unchanged.

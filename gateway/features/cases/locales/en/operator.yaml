@@ -1,7 +1,7 @@
 queue:
   next: Next case
   title: Cases
-  search: Search case number, firm, client, address or text
+  search: Search by case number, firm, client, address or text
   none: No cases here.
   view:
     aktive: Waiting for us
@@ -12,98 +12,98 @@ queue:
     alle: All
 firms:
   title: Firms
-  lead: Firms that ask for access. Those who have waited longest come first.
+  lead: Firms that have applied for access, longest waiting first.
   none: No firms here.
   waiting: Applied {when}
-  warnings: See the register
-  says: The firm states
+  warnings: Check the register
+  says: Details given by the firm
   people: People
   reason: Reason
   registry: Business register
   other_name: The name differs from the application
-  approve: Approve the firm
-  approve_anyway: Approve although the register warns
-  approve_anyway_words: 'Check the firm in another way before you approve it. The register says:'
+  approve: Approve firm
+  approve_anyway: Approve despite the register's warning
+  approve_anyway_words: "Verify the firm another way before you approve it. The business register says:"
   note: Note to the firm
   reject: Reject
-  reject_reason: Reason, told to the firm
-  not_looked_up: The register has not answered yet. The details have not been checked. We ask again until the register answers.
+  reject_reason: Reason (sent to the firm)
+  not_looked_up: The register has not responded yet, so the details have not been checked. We will keep trying.
 freezes:
-  title: Downtime
-  lead: Periods when firms cannot send in. Every banner and date follows what stands here.
+  title: Freezes
+  lead: Periods when firms cannot submit cases. All banners and dates are based on these settings.
   span: From {start} to {end}
-  stops: 'Stops:'
+  stops: "Blocks:"
   change: Change or cancel
-  change_lead: Whoever was told of the downtime is told of the change.
+  change_lead: Everyone who was notified of the freeze will be notified of the change.
   start: Starts
   end: Ends
-  save: Save the change
-  cancel: Cancel it
-  plan: Plan downtime
-  blocks: What is closed?
+  save: Save changes
+  cancel: Cancel freeze
+  plan: Schedule a freeze
+  blocks: What is blocked?
   reason: Reason
-  emergency: Emergencies, appeals and messages are never closed.
-  announce: Announced from
-  announce_help: 'Empty: at once.'
+  emergency: Emergency reports, appeals and messages are never blocked.
+  announce: Announce from
+  announce_help: Leave blank to announce it immediately.
 desk:
-  title: Editor's desk
-  new: New post
+  title: Editorial
+  new: New article
   draft: Draft
   published: Published
   changed: Changed {when}
   headline: Headline
-  lead: Lead
+  lead: Summary
   body: Text
   save: Save
   publish: Publish
-  see: See the published post
-  planned: 'Published {when}'
+  see: View published article
+  planned: Scheduled for {when}
   preview: Preview
-  preview_words: This is how the news will look. Nothing is saved.
+  preview_words: This is how the news article will look. Nothing has been saved.
   when: Publish at
-  when_help: Leave it empty to publish at once.
+  when_help: Leave blank to publish immediately.
   correction: Correction
-  correction_help: What was put right, for those who have read it. Leave it empty for typing errors.
-  files_later: You add pictures and attachments when the draft is saved.
+  correction_help: Explain what was corrected, for people who have already read the article. Leave blank for typos.
+  files_later: You can add images and attachments after saving the draft.
   go_on: Publish …
   publish_title: 'Publish “{title}”'
-  mailed: 'Sent by e-mail {when}. Recipients: {count}. Nobody gets it twice.'
+  mailed: "Emailed {when}. Recipients: {count}. No one receives it twice."
   send: Send
   send_more: Send to more firms
   send_title: 'Send “{title}” to more firms'
-  firms: Send to firms as well
-  firms_help: Subscribers always have the news by e-mail. Approved firms have it when you choose their profession.
-  count: Show the number of receivers
-  receivers: 'Sent by e-mail to {subscribers} subscribers and {firms} firms.'
-  further_receivers: 'Goes by e-mail to up to {firms} firms.'
+  firms: Also send to firms
+  firms_help: Subscribers always receive the article by email. Approved firms receive it if you select their trade.
+  count: Show number of recipients
+  receivers: Will be emailed to {subscribers} subscribers and {firms} firms.
+  further_receivers: Will be emailed to up to {firms} firms.
   so_many_firms:
     one: one firm
     other: '{count} firms'
 running:
   title: Operations
-  away: Not answering
-  parked: Parked events
-  parked_lead: What could not be handled after several tries. Fix the cause and replay.
-  none_parked: No parked events.
+  away: Not responding
+  parked: Failed events
+  parked_lead: Events that could not be processed after several attempts. Fix the cause and retry.
+  none_parked: No failed events.
   event: Event
   service: Service
-  tries: Tries
-  since: Parked
+  tries: Attempts
+  since: Failed
   problem: Cause
-  replay: Replay
+  replay: Retry
   deliveries: Deliveries
   none_sent: Nothing has been sent yet.
-  none_failed: All we have sent has arrived or is on its way.
+  none_failed: All messages have been delivered or are on their way.
   every: All
-  not_arrived: Did not arrive
+  not_arrived: Not delivered
   message: Message
   channel: Channel
   to: To
-  state: State
-  made: Made
+  state: Status
+  made: Created
 channel:
   sms: SMS
-  email: E-mail
+  email: Email
   call: Call
 delivery:
   waiting: Waiting

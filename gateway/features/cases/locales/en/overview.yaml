@@ -2,19 +2,19 @@ start:
   figures: Overview
   at_least: '{count}+'
   ours: waiting for you
-  theirs: being handled by us
+  theirs: being processed by us
   drafts: in draft
-  unread: with something new
-  next: What you must do now
+  unread: with updates
+  next: What you need to do now
 cases:
-  news: New since last time
+  news: New since your last visit
 filter:
   title: Filter, sort and download
-  type: Type of case
+  type: Case type
   status: Status
   due: Deadline
   due_in:
-    overdue: Passed
+    overdue: Overdue
     week: Within a week
     month: Within a month
   urgency: Urgency
@@ -23,36 +23,36 @@ filter:
   assignee: Caseworker
   assigned:
     me: Me
-    none: Nobody
-  sort: Order
+    none: Unassigned
+  sort: Sort by
   by:
-    latest: Latest change first
-    oldest: Oldest change first
-    due: Nearest deadline first
-    submitted: Latest submitted first
+    latest: Most recently changed
+    oldest: Least recently changed
+    due: Earliest deadline
+    submitted: Most recently submitted
   all: All
-  apply: Show
-  clear: Remove the filters
-  name: Name of this view
+  apply: Apply
+  clear: Clear filters
+  name: View name
   save: Save this view
   saved: Saved views
   drop: Delete the view {name}
   file: Download as spreadsheet (CSV)
 csv:
   number: Case number
-  type: Type of case
+  type: Case type
   title: Title
   status: Status
   waiting_on: Waiting for
-  place: Place
+  place: Location
   firm: Firm
   orgnr: Organisation number
   zone: Zone
   caseworker: Caseworker
   submitted: Submitted
-  expected: Answer expected
+  expected: Response expected
   due: Deadline
   changed: Changed
 refusal:
   ViewNotFound: We cannot find the view.
-  TooManyViews: You have saved as many views as there is room for. Delete one first.
+  TooManyViews: You have reached the maximum number of saved views. Delete one first.

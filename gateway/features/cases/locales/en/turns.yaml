@@ -1,23 +1,23 @@
 next:
   yours:
-    accept_notice: If everything is in order, take note of it. Otherwise ask for what is missing.
-    approve_documentation: The documentation is in. Check it, then approve it or send it back.
-    assign: Take the case to begin.
+    accept_notice: If everything is in order, accept the notice. Otherwise, ask for more information.
+    approve_documentation: The documentation has been submitted. Check it, then approve it or send it back.
+    assign: Assign the case to yourself to start.
     propose_decision: 'Assess the case: ask for information or propose a decision.'
-    answer_statement: 'Assess the case: ask for information or give the statement.'
-    accept_supplement: The firm has answered. Read the answers and accept them, or ask again.
-    decide: 'The proposal awaits you: make the decision, or send it back.'
+    answer_statement: "Assess the case: ask for information or issue the statement."
+    accept_supplement: The firm has replied. Read the replies and accept them, or ask again.
+    decide: "The proposal is waiting for you: make the decision or send it back."
 decision:
   anyway: Propose the decision anyway
-  news_since: The firm has sent something new since the proposal was written.
-  see_messages: See the messages
+  news_since: The firm has submitted something new since the proposal was written.
+  see_messages: View messages
   returned: '{name} sent the proposal back'
 take_over:
   title: Take over the case from {name}
-  words: "{name} is handling the case now, and is told when you take it over."
+  words: "{name} is handling the case and will be notified when you take it over."
   submit: Yes, take over the case
 refusal:
-  HandledByAnother: Somebody else is handling the case now.
+  HandledByAnother: Someone else is now handling the case.
 note:
   write: Write an internal note
   save: Save note
@@ -25,23 +25,23 @@ dialogue:
   send_to_firm: Send to the firm
 question:
   open: Unanswered question
-  for_firm: We have asked you something. Answer under Messages.
-  leave: Go on without answering the question
-  asked: The firm has asked a question, and awaits an answer.
-  read: Read and answer
-  settle: Needs no answer
+  for_firm: We have asked you a question. Reply under Messages.
+  leave: Continue without answering the question
+  asked: The firm has asked a question and is waiting for an answer.
+  read: Read and reply
+  settle: No reply needed
   sent: Your question has been sent. We will answer here.
 timeline:
-  take_back_proposal: The proposal was taken back
-  settle_question: Question settled
+  take_back_proposal: Proposal withdrawn
+  settle_question: Question resolved
 withdraw_news:
-  title: Take the post down
-  words: Only editors can read it after that. The text stays as a draft.
-  submit: Yes, take it down
-may_not_apply: Do you need to submit applications and notices? Ask your firm's user administrator for the role Applicant.
+  title: Unpublish news article
+  words: Only editors will be able to read it. The text is kept as a draft.
+  submit: Yes, unpublish
+may_not_apply: Do you need to submit applications and notices? Ask your firm's user administrator for the Applicant role.
 start:
   invited: invitation to a case
   invitations: invitations to cases
-  shared: waiting for you in others' cases
+  shared: waiting for you in other firms' cases
 action:
-  take_back_proposal: Take the proposal back
+  take_back_proposal: Withdraw proposal

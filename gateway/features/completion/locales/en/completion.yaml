@@ -1,239 +1,239 @@
 action:
-  accept_notice: Take note
-  deliver_item: Deliver documentation
+  accept_notice: Accept notice
+  deliver_item: Upload documentation
   check_item: Check documentation
-  deliver_completion: Report the work done
-  deliver_final_documentation: Send the documentation
-  return_documentation: Return the documentation
-  approve_documentation: Approve the documentation
+  deliver_completion: Report completion
+  deliver_final_documentation: Submit documentation
+  return_documentation: Return documentation
+  approve_documentation: Approve documentation
   order_work: Order work
 timeline:
-  accept_notice: The notice is taken note of
-  deliver_item: Documentation delivered
-  take_back_file: File taken back
+  accept_notice: Notice accepted
+  deliver_item: Documentation uploaded
+  take_back_file: File withdrawn
   check_item: Documentation checked
-  deliver_completion: The work is reported done
-  deliver_final_documentation: All documentation is sent
-  return_documentation: The documentation is returned
-  approve_documentation: The documentation is approved
-  remind_of_documentation: Reminder of documentation
+  deliver_completion: Work reported as complete
+  deliver_final_documentation: All documentation submitted
+  return_documentation: Documentation returned
+  approve_documentation: Documentation approved
+  remind_of_documentation: Documentation reminder
   order_work: Work ordered
   order_change: Order changed
   order_cancel: Order cancelled
-  order_report_told: Those affected have been told
+  order_report_told: Those affected have been notified
   order_accept: Order confirmed
-  order_move: Order has a new time
+  order_move: Order rescheduled
   order_reject: Order rejected
-  order_start: The crew is there
-  order_complete: Ordered work is done
+  order_start: Crew on site
+  order_complete: Ordered work completed
   order_postpone: Order postponed
   order_wasted_trip: Wasted trip
-  order_report_fault: 'Inspection: not in order'
-  order_reopen: Ordered work is not done after all
-  order_route: The order has gone to another zone
+  order_report_fault: Inspection failed
+  order_reopen: Ordered work marked as not completed
+  order_route: Order moved to another zone
 reason:
-  no_time: Give the order a time first.
-  no_crew: Choose a crew under “Give another time” first.
-  too_late_to_undo: It is more than a day ago.
-  followed: Something has happened since, so it cannot be undone.
-  nobody_to_tell: You are not to tell anybody for this order.
-  no_inspection: Only an inspection can be in order or not.
-  not_approved: The part is not approved.
+  no_time: Schedule the order first.
+  no_crew: Choose a crew under “Reschedule” first.
+  too_late_to_undo: More than 24 hours have passed.
+  followed: This cannot be undone because there have been later changes.
+  nobody_to_tell: You do not need to notify anyone about this order.
+  no_inspection: Only an inspection can pass or fail.
+  not_approved: The item has not been approved.
   order_first: Order the work on the public network first.
-  work_was_done: The work has been done, so the notice must be sent in.
-  no_work: No work follows from this type of case.
-  water_is_on: The water is on, or somebody is to turn it on.
-  documentation_sent: The documentation is sent.
-  looked_at: We have looked at the part, or are doing so. Deliver another file instead.
+  work_was_done: The work has been done, so the notice must be submitted.
+  no_work: This case type does not involve any work.
+  water_is_on: The water is on, or someone is due to turn it on.
+  documentation_sent: The documentation has been submitted.
+  looked_at: We have reviewed this item or are reviewing it now. Upload a new file instead.
   documentation_incomplete: Documentation or conditions are missing.
   change_too_late: It is too late to change this. Call the zone.
 refusal:
-  NoSuchItem: The documentation has no such part.
-  EmptyDelivery: Attach a file, or write a few words.
-  ReasonMissing: Say why.
-  DateAhead: The date cannot lie ahead.
+  NoSuchItem: The documentation has no such item.
+  EmptyDelivery: Attach a file or add a note.
+  ReasonMissing: Enter a reason.
+  DateAhead: The date cannot be in the future.
   DocumentationIncomplete: Something is missing before this can be done.
   OrderNotFound: We cannot find the order.
-  KindNotOffered: This cannot be ordered in this case.
+  KindNotOffered: This cannot be ordered on this case.
   OrderTooLate: It is too late to order for that day.
-  WindowTaken: That time is taken.
-  OrderMoved: The order has got another time since you opened the page.
-  NoWorkThatDay: We cannot come then.
-  PlansChanged: Send revised plans first. Order when they are approved.
-  AnswerMissing: Something is missing in the order.
+  WindowTaken: That time slot is taken.
+  OrderMoved: The order has been rescheduled since you opened this page.
+  NoWorkThatDay: We are not available then.
+  PlansChanged: Submit revised plans first. You can order once they are approved.
+  AnswerMissing: The order is incomplete.
   ChangeTooLate: It is too late to change the order. Call the zone.
   NoSuchCrew: The zone has no such crew.
 refusal_detail:
-  WindowTaken: Choose another time.
-  OrderMoved: The new time stands at the top. Look it over, and choose again.
+  WindowTaken: Choose another time slot.
+  OrderMoved: The new time is shown at the top. Check it and choose again.
   OrderTooLate: Choose one of the days below.
 field:
-  water_still_off: Say whether the water is on again.
-  water_stays_off: The water is off here, and nobody else is to turn it on. Say what is agreed, and tick that the order is to be rejected anyway.
-  no_time_chosen: Choose when we are to come.
-  who_turns_on: The water is off. Who turns it on? Write it, and tick that the order is to be cancelled anyway.
-  orders_stand: Say whether the orders are to be cancelled.
+  water_still_off: Select whether the water is back on.
+  water_stays_off: The water is shut off here, and no one else is due to turn it on. Enter what has been agreed, and tick the box to reject the order anyway.
+  no_time_chosen: Choose a time slot.
+  who_turns_on: The water is shut off. Enter who will turn it on, and tick the box to cancel the order anyway.
+  orders_stand: Select whether to cancel the orders.
   choose_another_time: Choose another time.
-  only_with_shut_off: Choose this only when the water is to be shut off.
-  trench_not_in_order: The inspection found something wrong. Order a new inspection, or write what you have put right.
-  phone_missing: Write the mobile number too, so that the crew can ring.
-  several_firms: Several firms fit. Choose one below.
-  after_turn_on: The water is to be turned on before that day. Move that order first.
-  before_shut_off: The water is shut off before it is turned on. Choose a later day.
-  no_approved_firm: We have no approved firm with this number.
-  no_such_case: We find no case with this number.
-  before_case: That day is before the case began. Check month and year.
-  date_ahead: Choose today or an earlier day.
+  only_with_shut_off: Only select this if the water will be shut off.
+  trench_not_in_order: The inspection failed. Order a new inspection, or describe what you have fixed.
+  phone_missing: Enter a mobile number too, so that the crew can call.
+  several_firms: Several firms match. Select one below.
+  after_turn_on: The water is due to be turned on before that date. Reschedule that order first.
+  before_shut_off: The water must be shut off before it is turned on. Choose a later date.
+  no_approved_firm: There is no approved firm with this number.
+  no_such_case: We cannot find a case with this number.
+  before_case: That date is before the case started. Check the month and year.
+  date_ahead: Choose today or an earlier date.
   no_work_that_day: Choose another day.
-  no_such_window: Choose one of the times shown.
-  what_to_correct: Say what must be corrected.
-  why_not_needed: Say why it is not needed.
-  no_such_crew: Choose one of the crews of the zone.
-  crew_repeated: Two crews of one zone cannot have the same code.
-  three_parts: Write zone, code and name on each line, with commas between.
-  hours_backwards: It must end after it begins.
+  no_such_window: Choose one of the time slots shown.
+  what_to_correct: Enter what must be corrected.
+  why_not_needed: Enter why it is not needed.
+  no_such_crew: Choose one of the zone's crews.
+  crew_repeated: Two crews in the same zone cannot have the same code.
+  three_parts: Enter the zone, code and name on each line, separated by commas.
+  hours_backwards: The end time must be after the start time.
 freeze:
   blocks:
-    orders: orders of work
+    orders: ordering work
 trail:
   did:
-    notice_accepted: Notice taken note of
-    item_delivered: Part of the documentation delivered
-    file_taken_back: File of the documentation taken back
-    item_checked: Part of the documentation checked
-    completion_reported: Work reported done
-    documentation_delivered: Documentation sent
+    notice_accepted: Notice accepted
+    item_delivered: Documentation item uploaded
+    file_taken_back: Documentation file withdrawn
+    item_checked: Documentation item checked
+    completion_reported: Work reported as complete
+    documentation_delivered: Documentation submitted
     documentation_returned: Documentation returned
     documentation_approved: Documentation approved
-    documentation_reminded: Reminded of documentation
+    documentation_reminded: Documentation reminder sent
     urgent_order_registered: Urgent order registered
     order_placed: Work ordered
-    order_planned: Order planned
+    order_planned: Order scheduled
     order_rejected: Order rejected
     order_postponed: Order postponed
     order_cancelled: Order cancelled
     order_progressed: Order updated
-    order_reopened: Order not done after all
-    order_routed: Order gone to another zone
-    order_rules_set: Rules for orders changed
+    order_reopened: Order marked as not completed
+    order_routed: Order moved to another zone
+    order_rules_set: Ordering rules changed
 sent_message:
   documentation_kept: Documentation to keep
-  order_called_off: Order called off
-  turn_on_cancelled: Water is off, and turning it on cancelled
-  order_to_tell_anew: Those affected must be told again
+  order_called_off: Order cancelled
+  turn_on_cancelled: Water is off and the turn-on is cancelled
+  order_to_tell_anew: Those affected must be notified again
   order_changed: New time for an order
   documentation_overdue: Notice of missing documentation
-  order_moved: Order has a new time
+  order_moved: Order rescheduled
   turn_on_missing: Water is off
   turn_on_rejected: Water is still off
-  order_wasted: Crew came in vain
-  order_done: Ordered work is done
-  inspection_passed: Inspection in order
-  inspection_failed: Inspection not in order
-  inspection_taken_back: The result of an inspection does not count
+  order_wasted: Wasted trip
+  order_done: Ordered work completed
+  inspection_passed: Inspection passed
+  inspection_failed: Inspection failed
+  inspection_taken_back: Inspection result withdrawn
   part_returned: Documentation must be corrected
-  part_delivered_anew: Documentation delivered again
-  documentation_reminder: Reminder of documentation
+  part_delivered_anew: Documentation resubmitted
+  documentation_reminder: Documentation reminder
   documentation_late: Notice of late documentation
 way:
   step:
-    sent: Sent in
-    handled: Handled
+    sent: Submitted
+    handled: Processed
     decided: Decided
     work: Work
     finished: Finished
-  title: The case from start to end
+  title: Case progress
   done: done
   now: now
 work:
-  wait_for_us: We come at the agreed time. Wait with what needs us to have been there.
-  title: The work
+  wait_for_us: We will come at the agreed time. Do not start any work that depends on our visit.
+  title: Work
   ready: Approved – ready to start
-  under_way: The work is under way
+  under_way: Work in progress
   order_first: 'The case is approved. Before you start, order: {work}.'
-  manholes: 'Manholes in the survey: {count}. Each of them needs a manhole card.'
-  papers_missing: The work is reported done. Documentation is missing.
-  papers_unsent: Everything is delivered. Send the documentation to be checked.
-  papers_missing_staff: The firm is to deliver the rest of the documentation.
-  start: Report the start
-  start_earlier: Did you begin on an earlier day?
-  started_on: When did the work begin?
-  report_started: Report when it began
-  done: The work is done
-  done_words: Documentation that is missing can follow.
-  completed_on: When was the work done?
-  differs: Was anything built otherwise than approved?
-  differs_help: Say what, or leave it empty.
-  mended: The inspection found something wrong. What have you put right?
+  manholes: "Manholes in the survey: {count}. Each needs a manhole card."
+  papers_missing: The work has been reported as complete. Documentation is missing.
+  papers_unsent: Everything is uploaded. Submit the documentation for review.
+  papers_missing_staff: The firm must provide the rest of the documentation.
+  start: Report start of work
+  start_earlier: Did you start on an earlier date?
+  started_on: When did the work start?
+  report_started: Report start date
+  done: The work is complete
+  done_words: You can upload any missing documentation later.
+  completed_on: When was the work completed?
+  differs: Was anything built differently from what was approved?
+  differs_help: Describe the differences, or leave blank.
+  mended: The inspection failed. What have you fixed?
   mended_help: If the trench is still open, order a new inspection instead.
-  keep_open: Do not fill in the trench before we have looked at it again.
+  keep_open: Do not backfill the trench until we have inspected it again.
   inspect_again: Order a new inspection
-  report_done: Report done
-  orders_stand: 'You have ordered this, and we have not done it yet: {what}. Is it to be cancelled?'
+  report_done: Report completion
+  orders_stand: "You have ordered work that we have not done yet: {what}. Do you want to cancel it?"
   orders_cancel: Yes, cancel it
-  orders_keep: No, we need it all the same
+  orders_keep: No, we still need it
   papers: Documentation
   papers_of:
-    one: '{done} of one part is delivered.'
-    other: '{done} of {count} parts are delivered.'
-  papers_open: Deliver documentation
-  papers_see: See the documentation
-  papers_lead: This must be in order before the case can end. Deliver a little at a time, also from the trench.
-  papers_due: To be delivered {due}.
+    one: "{done} of 1 item uploaded."
+    other: "{done} of {count} items uploaded."
+  papers_open: Upload documentation
+  papers_see: View documentation
+  papers_lead: We need this before the case can be closed. You can upload it as you go, even from the trench.
+  papers_due: Due {due}.
   optional: Only if relevant
   condition: Condition of the decision
-  note: Remark
-  deliver: Deliver
-  take_back: Take back
+  note: Note
+  deliver: Upload
+  take_back: Withdraw
   deliver_other: Other files or a note
   taken_at: When were the photos taken?
   taken: Taken {when}
-  send_all: Send the documentation to be checked
-  all_in: Everything is delivered.
+  send_all: Submit documentation for review
+  all_in: Everything is uploaded.
   returned_why: 'Must be corrected: {reason}'
   approve_item: Approve
-  return_item: Must be corrected
+  return_item: Needs correcting
   undo_item: Undo “Approve”
-  mend: Something must be put right. See what it is under “The work”.
-  mend_staff: The firm is to put something right.
-  look_again: We are looking at what you delivered again. If the trench is open, wait before you fill it in.
-  look_again_staff: The firm has delivered something again. Look at it under “Documentation”.
+  mend: Something needs correcting. See the details under “Work”.
+  mend_staff: The firm must make a correction.
+  look_again: We are reviewing what you resubmitted. If the trench is open, do not backfill it yet.
+  look_again_staff: The firm has resubmitted something. Review it under “Documentation”.
   check_reason: What must be corrected, or why is it not needed?
-  approve_all_words: What was delivered is approved. The case is closed, and the firm is told.
-  return_all_words: The firm is told of the parts you have marked "Must be corrected".
-  return_first: Mark the parts that must be put right first.
+  approve_all_words: The uploaded documentation will be approved, the case closed and the firm notified.
+  return_all_words: The firm will be notified of the items you have marked “Needs correcting”.
+  return_first: First mark the items that need correcting.
   not_delivered:
-    one: One part has not been delivered
-    other: '{count} parts have not been delivered'
-  accept_words: The notice is in order. The firm is told.
+    one: 1 item has not been uploaded
+    other: "{count} items have not been uploaded"
+  accept_words: The notice is in order. The firm will be notified.
   item:
     missing: Missing
-    delivered: Delivered
-    returned: Must be corrected
+    delivered: Uploaded
+    returned: Needs correcting
     approved: Approved
 photos:
   take: Take photo
   choose: Choose photos
-  with_place: Include where the photos were taken
-  no_place: Could not get the position. The photos are delivered without it.
+  with_place: Include photo location
+  no_place: Could not get your location. The photos will be uploaded without it.
   no_photo: Only photos can be added here.
-  kept: Kept on the phone. It is sent when you have coverage.
-  sending: Being sent
-  delivered: Delivered
-  with_report: Sent when the report has got through.
+  kept: Saved on your phone. It will be uploaded when you have a signal.
+  sending: Uploading
+  delivered: Uploaded
+  with_report: Will be uploaded once the report has been received.
   label: Photo
-  send: Send the photo
-  full: There is no room on the phone. Make room, and take the photo again.
-  waiting: 'Photos on the phone that are not delivered yet:'
-  log_in: 'Photos on the phone that wait for you to log in:'
+  send: Send photo
+  full: Your phone's storage is full. Free up space and take the photo again.
+  waiting: "Photos on your phone that have not been uploaded yet:"
+  log_in: "Log in to upload these photos from your phone:"
 draft:
-  work_was_done: The utility has registered urgent order {order} for you. Complete and send in this notice as soon as the work is safe.
-  work_was_done_in_incident: You worked in an emergency. Complete and send in this notice, with documentation of what was built.
+  work_was_done: The utility has registered urgent order {order} for you. Complete and submit this notice as soon as the work has been made safe.
+  work_was_done_in_incident: You carried out work during an incident. Complete and submit this notice, with documentation of what was built.
 catalogue:
   after: When the case is approved
-  after_orders: Work on the public network is ordered from the case.
-  after_orders_link: What can be ordered
-  after_papers: 'Documentation due within {weeks} weeks after the work is done:'
+  after_orders: You order work on the public network from the case page.
+  after_orders_link: What you can order
+  after_papers: "Documentation due within {weeks} weeks of completing the work:"
 offline:
   title: You are offline
-  words: The page comes when you have coverage again. Photos and text kept on the phone are safe.
+  words: The page will load when you have a signal again. Photos and text saved on your phone are safe.

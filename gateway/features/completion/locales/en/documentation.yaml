@@ -2,12 +2,12 @@ documentation:
   title: Documentation
   views: What do you want to see?
   view:
-    levert: To be checked
+    levert: To review
     mangler: Missing
   lead:
-    levert: What firms have delivered and nobody has looked at. In some places the trench may be open.
-    mangler: The work is reported done. Firms are reminded before the deadline.
+    levert: Documentation from firms that has not been reviewed yet. Some trenches may still be open.
+    mangler: The work has been reported as complete. Firms are reminded before the deadline.
   none:
-    levert: Everything that was delivered has been checked.
-    mangler: No firm owes documentation.
-  since: Delivered {day}
+    levert: All uploaded documentation has been reviewed.
+    mangler: No documentation is outstanding.
+  since: Uploaded {day}

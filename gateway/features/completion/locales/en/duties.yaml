@@ -1,27 +1,27 @@
 duties:
-  apply: Apply to the municipality for a digging permit
-  title: Duties
-  lead: This is to be done after a case is approved, also when the case has ended. You get a reminder before the deadline.
-  none: You have no open duties.
+  apply: Apply to the municipality for an excavation permit
+  title: Obligations
+  lead: What you must do after a case is approved, even if the case is closed. You get a reminder before the deadline.
+  none: You have no open obligations.
   text: What has been done?
-  answer: Report that it is done
-  others_answer: Whoever writes for the firm in the case answers when it is done.
-  overdue: Overdue duties
+  answer: Report as done
+  others_answer: Someone who can act for the firm on this case must report when it is done.
+  overdue: Overdue obligations
   overdue_lead: The firms have been reminded before and after the deadline.
-  overdue_none: No duties are overdue.
+  overdue_none: No obligations are overdue.
 action:
-  answer_duty: Report a duty done
+  answer_duty: Report an obligation as met
 timeline:
-  answer_duty: A duty is done
-  remind_of_duty: Reminder of a duty
+  answer_duty: Obligation met
+  remind_of_duty: Obligation reminder
 reason:
-  no_duties: The case has no open duties.
+  no_duties: The case has no open obligations.
 refusal:
-  DutyNotFound: The duty is not open. Somebody may have answered it already.
+  DutyNotFound: The obligation is not open. Someone may have already reported it as met.
 trail:
   did:
-    duty_answered: Duty done
-    duty_reminded: Reminded of a duty
+    duty_answered: Obligation met
+    duty_reminded: Obligation reminder sent
 sent_message:
-  duty_reminder: Reminder of a duty
-  duty_overdue: Notice of an overdue duty
+  duty_reminder: Obligation reminder
+  duty_overdue: Notice of an overdue obligation

@@ -1,10 +1,10 @@
 bundle:
-  mark: SHIELDED
-  untitled: Shielded document
-  omitted: Documents left out
-  omitted_lead: These documents are shielded and were left out. Each line has the number, date, title and legal basis.
-  zip_without: ZIP without shielded
-  pdf_without: One PDF without shielded
-  without_help: Shielded documents are left out and listed with their legal basis. Internal documents that are not shielded are included.
-  with_shielded: Download with shielded documents
-  with_help: For internal use only. Shielded documents are marked SHIELDED in the file name, in the table of contents and on each page of the combined PDF.
+  mark: RESTRICTED
+  untitled: Restricted document
+  omitted: Omitted documents
+  omitted_lead: These documents are restricted and have been omitted. Each line shows the number, date, title and legal basis.
+  zip_without: ZIP without restricted documents
+  pdf_without: Single PDF without restricted documents
+  without_help: Restricted documents are omitted and listed with their legal basis. Internal documents that are not restricted are included.
+  with_shielded: Download with restricted documents
+  with_help: For internal use only. Restricted documents are marked RESTRICTED in the file name, in the table of contents and on each page of the combined PDF.

@@ -2,16 +2,16 @@
 document_kind:
   SITUASJONSPLAN: Site plan
   LEDNINGSKART: Pipe map
-  MALSATT_SKISSE: Sketch with measurements
-  BUNNLEDNINGSPLAN: Plan of pipes under the building
+  MALSATT_SKISSE: Dimensioned sketch
+  BUNNLEDNINGSPLAN: Below-ground drainage plan
   OVERVANNSPLAN: Stormwater plan
-  ARBEIDSVARSLINGSPLAN: Traffic handling plan
+  ARBEIDSVARSLINGSPLAN: Traffic management plan
   KUMKORT: Manhole card
   INNMALING: Survey
   FOTO: Photo
-  HENDELSESFOTO: Photo of an incident
-  PUBLISERT_BILDE: Picture to publish
-  PUBLISERT_VEDLEGG: Attachment to publish
+  HENDELSESFOTO: Incident photo
+  PUBLISERT_BILDE: Image for publication
+  PUBLISERT_VEDLEGG: Attachment for publication
   RORINSPEKSJON: Pipe inspection
   BEREGNING: Calculation
   FDV: Operation and maintenance documentation
@@ -20,17 +20,17 @@ document_kind:
   PROVETAKINGSAVTALE: Sampling agreement
   ANSVARSRETT: Declaration of responsibility
   GJENNOMFORINGSPLAN: Implementation plan
-  ERKLARING_GRUNN: Declaration of right across other land
+  ERKLARING_GRUNN: Declaration of rights over third-party land
   ERKLARING_FELLES: Declaration of shared pipe
   IG_VEDTAK: Permit to start work
   TRYKKPROVE: Pressure test
   TETTHETSPROVE: Leak test
-  DESINFEKSJON: Record of disinfection
+  DESINFEKSJON: Disinfection record
   VANNPROVE: Water sample
-  KS_HMS: Quality and safety documentation
+  KS_HMS: Quality, health and safety documentation
   AVVIK: Deviation report
   BANKGARANTI: Bank guarantee
-  FERDIGATTEST: Certificate of completion
+  FERDIGATTEST: Completion certificate
   FULLMAKT: Power of attorney
 documents:
   as_one: All in one PDF

@@ -1,34 +1,34 @@
 journal:
   redacted: Redacted
-  redact: Show a redacted edition instead
-  redact_words: The firms see the redacted file where the shielded document would stand, with the same document number. A new edition takes the place of the one before. When the shielding is lifted, they see the document itself.
-  redact_title: The title the firms see
+  redact: Show a redacted version instead
+  redact_words: Firms see the redacted file in place of the restricted document, with the same document number. A new version replaces the previous one. If the restriction is lifted, they see the original document.
+  redact_title: Title shown to firms
   redact_title_help: They see the file name too.
   shown_instead: 'The firms see instead:'
-  text_left: See which text is left in the file
-  sure_yes: Yes, take it from the firm
-  sure: Shield it all the same?
-  firm_has_it: The firm has received this document. If you shield it, they can no longer open it.
+  text_left: View the text that remains in the file
+  sure_yes: Yes, remove the firm's access
+  sure: Restrict it anyway?
+  firm_has_it: The firm has received this document. If you restrict it, they can no longer open it.
   add: Add a document
-  put: Put in the case
+  put: Add to case
   cancel: Cancel
   open: About the document
   about: About the document
   number: Document number
-  what: What kind of document?
+  what: Document type
   type:
     I: Incoming
     U: Outgoing
     N: Internal, to be followed up
     X: Internal
   type_help:
-    I: Came on paper or by e-mail. The firm sees it once the file has been checked.
-    U: The firm sees it when the file has been checked, and is told by e-mail.
-    N: Staff alone see it. It waits until somebody has done what is needed.
-    X: Staff alone see it.
+    I: Received on paper or by email. The firm can see it once the file has been checked.
+    U: The firm can see it once the file has been checked, and is notified by email.
+    N: Only visible to staff. It stays marked for follow-up until someone has dealt with it.
+    X: Only visible to staff.
   title: Title
-  title_help: Say what the document is, so that a reader of the journal understands.
-  dated_on: Date of the document
+  title_help: Describe the document so that anyone reading the journal understands what it is.
+  dated_on: Document date
   file: File
   file_help: Checked in the same way as the firms' files.
   by: Entered by
@@ -38,37 +38,37 @@ journal:
   followed_up: Followed up
   followed_up_by: Followed up by {name}, {when}
   settle: Mark as followed up
-  shield: Shield the document
-  shield_lead: The firms on the case then see neither title nor file.
-  letters: Letters that name the file
-  letters_help: The letters you tick disappear for the firm too. They are shown again when the shielding is lifted.
-  shield_at_once: Shield it from the firms at once
-  shielded: Shielded
-  kept: Shielded from the firms
+  shield: Restrict document
+  shield_lead: Firms on the case will not see the title or the file.
+  letters: Letters that mention the file
+  letters_help: The letters you select are also hidden from the firm. They reappear when the restriction is lifted.
+  shield_at_once: Hide it from firms immediately
+  shielded: Restricted
+  kept: Hidden from firms
   basis: Legal basis
-  basis_help: Firms are parties to the case. What they may be refused follows from the Public Administration Act, sections 18 and 19.
+  basis_help: Firms are parties to the case. Sections 18 and 19 of the Public Administration Act set out what can be withheld from them.
   basis_choose: Choose a legal basis
-  basis_none: Not shielded
+  basis_none: Not restricted
   reason: Reason
-  reason_help: Shown to staff and kept in the log.
-  ends_on: Shielded until and including
-  ends_on_help: Without a date it is shielded until somebody lifts it.
+  reason_help: Shown to staff and recorded in the audit log.
+  ends_on: Last day of restriction
+  ends_on_help: Without a date, the restriction applies until someone lifts it.
   no_end: No end date
   public_title: Public title
-  public_title_help: The title without the shielded words, for the public journal. The firms do not see it.
-  change: Change the shielding
+  public_title_help: The title with restricted words removed, for the public journal. Firms do not see it.
+  change: Change restriction
   save: Save
-  lift: Lift the shielding
-  lift_reason: Why is it lifted?
-  lift_help: The firms see the document at once, and the letters that were shielded with it.
-  gaps: Numbers missing from the row are documents the firm has no access to, or files that are still being checked.
+  lift: Lift restriction
+  lift_reason: Reason for lifting it
+  lift_help: Firms can immediately see the document and any letters that were restricted with it.
+  gaps: Gaps in the numbering are documents the firm cannot access, or files that are still being checked.
 timeline:
-  publish_document: Document put in the case
+  publish_document: Document added to the case
 documents:
   internal: Internal
 refusal:
-  TooMuchForOnePdf: The documents do not fit into one PDF. Download them as a ZIP.
-  NotShielded: The document is not shielded.
+  TooMuchForOnePdf: The documents are too large for a single PDF. Download them as a ZIP.
+  NotShielded: The document is not restricted.
   NothingToFollowUp: The document is not waiting to be followed up.
 field:
-  sent_to_firm: The firm has received the document. Tick that it is to be shielded all the same.
+  sent_to_firm: The firm has received the document. Tick the box to restrict it anyway.

@@ -1,20 +1,20 @@
 journals:
   title: Journal
-  lead: The documents of all cases.
+  lead: Documents from all cases.
   views: What do you want to see?
-  until: Shielded {day}
+  until: Restricted {day}
   view:
     today: Today
     week: This week
-    period: Choose days
-    ending: Shielding ends
+    period: Choose dates
+    ending: Restriction ending
     follow_up: To follow up
   none:
-    today: Nothing has been journalled today.
-    week: Nothing has been journalled this week.
-    period: Nothing was entered on these days.
-    ending: No shielding ends within 30 days.
-    follow_up: No document waits to be followed up.
+    today: No journal entries today.
+    week: No journal entries this week.
+    period: No journal entries on these dates.
+    ending: No restrictions end in the next 30 days.
+    follow_up: No documents need following up.
   file: Download as a spreadsheet (CSV)
   column:
     case: Case number
@@ -26,5 +26,5 @@ journals:
     entered: Entered
     by: Added by
     shielded: Restricted under
-    until: Restricted until and including
+    until: Last day of restriction
     followed_up: Followed up

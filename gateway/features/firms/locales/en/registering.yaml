@@ -3,8 +3,8 @@ registering:
   warnings: "The business register says:"
   decides: "You may still apply. {utility} decides."
   elsewhere: "Confirmed on another device?"
-  look_again: "See if it is registered"
-  wrong: "Is the number or the e-mail address wrong?"
+  look_again: Check registration status
+  wrong: Is the number or email address wrong?
   anew: "Register again"
-  mail_again: "Send the e-mail again"
-  mailed_again: "A new e-mail has been sent. Use the link in the latest one."
+  mail_again: Resend email
+  mailed_again: We have sent a new email. Use the link in the most recent one.

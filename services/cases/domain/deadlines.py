@@ -51,7 +51,7 @@ class DeadlineRule(Message):
     @model_validator(mode="after")
     def _one_unit(self) -> DeadlineRule:
         if (self.weeks is None) == (self.working_days is None):
-            raise ValueError("give exactly one of weeks and working_days")
+            raise ValueError("a deadline must be either in weeks or in working days")
         return self
 
     def last_day(self, first: date, added: int) -> date:

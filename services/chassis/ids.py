@@ -48,5 +48,5 @@ def secret(bytes: int = 32) -> str:
     Raises ValueError below 16 bytes (128 bits), the minimum for a session or link token.
     """
     if bytes < 16:
-        raise ValueError("a secret has at least 16 bytes")
+        raise ValueError("a secret must have at least 16 bytes")
     return secrets.token_urlsafe(bytes)

@@ -1,6 +1,4 @@
-"""Keyed hashes for stored secrets, so that a leaked table cannot be brute-forced without the
-key.
-"""
+"""Keyed hashes for stored secrets, so that a leaked table alone cannot be brute-forced."""
 
 import hashlib
 import hmac

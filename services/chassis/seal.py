@@ -12,9 +12,7 @@ from services.chassis.settings import settings
 
 
 def seal(secret: str) -> str:
-    """Encrypt a secret so that only notify can read it; safe in outboxes, inboxes and dead
-    letters.
-    """
+    """Encrypt a secret for notify alone, so it is safe in outboxes, inboxes and dead letters."""
     key = PublicKey(Path(settings().seal_public_key).read_bytes().strip(), Base64Encoder)
     return SealedBox(key).encrypt(secret.encode(), Base64Encoder).decode()
 

@@ -50,7 +50,7 @@ class TokenSigner:
         Raises ValueError for a public actor.
         """
         if actor.audience not in SIGNED_AUDIENCES:
-            raise ValueError("only a proven audience is signed for")
+            raise ValueError("cannot sign a token for the public audience")
         key = _keys(self._path)[0]
         now = int(clock.now().timestamp())
         claims = {

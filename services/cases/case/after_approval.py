@@ -77,8 +77,8 @@ class AfterApproval:
     def redelivered_at(self) -> datetime | None:
         """When the oldest redelivered item that awaits another check was delivered, or None."""
         parts = [each for each in self.checklist().items if each.status == "delivered"]
-        anew = [each.delivered_at for each in parts if each.checked_at and each.delivered_at]
-        return min(anew, default=None)
+        redelivered = [each.delivered_at for each in parts if each.checked_at and each.delivered_at]
+        return min(redelivered, default=None)
 
     @cached_property
     def water_left_off(self) -> bool:

@@ -140,9 +140,7 @@ class GuardedCase:
 
     @property
     def order_kinds(self) -> list[OrderKind]:
-        """The kinds of order that may be placed; only "turn_on" if ended work left the water
-        off.
-        """
+        """The orderable kinds of work; only "turn_on" if ended work left the water off."""
         if self.row.status in IN_FORCE and self.after_approval.water_left_off:
             return ["turn_on"]
         return self.work_terms.orders if self.work_terms else []
@@ -158,9 +156,7 @@ class GuardedCase:
         return self.row.may_be_appealed and lifecycle.is_open(self.context, "appeal")
 
     def find_problems(self) -> list[FieldProblem]:
-        """Return the form's problems: missing or incomplete answers, unusable files and
-        references.
-        """
+        """Return the form's missing or incomplete answers and unusable files or references."""
         row, shown = self.row, self.type.visible(self.row.form)
         return [
             *self.type.find_problems(row.form, row.unfinished),
@@ -169,9 +165,7 @@ class GuardedCase:
         ]
 
     def _reference_problems(self, shown: dict[str, Any]) -> Iterator[FieldProblem]:
-        """Yield a problem for each reference to a case that is not visible or has the wrong
-        status.
-        """
+        """Yield a problem for each referenced case that is hidden or has the wrong status."""
         for field in self.type.fields.values():
             if field.type != "case" or field.name not in shown:
                 continue
@@ -207,9 +201,7 @@ class GuardedCase:
             yield FieldProblem(field=field.name, code=code, step=step, facts=facts)
 
     def find_followed_case(self) -> Case | None:
-        """Return the case that the form refers to, or None if there is none or it is not
-        visible.
-        """
+        """Return the visible case that the form refers to, or None."""
         number = self.row.form.get(self.type.case_field)
         return self._find_named(number) if number else None
 

@@ -216,17 +216,13 @@ class LockedCase(VisibleCase):
             self.emit(FilesRemoved, document_ids=removed)
 
     def erase_draft(self) -> None:
-        """Erase a draft's title, answers and files, which may hold personal data and are not
-        archived.
-        """
+        """Erase a draft's title, answers and files: personal data that is not archived."""
         self.row.title = ""
         self.set_form({})
         self.remove_files(documents.list_unsent(self.work.session, self.row.id))
 
     def mark_unread_change(self, by: Actor) -> None:
-        """Flag the case as having unread changes for the other side; the system counts as the
-        utility.
-        """
+        """Flag an unread change for the other side; the system counts as the utility."""
         if by.audience == "contractor":
             self.row.utility_news_at = self.work.now
         else:
@@ -247,9 +243,7 @@ class LockedCase(VisibleCase):
             )
 
     def move_to_zone(self, code: str) -> None:
-        """Set the case's zone; a case not yet in progress also gets the zone's default
-        caseworker.
-        """
+        """Set the zone and, if the case is not yet in progress, its default caseworker."""
         row, session = self.row, self.work.session
         row.zone, self.zone = code, zones.find(session, row.utility, code)
         if row.status in {"submitted", "received"}:

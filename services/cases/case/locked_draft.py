@@ -82,8 +82,7 @@ class LockedDraft(LockedCase):
         self.type, self.newer_type = case_type, None
 
     def save(self, written: dict[str, Any], *, page: str = "") -> None:
-        """Save `written` as the draft's next version; `page` identifies the browser page that
-        saved.
+        """Save `written` as the draft's next version; `page` identifies the browser page.
 
         Raises InvalidForm for unknown fields and for values that the form cannot produce.
         """

@@ -49,9 +49,7 @@ def find_open(case: GuardedCase, duty_id: str) -> Duty:
 
 
 def repeat(case: GuardedCase, done: Duty) -> Duty | None:
-    """Create the next occurrence of a recurring obligation, counted from its due date; else
-    None.
-    """
+    """Create a recurring obligation's next occurrence, counted from its due date, or None."""
     every = done.terms.every_months
     return _add(case, done.terms, add_months(done.due_on, every)) if every else None
 

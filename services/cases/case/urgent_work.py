@@ -18,9 +18,7 @@ MAX_REASON_LENGTH = 1000
 
 
 def application_after(work: Work, kind: OrderKind | None = None) -> CaseType | None:
-    """Return the case type to submit after emergency work, optionally for an order kind; or
-    None.
-    """
+    """Return the case type to submit after emergency work (of an order kind), or None."""
     for case_type in case_types.list_newest(work.session, work.actor.utility, work.now):
         terms = case_type.definition.work
         if terms and terms.after_urgent_work and (kind is None or kind in terms.orders):

@@ -60,9 +60,7 @@ class VisibleCase(GuardedCase):
 
     @property
     def appeal(self) -> AppealView | None:
-        """The appeal of this case's decision or, if this case is an appeal, of the appealed
-        case.
-        """
+        """The appeal of this case or, if this case is an appeal, of the appealed case."""
         appealed = self.find_appealed_case()
         return appealed.appeal if appealed else self.row.appeal
 
@@ -211,9 +209,7 @@ class VisibleCase(GuardedCase):
         return [party.view() for party in others if sees_all or party.state == "active"]
 
     def _exemptions(self) -> list[ExemptionView]:
-        """Return the applicable freeze exemptions; a party's exemption is shown only to that
-        party.
-        """
+        """Return the applicable freeze exemptions; a party's own are shown only to it."""
         firm_id = self.actor.firm_id or self.row.firm_id
         valid = exemptions.list_for_case(self.work.session, self.row, firm_id, self.work.now)
         return [exemption.view() for exemption in valid]
@@ -249,9 +245,7 @@ def shared_fields(case: Case) -> dict[str, Any]:
 
 
 def case_row(listed: ListedCase, actor: Actor, unread: int = 0, found_in: str = "") -> CaseRow:
-    """Build a list row, flagged if the other side changed the case since the user last viewed
-    it.
-    """
+    """Build a list row, flagged if the other side changed the case since it was last viewed."""
     case, seen_at = listed.case, listed.seen_at
     news_at = case.firm_news_at if actor.audience == "contractor" else case.utility_news_at
     return CaseRow(

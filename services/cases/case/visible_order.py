@@ -71,10 +71,10 @@ class VisibleOrder:
     @property
     def told_wrong_time(self) -> bool:
         """Whether affected residents were notified of an outdated time and work has not started."""
-        told = [entry.window for entry in self.row.log if entry.action == "report_told"]
-        if not told or told[-1] is None or self.row.status not in {*UPCOMING, "postponed"}:
+        notified = [entry.window for entry in self.row.log if entry.action == "report_told"]
+        if not notified or notified[-1] is None or self.row.status not in {*UPCOMING, "postponed"}:
             return False
-        return told[-1] != self.shown_window
+        return notified[-1] != self.shown_window
 
     @property
     def is_own(self) -> bool:

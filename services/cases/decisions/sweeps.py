@@ -34,9 +34,7 @@ def give_interim_answers(work: Work) -> int:
 
 
 def tell_stand_ins(work: Work) -> int:
-    """Notify the stand-ins of absences that have just begun, with the count of pending
-    proposals.
-    """
+    """Notify stand-ins that an absence has begun, with the count of pending proposals."""
     begun = absences.lock_unnotified(work.session, work.now)
     for absence in begun:
         absence.told_at = work.now

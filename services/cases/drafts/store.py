@@ -15,9 +15,7 @@ MAX_DUPLICATES = 5
 
 
 def find_duplicates(work: Work, case: Case, case_type: CaseType) -> list[Duplicate]:
-    """Return the firm's own duplicates, and one anonymous entry if others have any (decision
-    13).
-    """
+    """Return the firm's own duplicates, plus one anonymous entry for others' (decision 13)."""
     keys = sorted({place.plot for place in case_type.properties(case.form)})
     if not keys:
         return []

@@ -242,9 +242,7 @@ class _Batch:
         self.work.append(entry)
 
     def _add_new(self) -> None:
-        """Insert the new cases and their parties; start the clock where it is the utility's
-        turn.
-        """
+        """Insert the new cases and parties; start the clock where it is the utility's turn."""
         session = self.work.session
         further = [each for row, legacy in self.new for each in self._other_parties(row, legacy)]
         session.add_all(row for row, _ in self.new)

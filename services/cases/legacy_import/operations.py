@@ -62,16 +62,16 @@ def stage_legacy_cases(request: StageLegacyCases, work: Work) -> StagedRows:
         raise UnreadableLegacyFile(why="month_first", line=found[0], value=found[1])
     rows: dict[str, dict[str, Any]] = {}
     without_number = []
-    for line, said in numbered:
-        number = clean_line(said.pop("number", ""))
+    for line, cells in numbered:
+        number = clean_line(cells.pop("number", ""))
         if not 0 < len(number) <= MAX_NUMBER_LENGTH:
-            without_number += [line] if said else []
+            without_number += [line] if cells else []
             continue
         first = rows.setdefault(
-            number, {"number": number, "line": line, "cells": said, "other": None}
+            number, {"number": number, "line": line, "cells": cells, "other": None}
         )
-        if first["cells"] != said and not first["other"]:
-            first["other"] = {"line": line, "cells": said}
+        if first["cells"] != cells and not first["other"]:
+            first["other"] = {"line": line, "cells": cells}
     staged = imports.stage(work.session, work.actor.utility, request.upload, list(rows.values()))
     _wake_importer(work)
     return StagedRows(**staged._asdict(), without_number=without_number, mapping=columns.mapping)
@@ -116,7 +116,7 @@ def mend_legacy_row(request: MendLegacyRow, work: Work) -> LegacyRow:
     before = row.corrected_cells
     row.mended = {**row.mended, "number": row.number, **request.cells}
     row.state, row.repeated, row.other, row.problems = "unread", False, None, []
-    changed = {name: [before.get(name, ""), said] for name, said in request.cells.items()}
+    changed = {name: [before.get(name, ""), value] for name, value in request.cells.items()}
     facts = {"number": row.number, "changed": changed}
     work.record("legacy_row_mended", chain=_chain(work), facts=facts)
     _wake_importer(work)
@@ -131,8 +131,8 @@ def explain_legacy_word(request: ExplainLegacyWord, work: Work) -> Nothing:
     ensure_role(work.actor, "administrator")
     if request.means not in _meanings(work)[request.column]:
         raise InvalidRequest(errors=[FieldError(field="means", code="literal_error")])
-    said = (request.column, request.written, request.means)
-    imports.explain(work.session, work.actor.utility, *said)
+    mapping = (request.column, request.written, request.means)
+    imports.explain(work.session, work.actor.utility, *mapping)
     work.record("legacy_word_explained", chain=_chain(work), facts=request.model_dump())
     _wake_importer(work)
     return Nothing()

@@ -191,8 +191,7 @@ class LockedOrder(VisibleOrder):
         return order_moves.choose(self.context, action)
 
     def apply(self, action: str, *, reason: str = "", status: OrderStatus | None = None) -> None:
-        """Perform an order action and record it in the case timeline; `status` overrides the
-        target.
+        """Perform an order action and add it to the timeline; `status` overrides its target.
 
         Raises ActionNotOpen, RoleMissing, ChangeTooLate.
         """
@@ -267,9 +266,7 @@ class LockedOrder(VisibleOrder):
 
     @property
     def leaves_water_off(self) -> bool:
-        """Whether this is an abandoned turn-on order that leaves the water off with no other
-        order.
-        """
+        """Whether abandoning this turn-on order leaves the water off with no other order."""
         return self.row.kind == "turn_on" and self.water.lacks_turn_on_order
 
     def ensure_water_in_order(self) -> None:

@@ -119,9 +119,7 @@ class OrderBook:
         raise WindowTaken(next=self._next_free(wanted.day))
 
     def is_unusual(self, at: Interval) -> bool:
-        """Return whether the time is a likely typo: at night, on a day off or beyond the
-        horizon.
-        """
+        """Return whether the time is a likely typo: at night, on a day off or too far ahead."""
         time = at.shown()
         far_ahead = time.day - local_day(self.work.now) > BOOKING_HORIZON
         by_day = DAYTIME.from_ <= time.from_ < time.to <= DAYTIME.to

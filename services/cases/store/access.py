@@ -24,9 +24,7 @@ Value = str | BindParameter[str]
 
 
 def side_of(actor: Actor) -> Side:
-    """Return whether the actor reads cases as a firm or as staff; "nobody" without a reader
-    role.
-    """
+    """Return the side on which the actor reads cases: "firm", "staff", or "nobody" if no role."""
     if is_firm_reader(actor):
         return "firm"
     is_staff = actor.audience == "operator" and bool(actor.utility) and actor.has(*STAFF_READERS)

@@ -84,9 +84,7 @@ def extend(work: Work, case: Case, rule: DeadlineRule, until: date, reason: str)
 
 
 def undo_reset(session: Session, case: Case) -> None:
-    """Turn the current clock reset into a pause, because the requested information was not
-    needed.
-    """
+    """Turn the current clock reset into a pause, after the request proved unnecessary."""
     intervals = _intervals(session, case)
     if intervals:
         intervals[-1].resets = False

@@ -187,9 +187,7 @@ def remove(work: Work, case_id: str, ids: Collection[str]) -> list[str]:
 
 
 def list_unsent(session: Session, case_id: str, before: datetime | None = None) -> Sequence[str]:
-    """Return the ids of the case's unsubmitted files, optionally only those uploaded by
-    `before`.
-    """
+    """Return the ids of the case's unsubmitted files, optionally those uploaded by `before`."""
     unsent = select(CaseDocument.document_id).where(
         CaseDocument.case_id == case_id,
         CaseDocument.sent_at.is_(None),

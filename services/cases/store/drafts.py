@@ -52,9 +52,7 @@ def list_changes(session: Session, case_id: str, after_version: int = 0) -> Sequ
 
 
 def delete_ended(session: Session) -> int:
-    """Delete the save history of a batch of cases that are no longer drafts; return the case
-    count.
-    """
+    """Delete the save history of a batch of former drafts and return the number of cases."""
     ended = (
         select(DraftChange.case_id)
         .join(Case, Case.id == DraftChange.case_id)

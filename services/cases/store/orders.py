@@ -119,9 +119,7 @@ def _changed_at(order: type[WorkOrder]) -> ColumnElement[datetime]:
 
 
 def _leaves_water_off(now: datetime) -> ColumnElement[bool]:
-    """Match completed shut-offs with no open or later turn-on order; mirrors
-    `domain.water.Water`.
-    """
+    """Match completed shut-offs with no open or later turn-on order; mirrors `Water`."""
     on = aliased(WorkOrder)
     done_since = and_(on.status == "done", _changed_at(on) > _changed_at(WorkOrder))
     turned_on = select(on.id).where(

@@ -190,14 +190,14 @@ def deliveries(actor: Actor) -> Rows:
     """Select the final documentation items that the actor delivered, or checked as staff."""
     by_firm = actor.audience == "contractor"
     at = DeliveredItem.delivered_at if by_firm else DeliveredItem.checked_at
-    said = DeliveredItem.text if by_firm else DeliveredItem.reason
+    comment = DeliveredItem.text if by_firm else DeliveredItem.reason
     return (
         select(
             func.concat(DeliveredItem.case_id, "/", DeliveredItem.item).label("key"),
             at.label("at"),
             NUMBER,
             DeliveredItem.item,
-            said.label("text"),
+            comment.label("text"),
             DeliveredItem.document_ids,
         )
         .join(Case, Case.id == DeliveredItem.case_id)

@@ -116,9 +116,7 @@ def _uncommon(session: Session, q: str) -> str:
 
 
 def _index_query(q: str, words: str) -> ColumnElement[Any]:
-    """Build the tsquery for `words`, or for all of `q` if `words` are only stop words (`og`,
-    `til`).
-    """
+    """Build the tsquery for `words`, or for all of `q` if they are stop words (`og`, `til`)."""
     if words == q:
         return _stems_or_prefixes(q)
     return case(

@@ -24,7 +24,7 @@ def erase_practice(
     are deleted first. Raises ValueError if the utility is not a practice.
     """
     if not is_practice(utility):
-        raise ValueError("only a practice is erased")
+        raise ValueError("only a practice utility can be erased")
     session.flush()
     session.expunge_all()
     gone = {"utility": [utility], **named}

@@ -49,9 +49,7 @@ def page(
 def list_activity(
     session: Session, actor: Actor, request: ListActivityRequest, names: Names
 ) -> TrailPage:
-    """Return the actor's own audit entries, without facts, which they may no longer be able to
-    see.
-    """
+    """Return the actor's own audit entries, omitting facts they may have lost access to."""
     own = (
         Audit.actor["user_id"].astext == actor.user_id,
         Audit.actor["audience"].astext == actor.audience,

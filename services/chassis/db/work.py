@@ -31,9 +31,7 @@ class Work:
     """The event being handled, if this is an event handler's transaction."""
     pending: Pending = field(default_factory=Pending)
     after_commit: list[Callable[[], None]] = field(default_factory=list)
-    """Callbacks that wake idle background loops; best effort, so never use them for required
-    effects.
-    """
+    """Best-effort callbacks that wake idle background loops; never for required effects."""
 
     def emit(self, event: Event, *, utility: str | None = None, by: Actor | None = None) -> None:
         """Write an event to the audit log and, unless it is audit-only, to the outbox, on commit.
@@ -85,9 +83,7 @@ class Work:
         )
 
     def append(self, row: DeclarativeBase) -> None:
-        """Buffer an append-only row, which is inserted at commit and cannot be queried before
-        then.
-        """
+        """Buffer an append-only row, which cannot be queried until it is inserted at commit."""
         self.pending.rows.append(row)
 
     @contextmanager

@@ -108,7 +108,7 @@ def fill(text: str, values: Mapping[str, object]) -> str:
 def _files(folders: Sequence[Path]) -> Iterator[tuple[Language, Path]]:
     for folder in folders:
         if not folder.is_dir():
-            raise FileNotFoundError(f"no folder of texts: {folder}")
+            raise FileNotFoundError(f"translation folder not found: {folder}")
         for language in LANGUAGES:
             for file in sorted((folder / language).glob("*.yaml")):
                 yield language, file
@@ -137,13 +137,11 @@ def _flattened(node: yaml.Node, key: str, file: Path) -> Iterator[tuple[str, str
             yield from _flattened(value, path, file)
     else:
         line = node.start_mark.line + 1
-        raise ValueError(f"{file.name}:{line}: a text or more keys was expected")
+        raise ValueError(f"{file.name}:{line}: expected a string or a mapping")
 
 
 def problems(texts: Mapping[Language, Mapping[str, str]]) -> list[str]:
-    """List missing, extra and empty texts, placeholder mismatches, partial plurals, stray
-    braces.
-    """
+    """List missing, extra or empty texts, bad placeholders or plurals, and stray braces."""
     leading = texts[_LEADING]
     found: list[str] = []
     for language, own in texts.items():

@@ -106,5 +106,5 @@ def show_relative(instant: datetime, language: Language = "nb", now: datetime | 
 
 def _local(instant: datetime) -> datetime:
     if instant.tzinfo is None:
-        raise ValueError("an instant has a time zone")
+        raise ValueError("the datetime must have a time zone")
     return instant.astimezone(OSLO)

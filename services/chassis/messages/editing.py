@@ -30,8 +30,6 @@ class Edit(Command[Reply], Generic[Reply]):
     """The `version` that the caller last read; `nothing` if there was none; empty to overwrite."""
 
     def ensure_newest(self, version: str | None) -> None:
-        """Raise Overtaken unless `seen` is empty or the current `version` (None if there is
-        none).
-        """
+        """Raise Overtaken unless `seen` is empty or equals `version` (None: no resource)."""
         if self.seen not in ("", version or NOTHING):
             raise Overtaken

@@ -11,9 +11,7 @@ from services.chassis.norway import Latitude, Longitude
 
 
 class Taken(Message):
-    """The time and position of a photo, sent separately because browsers strip them from the
-    file.
-    """
+    """A photo's time and position, sent separately as browsers strip them from the file."""
 
     at: datetime | None = None
     lat: Latitude | None = None

@@ -116,7 +116,7 @@ class Request(Message, Generic[Reply]):
             )
             if arguments:
                 return cast("type[Reply]", arguments[0])
-        raise TypeError(f"{cls.__name__} does not name its reply")
+        raise TypeError(f"{cls.__name__} does not declare its reply type")
 
 
 class Command(Request[Reply], Generic[Reply]):
@@ -190,7 +190,7 @@ class Envelope(BaseModel):
         """
         envelope = cls.model_validate_json(body)
         if (exchange, routing_key) != (events_exchange(envelope.source), envelope.type):
-            raise ValueError("not published by its source under its own key")
+            raise ValueError("exchange or routing key does not match the envelope")
         return envelope
 
 

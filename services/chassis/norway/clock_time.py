@@ -12,7 +12,7 @@ from pydantic_core import PydanticCustomError
 def _without_zone(at: time) -> time:
     """Reject a timezone-aware time, which cannot be compared with a naive one."""
     if at.tzinfo is not None:
-        raise PydanticCustomError("time_parsing", "A time on the wall has no zone")
+        raise PydanticCustomError("time_parsing", "A time of day must not have a time zone")
     return at
 
 

@@ -87,9 +87,7 @@ def mask_phone(phone: str) -> str:
 
 
 def _plain(text: str) -> str:
-    """Strip pasting artefacts: invisible marks, typographic spaces and dashes, a label like
-    "Tlf".
-    """
+    """Strip pasted invisible marks, typographic spaces and dashes, and a label like `Tlf`."""
     line = _DASH.sub("-", clean_line(text))
     label = _LABEL.match(line)
     return line[label.end() :] if label else line

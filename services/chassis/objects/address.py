@@ -27,7 +27,7 @@ def store_from(address: str, *, create: bool = True) -> ObjectStore:
     if address.startswith("folder:"):
         path = Path(address.removeprefix("folder:"))
         if not path.is_absolute():
-            raise ValueError("an object store's folder has an absolute path")
+            raise ValueError("an object store's folder must be an absolute path")
         return FolderStore(path)
     parsed = S3Address.parse(address)
     from services.chassis.objects.s3 import S3Store

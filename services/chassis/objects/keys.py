@@ -16,15 +16,13 @@ _SHA256 = re.compile(r"[0-9a-f]{64}")
 
 
 class UnsafeKey(ValueError):
-    """An object key is too long or has characters other than `a-z`, `0-9`, `_` and `-` in a
-    segment.
-    """
+    """An object key is too long, or a segment has characters outside `a-z0-9_-`."""
 
 
 def safe(key: str) -> str:
     """Validate and return an object key. Raises UnsafeKey, which never includes the key."""
     if len(key) > MAX_KEY_LENGTH or not _KEY.fullmatch(key):
-        raise UnsafeKey("not a key of an object")
+        raise UnsafeKey("invalid object key")
     return key
 
 

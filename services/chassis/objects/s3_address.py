@@ -32,7 +32,7 @@ class S3Address:
         if parts.scheme != "s3" or not (parts.hostname and parts.username and parts.password):
             raise ValueError("an object store is folder:/path or s3://ACCESS:SECRET@host/bucket")
         if not bucket or "/" in bucket:
-            raise ValueError("an object store names one bucket")
+            raise ValueError("an object store must name exactly one bucket")
         if options.get("style", "path") not in ("path", "virtual"):
             raise ValueError("an object store's style is path or virtual")
         return cls(

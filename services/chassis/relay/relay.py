@@ -75,7 +75,7 @@ class Relay:
     def ensure_healthy(self) -> None:
         """Raise TimeoutError if the relay loop has stalled; a standby counts as healthy."""
         if clock.monotonic() - self._round_at > STALE_SECONDS:
-            raise TimeoutError("no round lately")
+            raise TimeoutError("the relay loop has stalled")
 
     def run(self) -> None:
         """Relay events until stopped, reconnecting after any loss of the database or the broker."""
@@ -147,9 +147,7 @@ class Relay:
         return published
 
     def publish_waiting(self, database: Connection, channel: BlockingChannel) -> int:
-        """Publish one batch in order, mark it once the broker has confirmed it, and return its
-        size.
-        """
+        """Publish one batch in order, mark it once the broker confirms, and return its size."""
         rows = database.exec_driver_sql(_WAITING).all()
         OUTBOX_WAITING.set(len(rows))
         for row in rows:

@@ -125,9 +125,7 @@ def _unwrapped(cell: str) -> str:
 
 
 def _no_wider_than(header: list[str], rows: Iterable[Row]) -> Iterator[Row]:
-    """Raise NoTable for a row wider than the header, the sign of an unquoted separator in a
-    cell.
-    """
+    """Raise NoTable for a row wider than the header, a sign of an unquoted separator."""
     for line, cells in rows:
         if any(cells[len(header) :]):
             raise NoTable("cells", line=line)

@@ -43,9 +43,7 @@ class Call:
 
 
 def read_call(message: Any) -> Call | None:
-    """Parse an RPC message; return None if it is malformed or its reply queue is not a
-    gateway's.
-    """
+    """Parse an RPC message; return None if it is malformed or not from a gateway."""
     headers = message.headers or {}
     reply_to = message.properties.get("reply_to") or ""
     correlation_id = message.properties.get("correlation_id") or ""

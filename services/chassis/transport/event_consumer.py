@@ -83,9 +83,7 @@ class EventConsumer(SharedExtension):
                 self.queue_consumer.ack_message(message)
 
     def _take_with_retry(self, envelope: Envelope, message: Any) -> bool:
-        """Retry while the database is down; return False if the channel closes, requeuing the
-        event.
-        """
+        """Retry while the database is down; return False if the broker channel closes."""
         pause = 0.2
         while message.channel is not None and message.channel.connection:
             try:

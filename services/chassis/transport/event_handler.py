@@ -56,9 +56,7 @@ class EventHandler(SharedExtension):
         self._reactions[spec.event.type_name()] = spec
 
     def is_from_its_publisher(self, envelope: Envelope) -> bool:
-        """Return False if the event came from a service other than the one that defines its
-        type.
-        """
+        """Return False if the event's source is not the service that defines its type."""
         spec = self._reactions.get(envelope.type)
         return spec is None or spec.event.publisher() == envelope.source
 
@@ -95,9 +93,7 @@ class EventHandler(SharedExtension):
         EVENTS_HANDLED.labels(envelope.type, "handled" if spec else "nobody").inc()
 
     def _store(self, envelope: Envelope, problem: Exception | None = None) -> None:
-        """Store an event with one attempt used; without `problem`, that attempt counts as a
-        crash.
-        """
+        """Store an event with one attempt used, which counts as a crash without `problem`."""
         parked = False
         try:
             with begin(self._self_as_actor(), trace=envelope.trace) as work:
@@ -145,9 +141,7 @@ class EventHandler(SharedExtension):
     def _schedule_retry(
         self, event_id: str, attempts: int, problem: Exception, *, parked: bool
     ) -> None:
-        """Log a failed attempt and, unless the event is parked, schedule a wake-up for its
-        retry.
-        """
+        """Log a failed attempt and, unless the event is parked, schedule its retry."""
         if not parked:
             eventlet.spawn_after(inbox.pause_after(attempts), self._backlog.wake_up)
         EVENTS_HANDLED.labels("any", "parked" if parked else "failed").inc()
@@ -164,9 +158,7 @@ class EventHandler(SharedExtension):
 
 
 def _note_failure(work: Work, event_id: str, problem: Exception) -> bool:
-    """Record the exception's type only, as its text may hold personal data; return True if
-    parked.
-    """
+    """Record only the exception's type (its text may be personal); return True if parked."""
     return inbox.note_failure(work.session, event_id, type(problem).__name__, work.now)
 
 
@@ -175,9 +167,7 @@ class DatabaseUnavailable(Exception):
 
 
 def is_database_unavailable(problem: Exception) -> bool:
-    """Return whether an exception means that the database is unavailable, not that a query is
-    bad.
-    """
+    """Return whether an exception is a database outage rather than a failed statement."""
     if isinstance(problem, (PoolTimeout, InterfaceError)):
         return True
     if not isinstance(problem, OperationalError):

@@ -59,9 +59,7 @@ class SweepSpec:
 
 @dataclass(frozen=True)
 class PumpSpec:
-    """The declaration of a background worker, which makes external calls between its
-    transactions.
-    """
+    """The declaration of a background worker, which opens its own transactions around I/O."""
 
     run: Callable[[], int]
     every: float

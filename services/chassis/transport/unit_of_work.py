@@ -48,9 +48,7 @@ def refused(refusal: Refusal) -> str:
 
 
 def invalid(problem: ValidationError) -> InvalidRequest:
-    """Convert a pydantic error to InvalidRequest, with field names and codes but no input
-    values.
-    """
+    """Convert a pydantic error to InvalidRequest, with fields and codes but no input values."""
     return InvalidRequest(
         errors=[
             FieldError(field=".".join(str(part) for part in error["loc"]), code=error["type"])

@@ -64,7 +64,7 @@ def _faults(request: AddAbsence, absence: Absence, work: Work) -> list[FieldErro
     session, utility = work.session, work.actor.utility
     approvers = {each.person_id for each in identity.list_staff(session, utility, "approver")}
     entered = absences.list_after(session, utility, work.now)
-    away = {
+    absent = {
         each.person_id
         for each in entered
         if each.starts_at < absence.ends_at and absence.starts_at < each.ends_at
@@ -73,7 +73,7 @@ def _faults(request: AddAbsence, absence: Absence, work: Work) -> list[FieldErro
         ("person_id", "no_approver"): request.person_id not in approvers,
         ("person_id", "already_away"): request.person_id in {each.person_id for each in entered},
         ("stand_in_id", "no_approver"): request.stand_in_id not in approvers,
-        ("stand_in_id", "away_too"): request.stand_in_id in {*away, request.person_id},
+        ("stand_in_id", "away_too"): request.stand_in_id in {*absent, request.person_id},
         ("ends_on", "before_start"): request.ends_on < request.starts_on,
         ("ends_on", "in_the_past"): request.ends_on < work.now.astimezone(OSLO).date(),
     }

@@ -177,10 +177,10 @@ def explain(session: Session, utility: str, column: str, written: str, means: st
         .values(**word, means=means)
         .on_conflict_do_update(index_elements=list(word), set_={"means": means})
     )
-    said = (StagedCase.cells.op("||")(StagedCase.mended)).op("->>")(column)
+    cell = (StagedCase.cells.op("||")(StagedCase.mended)).op("->>")(column)
     session.execute(
         update(StagedCase)
-        .where(StagedCase.utility == utility, func.lower(said) == func.lower(written))
+        .where(StagedCase.utility == utility, func.lower(cell) == func.lower(written))
         .values(state="unread"),
         execution_options={"synchronize_session": False},
     )

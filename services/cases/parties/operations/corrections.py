@@ -50,10 +50,10 @@ def correct_party(request: CorrectParty, work: Work) -> CaseView:
     if row.submitted_at is None:
         raise CaseNotFound
     before = {"role": party.role, "right": party.right}
-    said = {"role": request.role, "right": request.right}
-    if before != said:
+    after = {"role": request.role, "right": request.right}
+    if before != after:
         party.role, party.right = request.role, request.right
         parties.copy_to_case(work.session, row)
-        case.note("correct_party", {"firm": party.firm.name, "before": before, "now": said})
+        case.note("correct_party", {"firm": party.firm.name, "before": before, "now": after})
         case.emit(PartyCorrected, party=party.firm, role=party.role, right=party.right)
     return case.view()

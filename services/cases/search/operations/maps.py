@@ -81,8 +81,8 @@ def _start(shape: Geometry) -> Position:
             return shape.coordinates[0][0]
 
 
-def _feature(kind: MapKind, case: CaseRef | CaseView, shape: Geometry, **said: Any) -> MapFeature:
+def _feature(kind: MapKind, case: CaseRef | CaseView, shape: Geometry, **extra: Any) -> MapFeature:
     facts = MapFacts(
-        kind=kind, case_id=case.case_id, number=case.number, type_title=case.type_title, **said
+        kind=kind, case_id=case.case_id, number=case.number, type_title=case.type_title, **extra
     )
     return MapFeature(geometry=shape, properties=facts)

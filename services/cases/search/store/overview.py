@@ -77,9 +77,7 @@ def _capped_count(
 
 
 def _contributes(work: Work) -> ColumnElement[bool]:
-    """Match cases where the actor's firm is a contributing party; readers have nothing to
-    answer.
-    """
+    """Match cases where the actor's firm contributes; a reader has nothing to answer."""
     return Case.parties.contains({work.actor.firm_id: "contribute"})
 
 

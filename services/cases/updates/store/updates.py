@@ -88,9 +88,7 @@ def _find_of_merged(session: Session, firm: KnownFirm) -> Sequence[str]:
 
 
 def find_of_caseworker_who_left(session: Session, person_id: str) -> Sequence[str]:
-    """Return the ids of the person's open cases at utilities where they are no longer
-    caseworker.
-    """
+    """Return the ids of a person's open cases at utilities where they are not a caseworker."""
     person = session.get_one(KnownPerson, person_id, populate_existing=True)
     handles = person.active and "caseworker" in person.staff_roles
     return session.scalars(

@@ -154,7 +154,7 @@ def test_a_key_given_in_two_folders_is_refused(tmp_path: Path) -> None:
 
 @pytest.mark.parametrize("source", ["a:\n  - one\n  - two", "- a", "just a text", "a: [x]"])
 def test_what_is_not_a_tree_of_texts_is_refused(tmp_path: Path, source: str) -> None:
-    with pytest.raises(ValueError, match=r"texts\.yaml:\d: a text or more keys was expected"):
+    with pytest.raises(ValueError, match=r"texts\.yaml:\d: expected a string or a mapping"):
         in_all(tmp_path, source)
 
 

@@ -14,5 +14,5 @@ def test_hours_are_said_as_one_writes_them() -> None:
 
 
 def test_a_time_with_a_zone_is_refused_beside_one_without() -> None:
-    with pytest.raises(ValidationError, match="has no zone"):
+    with pytest.raises(ValidationError, match="must not have a time zone"):
         Hours.model_validate({"from": "08:00", "to": "09:00:00Z"})

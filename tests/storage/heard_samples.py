@@ -38,7 +38,7 @@ APART: dict[str, dict[str, Any]] = {
     "PracticeErased": {"utility_id": "ovingsvann-0123456789ab"},
 }
 """Who is erased is told nothing more, so whether news reached them depends on when it came. Of
-utilities, only a practice utility can be erased."""
+utilities, only a practice is erased."""
 PLAIN: dict[Any, Any] = {
     int: 1,
     float: 1.0,

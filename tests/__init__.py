@@ -1,1 +1,1 @@
-"""Everything that shows the portal does what it says."""
+"""The portal's test suite."""

@@ -1,4 +1,4 @@
-"""The running system of each test process, and who tests what when two share the work."""
+"""Per-process testbed fixtures, test ordering and xdist scheduling."""
 
 from __future__ import annotations
 
@@ -24,31 +24,30 @@ from tests.support.servers.mail import MailServers, mail_servers
 settings.register_profile("suite", deadline=None, derandomize=True)
 settings.register_profile("proofs", deadline=None, derandomize=False)  # obeys --hypothesis-seed
 settings.load_profile("suite")
-"""Every run tries the same examples. No deadline, because it would measure the machine's load."""
+"""Hypothesis examples are deterministic. Deadlines are off because they depend on machine load."""
 ONE_S3_SERVER = (
     "tests/unit/chassis/objects/",
     "tests/storage/documents/inspector/test_moving_files.py",
 )
-"""Tests that share a server, which takes some seconds to start."""
+"""Tests that share one S3 server, which takes several seconds to start."""
 SYSTEM_FIXTURES = frozenset({"bed", "browser", "mail_server", "s3_server"})
 """A test that uses one of these is a system test, marked or not."""
 FIRST = ("tests/browser/", "tests/journeys/", "tests/wire/", "tests/proofs/")
-"""The longest, which use a whole system."""
+"""The slowest folders, which need a full testbed and therefore run first."""
 BREAK_PARTS = (
     "tests/journeys/test_emergencies_parts_down.py",
     "tests/proofs/test_submissions.py",
     "tests/journeys/test_parts_down.py",
 )
-"""Those among them that stop or kill parts of the system, and bring them back. In this order
-the phone on call, which rings so often a minute, has its pauses."""
+"""System tests that stop or kill components and restart them.
+
+This order leaves pauses for the on-call phone, whose calls are rate-limited per minute.
+"""
 
 
 @pytest.fixture(scope="session")
 def bed() -> Iterator[Description]:
-    """A running system that this test process has to itself, made when first asked for.
-
-    TESTBED names one that runs already.
-    """
+    """Start a testbed for this test process, or use the running one that TESTBED names."""
     if VARIABLE in os.environ:
         yield Description.read()
         return
@@ -58,7 +57,7 @@ def bed() -> Iterator[Description]:
 
 @pytest.fixture(scope="session")
 def database_server() -> Iterator[Description]:
-    """An instance of which only PostgreSQL runs, or the one that TESTBED names."""
+    """Start a testbed with only PostgreSQL, or use the running one that TESTBED names."""
     if VARIABLE in os.environ:
         yield Description.read()
         return
@@ -68,7 +67,7 @@ def database_server() -> Iterator[Description]:
 
 @pytest.fixture(scope="session")
 def s3_server(tmp_path_factory: pytest.TempPathFactory) -> Iterator[S3Server]:
-    """Started for the first test that asks; they are skipped where it cannot be had."""
+    """Start an S3 server on first use; skip the test if it cannot start."""
     with ExitStack() as stack:
         try:
             server = stack.enter_context(S3Server(tmp_path_factory.mktemp("s3")))
@@ -89,14 +88,14 @@ def mail_server() -> Iterator[MailServers]:
 
 
 class FileByFile(LoadScopeScheduling):
-    """Whoever is free takes the next file; the tests of the S3 server stay together."""
+    """An xdist scheduler that distributes whole files and groups the S3 tests on one worker."""
 
     def _split_scope(self, nodeid: str) -> str:
         return "the S3 server" if nodeid.startswith(ONE_S3_SERVER) else nodeid.partition("::")[0]
 
 
 def pytest_xdist_make_scheduler(config: pytest.Config, log: object) -> FileByFile:
-    """Ours, whenever there is more than one process."""
+    """Use the per-file scheduler for parallel runs."""
     return FileByFile(config, log)
 
 
@@ -104,7 +103,7 @@ def pytest_xdist_make_scheduler(config: pytest.Config, log: object) -> FileByFil
 def pytest_runtest_makereport(
     item: pytest.Item, call: pytest.CallInfo[None]
 ) -> Generator[None, pytest.TestReport, pytest.TestReport]:
-    """A failure comes with what the system complained of meanwhile: its logs go when it ends."""
+    """Attach the testbed's logged errors to a failure report, since logs are deleted at exit."""
     report = yield
     system = getattr(item, "funcargs", {}).get("bed")
     if report.failed and isinstance(system, Description):
@@ -115,15 +114,13 @@ def pytest_runtest_makereport(
 
 
 def pytest_collection_finish() -> None:
-    """All of the product and thousands of tests are loaded, and stay."""
+    """Exclude the loaded modules and collected tests from garbage collection."""
     garbage.freeze_what_is_loaded()
 
 
 @pytest.hookimpl(tryfirst=True)  # before `-m` selects by marker
 def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
-    """The longest first, so that nobody waits for them in the end; what breaks parts after those
-    that want the system whole.
-    """
+    """Mark system tests and run the slowest first, with outage tests last among those."""
 
     def place(item: pytest.Item) -> tuple[bool, int]:
         file = item.nodeid.partition("::")[0]

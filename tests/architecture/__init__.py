@@ -1,1 +1,1 @@
-"""Tests that keep the map true: what the documents promise of the code is checked here."""
+"""Tests that enforce the documented architecture and coding rules."""

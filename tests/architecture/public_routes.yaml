@@ -1,5 +1,5 @@
-# Every address a stranger may use, and why. All others demand a session of their portal; a route
-# that is neither, or stands here without need, fails test_routes.py.
+# Every route that anonymous clients may use, with the reason. All others require a session for their portal.
+# test_routes.py fails on an unlisted public route or a stale entry.
 - why: Whoever runs the portal looks at it; nothing personal is shown, and the proxy keeps it inside
   routes:
     - GET /healthz

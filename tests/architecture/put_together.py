@@ -1,4 +1,4 @@
-"""Beginnings of text keys whose ends no contract lists, and what each ends with."""
+"""Prefixes of translation keys that are built at run time from values outside the contracts."""
 
 from __future__ import annotations
 
@@ -97,4 +97,4 @@ PUT_TOGETHER: dict[str, dict[str, str]] = {
         "standing.": "ends with what happened to somebody's place",
     },
 }
-"""Other beginnings, by where the texts are -> from what they are put together."""
+"""For each package, its dynamic key prefixes and a description of their suffixes."""

@@ -1,4 +1,4 @@
-"""What the contracts say and the tables of contents declare, read off the classes themselves."""
+"""Introspect the services' contracts and the entrypoints declared in `service.py`."""
 
 from __future__ import annotations
 
@@ -20,13 +20,13 @@ from tests.architecture.checks.sources import SERVICES
 
 
 def requests_of(service: str) -> dict[str, str]:
-    """Operation -> request class, of the service's contract."""
+    """Map each operation in the service's contract to its request class."""
     asked = declared_in(f"services.{service}.contract.operations", Request)
     return {request.operation(): request.__name__ for request in asked}
 
 
 def events_of(service: str) -> list[type[Event]]:
-    """The events a service tells; what only gathers their common fields is none."""
+    """Return the events that a service publishes, excluding their base classes."""
     told = contracts.events_of(service)
     return [event for event in told if not any(other in event.__subclasses__() for other in told)]
 
@@ -42,12 +42,12 @@ def _declared(service: str, kind: type[Any]) -> list[Any]:
 
 
 def exposed_by(service: str) -> list[str]:
-    """Operations in the table of contents, in its order."""
+    """Return the operations in `service.py`, in declaration order."""
     return [spec.name for spec in _declared(service, OperationSpec)]
 
 
 def answered_by_chassis(service: str) -> dict[str, str]:
-    """Operation -> request class, of what every service answers in the same way."""
+    """Map each operation that the chassis implements for every service to its request class."""
     return {
         spec.name: spec.request.__name__
         for spec in _declared(service, OperationSpec)
@@ -56,12 +56,12 @@ def answered_by_chassis(service: str) -> dict[str, str]:
 
 
 def subscriptions(service: str) -> list[type[Event]]:
-    """Events in the table of contents."""
+    """Return the events that the service consumes."""
     return [spec.event for spec in _declared(service, ListenerSpec)]
 
 
 def events_by_reaction(service: str) -> dict[str, set[str]]:
-    """Reactions to several events, each with the names of the events."""
+    """Map each handler of several events to the names of those events."""
     heard: dict[str, set[str]] = {}
     for spec in _declared(service, ListenerSpec):
         heard.setdefault(spec.run.__name__, set()).add(snake_case(spec.event.__name__))
@@ -69,5 +69,5 @@ def events_by_reaction(service: str) -> dict[str, set[str]]:
 
 
 def loops_of(service: str) -> list[str]:
-    """What the service does by the clock."""
+    """Return the names of the service's periodic tasks and background loops."""
     return [spec.name for kind in (SweepSpec, PumpSpec) for spec in _declared(service, kind)]

@@ -1,4 +1,4 @@
-"""Every route that wants a session says whom it lets in, before anybody asks it."""
+"""Every authenticated route has an access rule in borders.yaml."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ WHAT_TO_DO = "not classified; put it under a rule of tests/proofs/borders/border
 
 
 def guarded(app: FastAPI) -> Iterator[str]:
-    """`portal METHOD path` of every route that wants a session."""
+    """Yield `portal METHOD path` for every route that requires a session."""
     for context in iter_route_contexts(app.routes):
         route = context.original_route
         if not isinstance(route, APIRoute):
@@ -30,7 +30,7 @@ def guarded(app: FastAPI) -> Iterator[str]:
 
 
 def classified() -> list[str]:
-    """The same, as written."""
+    """Return `portal METHOD path` for every route in borders.yaml."""
     return [
         f"{door.portal or 'both'} {door.route}" for rule in borders.rules() for door in rule.doors
     ]
@@ -49,12 +49,12 @@ def test_every_route_is_classified_once(gateway: FastAPI) -> None:
     none_of(sorted(f"{route}: classified twice" for route in written if written.count(route) > 1))
 
 
-def test_nothing_is_classified_that_is_gone(gateway: FastAPI) -> None:
+def test_every_classified_route_exists(gateway: FastAPI) -> None:
     gone = set(classified()) - set(guarded(gateway))
     none_of(sorted(f"{route}: no such route; take it out of borders.yaml" for route in gone))
 
 
-def test_what_a_firms_software_shall_reach_has_a_scope() -> None:
+def test_routes_open_to_api_keys_have_a_scope() -> None:
     """Outside `make proofs`, only some routes are requested with an API key."""
     open_to_keys = (rule for rule in borders.rules() if rule.said.get("key", 403) != 403)
     closed = {door.route for rule in open_to_keys for door in rule.doors} - SCOPE_OF.keys()
@@ -85,6 +85,8 @@ def test_a_new_route_is_found() -> None:
         ({"in": ["staff"], "else": 403}, "not on that portal"),
     ],
 )
-def test_a_rule_says_one_thing_of_everybody(written: dict[object, object], complaint: str) -> None:
+def test_rule_must_give_each_caller_exactly_one_outcome(
+    written: dict[object, object], complaint: str
+) -> None:
     with pytest.raises(ValueError, match=complaint):
         borders._rule({"rule": "planted", "of": "contractor", "routes": {}, **written})

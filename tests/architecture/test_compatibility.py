@@ -27,7 +27,7 @@ KNOWN_BREAKS = {
         "setting VIRUS_SCANNER: newly required",
     }
 }
-"""Made before this test existed, and cannot be undone. docs/compatibility.md has the reasons."""
+"""Irreversible breaks that predate this test. docs/compatibility.md gives the reasons."""
 
 
 @cache
@@ -36,7 +36,7 @@ def current() -> Snapshot:
 
 
 @pytest.mark.parametrize("release", RELEASES)
-def test_nothing_that_a_release_offered_is_gone(release: str) -> None:
+def test_released_interfaces_are_still_supported(release: str) -> None:
     found, known = set(breaks(recorded(release), current())), KNOWN_BREAKS.get(release, set())
     none_of(sorted(found - known))
     assert known <= found, "no longer broken: remove it from KNOWN_BREAKS"
@@ -48,11 +48,11 @@ def test_every_release_has_a_snapshot_and_is_documented() -> None:
     none_of(f"{release} is not listed" for release in RELEASES if release not in page)
 
 
-def test_a_snapshot_survives_its_text_format() -> None:
+def test_snapshot_round_trips_through_its_text_format() -> None:
     assert loads(dumps(current())) == current()
 
 
-def test_a_field_removed_from_the_real_description_is_found() -> None:
+def test_field_removed_from_the_openapi_document_is_detected() -> None:
     app = FastAPI()
     add_routes(app)
     document: dict[str, Any] = openapi(app)

@@ -1,4 +1,4 @@
-"""What is imported is declared, what is declared is used, and each image has what it imports."""
+"""Declared dependencies match imports, and each container image has the packages it needs."""
 
 from __future__ import annotations
 
@@ -19,7 +19,7 @@ from deploy.local.paths import ROOT
 PYPROJECT = ROOT / "pyproject.toml"
 PROJECT = tomllib.loads(PYPROJECT.read_text())["project"]
 LOADED_BY_OTHERS = {"httptools", "python-multipart", "tzdata"}
-"""By uvicorn, Starlette and zoneinfo."""
+"""Dependencies that only uvicorn, Starlette and zoneinfo import."""
 DISTRIBUTIONS = {
     module: {canonicalize_name(name) for name in names}
     for module, names in packages_distributions().items()
@@ -75,7 +75,7 @@ def test_the_dependencies_are_exactly_what_the_product_imports() -> None:
     assert declared(PROJECT["dependencies"]) == used | LOADED_BY_OTHERS
 
 
-def test_what_the_tests_import_is_declared() -> None:
+def test_dependencies_are_declared() -> None:
     known = declared(PROJECT["dependencies"] + PROJECT["optional-dependencies"]["dev"])
     assert imported("tests") - known == set()
 

@@ -1,4 +1,4 @@
-"""Whoever writes anew what stands somewhere says what they had before them."""
+"""Commands that overwrite shared data use optimistic concurrency control."""
 
 from __future__ import annotations
 
@@ -10,7 +10,7 @@ from tests.architecture.checks.sources import SERVICES
 from tests.architecture.verdict import none_of
 
 CHANGES = re.compile("(Change|Correct|Describe|Mend|Move|Replace|Save|Set|Update|Write)[A-Z]")
-"""How a request begins that puts something in the place of what stood there."""
+"""Name prefixes of commands that overwrite existing data."""
 IN_ANOTHER_WAY = {
     "ChangeOrder": "of an order that has moved on the status says no",
     "MoveOrder": "of an order that has moved on the status says no",
@@ -28,12 +28,11 @@ IN_ANOTHER_WAY = {
     "UpdateMe": "one's own",
     "UpdateFirm": "the firm's own; each change is told to the firm",
 }
-"""Requests that replace something and are no `Edit` -> why nobody's change is lost unseen, or how
-little it would matter."""
+"""Overwriting commands that are not an `Edit`, and why a lost update is impossible or minor."""
 
 
 def changing() -> dict[str, type[Command]]:  # type: ignore[type-arg]  # of any reply
-    """Every request of every contract that begins so."""
+    """Return every command whose name matches `CHANGES`."""
     return {
         request.__name__: request
         for service in SERVICES
@@ -42,7 +41,7 @@ def changing() -> dict[str, type[Command]]:  # type: ignore[type-arg]  # of any 
     }
 
 
-def test_nobody_writes_over_a_colleague_unseen() -> None:
+def test_overwriting_commands_guard_against_lost_updates() -> None:
     none_of(
         f"{name}: make it an `Edit`, and put `form.seen` in its form"
         for name, request in changing().items()
@@ -50,7 +49,7 @@ def test_nobody_writes_over_a_colleague_unseen() -> None:
     )
 
 
-def test_what_is_exempted_is_there_and_needs_it() -> None:
+def test_no_exemption_is_stale() -> None:
     known = changing()
     none_of(
         f"{name}: gone, or an `Edit` by now"

@@ -1,4 +1,4 @@
-"""What a contract tells is told, and somebody hears it."""
+"""Every event in a contract is published and has a consumer."""
 
 from __future__ import annotations
 
@@ -17,11 +17,11 @@ from tests.architecture.services_map import events_of, every_event, subscription
 from tests.architecture.verdict import none_of
 
 UNHEARD: dict[str, str] = {}
-"""Events nobody hears yet -> why they are told all the same."""
+"""Events without a consumer, and why each is published anyway."""
 
 
 def telling_code(service: str) -> list[Source]:
-    """A service without its contract."""
+    """Return a service's source files, excluding its contract."""
     every = files(f"services/{service}", ".py")
     return [source for source in every if not source.under(f"services/{service}/contract")]
 
@@ -37,24 +37,24 @@ def emits(source: Source) -> bool:
 
 
 def untold(events: list[str], code: list[Source]) -> list[str]:
-    """Events no code makes; or none at all when nothing emits."""
+    """Report events that no code constructs; all of them if the code never calls `emit`."""
     made = meanings.built(code) if any(emits(source) for source in code) else frozenset()
     return [f"{event}: in the contract, never told" for event in events if event not in made]
 
 
 def gateway_hears(event: type[Event], code: tuple[Source, ...]) -> bool:
-    """True when the gateway names it; it also streams all that carries a case's firm."""
+    """Return whether the gateway references the event. It streams every `CaseEvent`."""
     return issubclass(event, CaseEvent) or any(
         event.__name__ in identifiers(source) for source in code
     )
 
 
 @pytest.mark.parametrize("service", SERVICES)
-def test_every_event_is_told(service: str) -> None:
+def test_every_event_is_published(service: str) -> None:
     none_of(untold([event.__name__ for event in events_of(service)], telling_code(service)))
 
 
-def test_every_event_is_heard() -> None:
+def test_every_event_has_a_consumer() -> None:
     heard = {event for service in SERVICES for event in subscriptions(service)}
     extra = {(source, kind) for source, kinds in EXTRA_LISTENERS.values() for kind in kinds}
     none_of(
@@ -68,8 +68,8 @@ def test_every_event_is_heard() -> None:
     )
 
 
-def test_every_event_has_a_way_when_no_gateway_is_there() -> None:
-    """A relay does not get past one that the broker gives back."""
+def test_every_event_is_routable_without_a_running_gateway() -> None:
+    """An event that the broker returns as unroutable would block the outbox relay."""
     channel = Mock()
     declare(channel)
     ways = {each.args[1:] for each in channel.queue_bind.call_args_list}
@@ -81,12 +81,12 @@ def test_every_event_has_a_way_when_no_gateway_is_there() -> None:
     )
 
 
-def test_what_is_kept_for_the_audit_trail_is_listened_to_by_nobody() -> None:
+def test_audit_only_events_have_no_subscribers() -> None:
     heard = {event for service in SERVICES for event in subscriptions(service)}
     none_of(f"{event.__name__} is not published" for event in heard if event.audit_only)
 
 
-def test_every_listener_hears_what_a_contract_tells() -> None:
+def test_every_subscription_is_to_a_published_event() -> None:
     told = set(every_event())
     types = {(event.publisher(), event.type_name()) for event in told}
     none_of(
@@ -104,19 +104,19 @@ def test_every_listener_hears_what_a_contract_tells() -> None:
 
 
 @pytest.mark.parametrize("service", SERVICES)
-def test_every_service_hears_that_a_session_ended(service: str) -> None:
-    if service != SessionEnded.publisher():  # it refuses the session from the same transaction on
+def test_every_service_consumes_session_ended(service: str) -> None:
+    if service != SessionEnded.publisher():  # identity revokes it in the same transaction
         assert SessionEnded in subscriptions(service)
 
 
-def test_the_list_of_unheard_events_is_short_and_true() -> None:
+def test_list_of_unconsumed_events_is_short_and_current() -> None:
     names = {event.__name__ for event in every_event()}
     assert UNHEARD.keys() <= names
     assert len(UNHEARD) <= 5
     assert all(UNHEARD.values())
 
 
-def test_an_event_never_told_is_found() -> None:
+def test_unpublished_event_is_detected() -> None:
     told = Source("a.py", "work.emit(CaseReceived(case_id=1))\nof_case(CaseAssigned, case)")
     seen = Source("b.py", "def f(event: CaseWithdrawn):\n    isinstance(event, CaseDecided)")
     events = ["CaseReceived", "CaseAssigned", "CaseWithdrawn", "CaseDecided"]
@@ -127,7 +127,7 @@ def test_an_event_never_told_is_found() -> None:
     assert len(untold(events, [Source("c.py", "CaseReceived(case_id=1)")])) == len(events)
 
 
-def test_an_event_nobody_hears_is_found() -> None:
+def test_unconsumed_event_is_detected() -> None:
     class RainFell(Event):
         """Not in any contract."""
 

@@ -1,4 +1,4 @@
-"""Commits, clocks, exemptions, codes, names, sizes and places: in the tree, and planted."""
+"""Run the hygiene checks on the repository and on planted violations."""
 
 from __future__ import annotations
 
@@ -16,15 +16,18 @@ CODE = ("services", "gateway", "deploy")
 PRODUCT = ("services", "gateway")
 LOCKS = ("requirements.lock", "requirements-dev.lock", "package-lock.json", ".npmrc")
 OWN_CLOCKS = ("services/chassis/clock.py",)
-"""deploy/ is not looked at: the sandbox is the outside world with its own clock, and the supervisor
-waits in real time. tests/ neither: they compare with the world's."""
+"""The only product module that may read the system clock.
+
+deploy/ and tests/ are not checked: the sandbox simulates external systems with its own clock, the
+supervisor waits in real time, and tests compare against real time.
+"""
 MAY_BE_RANDOM = ("tests/bench", "tests/support/s3_server.py")
 """Queue names and row ids in benchmarks, and the credentials of a real server."""
 HOLDS_VIOLATIONS = "tests/architecture/test_hygiene.py"
 
 
 def planted(code: str, path: str = "services/cases/operations/planted.py") -> Source:
-    """A file that breaks a rule."""
+    """Return an in-memory source file with the given code."""
     return Source(path, code)
 
 
@@ -45,7 +48,7 @@ def test_a_commit_is_found(call: str) -> None:
     assert hygiene.commits(planted(f"def run(work):\n    work.session.{call}()\n"))
 
 
-def test_only_the_clock_reads_the_time() -> None:
+def test_only_the_clock_module_reads_the_time() -> None:
     own = [source for source in python(*PRODUCT) if not source.under(*OWN_CLOCKS)]
     none_of(line for source in own for line in hygiene.clock_reads(source))
 
@@ -65,7 +68,7 @@ def test_a_clock_read_is_found(code: str) -> None:
     assert len(hygiene.clock_reads(planted(code))) == 1
 
 
-def test_the_house_clock_is_none() -> None:
+def test_chassis_clock_is_not_reported() -> None:
     code = "from services.chassis import clock\nat = clock.now()\nday = clock.today()"
     assert hygiene.clock_reads(planted(code)) == []
 
@@ -91,7 +94,7 @@ def test_an_unseeded_value_is_found(code: str) -> None:
     assert len(hygiene.unseeded(planted(code))) == 1
 
 
-def test_exemptions_say_from_what_and_why() -> None:
+def test_exemptions_name_a_rule_and_a_reason() -> None:
     own = [source for source in python(*CODE, "tests") if source.path != HOLDS_VIOLATIONS]
     none_of(line for source in own for line in hygiene.exemptions(source))
 
@@ -111,7 +114,7 @@ def test_an_unexplained_exemption_is_found(code: str) -> None:
     assert len(hygiene.exemptions(planted(code))) == 1
 
 
-def test_a_run_of_lines_is_explained_once() -> None:
+def test_consecutive_exemptions_need_one_reason() -> None:
     code = (
         "import a  # noqa: E402 - patched before\nimport b  # noqa: E402\n\nimport c  # noqa: E402"
     )
@@ -131,17 +134,17 @@ def test_a_case_type_in_code_is_found() -> None:
     assert hygiene.case_type_codes(planted('"""As for RORM."""'), codes()) == []
 
 
-def test_names_say_what_is_in_them() -> None:
+def test_no_module_has_a_vague_name() -> None:
     found = [line for source in python(*CODE, "tests") for line in hygiene.empty_name(source.path)]
     none_of(found)
 
 
 @pytest.mark.parametrize("path", ["services/cases/utils.py", "gateway/common/page.py"])
-def test_an_empty_name_is_found(path: str) -> None:
+def test_vague_module_name_is_detected(path: str) -> None:
     assert hygiene.empty_name(path)
 
 
-def test_no_file_holds_too_much() -> None:
+def test_no_file_exceeds_the_line_limit() -> None:
     looked_at = [*python(*CODE, "tests"), *files("gateway", ".html", ".js", ".css")]
     none_of(line for source in looked_at for line in sizes.too_long(source))
 
@@ -155,7 +158,7 @@ def test_functions_are_short() -> None:
     none_of(sizes.spread(lengths, sizes.MEDIAN_FUNCTION, sizes.P95_FUNCTION))
 
 
-def test_length_is_found() -> None:
+def test_excessive_length_is_detected() -> None:
     assert sizes.too_long(planted("a = 1\n" * (sizes.LONGEST_FILE + 1)))
     assert len(sizes.spread([300] * 20, sizes.MEDIAN_FUNCTION, sizes.P95_FUNCTION)) == 2
     assert sizes.function_lengths([planted('def f():\n    """Says."""\n    a = 1\n    b = 2')]) == [
@@ -163,7 +166,7 @@ def test_length_is_found() -> None:
     ]
 
 
-def test_lock_files_name_no_address() -> None:
+def test_lock_files_contain_no_urls() -> None:
     locks = [Source(name, (ROOT / name).read_text("utf-8")) for name in LOCKS]
     none_of(line for lock in locks for line in places.addresses(lock))
 
@@ -177,11 +180,11 @@ def test_lock_files_name_no_address() -> None:
         '"resolved": "https://registry.example/a.tgz"',
     ],
 )
-def test_an_address_in_a_lock_file_is_found(line: str) -> None:
+def test_url_in_a_lock_file_is_detected(line: str) -> None:
     assert places.addresses(Source("requirements.lock", line))
 
 
-def test_no_file_holds_a_path_of_one_machine() -> None:
+def test_no_file_contains_a_machine_specific_path() -> None:
     endings = (".py", ".yaml", ".yml", ".toml", ".md", ".html", ".js", ".json", ".lock", ".conf")
     looked_at = [
         source
@@ -194,7 +197,7 @@ def test_no_file_holds_a_path_of_one_machine() -> None:
 
 
 @pytest.mark.parametrize("path", ["/home/somebody/portal", "/Users/somebody", "/srv/here/portal"])
-def test_a_path_of_one_machine_is_found(path: str) -> None:
+def test_machine_specific_path_is_detected(path: str) -> None:
     assert places.machine_paths(planted(f"ROOT = '{path}'"), "/srv/here/portal")
 
 
@@ -202,14 +205,14 @@ def test_every_folder_of_tests_is_a_package() -> None:
     none_of(loose_folders(ROOT / "tests"))
 
 
-def test_a_loose_folder_is_found(tmp_path: Path) -> None:
+def test_folder_without_init_is_detected(tmp_path: Path) -> None:
     (tmp_path / "unit").mkdir()
     (tmp_path / "unit" / "test_a.py").touch()
     assert loose_folders(tmp_path) == ["unit"]
 
 
 def loose_folders(folder: Path) -> list[str]:
-    """Folders with tests in them but without `__init__.py`: two files of a name would collide."""
+    """Return test folders without `__init__.py`, where equal file names would collide."""
     return sorted(
         {
             file.parent.relative_to(folder).as_posix()

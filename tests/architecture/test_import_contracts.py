@@ -1,4 +1,4 @@
-"""Each rule of `.importlinter` holds for the tree, and is seen to bite."""
+"""Each `.importlinter` contract holds for the repository and detects a planted violation."""
 
 from __future__ import annotations
 
@@ -75,11 +75,11 @@ PLANTED = {
         "services/chassis/transport/planted_channel.py": "from pika.channel import Channel",
     },
 }
-"""For each contract the files that break it."""
+"""For each contract, the files to plant that violate it."""
 
 
 def contracts() -> dict[str, str]:
-    """Identifier -> name of every contract."""
+    """Map each contract's identifier to its name."""
     rules = ConfigParser()
     rules.read(ROOT / ".importlinter")
     sections = [name for name in rules.sections() if name.startswith("importlinter:contract:")]
@@ -87,7 +87,7 @@ def contracts() -> dict[str, str]:
 
 
 def lint(folder: Path) -> tuple[int, str]:
-    """Exit status and words of import-linter in a folder."""
+    """Run import-linter in a folder; return its exit status and output."""
     program = Path(sys.executable).with_name("lint-imports")
     done = subprocess.run(
         [program, "--no-cache"],
@@ -102,7 +102,7 @@ def lint(folder: Path) -> tuple[int, str]:
 
 @pytest.fixture(scope="module")
 def report(tmp_path_factory: pytest.TempPathFactory) -> str:
-    """What import-linter says of a copy of the tree in which every contract is broken."""
+    """Return import-linter's output for a copy of the code that violates every contract."""
     copy = tmp_path_factory.mktemp("tree")
     only_code = shutil.ignore_patterns("__pycache__", "node_modules", "static", "templates")
     for package in ("services", "gateway"):
@@ -117,14 +117,14 @@ def report(tmp_path_factory: pytest.TempPathFactory) -> str:
 
 
 def section(report: str, contract: str) -> str:
-    """What the report says of one broken contract."""
+    """Return the report's section about one broken contract."""
     broken = report.partition("Broken contracts")[2]
     heading = rf"^{re.escape(contract)}\n-+\n"
     found = re.search(rf"{heading}(.*?)(?=^[^\n]+\n-{{5,}}$|\Z)", broken, re.M | re.S)
     return found[1] if found else ""
 
 
-def test_the_tree_keeps_every_contract() -> None:
+def test_repository_satisfies_every_contract() -> None:
     status, said = lint(ROOT)
     assert status == 0, said
 

@@ -1,4 +1,4 @@
-"""Each service's migrations are one line: every step follows the one before it."""
+"""Each service's migrations form a linear history."""
 
 from __future__ import annotations
 
@@ -13,14 +13,14 @@ FOLDERS = ("services/chassis/db/migrations", *(f"services/{each}/migrations" for
 
 
 def said(source: Source, name: str) -> str | None:
-    """What the file sets a name to, at its top."""
+    """Return the value of a module-level constant in the file."""
     line = next(line for line in source.text.splitlines() if line.startswith(f"{name} = "))
     value: str | None = ast.literal_eval(line.partition(" = ")[2])
     return value
 
 
 def out_of_line(steps: list[Source]) -> list[str]:
-    """Files that do not follow the one before them, or do not say what their name says."""
+    """Report migrations with the wrong parent, or whose file name and revision differ."""
     found, before = [], None
     for step in steps:
         revision, follows = said(step, "revision"), said(step, "down_revision")
@@ -33,13 +33,13 @@ def out_of_line(steps: list[Source]) -> list[str]:
 
 
 @pytest.mark.parametrize("folder", FOLDERS)
-def test_migrations_follow_each_other(folder: str) -> None:
+def test_migration_history_is_linear(folder: str) -> None:
     steps = [step for step in files(folder, ".py") if not step.path.endswith("__init__.py")]
     assert steps, f"{folder} is empty"
     none_of(out_of_line(steps))
 
 
-def test_two_of_the_same_number_are_seen() -> None:
+def test_duplicate_revision_number_is_detected() -> None:
     texts = [("a_0001", None), ("a_0002", "a_0001"), ("a_0002", "a_0001")]
     planted = [
         Source(f"{name}_{at}.py", f"revision = {name!r}\ndown_revision = {follows!r}\n")

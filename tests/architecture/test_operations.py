@@ -24,11 +24,11 @@ EVERY_SERVICE_HAS = (
 MODULE_OR_PACKAGE = ("contract/events", "contract/operations")
 EVERY_SERVICE_ANSWERS = {"canary", "list_parked", "replay_parked"}
 NOT_STORIES = ("tests/architecture", "tests/support", "tests/bench")
-"""Tests of the map, and what is no test."""
+"""Folders that do not count as behavioural tests."""
 
 
 def stories() -> list[Source]:
-    """The tests that tell what the portal does."""
+    """Return the source files of the behavioural tests."""
     return [source for source in python("tests") if not source.under(*NOT_STORIES)]
 
 
@@ -79,7 +79,7 @@ def test_mismatches_are_found() -> None:
     ]
 
 
-def test_a_name_in_a_comment_or_of_another_service_is_no_test() -> None:
+def test_mention_in_a_comment_or_for_another_service_does_not_count() -> None:
     cases = "from services.cases.service import canary\n"
     assert meanings.mentioned("canary", [Source("t.py", f"{cases}canary()")], "services.cases")
     assert not meanings.mentioned("canary", [Source("t.py", f"{cases}# canary")], "services.cases")

@@ -1,4 +1,4 @@
-"""No regular expression takes far longer than its text is long: in the tree, and planted."""
+"""No regular expression in the product is vulnerable to catastrophic backtracking."""
 
 from __future__ import annotations
 
@@ -18,16 +18,16 @@ SHORT_OR_OURS = {
     "services/chassis/transport/unit_of_work.py": "as in the gateway",
     "services/identity/catalogue/common_passwords.py": "a password has at most 128 letters",
 }
-"""Where time that grows with the square of the text does no harm, and why."""
+"""Files in which polynomial matching time is harmless, with the reason."""
 
 
 @cache
 def slow() -> tuple[Pattern, ...]:
-    """Those whose time grows faster than their text."""
+    """Return the patterns with superlinear matching time."""
     return tuple(each for each in patterns(python("services", "gateway", "deploy")) if each.problem)
 
 
-def test_time_grows_as_the_text_does() -> None:
+def test_patterns_match_in_linear_time() -> None:
     none_of(
         f"{each.path}:{each.line}: {each.problem} time: {each.text!r}"
         for each in slow()
@@ -35,7 +35,7 @@ def test_time_grows_as_the_text_does() -> None:
     )
 
 
-def test_no_exemption_is_left_over() -> None:
+def test_no_exemption_is_stale() -> None:
     assert {each.path for each in slow()} == SHORT_OR_OURS.keys()
 
 
@@ -54,11 +54,13 @@ def test_no_exemption_is_left_over() -> None:
         (r"[^@]+@[^@]+", ""),
     ],
 )
-def test_a_slow_pattern_is_found_and_a_quick_one_is_not(pattern: str | bytes, problem: str) -> None:
+def test_slow_patterns_are_detected_and_linear_ones_pass(
+    pattern: str | bytes, problem: str
+) -> None:
     assert danger(pattern) == problem
 
 
-def test_a_search_begins_again_at_every_letter() -> None:
+def test_search_accounts_for_restarting_at_every_position() -> None:
     assert danger(r"a+b") == ""
     assert danger(r"a+b", method="search") == "polynomial"
     assert danger(r"a+", method="search") == ""
@@ -73,6 +75,6 @@ def test_a_search_begins_again_at_every_letter() -> None:
         "import re\nre.compile('(A+)+a', re.I)\n",
     ],
 )
-def test_a_planted_one_is_found_wherever_it_stands(code: str) -> None:
+def test_slow_pattern_is_detected_in_every_call_form(code: str) -> None:
     (found,) = patterns([Source("planted.py", code)])
     assert found.problem == "exponential"

@@ -1,4 +1,4 @@
-"""The periods that docs/periods.md promises are those of the code."""
+"""The time periods in docs/periods.md match the constants in the code."""
 
 from __future__ import annotations
 
@@ -11,7 +11,7 @@ from tests.architecture.checks.sources import ROOT
 ROW = re.compile(r"\| (\d+) (minute|hour|day)s? \| `([\w.:]+)` \|")
 
 
-def test_each_period_is_as_long_as_the_page_says() -> None:
+def test_documented_periods_match_the_code() -> None:
     page = (ROOT / "docs/periods.md").read_text("utf-8")
     said = {name: timedelta(**{f"{unit}s": int(count)}) for count, unit, name in ROW.findall(page)}
     assert len(said) == page.count("` |\n"), "a row that is not understood"

@@ -1,4 +1,4 @@
-"""Every way to say no is raised somewhere, tested, and said in three languages."""
+"""Every domain error (`Refusal`) is raised, tested and translated into three languages."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ from tests.architecture.verdict import none_of
 NEVER_RAISED = {
     "GatewayRefusal": "gathers what the gateway's own refusals share",
 }
-"""Refusal classes that are no refusals themselves -> why they exist."""
+"""`Refusal` subclasses that are never raised, with their purpose."""
 
 
 def refusals() -> dict[str, Source]:
@@ -40,12 +40,12 @@ def test_every_refusal_is_in_a_test() -> None:
     )
 
 
-def test_every_refusal_is_said_in_three_languages() -> None:
+def test_every_refusal_is_translated_into_three_languages() -> None:
     has = {language: texts().keys(language) for language in LANGUAGES}
     none_of(missing((f"refusal.{name}" for name in refusals()), has))
 
 
-def test_refusals_of_every_package_are_known() -> None:
+def test_refusals_are_collected_from_every_package() -> None:
     homes = {source.parts[:2] for source in refusals().values()}
     services = ("chassis", "identity", "cases", "documents", "notify")
     assert homes >= {("services", service) for service in services}
@@ -63,6 +63,6 @@ def test_a_refusal_never_raised_is_found() -> None:
     assert not meanings.used("Base", code)
 
 
-def test_a_refusal_without_words_is_found() -> None:
+def test_untranslated_refusal_is_detected() -> None:
     has = {"nb": {"refusal.Gone"}, "nn": {"refusal.Gone"}, "en": set[str]()}
     assert missing(["refusal.Gone"], has) == ["en refusal.Gone: no text"]

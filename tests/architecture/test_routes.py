@@ -1,4 +1,4 @@
-"""Every route of the gateway demands a session, or stands on the list of open ones."""
+"""Every gateway route requires a session or is listed in public_routes.yaml."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ from tests.architecture.verdict import none_of
 
 @pytest.fixture(scope="module")
 def gateway() -> FastAPI:
-    """The gateway's routes, without anything behind them."""
+    """Return an app with the gateway's routes and no backends."""
     app = FastAPI(docs_url=None, redoc_url=None, openapi_url=None)
     add_routes(app)
     return app
@@ -23,7 +23,7 @@ def gateway() -> FastAPI:
 
 @pytest.fixture(scope="module")
 def listed() -> frozenset[str]:
-    """The open routes; each group says why."""
+    """Return the listed public routes, checking that each group has a reason."""
     groups = yaml.safe_load((ROOT / "tests/architecture/public_routes.yaml").read_text("utf-8"))
     assert all(group["why"] for group in groups)
     return frozenset(route for group in groups for route in group["routes"])
@@ -33,13 +33,13 @@ def test_every_route_is_guarded_or_listed(gateway: FastAPI, listed: frozenset[st
     none_of(open_doors(gateway.router.routes, listed))
 
 
-def test_nothing_is_listed_without_need(gateway: FastAPI, listed: frozenset[str]) -> None:
+def test_public_route_list_has_no_stale_entries(gateway: FastAPI, listed: frozenset[str]) -> None:
     none_of(stale(gateway.router.routes, listed))
 
 
 @pytest.fixture
 def planted() -> APIRouter:
-    """Routes of every sort, one of them in an included router."""
+    """Return routes with each kind of access declaration, some in a nested router."""
     outer, inner = APIRouter(), APIRouter(prefix="/inner")
 
     @outer.get("/unguarded")
@@ -65,7 +65,7 @@ def test_an_open_route_is_found(planted: APIRouter) -> None:
     ]
 
 
-def test_a_route_listed_without_need_is_found(planted: APIRouter) -> None:
+def test_stale_public_route_entry_is_detected(planted: APIRouter) -> None:
     assert stale(planted.routes, {"GET /outer/inner/mine", "GET /gone"}) == [
         "GET /gone: listed, not an open route",
         "GET /outer/inner/mine: listed, not an open route",

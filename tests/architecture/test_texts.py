@@ -1,4 +1,4 @@
-"""Every text a person sees exists in three languages, and every text is used."""
+"""Every user-facing string exists in three languages and is used."""
 
 from __future__ import annotations
 
@@ -24,7 +24,7 @@ CATALOGUES: dict[str, Callable[[], Catalogue]] = {
 
 
 @pytest.mark.parametrize("home", CATALOGUES)
-def test_the_languages_say_the_same(home: str) -> None:
+def test_translations_are_consistent_across_languages(home: str) -> None:
     none_of(CATALOGUES[home]().problems())
 
 
@@ -37,21 +37,21 @@ def test_no_text_is_unused(home: str) -> None:
 
 
 @pytest.mark.parametrize("home", CATALOGUES)
-def test_no_beginning_is_listed_without_need(home: str) -> None:
+def test_no_dynamic_key_prefix_is_stale(home: str) -> None:
     none_of(idle(CATALOGUES[home]().keys(), PUT_TOGETHER[home]))
 
 
 @pytest.mark.parametrize("prefix", CLOSED)
-def test_every_word_of_a_contract_has_a_text(prefix: str) -> None:
+def test_every_contract_value_has_a_translation(prefix: str) -> None:
     has = {language: texts().keys(language) for language in LANGUAGES}
     none_of(missing((f"{prefix}{word}" for word in CLOSED[prefix]), has))
 
 
-def test_every_message_is_whole() -> None:
+def test_every_message_template_is_complete() -> None:
     none_of(line for message in messages().values() for line in message.problems())
 
 
-def test_every_message_is_sent_by_somebody() -> None:
+def test_every_message_template_is_used() -> None:
     named = literals(python("services/notify")) | SENT_BY_PURPOSE
     none_of(f"{key}: no code sends it" for key in {*messages()} - named)
     folders = {folder.name for folder in FOLDER.iterdir() if (folder / "nb.yaml").exists()}

@@ -96,7 +96,7 @@ def test_free_text_is_normalised() -> None:
     none_of(f"{field}: needs no exemption" for field in EXEMPT.keys() - found)
 
 
-def test_a_date_that_is_stored_has_a_possible_year() -> None:
+def test_stored_dates_have_a_bounded_year() -> None:
     found = unbounded_dates(requests(Command))
     none_of(f"{field}: use `Day` or `Instant`" for field in sorted(found - NOT_TYPED_DATES.keys()))
     none_of(f"{field}: needs no exemption" for field in NOT_TYPED_DATES.keys() - found)

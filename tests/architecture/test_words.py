@@ -16,21 +16,21 @@ TEXTS = (
     "deploy/local/demo",
 )
 TO_THE_FIRM = ("services/documents/letters/texts", "services/cases/catalogue")
-"""Forms and letters speak to the firm: `dere`."""
+"""Forms and letters address the firm in the plural (`dere`)."""
 
 
-def test_one_word_for_one_thing() -> None:
+def test_norwegian_texts_use_no_banned_synonyms() -> None:
     words = never((ROOT / "services/GLOSSARY.md").read_text("utf-8"), HEADING)
     assert "ballen" in words
     none_of(unwanted([each for home in TEXTS for each in files(home, ".yaml", ".md")], words))
 
 
-def test_forms_and_letters_speak_to_the_firm() -> None:
+def test_forms_and_letters_address_the_firm_in_the_plural() -> None:
     sources = [each for home in TO_THE_FIRM for each in files(home, ".yaml")]
     none_of(unwanted(sources, ["du", "deg", "din", "ditt", "dine"]))
 
 
-def test_an_unwanted_word_is_found() -> None:
+def test_banned_word_is_detected() -> None:
     own = Source("a/nb/b.yaml", "a: Finn mitt firma\nb: Firmaet ditt")
     mixed = Source("c.yaml", "- {nb: Ballen er hos oss, en: firmaet}")
     assert unwanted([own, mixed], ["firma", "firmaet", "ballen"]) == [

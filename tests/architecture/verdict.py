@@ -1,4 +1,4 @@
-"""How a check of the tree fails: with every line it found."""
+"""An assertion that lists every finding of a static check."""
 
 from __future__ import annotations
 
@@ -6,6 +6,6 @@ from collections.abc import Iterable
 
 
 def none_of(found: Iterable[str]) -> None:
-    """Fails when anything was found, and says all of it."""
+    """Fail with all findings in the message, if there are any."""
     lines = list(found)
     assert not lines, "\n".join(["", *lines])

@@ -1,4 +1,4 @@
-"""Beginnings of text keys whose ends are put together at run time, and from which words."""
+"""Translation key prefixes that are completed at run time, and their possible suffixes."""
 
 from __future__ import annotations
 
@@ -116,12 +116,12 @@ NOTED = frozenset(
         "unassign",
     }
 )
-"""What the history tells that moves no status; `rename_*` stand in histories of earlier days."""
+"""Timeline actions that do not change the status. `rename_*` occur only in older data."""
 MOVES = [move for moves in LIFECYCLES.values() for move in moves]
 
 
 def words_of(annotation: Any) -> Iterator[str]:
-    """Every word a type allows, through unions and lists."""
+    """Yield every `Literal` value in an annotation, including inside unions and lists."""
     if get_origin(annotation) is Literal:
         yield from get_args(annotation)
     else:
@@ -130,17 +130,17 @@ def words_of(annotation: Any) -> Iterator[str]:
 
 
 def tags_of_the_trail() -> frozenset[str]:
-    """Every event that reaches the trail, and what is recorded beside events."""
+    """Return all audit log tags: event types and directly recorded tags."""
     return recorded_in(python("services")) | {event.type_name() for event in every_event()}
 
 
 def of_field(model: type[BaseModel], field: str) -> frozenset[str]:
-    """The words a field may hold."""
+    """Return the `Literal` values that a field allows."""
     return frozenset(words_of(model.model_fields[field].annotation))
 
 
 RECORDED = frozenset(key_of(tag) for tag in tags_of_the_trail())
-"""What the trail tells of; a message about it has the same name."""
+"""The translation keys of audit log tags. A notification about one uses the same name."""
 CLOSED: dict[str, frozenset[str]] = {
     "action.": frozenset(move.action for move in MOVES if move.by != "system"),
     "unanswered.outcome.": of_field(ClosingOutcome, "outcome"),
@@ -256,7 +256,7 @@ CLOSED: dict[str, frozenset[str]] = {
     "seminars.state.": frozenset(get_args(SeminarState)),
     "setup.policy.": frozenset(get_args(TransferPolicy)),
 }
-"""The gateway's: each ends with a word of a contract; all of them have a text, and no others."""
+"""The gateway's key prefixes and the contract values that complete them, each with a text."""
 
 SENT_BY_PURPOSE = frozenset(
     {"qualification_verified", "qualification_refused"}
@@ -269,4 +269,4 @@ SENT_BY_PURPOSE = frozenset(
     | {f"{purpose}_link" for purpose in get_args(LinkPurpose)}
     | {f"firm_{purpose}_link" for purpose in get_args(FirmLinkPurpose)}
 )
-"""Messages whose name is put together from what a code or a link is for."""
+"""Message names that are built at run time from the purpose of a code or link."""

@@ -1,1 +1,1 @@
-"""Measurements: ratios within one run, with n, spread, load and both raw series."""
+"""Benchmarks. Each reports a ratio within one run, with sample size, spread, load and raw data."""

@@ -1,7 +1,7 @@
-"""A news post is mailed to a hundred thousand readers, while emergencies ring.
+"""Benchmark mailing a news article to many subscribers during emergency calls.
 
-`BENCH_READERS` is how many there are (100,000). The mail server takes everything at once: what is
-measured is how fast the portal hands over.
+`BENCH_READERS` sets the number of subscribers (100,000). The mail server accepts everything
+immediately, so only the portal's sending rate is measured.
 """
 
 from __future__ import annotations
@@ -37,13 +37,13 @@ ON CONFLICT DO NOTHING
 
 
 class MailServer:
-    """What it says of itself."""
+    """A client for the benchmark mail server's counters."""
 
     def __init__(self, port: int) -> None:
         self.port = port
 
     def taken(self) -> tuple[int, int]:
-        """Mails, and addresses they went to."""
+        """Return the number of mails accepted and of distinct recipients."""
         with smtplib.SMTP("127.0.0.1", self.port, timeout=30) as server:
             mails, addresses = server.docmd("HELP")[1].split()
         return int(mails), int(addresses)
@@ -75,15 +75,12 @@ def _restart(bed: Description, environment: dict[str, str]) -> None:
 
 
 def _rings(bed: Description) -> Iterator[float]:
-    """Seconds from a report until the phone rings, one after the other, each at its utility."""
+    """Yield the seconds from report to call for successive reports, alternating utilities."""
     return (ring(bed, list(ON_CALL)[number % len(ON_CALL)], number) for number in count())
 
 
 def _ring_until(is_over: Callable[[int], bool], rings: Iterator[float]) -> list[float]:
-    """As often as the phones may be called, and what each took.
-
-    `is_over` is given how many there were.
-    """
+    """Time calls at the permitted rate until `is_over(number of calls)` is true."""
     taken: list[float] = []
     due = time.monotonic()
     while not is_over(len(taken)):
@@ -95,7 +92,7 @@ def _ring_until(is_over: Callable[[int], bool], rings: Iterator[float]) -> list[
 
 
 def measure(bed: Description) -> list[Result]:
-    """From the press on the button until the last mail is handed over."""
+    """Measure the time from publication until the last mail is accepted."""
     engine = create_engine(bed.database_urls["notify"])
     with engine.begin() as connection:
         connection.execute(text(ADD), {"readers": READERS})

@@ -1,6 +1,6 @@
-"""`python -m tests.bench.copy_server FOLDER PORT`: takes bytes into a file and gives them back.
+"""`python -m tests.bench.copy_server FOLDER PORT`: a minimal upload and download server.
 
-What a server of the same make does when it does nothing else.
+It is the baseline for file transfer, on the same web stack as the gateway.
 """
 
 from __future__ import annotations
@@ -19,7 +19,7 @@ FOLDER = Path(sys.argv[1])
 
 
 async def take(request: Request) -> Response:
-    """Durable when it answers, as a part of an upload is."""
+    """Write the body to a file and fsync it before responding, as for an upload part."""
     with (FOLDER / request.path_params["name"]).open("wb") as file:
         async for chunk in request.stream():
             file.write(chunk)
@@ -29,7 +29,7 @@ async def take(request: Request) -> Response:
 
 
 async def give(request: Request) -> Response:
-    """The whole file."""
+    """Serve the file."""
     return FileResponse(FOLDER / request.path_params["name"])
 
 

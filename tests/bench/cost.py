@@ -1,8 +1,8 @@
-"""What a registered case costs, with all that follows: events, receipt, mail and audit.
+"""Benchmark the CPU time of one case, including its events, receipt, mail and audit log.
 
 A water-meter notice (VMAL) is created, filled in and submitted over the API. `REFERENCE` names
-another checkout of this repository: its instance is started beside this one and takes turns with
-it, so that both have the same machine. Bursts then show how many submissions a second each takes.
+another checkout of this repository, whose instance is measured in alternation on the same machine.
+Bursts then measure the submissions per second of each.
 """
 
 from __future__ import annotations
@@ -39,14 +39,14 @@ ROUNDS, CASES, AT_ONCE = 3, 60, 2
 IDLE_SECONDS = 15.0
 SHARE, IDLE_SHARE, SPEED_UP = 0.4, 0.04, 2.0
 DRAFTS = 3000
-"""More than one burst sends in."""
+"""More drafts than one burst can submit."""
 Cost = dict[str, float]
 """Milliseconds of processor time by process."""
 
 
 @contextlib.contextmanager
 def _instance_of(checkout: Path) -> Iterator[Description]:
-    """The portal as it is in another checkout, with the packages installed there."""
+    """Run an instance from another checkout."""
     with tempfile.TemporaryDirectory(prefix="entreprenorportalen-bench-") as folder:
         Path(folder).chmod(TRAVERSABLE_MODE)
         data, ports = DataFolder(Path(folder)), assign(("port", "sandbox"), {}, ())
@@ -74,14 +74,14 @@ def _instance_of(checkout: Path) -> Iterator[Description]:
 
 
 def _session(bed: Description) -> dict[str, str]:
-    """The cookies of somebody of the firm who has logged in."""
+    """Log in as the firm's administrator and return the cookies."""
     with Visitor(bed, compares=False) as firm:
         firm.log_in_anew(*FIRM_ADMIN)
         return firm.cookies
 
 
 def _register(bed: Description, cookies: dict[str, str], times: int) -> None:
-    """Somebody of the firm writes and sends so many notices, one after the other."""
+    """Create and submit `times` notices sequentially."""
     kind = next(k for k in map(CaseType, read_types()) if k.definition.code == TYPE)
     with Visitor(bed, cookies=cookies, compares=False) as firm:
         for _ in range(times):
@@ -92,14 +92,14 @@ def _register(bed: Description, cookies: dict[str, str], times: int) -> None:
 
 
 def _idle(bed: Description) -> Cost:
-    """What the processes use in a second in which nobody asks for anything."""
+    """Return each process's CPU milliseconds per idle second."""
     before = by_process(bed)
     time.sleep(IDLE_SECONDS)
     return {name: (used - before[name]) / IDLE_SECONDS for name, used in by_process(bed).items()}
 
 
 def _round(bed: Description, idle: Cost) -> Cost:
-    """Of one case; what idling costs meanwhile is taken off."""
+    """Return the CPU time per case, less the idle consumption."""
     cookies, each = _session(bed), CASES // AT_ONCE
     before, started = by_process(bed), time.perf_counter()
     with ThreadPoolExecutor(AT_ONCE) as people:
@@ -114,7 +114,7 @@ def _round(bed: Description, idle: Cost) -> Cost:
 
 
 def _rate(bed: Description) -> float:
-    """Submissions a second in a burst; what follows them is done before the next one begins."""
+    """Return the submissions per second in one burst, after draining the follow-up work."""
     with Visitor(bed, cookies=_session(bed), compares=False) as firm:
         drafts = submit.copy_case(bed, submit.write_draft(firm), DRAFTS)
         headers = {name: value for name, value in firm.headers().items() if name not in IGNORED}
@@ -141,7 +141,7 @@ def _medians(rounds: list[Cost]) -> Cost:
 
 
 def measure(bed: Description) -> list[Result]:
-    """Ours, and the reference's when there is one, in turns; the first round warms up."""
+    """Measure this checkout and any reference in alternation, after one warm-up round."""
     with contextlib.ExitStack() as running:
         beds = {"ours": bed}
         if "REFERENCE" in os.environ:

@@ -1,4 +1,4 @@
-"""`python -m tests.bench.echo_server URI QUEUE`: the bare floor, a pika consumer that answers."""
+"""`python -m tests.bench.echo_server URI QUEUE`: a bare pika echo consumer, as a baseline."""
 
 from __future__ import annotations
 
@@ -9,7 +9,7 @@ import pika
 
 
 def main(uri: str, queue: str) -> None:
-    """Answer until the connection ends."""
+    """Echo messages until the connection closes."""
     connection = pika.BlockingConnection(pika.URLParameters(uri))
     channel = connection.channel()
 

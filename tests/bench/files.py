@@ -1,7 +1,7 @@
-"""A gigabyte up and down, against copying the same bytes over loopback HTTP, in turns.
+"""Benchmark a 1 GB upload and download against a plain copy over loopback HTTP.
 
-The copy has the same client, the same parts and a server of the same make (`copy_server`). It is
-done with the folder store, and with S3 where Debian's Ceph is installed.
+The baseline (`copy_server`) uses the same client, part size and web stack. The benchmark runs with
+the folder store, and with S3 if Debian's Ceph is installed.
 """
 
 from __future__ import annotations
@@ -36,13 +36,13 @@ AIM_SHARE, AIM_GROWTH_MB = 0.6, 32
 WATCHED = ("gateway", "documents")
 STORING = (*WATCHED, "documents-inspector")
 WHOLE = "whole"
-"""What the copying server gives back."""
+"""The name of the file that the baseline server serves for download."""
 S3_ROOM = 6 * 1024 * MEBIBYTE
 
 
 @dataclass
 class Rates:
-    """MB a second of each round, and how much each process grew."""
+    """The throughput of each round in MB/s, and each process's memory growth in MB."""
 
     up: list[float] = field(default_factory=list)
     down: list[float] = field(default_factory=list)
@@ -52,7 +52,7 @@ class Rates:
 
 
 def measure(bed: Description) -> list[Result]:
-    """With the store as it is, then with S3."""
+    """Measure with the configured store, then with S3."""
     with tempfile.TemporaryDirectory(dir=bed.data_dir) as folder, _copier(Path(folder)) as port:
         with Path(folder, WHOLE).open("wb") as whole:
             whole.truncate(SIZE)
@@ -126,7 +126,7 @@ def _is_accepted(firm: Visitor, document: str) -> bool:
 
 
 def _measured_upload(firm: Visitor, case_id: str, port: int, block: bytes, rates: Rates) -> str:
-    """From the announcement until the file is in quarantine; gives its id."""
+    """Upload the file, record the transfer rate, and return the document's id."""
     announced = {"filename": "rør.mp4", "size": SIZE, "kind": "RORINSPEKSJON"}
     upload = firm.post(f"/cases/{case_id}/uploads", announced)
     parts = [part["url"] for part in upload["parts"]]
@@ -141,7 +141,7 @@ def _rate(move: Callable[[], None]) -> float:
 
 
 def _put(urls: list[str], port: int, block: bytes) -> None:
-    """One part after the other over one connection."""
+    """Upload the parts sequentially over one connection."""
     connection = http.client.HTTPConnection("127.0.0.1", port, timeout=120)
     for url in urls:
         address = urlsplit(url)
@@ -165,10 +165,10 @@ def _get(path: str, port: int, headers: dict[str, str]) -> None:
 
 @contextmanager
 def _growth(bed: Description, rates: Rates) -> Iterator[None]:
-    """How far above what it had before each process went, in MB."""
+    """Record each process's peak memory growth during the block, in MB."""
     pids = {name: bed.control.pid(name) for name in WATCHED}
     for pid in pids.values():
-        Path(f"/proc/{pid}/clear_refs").write_text("5")  # from here on the peak is counted anew
+        Path(f"/proc/{pid}/clear_refs").write_text("5")  # resets the peak RSS counter
     before = {name: _memory(pid, "VmRSS") for name, pid in pids.items()}
     yield
     for name, pid in pids.items():

@@ -1,4 +1,4 @@
-"""What nothing can be quicker than: one exchange over the broker and one durable commit."""
+"""The latency baseline: one broker round trip and one durable commit."""
 
 from __future__ import annotations
 
@@ -22,7 +22,7 @@ SCRATCH = "CREATE TABLE IF NOT EXISTS bench_floor (id bigserial PRIMARY KEY, sai
 
 @contextlib.asynccontextmanager
 async def floor(bed: Description) -> AsyncIterator[Once]:
-    """One echo through the bare server, then one row committed with fsync."""
+    """Yield a function that does one bare echo and then commits one row with fsync."""
     queue = f"bench.echo.{uuid4().hex}"
     with pika.BlockingConnection(pika.URLParameters(bed.amqp_admin)) as broker:
         broker.channel().queue_declare(queue, arguments={"x-expires": 600_000})

@@ -1,7 +1,6 @@
-"""An earlier system's cases are brought in, brought in again, and reconciled, while a firm
-reads its list.
+"""Benchmark importing legacy cases twice and reconciling them while a firm reads its list.
 
-`BENCH_CASES` is how many there are (100,000).
+`BENCH_CASES` sets the number of cases (100,000).
 """
 
 from __future__ import annotations
@@ -28,12 +27,12 @@ COLUMNS = (
     *("gnr", "adresse", "tiltakshaver"),
 )
 OTHERS = ("312124718", "313264688", "314007913", "")
-"""Firms of the demo, and nobody."""
+"""The organisation numbers of other demo firms, and an empty one for no firm."""
 ALONE, PAUSE_SECONDS = 60, 0.25
 
 
 def row(number: int) -> list[str]:
-    """The same number gives the same case."""
+    """Return an import row, deterministic for each number."""
     dice = Random(number)
     is_open = dice.random() < OPEN_SHARE
     own = dice.random() < OWN_SHARE
@@ -56,14 +55,14 @@ def row(number: int) -> list[str]:
 
 
 class Import:
-    """An administrator's program, and somebody of a firm beside it."""
+    """An administrator who runs the import, and a firm user who reads during it."""
 
     def __init__(self, administrator: Visitor, firm: Visitor) -> None:
         self.administrator, self.firm = administrator, firm
         self.waited: list[float] = []
 
     def bring(self, upload: str) -> tuple[float, dict[str, int], Any]:
-        """Seconds until all is done, what became of the rows, and the report."""
+        """Run one import; return its duration in seconds, the row counts and the report."""
         started, told = time.monotonic(), {"new": 0, "changed": 0, "unchanged": 0}
         for first in range(0, CASES, PIECE):
             rows = [row(number) for number in range(first, min(first + PIECE, CASES))]
@@ -77,14 +76,14 @@ class Import:
         return time.monotonic() - started, told, found
 
     def read(self) -> None:
-        """The firm's list, as its people read it all day."""
+        """Request the firm's case list once and record the latency."""
         started = time.perf_counter()
         self.firm.get("/cases")
         self.waited.append((time.perf_counter() - started) * 1000)
         time.sleep(PAUSE_SECONDS)
 
     def own(self) -> int:
-        """What the firm sees of the file, page by page."""
+        """Count the imported cases that the firm can see."""
         return sum(1 for _ in self._own())
 
     def _own(self) -> Iterator[str]:
@@ -97,7 +96,7 @@ class Import:
 
 
 def measure(bed: Description) -> list[Result]:
-    """Once, and once more; then what the file says is held against what the firm sees."""
+    """Import twice, then compare the file's rows with the cases that the firm sees."""
     with ExitStack() as stack:
         administrator = stack.enter_context(Visitor(bed, "operator", compares=False))
         firm = stack.enter_context(Visitor(bed, compares=False))

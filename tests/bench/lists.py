@@ -1,8 +1,8 @@
-"""Lists, filters, search and a case page over HTTP, at each size of the utility (`growing`).
+"""Benchmark lists, filters, search and case details at each database size (see `growing`).
 
-A firm with 5 % of all cases (50,000 of the million) and the utility's own people are measured
-apart: the gap between them is what the border costs. `echo` is the public notices at each size, to
-separate baseline latency from the lists' growth.
+A firm with 5 % of all cases (50,000 of a million) and staff are measured separately, which shows
+the cost of access control. `echo` requests the public notices, to separate baseline latency from
+growth.
 """
 
 from __future__ import annotations
@@ -21,7 +21,7 @@ from tests.bench.plain_http import PlainHttp
 from tests.bench.report import Result, quantile
 
 Found = dict[tuple[str, str], list[float]]
-"""Milliseconds by who asked and what."""
+"""Latencies in milliseconds by user and kind of request."""
 ROUNDS, WARM_UP = 300, 15
 MOST_MS, MOST_GROWTH = 50.0, 1.3
 AIM = f"p95 <= {MOST_MS:.0f} ms, growth <= {MOST_GROWTH}x"
@@ -49,7 +49,7 @@ STAFF_FILTERS = (
 
 
 def _searches(size: int) -> list[str]:
-    """A whole number, an address, a street being typed, a property, a word, a name, nothing."""
+    """Return queries for a case number, address, prefix, property, word, firm and no match."""
     street, house = DICE.choice(STREETS), DICE.randrange(1, 200)
     return [
         f"VA-2000-{DICE.randrange(size) % 1_000_000:06d}",
@@ -106,7 +106,7 @@ async def _own(http: PlainHttp) -> list[str]:
 
 
 def at(bed: Description, size: int) -> Found:
-    """Logged in anew at each size: copying takes longer than an idle session lasts."""
+    """Measure at one size, logging in again because sessions expire while data is copied."""
     people: dict[Portal, Person] = {
         "contractor": logged_in(bed, "contractor"),
         "operator": logged_in(bed, "operator"),
@@ -115,7 +115,7 @@ def at(bed: Description, size: int) -> Found:
 
 
 def results(by_size: dict[int, Found]) -> list[Result]:
-    """One for each kind of question and each side of the border."""
+    """Return one result for each kind of request and user."""
     return [_result(who, kind, by_size) for who, kind in next(iter(by_size.values()))]
 
 

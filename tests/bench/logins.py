@@ -1,7 +1,7 @@
-"""Two hundred parallel logins beside somebody at work: the work's times, and memory.
+"""Benchmark another user's latency, and memory use, during 200 parallel logins.
 
-Each round is a rush of 200 first factors (Argon2id, two at a time) while one visitor asks one thing
-after the other; the rounds without a rush are the same work alone, in the same run.
+Each round sends 200 password logins (Argon2id, two hashed at a time) while one user sends
+sequential requests. The same requests without logins, in the same run, are the baseline.
 """
 
 from __future__ import annotations
@@ -21,7 +21,7 @@ ADMIN = ("admin@rorlegger.example", "+4790000001")
 
 
 def resident(bed: Description) -> dict[str, float]:
-    """MB of each watched process, as it stands."""
+    """Return each watched process's current RSS in MB."""
     found = {}
     for name in WATCHED:
         status = Path(f"/proc/{bed.control.pid(name)}/status").read_text()
@@ -31,7 +31,7 @@ def resident(bed: Description) -> dict[str, float]:
 
 
 def measure(bed: Description) -> list[Result]:
-    """Alone and under a rush, in turns; memory after each rush."""
+    """Alternate between baseline and login bursts, sampling memory after each burst."""
     emails = newcomers(bed, PEOPLE)
     alone: list[float] = []
     rushed: list[float] = []
@@ -63,7 +63,7 @@ def _times(alone: list[float], rushed: list[float], said: Counter[int]) -> Resul
 
 
 def _memory(memory: list[dict[str, float]]) -> Result:
-    """From after the first rush, when what is needed once has been taken, to after the last."""
+    """Report memory growth after the first burst, which excludes one-time allocations."""
     growth = {name: memory[-1][name] - memory[0][name] for name in WATCHED}
     return Result(
         "memory over the rushes",

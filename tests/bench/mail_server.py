@@ -1,6 +1,6 @@
-"""`python -m tests.bench.mail_server PORT`: takes any mail at once and keeps none.
+"""`python -m tests.bench.mail_server PORT`: an SMTP sink that discards all mail.
 
-It answers HELP with how many it has taken, and to how many addresses.
+It answers HELP with the number of mails and of distinct recipients.
 """
 
 from __future__ import annotations
@@ -18,7 +18,7 @@ ANSWERS = {
 
 
 async def serve(reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
-    """One connection (RFC 5321)."""
+    """Handle one SMTP connection (RFC 5321)."""
     global taken  # noqa: PLW0603 - the process is the counter
     writer.write(b"220 there\r\n")
     while line := await reader.readline():
@@ -41,7 +41,7 @@ async def serve(reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> N
 
 
 async def main(port: int) -> None:
-    """Until it is stopped."""
+    """Serve until the process is stopped."""
     server = await asyncio.start_server(serve, "127.0.0.1", port, limit=2**20)
     await server.serve_forever()
 

@@ -1,7 +1,7 @@
-"""A utility with very many made-up cases, copied straight into cases' database.
+"""Bulk-load synthetic cases directly into the cases database.
 
-The shape is what lists meet after some years: 2 % open, the rest ended, one firm with 5 % of all,
-two thousand other firms, five zones, forty caseworkers, addresses that repeat.
+The distribution resembles several years of use: 2 % open cases, one firm with 5 % of all, two
+thousand other firms, several zones, forty caseworkers and repeated addresses.
 """
 
 from __future__ import annotations
@@ -42,14 +42,14 @@ CHUNK = 20_000
 COLUMNS = [column for column in Case.__table__.columns if column.computed is None]
 HISTORY = list(CaseHistory.__table__.columns)
 EMPTY: dict[type, Any] = {dict: {}, list: [], int: 0, str: "", bool: False}
-"""What a column that must hold something holds when these cases say nothing of it."""
+"""Default values, by Python type, for NOT NULL columns that the generator omits."""
 LISTS: dict[str, type] = {"formers": list, "earlier_decisions": list}
 """JSON columns that hold a list."""
 
 
 @dataclass(frozen=True)
 class Crowd:
-    """Where the cases belong: the utility, the firm that holds the most, and who handles some."""
+    """The tenant, largest firm and one caseworker that the generated cases belong to."""
 
     utility: str
     firm_id: str
@@ -85,7 +85,7 @@ def copy_cases(superuser_url: str, database: str, crowd: Crowd, first: int, last
 
 
 def _indexes(cursor: Any) -> dict[str, str]:
-    """Those that may be built after the copy, which is much quicker: name -> how to make it."""
+    """Map the indexes that are faster to rebuild after the copy to their definitions."""
     cursor.execute(
         "SELECT indexname, indexdef FROM pg_indexes WHERE tablename = 'case'"
         " AND indexname LIKE 'ix\\_%'"
@@ -141,7 +141,7 @@ def _entry(case: dict[str, Any]) -> dict[str, Any]:
 
 
 def _case(crowd: Crowd, number: int) -> dict[str, Any]:
-    """The same number gives the same case, whoever asks; only its age follows the clock."""
+    """Return a case row, deterministic for each number except that dates are relative to now."""
     dice = Random(number)
     code, lifecycle, class_ = RARE_TYPE if dice.random() < RARE_SHARE else dice.choice(TYPES)
     is_open = dice.random() < OPEN_SHARE
@@ -196,12 +196,12 @@ def _case(crowd: Crowd, number: int) -> dict[str, Any]:
 
 @cache
 def _versions() -> dict[str, int]:
-    """The version of each type that comes with the product."""
+    """Map each bundled case type to its version."""
     return {source["code"]: source["version"] for source in read_types()}
 
 
 def _worker(crowd: Crowd, status: str, worker: int) -> str | None:
-    """What has only been received is nobody's yet."""
+    """Return the caseworker's id, or None for a newly received case."""
     if status == "received":
         return None
     return crowd.worker_id if worker == 0 else f"benchworker{worker}"

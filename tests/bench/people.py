@@ -1,4 +1,4 @@
-"""Logged-in people of the demo world, for measurements over HTTP."""
+"""Logged-in demo users for HTTP benchmarks."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ IGNORED = ("Idempotency-Key",)
 
 @dataclass(frozen=True)
 class Person:
-    """Their headers, and what identity says of them."""
+    """A logged-in user's request headers and `/me` response."""
 
     headers: dict[str, str]
     me: dict[str, Any]
@@ -24,7 +24,7 @@ class Person:
 def logged_in(
     bed: Description, portal: Portal, firm_person: tuple[str, str] = FIRM_ADMIN
 ) -> Person:
-    """Somebody of a firm, its administrator unless told, or a caseworker."""
+    """Log in as a firm user (by default its administrator) or as a caseworker."""
     email, mobile = firm_person if portal == "contractor" else STAFF["caseworker"]
     with Visitor(bed, portal) as visitor:
         visitor.log_in_anew(email, mobile)

@@ -1,4 +1,4 @@
-"""HTTP/1.1 over one kept connection, cheaply: the client must not be what is measured."""
+"""A minimal keep-alive HTTP/1.1 client, so that client overhead does not skew benchmarks."""
 
 from __future__ import annotations
 
@@ -8,7 +8,7 @@ from dataclasses import dataclass
 
 @dataclass(frozen=True)
 class Answered:
-    """Status and body."""
+    """An HTTP response's status and body."""
 
     status: int
     body: bytes
@@ -24,7 +24,7 @@ class PlainHttp:
         self._writer: asyncio.StreamWriter | None = None
 
     async def ask(self, method: str, path: str, body: bytes = b"", **more: str) -> Answered:
-        """The answer; `more` are headers of this request alone, `_` written as `-`."""
+        """Send a request. `more` adds headers, with `_` in their names replaced by `-`."""
         if self._writer is None or self._reader is None:
             self._reader, self._writer = await asyncio.open_connection("127.0.0.1", self._port)
         own = "".join(f"{name.replace('_', '-')}: {value}\r\n" for name, value in more.items())
@@ -34,7 +34,7 @@ class PlainHttp:
         return await self._answer(self._reader)
 
     async def close(self) -> None:
-        """Hang up."""
+        """Close the connection."""
         if self._writer is not None:
             self._writer.close()
 

@@ -9,11 +9,11 @@ from deploy.local.description import Description
 
 TICK_MS = 1000 / os.sysconf("SC_CLK_TCK")
 _USER, _CHILDREN_END = 11, 15
-"""Own and ended children's user and system time, counted after the name (proc(5))."""
+"""The slice of /proc/PID/stat after the name with utime, stime, cutime and cstime (proc(5))."""
 
 
 def descendants(pid: int) -> list[int]:
-    """The process and everything below it."""
+    """Return the ids of the process and all its descendants."""
     children = []
     for task in Path(f"/proc/{pid}/task").glob("*/children"):
         children += [int(child) for child in task.read_text().split()]
@@ -21,7 +21,7 @@ def descendants(pid: int) -> list[int]:
 
 
 def by_process(bed: Description) -> dict[str, float]:
-    """Milliseconds since each process began; servers with their children, also ended ones."""
+    """Return each process's total CPU milliseconds, including running and exited children."""
     return {
         child.name: sum(_used(pid) for pid in descendants(child.pid))
         for child in bed.control.status()

@@ -1,7 +1,7 @@
-"""A firm with many running cases, and its person, are renamed and merged while it submits.
+"""Benchmark submissions while a firm with many open cases is renamed and merged.
 
-`BENCH_CASES` is how many run. The measurement ends when every case has followed, or after
-`BENCH_SECONDS`; what had followed by then is said.
+`BENCH_CASES` sets the number of open cases. The run ends when all are updated or after
+`BENCH_SECONDS`, and reports how many were updated.
 """
 
 from __future__ import annotations
@@ -28,7 +28,7 @@ CASES = int(os.environ.get("BENCH_CASES", "500"))
 SECONDS = float(os.environ.get("BENCH_SECONDS", "300"))
 TIMES, WARM_UP, ALONE = 10, 20, 150
 PAUSE_SECONDS = 0.3
-"""Between two submissions of somebody who has them ready."""
+"""The pause between two submissions."""
 MOST = 1.3
 RUNNING = "FROM \"case\" WHERE firm_id = %s AND ball <> 'nobody'"
 LAST_NAME_MISSING = f"firm_name <> 'Nyrør {TIMES - 1} AS'"
@@ -36,14 +36,14 @@ LAST_NAME_MISSING = f"firm_name <> 'Nyrør {TIMES - 1} AS'"
 
 @dataclass
 class Submitting:
-    """Somebody of the firm sends in one draft after the other."""
+    """A firm user who submits prepared drafts sequentially."""
 
     http: PlainHttp
     drafts: Iterator[str]
     answers: Counter[int] = field(default_factory=Counter)
 
     async def once(self) -> float:
-        """Milliseconds until the answer, whatever it is."""
+        """Submit one draft and return the latency in milliseconds, whatever the status."""
         case_id = next(self.drafts)
         started = time.perf_counter()
         answer = await self.http.ask(
@@ -55,7 +55,7 @@ class Submitting:
         return took
 
     async def during(self, work: asyncio.Future[None]) -> list[float]:
-        """As long as the work goes on."""
+        """Submit drafts until `work` finishes and return the latencies."""
         took = []
         while not work.done():
             took.append(await self.once())
@@ -65,7 +65,7 @@ class Submitting:
 
 @dataclass(frozen=True)
 class Scene:
-    """The firm, the one that takes it over, and who lets it."""
+    """The firm under test, the firm it merges into, and the registrar who approves changes."""
 
     bed: Description
     admin: Visitor
@@ -74,7 +74,7 @@ class Scene:
     into: str
 
     def rename(self) -> None:
-        """Person and firm, one after the other."""
+        """Rename the user and the firm `TIMES` times, and wait for the cases to be updated."""
         for number in range(TIMES):
             self.admin.did("PATCH", "/me", json={"name": f"Nils Nyrør {number}"})
             name = {"name": f"Nyrør {number} AS"}
@@ -83,14 +83,14 @@ class Scene:
         self.wait(LAST_NAME_MISSING)
 
     def merge(self) -> None:
-        """Its cases are the other's, every one."""
+        """Merge the firm and wait until all its open cases have moved."""
         self.registrar.post(f"/operator/firms/{self.firm_id}/merge", {"into": self.into})
         self.wait("true")
 
     def wait(self, behind: str) -> None:
-        """Until no running case is, or the time is over.
+        """Wait until no open case matches the SQL condition `behind`, or until the timeout.
 
-        Counting them all each second would be a load of its own in what is measured.
+        It polls for a single row, because frequent counting would distort the measurement.
         """
         end = time.monotonic() + SECONDS / 2
         with database(self.bed, "cases") as cursor:
@@ -101,14 +101,14 @@ class Scene:
                 time.sleep(5)
 
     def count(self, behind: str) -> int:
-        """Running cases of the firm of which that holds."""
+        """Count the firm's open cases that match the SQL condition."""
         with database(self.bed, "cases") as cursor:
             cursor.execute(f"SELECT count(*) {RUNNING} AND {behind}", (self.firm_id,))
             return int(cursor.fetchone()[0])
 
 
 def _enter(bed: Description, stack: ExitStack, registrar: Visitor) -> Visitor:
-    """The administrator of a firm nobody else uses, approved and logged in."""
+    """Register and approve a new firm, and return its logged-in administrator."""
     firm, visitor = NewFirm.made_up(), stack.enter_context(Visitor(bed))
     register(visitor, firm, Phones(bed.sandbox_url))
     approve(registrar, firm)
@@ -117,7 +117,7 @@ def _enter(bed: Description, stack: ExitStack, registrar: Visitor) -> Visitor:
 
 
 def measure(bed: Description) -> list[Result]:
-    """Alone first, then while names change, then while the firm is merged."""
+    """Measure a baseline, then during the renames, then during the merge."""
     with ExitStack() as stack:
         registrar = stack.enter_context(Visitor(bed, "operator"))
         registrar.log_in_anew(*STAFF["registrar"])

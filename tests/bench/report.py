@@ -31,7 +31,7 @@ class Result:
     load: tuple[float, float, float] = field(default_factory=os.getloadavg)
 
     def line(self) -> str:
-        """For the terminal."""
+        """Format the result as one line for the terminal."""
         verdict = "met" if self.met else "MISS"
         spreads = "; ".join(
             f"{name}: n={len(values)} p50={statistics.median(values):.2f} "

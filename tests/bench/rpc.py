@@ -1,4 +1,4 @@
-"""A no-op operation through the gateway's client, against a bare pika echo, interleaved."""
+"""Benchmark a no-op RPC through the gateway's client, interleaved with a bare pika echo."""
 
 from __future__ import annotations
 
@@ -23,7 +23,7 @@ AIM = 2.0
 
 
 async def bare_echo(channel: AsyncChannel, queue: str) -> Callable[[], Awaitable[None]]:
-    """One exchange with the echo server over one connection, as plainly as pika does it."""
+    """Return a function that makes one plain pika round trip to the echo server."""
     reply_to = f"reply.gateway.{uuid4().hex}"
     waiting: dict[str, asyncio.Future[bytes]] = {}
     await channel.call("queue_declare", reply_to, exclusive=True)
@@ -75,7 +75,7 @@ async def _measure(bed: Description, queue: str) -> tuple[list[float], list[floa
 
 
 def measure(bed: Description) -> list[Result]:
-    """Median against median; both series kept."""
+    """Return the ratio of the median latencies, with both raw series."""
     queue = f"bench.echo.{uuid4().hex}"
     with pika.BlockingConnection(pika.URLParameters(bed.amqp_admin)) as broker:
         broker.channel().queue_declare(queue, auto_delete=False, arguments={"x-expires": 600_000})

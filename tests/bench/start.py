@@ -1,4 +1,4 @@
-"""`make up` warm to ready, and the memory of all processes together."""
+"""Benchmark the warm start time of `make up` and the total memory of all processes."""
 
 from __future__ import annotations
 
@@ -28,13 +28,13 @@ def proportional_set(pid: int) -> float:
     try:
         rollup = Path(f"/proc/{pid}/smaps_rollup").read_text()
     except (FileNotFoundError, ProcessLookupError, PermissionError):
-        return 0.0  # gone, or a reader of files (15 MB), which only root may look into
+        return 0.0  # exited, or a file parser (15 MB) that only root may inspect
     kilobytes = next(line.split()[1] for line in rollup.splitlines() if line.startswith("Pss:"))
     return int(kilobytes) / 1024
 
 
 def memory_by_process(bed: Description) -> dict[str, float]:
-    """MB by process name; the servers with their children."""
+    """Return the PSS in MB by process name, including child processes."""
     return {
         child.name: sum(proportional_set(pid) for pid in descendants(child.pid))
         for child in bed.control.status()
@@ -43,7 +43,7 @@ def memory_by_process(bed: Description) -> dict[str, float]:
 
 
 def one_start(data: DataFolder, ports: dict[str, int]) -> float:
-    """Seconds from the command to ready; stopped again afterwards."""
+    """Start and stop an instance; return the seconds it took to become ready."""
     started = time.perf_counter()
     supervisor = subprocess.Popen(
         [sys.executable, "-m", "deploy.local", "up", "--silent"],
@@ -67,7 +67,7 @@ def one_start(data: DataFolder, ports: dict[str, int]) -> float:
 
 
 def measure(bed: Description) -> list[Result]:
-    """Warm starts of an instance of its own; the memory of the one that runs."""
+    """Time warm starts of a separate instance, and measure the running one's memory."""
     with tempfile.TemporaryDirectory(prefix="entreprenorportalen-bench-") as folder:
         Path(folder).chmod(TRAVERSABLE_MODE)
         data, ports = DataFolder(Path(folder)), assign(("port", "sandbox"), {}, ())

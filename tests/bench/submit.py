@@ -1,9 +1,8 @@
-"""Submitting a case over HTTP, against one echo and one durable commit; then a burst.
+"""Benchmark case submission against one echo plus one durable commit, then in a burst.
 
-Runs at each size of the utility (`growing`).
-
-The drafts are complete water-meter notices (VMAL), copied in the database from one that was written
-over the API: what is measured begins with the session and ends with the commit.
+Runs at each database size (see `growing`). The drafts are complete water-meter notices (VMAL),
+copied in the database from one created over the API. The measurement spans session lookup to
+commit.
 """
 
 from __future__ import annotations
@@ -37,7 +36,7 @@ RATIO, RATE, DRAIN_SECONDS = 3.0, 150.0, 300.0
 TYPE = "VMAL"
 BUSY = (503, 504)
 RETRY_SECONDS = 2.0
-"""As the portal asks in `Retry-After`; who hammers on measures how fast it says no."""
+"""Matches the portal's `Retry-After`. Retrying sooner would only measure rejection speed."""
 WAITING = {
     "cases": ("SELECT count(*) FROM outbox WHERE published_at IS NULL",),
     "documents": (
@@ -50,7 +49,7 @@ WAITING = {
         "SELECT count(*) FROM delivery WHERE execute_after <= now()",
     ),
 }
-"""What followers still have to do, by their databases."""
+"""Queries that count the pending asynchronous work, by database."""
 
 
 @contextlib.contextmanager
@@ -65,7 +64,7 @@ def database(bed: Description, name: str) -> Iterator[Any]:
 
 
 def write_draft(firm: Visitor) -> str:
-    """A complete draft, written as a firm writes it; its id."""
+    """Create a complete draft over the API and return its id."""
     kind = next(k for k in map(CaseType, read_types()) if k.definition.code == TYPE)
     case = firm.post("/cases", {"type": TYPE})
     form = {"version": case["version"], "values": complete(kind)}
@@ -75,7 +74,7 @@ def write_draft(firm: Visitor) -> str:
 
 
 def copy_case(bed: Description, template: str, count: int) -> list[str]:
-    """So many like it, each with its own history, and a number of its own when it was sent in."""
+    """Clone a case and its history `count` times, renumbering submitted ones; return the ids."""
     ids = [new_id() for _ in range(count)]
     with database(bed, "cases") as cursor:
         cursor.execute("SET session_replication_role = replica")
@@ -96,7 +95,7 @@ def copy_case(bed: Description, template: str, count: int) -> list[str]:
 
 
 def drop_unsent(bed: Description, ids: list[str]) -> None:
-    """No firm has thousands of drafts: they would stand before everything the next one measures."""
+    """Delete leftover drafts, which in unrealistic numbers would skew later measurements."""
     with database(bed, "cases") as cursor:
         cursor.execute("SET session_replication_role = replica")
         cursor.execute(
@@ -107,7 +106,7 @@ def drop_unsent(bed: Description, ids: list[str]) -> None:
 
 
 async def _submit(http: PlainHttp, case_id: str) -> float | None:
-    """Milliseconds; None when the portal said that it was too busy."""
+    """Return the submission's latency in milliseconds, or None if the portal was too busy."""
     started = time.perf_counter()
     answer = await http.ask(
         "POST", f"/api/v1/cases/{case_id}/actions/submit", b"{}", Idempotency_Key=case_id
@@ -134,7 +133,7 @@ async def _pairs(bed: Description, firm: Person, ids: list[str]) -> tuple[list[f
 
 
 async def burst(bed: Description, headers: dict[str, str], ids: list[str]) -> list[float | None]:
-    """Milliseconds of every submission that ended within the burst; None for one turned away."""
+    """Return the milliseconds of each submission finished in the burst; None if rejected."""
     waiting = iter(ids)
     took: list[float | None] = []
     end = time.perf_counter() + BURST_SECONDS
@@ -155,7 +154,7 @@ async def burst(bed: Description, headers: dict[str, str], ids: list[str]) -> li
 
 
 def waiting_work(bed: Description) -> int:
-    """What followers of submitted cases still have to do."""
+    """Count the events, letters and deliveries that are still pending."""
     left = 0
     for name, questions in WAITING.items():
         with database(bed, name) as cursor:
@@ -167,7 +166,9 @@ def waiting_work(bed: Description) -> int:
 
 @dataclass(frozen=True)
 class Submitted:
-    """Milliseconds at one size, of what had an answer; how many had none; seconds to drain."""
+    """Results at one size: latencies in ms, the number rejected, and seconds to drain the
+    queues.
+    """
 
     alone: list[float]
     floor: list[float]
@@ -177,7 +178,7 @@ class Submitted:
 
     @property
     def ratio(self) -> float:
-        """Medians of the same minutes."""
+        """The median submission latency divided by the baseline's median."""
         return statistics.median(self.alone) / statistics.median(self.floor)
 
     @property
@@ -187,8 +188,8 @@ class Submitted:
 
 
 def at(bed: Description, size: int) -> Submitted:
-    """One at a time against the floor, interleaved; then the burst, and its followers."""
-    del size  # the utility has grown to it
+    """Measure single submissions interleaved with the baseline, then a burst and its drain."""
+    del size  # the database already has this size
     with Visitor(bed) as visitor:
         visitor.log_in_anew(*FIRM_ADMIN)
         template = write_draft(visitor)
@@ -203,7 +204,7 @@ def at(bed: Description, size: int) -> Submitted:
 
 
 def results(by_size: dict[int, Submitted]) -> list[Result]:
-    """The same three aims at every size; the worst one counts."""
+    """Compare each of the three targets with the worst result over all sizes."""
     sizes = [f"{size:,}" for size in by_size]
     found = list(by_size.values())
     said = f"at {' / '.join(sizes)} cases"

@@ -1,4 +1,4 @@
-"""Firefox, asked over its own protocol (Marionette)."""
+"""Drive Firefox over its Marionette protocol."""
 
 from __future__ import annotations
 
@@ -28,7 +28,7 @@ PREFERENCES = {
 
 
 class Firefox(Tab):
-    """Over one connection."""
+    """A Firefox tab controlled over one Marionette connection."""
 
     def __init__(self, port: int) -> None:
         self._line = socket.create_connection(("127.0.0.1", port), timeout=120)
@@ -38,7 +38,7 @@ class Firefox(Tab):
         self.ask("NewSession", acceptInsecureCerts=True)
 
     def ask(self, command: str, **parameters: Any) -> Any:
-        """The answer; AssertionError when Firefox refuses."""
+        """Send a command and return its result; raise AssertionError on a Firefox error."""
         self._asked += 1
         asked = [0, self._asked, f"WebDriver:{command}", parameters]
         message = json.dumps(asked).encode()
@@ -54,14 +54,14 @@ class Firefox(Tab):
         return json.loads(self._replies.read(int(length)))
 
     def close(self) -> None:
-        """Nobody asks it any more."""
+        """Close the Marionette connection."""
         self._replies.close()
         self._line.close()
 
 
 @contextmanager
 def firefox(profile: Path) -> Iterator[Firefox]:
-    """Without a window, in a profile of its own; installed when it is missing."""
+    """Run headless Firefox with a private profile, installing it if needed."""
     install(FIREFOX)
     lines = [f'user_pref("{name}", {value});' for name, value in PREFERENCES.items()]
     (profile / "user.js").write_text("\n".join(lines))

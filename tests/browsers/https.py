@@ -1,6 +1,6 @@
-"""The portal over HTTPS, as browsers meet it: WebKit keeps no secure cookie of a plain address.
+"""Serve the portal over HTTPS, since WebKit rejects secure cookies over plain HTTP.
 
-As a program: what comes to one port goes on to another, decrypted.
+Run as a program, this module is a TLS-terminating TCP proxy.
 """
 
 from __future__ import annotations
@@ -24,7 +24,7 @@ MOVE = text("UPDATE utility SET contractor_url = :now WHERE contractor_url = :be
 
 @contextmanager
 def over_https(bed: Description, folder: Path) -> Iterator[str]:
-    """The address to which the contractor portal moves, for good; its certificate is its own."""
+    """Permanently move the contractor portal to a self-signed HTTPS URL, and yield the URL."""
     port, certificate = free_port(), folder / "certificate.pem"
     address = f"https://localhost:{port}"
     make = ["openssl", "req", "-x509", "-newkey", "rsa:2048", "-nodes", "-subj", "/CN=localhost"]
@@ -49,7 +49,7 @@ def over_https(bed: Description, folder: Path) -> Iterator[str]:
 
 
 async def decrypt(port: int, behind: int, certificate: str) -> None:
-    """Until it is killed."""
+    """Terminate TLS on `port` and forward to `behind` until killed."""
 
     async def meet(reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
         there = await asyncio.open_connection("127.0.0.1", behind)
@@ -64,7 +64,7 @@ async def decrypt(port: int, behind: int, certificate: str) -> None:
 
 
 async def carry(reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
-    """All that comes, until one side leaves."""
+    """Copy data from reader to writer until either side disconnects."""
     try:
         while some := await reader.read(READ_BYTES):
             writer.write(some)

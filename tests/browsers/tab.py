@@ -1,4 +1,4 @@
-"""One tab of a browser, asked with the words of WebDriver, for the tests written for Chromium."""
+"""A WebDriver tab with a Playwright-like interface, to reuse the Chromium tests' helpers."""
 
 from __future__ import annotations
 
@@ -10,7 +10,7 @@ from typing import Any
 from tests.support.waiting import until
 
 ELEMENT = "element-6066-11e4-a52e-4f735466cecf"
-"""How WebDriver names an element on the wire."""
+"""The JSON key under which WebDriver returns an element reference."""
 WITH_WORDS = """
 const [words] = arguments;
 const found = [...document.querySelectorAll("main :is(button, a.ds-button, summary)")]
@@ -33,31 +33,31 @@ field.value = value;
 for (const told of ["input", "change"]) field.dispatchEvent(new Event(told, { bubbles: true }));
 return true;
 """
-"""A day is picked in a calendar that is the browser's own: keys mean different things to each."""
+"""Sets a date field by script, because native date pickers handle keys differently."""
 
 
 class Tab(ABC):
-    """`fill`, `check`, `url` and `wait_for_url` do what Playwright's do."""
+    """A browser tab whose `fill`, `check`, `url` and `wait_for_url` mirror Playwright's."""
 
     @abstractmethod
     def ask(self, command: str, **parameters: Any) -> Any:
-        """The answer to a command of WebDriver; AssertionError when the browser refuses."""
+        """Send a WebDriver command and return its result; raise AssertionError on an error."""
 
     @property
     def url(self) -> str:
-        """Where the tab is."""
+        """The tab's current URL."""
         return str(self.ask("GetCurrentURL"))
 
     def goto(self, url: str) -> None:
-        """Until the page is loaded."""
+        """Navigate to the URL and wait for the page to load."""
         self.ask("Navigate", url=url)
 
     def wait_for_url(self, pattern: str) -> None:
-        """As a shell would match it."""
+        """Wait until the URL matches a glob pattern."""
         until(lambda: fnmatch(self.url, pattern), what=pattern)
 
     def fill(self, selector: str, value: str) -> None:
-        """Instead of what stands there."""
+        """Replace a field's value."""
         field = self._find(selector, shown=True)
         if self.run(PICKED, selector, value):
             return
@@ -65,24 +65,24 @@ class Tab(ABC):
         self.ask("ElementSendKeys", id=field, text=value)
 
     def check(self, selector: str) -> None:
-        """Tick it, as a hand does."""
+        """Click the element."""
         self.ask("ElementClick", id=self._find(selector, shown=True))
 
     def attach(self, selector: str, file: Path) -> None:
-        """Choose a file."""
+        """Select a file in a file input."""
         self.ask("ElementSendKeys", id=self._find(selector), text=str(file))
 
     def press(self, words: str) -> None:
-        """The button with these words in the main part of the page."""
+        """Click the button in `main` whose label contains `words`."""
         found = until(lambda: self.run(WITH_WORDS, words), what=f"the button {words!r}")
         self.ask("ElementClick", id=found[ELEMENT])
 
     def text(self, selector: str) -> str:
-        """What one reads there, as soon as it is there."""
+        """Wait for an element and return its visible text."""
         return str(self.ask("GetElementText", id=self._find(selector)))
 
     def run(self, script: str, *arguments: Any) -> Any:
-        """What a script of the page returns."""
+        """Run JavaScript in the page and return its result."""
         return self.ask("ExecuteScript", script=script, args=list(arguments))
 
     def _find(self, selector: str, *, shown: bool = False) -> str:

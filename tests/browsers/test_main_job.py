@@ -1,4 +1,4 @@
-"""The main job in browsers of other makers: `make browsers`; the ordinary suite leaves it out."""
+"""Submit a notice in Firefox and WebKit. Runs only with `make browsers`."""
 
 from __future__ import annotations
 
@@ -31,7 +31,7 @@ pytestmark = [
 
 @dataclass
 class Window:
-    """Shaped like the one of Chromium, for those who fill in forms."""
+    """An adapter that lets the Chromium tests' form helpers drive a `Tab`."""
 
     page: Any
     url: str
@@ -57,13 +57,13 @@ def log_in(page: Tab, phones: Phones) -> None:
 
 @pytest.fixture(scope="module")
 def address(bed: Description, tmp_path_factory: pytest.TempPathFactory) -> Iterator[str]:
-    """The portal over HTTPS."""
+    """Yield the portal's HTTPS URL."""
     with over_https(bed, tmp_path_factory.mktemp("https")) as moved:
         yield moved
 
 
 @pytest.mark.parametrize("browser", [firefox, webkit], ids=["firefox", "safari"])
-def test_a_notice_is_sent_in(
+def test_notice_can_be_submitted(
     bed: Description,
     address: str,
     tmp_path: Path,

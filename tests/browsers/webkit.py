@@ -1,4 +1,4 @@
-"""The engine of Safari (WebKitGTK), asked over WebDriver."""
+"""Drive WebKitGTK, Safari's engine, over WebDriver."""
 
 from __future__ import annotations
 
@@ -31,7 +31,7 @@ ANY_CERTIFICATE = {"acceptInsecureCerts": True}
 
 
 class WebKit(Tab):
-    """A session of the driver that listens at the port."""
+    """A session with the WebKit driver that listens on `port`."""
 
     def __init__(self, port: int) -> None:
         self._http = httpx.Client(base_url=f"http://127.0.0.1:{port}", timeout=120)
@@ -41,13 +41,13 @@ class WebKit(Tab):
         self._session = f"/session/{made['sessionId']}"
 
     def ask(self, command: str, **parameters: Any) -> Any:
-        """The answer; AssertionError when WebKit refuses."""
+        """Send a command and return its result; raise AssertionError on a WebKit error."""
         method, path = COMMANDS[command]
         address = f"{self._session}/{path.format(id=parameters.pop('id', ''))}"
         return until(lambda: self._answer(method, address, parameters), what=command)[0]
 
     def close(self) -> None:
-        """The browser ends with its session."""
+        """End the session, which closes the browser."""
         self._http.delete(self._session)
         self._http.close()
 
@@ -58,7 +58,7 @@ class WebKit(Tab):
             return False
 
     def _answer(self, method: str, address: str, parameters: dict[str, Any]) -> list[Any]:
-        """Nothing while the page still scrolls to the element."""
+        """Return the result in a list, or an empty list while the page is still scrolling."""
         answer = self._http.request(method, address, json=parameters if method == "POST" else None)
         value = answer.json()["value"]
         if not answer.is_success and value["error"] == STILL_SCROLLING:
@@ -69,7 +69,7 @@ class WebKit(Tab):
 
 @contextmanager
 def webkit(profile: Path) -> Iterator[WebKit]:
-    """On a screen nobody sees; installed when it is missing."""
+    """Run WebKit on a virtual display, installing it if needed."""
     install(WEBKIT)
     port = free_port()
     with _screen() as display:
@@ -90,7 +90,7 @@ def webkit(profile: Path) -> Iterator[WebKit]:
 
 @contextmanager
 def _screen() -> Iterator[str]:
-    """Its name for `DISPLAY`."""
+    """Run Xvfb and yield its `DISPLAY` value."""
     command = ["Xvfb", "-displayfd", "1", "-screen", "0", "1280x1000x24", "-nolisten", "tcp"]
     with subprocess.Popen(command, stdout=subprocess.PIPE, stderr=subprocess.DEVNULL) as running:
         try:

@@ -1,1 +1,1 @@
-"""Does the suite guard the code? `make faults` puts faults in, one at a time, and counts."""
+"""Mutation testing: `make faults` injects one fault at a time and counts those detected."""

@@ -25,7 +25,7 @@ from tests.support.runs import results_folder, store_results
 LINKED = (".venv", "node_modules")
 PYTEST = (sys.executable, "-m", "pytest", "-q", "-p", "no:cacheprovider")
 MOST_TESTS = 150
-"""Of those that run a line; what is not noticed by so many counts as not noticed."""
+"""The maximum number of covering tests to run per fault before it counts as undetected."""
 AIM = 0.9
 FAILED = re.compile(r"^(?:FAILED |ERROR |ImportError while loading conftest .*/)(tests/\S+)", re.M)
 
@@ -49,7 +49,7 @@ def take_notes(notes: Path, environment: dict[str, str]) -> None:
 
 
 def noticed_by(fault: Fault, tests: list[str], copy: Path, environment: dict[str, str]) -> str:
-    """The first of the tests that fails with the fault in the copy; empty when none does."""
+    """Apply the fault to the copy and return the first failing test, or an empty string."""
     if not tests:
         return ""
     file = copy / fault.path
@@ -75,7 +75,7 @@ def _copy_code(to: Path) -> None:
 
 
 def main() -> int:
-    """1 when less than nine in ten were noticed."""
+    """Run the mutation test; return 1 if fewer than 90 % of the faults were detected."""
     chosen = _arguments()
     drawn = dict(enumerate(draw(find_all(ROOT), chosen.seed, chosen.count), 1))
     faults = {number: drawn[number] for number in chosen.only or drawn}

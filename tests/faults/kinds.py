@@ -1,4 +1,4 @@
-"""Small mistakes that a programmer makes, and every place in the product where each would fit."""
+"""Mutation operators that imitate small mistakes, and the places where they apply."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ from random import Random
 PRODUCT = ("services", "gateway")
 Located = ast.expr | ast.stmt
 Changes = Iterator[tuple[Located, str]]
-"""A piece of code, and what stands there instead."""
+"""Pairs of a syntax node and its replacement source."""
 FLIPPED: dict[type[ast.cmpop], tuple[ast.cmpop, ...]] = {
     ast.Eq: (ast.NotEq(),),
     ast.NotEq: (ast.Eq(),),
@@ -21,13 +21,13 @@ FLIPPED: dict[type[ast.cmpop], tuple[ast.cmpop, ...]] = {
     ast.Gt: (ast.Lt(), ast.GtE()),
     ast.GtE: (ast.LtE(), ast.Gt()),
 }
-"""An order is turned round, or wrong at its very edge."""
+"""Replacements for each comparison operator: reversed, or off by one at the boundary."""
 ENTRIES = {"record", "emit", "note"}
 
 
 @dataclass(frozen=True)
 class Fault:
-    """One mistake at one place."""
+    """One mutation at one source location."""
 
     kind: str
     path: str
@@ -37,11 +37,11 @@ class Fault:
 
     @property
     def lines(self) -> range:
-        """Those it changes."""
+        """The line numbers that the mutation changes."""
         return range(self.node.lineno, (self.node.end_lineno or self.node.lineno) + 1)
 
     def put_into(self, source: bytes) -> bytes:
-        """The file with the fault in it."""
+        """Return the source with the mutation applied."""
         lines, node = source.splitlines(keepends=True), self.node
         start = len(b"".join(lines[: self.lines[0] - 1])) + node.col_offset
         end = len(b"".join(lines[: self.lines[-1] - 1])) + (node.end_col_offset or 0)
@@ -61,7 +61,7 @@ def flipped_comparison(node: ast.AST) -> Changes:
 
 
 def dropped_guard(node: ast.AST) -> Changes:
-    """A refusal is never raised, an `ensure_...` never called, a row not locked."""
+    """Disable a guarded `raise`, an `ensure_...` call or a row lock."""
     match node:
         case ast.If(test=test, body=[ast.Raise()]):
             yield test, "False"
@@ -72,7 +72,7 @@ def dropped_guard(node: ast.AST) -> Changes:
 
 
 def dropped_condition(node: ast.AST) -> Changes:
-    """One of several that must all hold, in Python or in a query."""
+    """Drop one condition of an `and` expression or a `where` clause."""
     match node:
         case ast.BoolOp(op=ast.And(), values=[_, *later]):  # the first often only guards the rest
             yield from ((each, "True") for each in later)
@@ -81,14 +81,14 @@ def dropped_condition(node: ast.AST) -> Changes:
 
 
 def lost_entry(node: ast.AST) -> Changes:
-    """Nothing is written to the trail, the timeline or the outbox."""
+    """Drop a write to the audit log, timeline or outbox."""
     match node:
         case ast.Expr(value=ast.Call() as call) if _name(call) in ENTRIES:
             yield node, "pass"
 
 
 def wrong_date(node: ast.AST) -> Changes:
-    """A period is twice as long, or counted the other way."""
+    """Double a `timedelta`, or swap addition and subtraction of one."""
     match node:
         case ast.Call(keywords=[_, *_]) if _name(node) == "timedelta":
             yield node, f"2 * {ast.unparse(node)}"
@@ -107,7 +107,7 @@ KINDS: tuple[Callable[[ast.AST], Changes], ...] = (
 
 
 def find_all(root: Path) -> list[Fault]:
-    """In the product's code, but for its migrations."""
+    """Return every possible mutation of the product's code, excluding migrations."""
     paths = sorted(path for folder in PRODUCT for path in (root / folder).rglob("*.py"))
     return [
         fault
@@ -118,7 +118,7 @@ def find_all(root: Path) -> list[Fault]:
 
 
 def find_in(path: str, source: bytes) -> Iterator[Fault]:
-    """In one file."""
+    """Yield every possible mutation of one file."""
     nodes = list(ast.walk(ast.parse(source)))
     functions = [node for node in nodes if isinstance(node, ast.FunctionDef | ast.AsyncFunctionDef)]
     inside = {node for function in functions for node in ast.walk(function)}
@@ -128,7 +128,7 @@ def find_in(path: str, source: bytes) -> Iterator[Fault]:
 
 
 def draw(faults: list[Fault], seed: int, count: int) -> list[Fault]:
-    """By lot, equally many of each kind."""
+    """Return a random sample with the same number of each kind."""
     dice, kinds = Random(seed), sorted({fault.kind for fault in faults})
     return [
         fault

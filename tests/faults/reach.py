@@ -1,4 +1,4 @@
-"""Which tests run which lines: a pytest plugin that notes it, and the reader of its notes."""
+"""A pytest plugin that records per-test line coverage, and a reader for its data."""
 
 from __future__ import annotations
 
@@ -12,12 +12,12 @@ from coverage import Coverage, CoverageData
 from tests.faults.kinds import PRODUCT, Fault
 
 FOLDER = "REACH_FOLDER"
-"""Names the folder for the notes, a file for each process."""
+"""The environment variable that names the folder for coverage files, one per process."""
 _MEASURING = pytest.StashKey[Coverage]()
 
 
 def pytest_configure(config: pytest.Config) -> None:
-    """Begin to take notes."""
+    """Start recording coverage."""
     notes = Path(os.environ[FOLDER], "reach")
     measuring = Coverage(notes, data_suffix=True, source=PRODUCT, config_file=False)
     measuring.set_option("run:relative_files", value=True)
@@ -28,21 +28,21 @@ def pytest_configure(config: pytest.Config) -> None:
 
 @pytest.hookimpl(wrapper=True)
 def pytest_runtest_protocol(item: pytest.Item) -> Iterator[None]:
-    """What runs now is this test's, whatever its parameters are."""
+    """Attribute coverage to the current test, ignoring its parameters."""
     item.config.stash[_MEASURING].switch_context(item.nodeid.partition("[")[0])
     return (yield)
 
 
 def pytest_unconfigure(config: pytest.Config) -> None:
-    """Write the notes down."""
+    """Stop recording and save the coverage data."""
     config.stash[_MEASURING].stop()
     config.stash[_MEASURING].save()
 
 
 def find_tests(folder: Path, fault: Fault) -> list[str]:
-    """Those that run its lines; for a line that only an import runs, those that run its file.
+    """Return the tests that cover the fault's lines, or its file for module-level code.
 
-    The likeliest come first: tests named as the file is, then those that run most of it.
+    The likeliest come first: tests named after the file, then those that cover most of it.
     """
     by_line: dict[int, set[str]] = {}
     for path in folder.iterdir():

@@ -1,9 +1,8 @@
-"""`make fuzz`: requests made from the API's own description, sent as people of each role.
+"""`make fuzz`: fuzz the API from its OpenAPI document, logged in with each role.
 
-Schemathesis sends what the description allows and what it does not, and holds every answer against
-it: no fault of ours, and no status, type or body that is not described. `ROLES=editor,duty` runs a
-part, `EXAMPLES` sets how many requests an operation gets beside those for each of its fields, and
-`SEED` which they are.
+Schemathesis sends valid and invalid requests and checks for server errors and undocumented
+statuses, content types and bodies. `ROLES=editor,duty` selects roles, `EXAMPLES` sets the number of
+requests per operation beyond the per-field ones, and `SEED` makes them reproducible.
 """
 
 from __future__ import annotations
@@ -37,9 +36,9 @@ AUDIENCES: dict[Portal, tuple[str, ...]] = {
 
 
 def described_for(portal: Portal, document: dict[str, Any]) -> dict[str, Any]:
-    """What people of the portal may ask, less what ends their own session or stops their firm.
+    """Return the portal's operations, except those that end the session or disable the firm.
 
-    Ways to say who one is are left out: made-up ones would be sent beside the right one.
+    Security requirements are removed, or generated credentials would accompany the real ones.
     """
     last = {door.route for rule in rules() for door in rule.doors if door.last in ("self", "firm")}
     paths = {
@@ -56,7 +55,7 @@ def described_for(portal: Portal, document: dict[str, Any]) -> dict[str, Any]:
 
 
 def send(bed: Description, who: str) -> bool:
-    """Everything that role may ask; true when each answer was as described."""
+    """Fuzz the API as one role; return whether every response matched the document."""
     portal, account = WHO[who]
     url = bed.base_url if portal == "contractor" else bed.operator_url
     with Visitor(bed, portal, compares=False) as visitor, TemporaryDirectory() as folder:
@@ -87,7 +86,7 @@ def send(bed: Description, who: str) -> bool:
 
 
 def main() -> int:
-    """Every role asked for; 1 when an answer was not as described."""
+    """Fuzz as each selected role; return 1 if any response did not match the document."""
     wanted = [name for name in os.environ.get("ROLES", "").split(",") if name] or list(WHO)
     bed = Description.read()
     failed = [who for who in wanted if not send(bed, who)]

@@ -1,1 +1,1 @@
-"""Claims about what the system survives, each with the tests that prove it."""
+"""The system's reliability guarantees and the tests that check them."""

@@ -1,8 +1,9 @@
-"""Days, holidays and summer time in Oslo, reckoned from first principles with whole numbers.
+"""An independent implementation of Oslo's dates, holidays and summer time, in integers.
 
-Shares nothing with what it checks: no time zone database, no holiday package, no date arithmetic
-but day numbers. Summer time: the last Sundays of March and October at 01:00 UTC (directive
-2000/84/EC). Easter: the anonymous Gregorian computus. Holidays: lov om helligdager, 1 and 17 May.
+It shares nothing with the code under test: no time zone database, holiday package or date
+arithmetic beyond day numbers. Summer time changes on the last Sundays of March and October at 01:00
+UTC (directive 2000/84/EC). Easter uses the anonymous Gregorian computus. Holidays follow lov om
+helligdager, plus 1 and 17 May.
 """
 
 from __future__ import annotations
@@ -34,7 +35,7 @@ def day_number(year: int, month: int, day: int) -> int:
 
 
 def year_of(day: int) -> int:
-    """The year a day number lies in."""
+    """Return the year that contains a day number."""
     year = 1970 + day // 366
     while day_number(year + 1, 1, 1) <= day:
         year += 1
@@ -67,7 +68,7 @@ def closed(day: int) -> bool:
 
 @cache
 def last_sunday(year: int, month: int) -> int:
-    """Of March or October, which have 31 days."""
+    """Return the day number of the last Sunday of a 31-day month."""
     last = day_number(year, month, 31)
     return last - (weekday(last) + 1) % 7
 
@@ -80,12 +81,12 @@ def offset(instant: int) -> int:
 
 
 def local_day(instant: int) -> int:
-    """The day on the wall."""
+    """Return the day number of an instant in Oslo time."""
     return (instant + offset(instant)) // DAY
 
 
 def midnight(day: int) -> int:
-    """When a day begins; the clocks never change at midnight."""
+    """Return the instant at which a day begins in Oslo; clocks never change at midnight."""
     for ahead in (HOUR, 2 * HOUR):
         instant = day * DAY - ahead
         if offset(instant) == ahead:
@@ -94,7 +95,7 @@ def midnight(day: int) -> int:
 
 
 def first_open(day: int) -> int:
-    """The day itself, or the first after it on which people work."""
+    """Return the first working day on or after `day`."""
     while closed(day):
         day += 1
     return day
@@ -111,15 +112,15 @@ def open_days_after(day: int, count: int) -> int:
 
 
 def seconds(instant: datetime) -> int:
-    """An instant as whole seconds."""
+    """Convert a datetime to a Unix timestamp."""
     return int((instant - EPOCH).total_seconds())
 
 
 def instant_of(at: int) -> datetime:
-    """Whole seconds as an instant."""
+    """Convert a Unix timestamp to a datetime."""
     return EPOCH + timedelta(seconds=at)
 
 
 def date_of(day: int) -> date:
-    """A day number as a date, for asking what is checked."""
+    """Convert a day number to a date, to pass to the code under test."""
     return date(1970, 1, 1) + timedelta(days=day)

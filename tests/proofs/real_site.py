@@ -1,4 +1,4 @@
-"""An instance whose processes use the servers of a production site, all on loopback."""
+"""A testbed that uses the same servers as a production site, all on loopback."""
 
 from __future__ import annotations
 
@@ -29,15 +29,15 @@ from tests.support.servers.seaweedfs import SeaweedFS
 from tests.support.waiting import until
 
 HTTPS = 443
-"""Caddy asks the gateway about a host name without its port, so only the default one works."""
+"""Caddy omits the port when it asks the gateway about a host, so only 443 works."""
 PUBLIC_URL, OPERATOR_URL = "https://localhost", "https://operator.localhost"
 IMAGE_DEFAULTS = "loopback_users.guest = false\nlog.console = true\n"
-"""What RabbitMQ's image configures before compose.conf."""
+"""The settings that RabbitMQ's image applies before compose.conf."""
 
 
 @dataclass(frozen=True)
 class RealSite:
-    """`changes` are the settings that differ from the demo's, for every process."""
+    """The running site. `changes` overrides the demo's settings in every process."""
 
     bed: Description
     caddy: Caddy
@@ -50,7 +50,7 @@ class RealSite:
         return Visitor(self.bed, portal, transport=self.caddy.transport(address))
 
     def environments(self) -> dict[str, dict[str, str]]:
-        """Each process's settings, as the doctor takes them."""
+        """Return each process's settings in the form that `diagnose` takes."""
         every = json.loads(Path(self.bed.environment_file).read_text())
         return {name: {**own, **self.changes} for name, own in every.items()}
 
@@ -72,7 +72,7 @@ class PhonesAndMailboxes(Phones):
     mail: MailServers
 
     def messages(self, to: str) -> list[dict[str, Any]]:
-        """Newest first."""
+        """Return the messages to a number or email address, newest first."""
         if "@" not in to:
             return super().messages(to)
         return [

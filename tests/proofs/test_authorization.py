@@ -1,7 +1,7 @@
-"""Every route x everybody, as classified in `borders/borders.yaml`.
+"""Request every route as every kind of caller and compare with `borders/borders.yaml`.
 
-In the suite each rule's callers who are answered alike take turns, so that every route meets one of
-each; `EVERYBODY=1` (as in `make proofs`) asks every route as everybody.
+By default each route is requested by one caller per expected outcome, in rotation. `EVERYBODY=1`,
+as in `make proofs`, requests every route as every caller.
 """
 
 from __future__ import annotations
@@ -36,7 +36,7 @@ def objects(here: Town) -> Objects:
 
 
 def expected() -> Iterator[Expected]:
-    """What each door shall answer to each who asks."""
+    """Yield each route with a caller and the expected outcome."""
     turn = 0
     for rule in rules():
         for door in rule.doors:
@@ -49,8 +49,8 @@ def expected() -> Iterator[Expected]:
 
 
 def one_each(asking: list[Expected]) -> Iterator[Expected]:
-    """Somebody for each door, nobody twice: who has been let out cannot ask again."""
-    gone = {"firm_registrar"}  # is needed to the end
+    """Pick a different caller for each route, since these routes end the caller's session."""
+    gone = {"firm_registrar"}  # needed until the end
     for door in dict.fromkeys(door for door, _, _ in asking):
         who = next(who for asked, who, _ in reversed(asking) if asked is door and who not in gone)
         gone.add(who)
@@ -58,7 +58,7 @@ def one_each(asking: list[Expected]) -> Iterator[Expected]:
 
 
 def wrong(town: Town, objects: Objects, questions: Iterable[Expected]) -> list[str]:
-    """Those answered otherwise, as a person would say it."""
+    """Send the requests and describe each response that differs from its rule."""
     asked = list(questions)
     let_in = any(outcome == IN for _, _, outcome in asked)
     answers = ask_all(town, objects, [(door, who) for door, who, _ in asked], let_in=let_in)
@@ -71,10 +71,8 @@ def wrong(town: Town, objects: Objects, questions: Iterable[Expected]) -> list[s
     return found
 
 
-def test_nobody_passes_a_border_and_everybody_passes_their_own_doors(
-    here: Town, objects: Objects
-) -> None:
-    """Refusals first, since they change nothing; then who gets in; then what ends a standing."""
+def test_every_route_enforces_its_access_rule(here: Town, objects: Objects) -> None:
+    """Denied requests run first as they change nothing, and destructive ones run last."""
     everything = list(expected())
     refused = [each for each in everything if each[2] != IN]
     let_in = [each for each in everything if each[2] == IN and not each[0].last]
@@ -91,8 +89,8 @@ def test_nobody_passes_a_border_and_everybody_passes_their_own_doors(
     assert not found, "\n".join(found)
 
 
-def test_addresses_of_one_portal_do_not_exist_on_the_other(here: Town, objects: Objects) -> None:
-    """Also for somebody with a session there, and for strangers."""
+def test_api_routes_of_one_portal_return_404_on_the_other(here: Town, objects: Objects) -> None:
+    """This holds for both logged-in and anonymous callers."""
     questions: list[Expected] = []
     for rule in rules():
         for door in rule.doors:

@@ -1,4 +1,4 @@
-"""A portal at work is saved, its machine is gone, and another goes on from the backup."""
+"""Back up a running instance, destroy it, and restore the backup to a new one."""
 
 from __future__ import annotations
 
@@ -40,7 +40,7 @@ WAITS = "SELECT id FROM outbox WHERE published_at IS NULL"
 PAST_THE_HOLD = "SET lock_timeout = '100ms'; UPDATE outbox SET trace = trace WHERE false"
 
 
-def test_another_machine_goes_on_from_the_backup(
+def test_new_instance_resumes_from_a_backup(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     second = Testbed(seed=False)
@@ -72,28 +72,28 @@ def test_another_machine_goes_on_from_the_backup(
 
 @contextmanager
 def logged_in(system: Description, task: str = "") -> Iterator[Visitor]:
-    """Somebody of the utility by task, else the firm's administrator."""
+    """Log in as the staff member with that role, or by default as the firm's administrator."""
     with Visitor(system, "operator" if task else "contractor") as visitor:
         visitor.log_in(*(STAFF[task] if task else FIRM_ADMIN))
         yield visitor
 
 
 def received(firm: Visitor) -> str:
-    """A new case with files and its receipt, which is written when it is first read."""
+    """Submit a case with files and download its receipt, which renders on first read."""
     case_id = str(sent_in(firm, "RORM")["case_id"])
     read(firm, until(lambda: the_letter(firm, case_id, "receipt"), what="the receipt"))
     return case_id
 
 
 def all_read(firm: Visitor, case_id: str) -> list[Any]:
-    """What the firm sees of the case, its files byte by byte."""
+    """Return the firm's view of the case, including the content of its files."""
     documents = firm.get(f"/cases/{case_id}/documents")["items"]
     seen = [firm.get(f"/cases/{case_id}"), firm.get(f"/cases/{case_id}/timeline"), documents]
     return [*seen, *(read(firm, document) for document in documents)]
 
 
 def way_is_told(data: DataFolder, number: str) -> None:
-    """From what the firm did to the mail about it, over three services."""
+    """Assert that `make follow` traces the submission to its email across three services."""
     way = make("follow", data, ROOT, number).splitlines()
     steps = (
         "cases .*: case_submitted",
@@ -105,7 +105,7 @@ def way_is_told(data: DataFolder, number: str) -> None:
 
 
 def letter_is_ordered(system: Description, caseworker: Visitor, case_id: str) -> None:
-    """The event has left cases, and is with the broker alone."""
+    """Request a deficiency letter and wait until its event exists only in the broker."""
     caseworker.act(case_id, "assign")
     due = (clock.today() + timedelta(days=21)).isoformat()
     missing = [{"code": "clarify", "text": "Hvilken dybde får grøften?"}]
@@ -114,7 +114,7 @@ def letter_is_ordered(system: Description, caseworker: Visitor, case_id: str) ->
 
 
 def database(system: Description, name: str, statement: str) -> list[tuple[Any, ...]]:
-    """What a statement finds, if it asks."""
+    """Execute a statement; return its rows if it is a SELECT."""
     with Server.at(system.superuser_url).connected(name, autocommit=True) as connection:
         if statement.lstrip().startswith("SELECT"):
             return rows(connection, statement)
@@ -123,7 +123,7 @@ def database(system: Description, name: str, statement: str) -> list[tuple[Any, 
 
 
 def nobody_tells_while_looked_at(system: Description, monkeypatch: pytest.MonkeyPatch) -> None:
-    """No service can commit an event from the first database's moment to the last one's."""
+    """Assert that no service can commit an event while the database snapshots are opened."""
     look_at = snapshot.open_snapshot
 
     def tried(server: Server, readers: ExitStack, name: str) -> Connection:
@@ -141,7 +141,7 @@ def nobody_tells_while_looked_at(system: Description, monkeypatch: pytest.Monkey
 def make(
     command: str, data: DataFolder, backups: Path, *arguments: str, release: Path = ROOT
 ) -> str:
-    """`make` with the command; what it says."""
+    """Run the command behind a `make` target and return its output."""
     done = subprocess.run(
         [release / PYTHON.relative_to(ROOT), "-m", "deploy.local", command, *arguments],
         cwd=release,
@@ -155,7 +155,7 @@ def make(
 
 
 def copy(source: Path, target: Path) -> None:
-    """A file or a folder."""
+    """Copy a file or a folder."""
     if source.is_dir():
         shutil.copytree(source, target)
     else:

@@ -1,6 +1,6 @@
-"""The broker is killed, round after round, and everybody is back within 15 seconds.
+"""Calls and events recover within 15 seconds each time the broker is killed.
 
-`ROUNDS` says how often (default 2 in the suite, 10 in `make proofs`).
+`ROUNDS` sets the number of kills: 1 by default and 10 in `make proofs`.
 """
 
 from __future__ import annotations
@@ -24,13 +24,13 @@ BACK_WITHIN_SECONDS = 15.0
 
 @pytest.fixture(scope="module")
 def rough() -> Iterator[Probe]:
-    """The probe on servers that may be killed."""
+    """Run the probe service on private servers that the test can kill."""
     with Testbed(only=("postgres", "rabbitmq")) as bed, running_probe(bed.here) as probe:
         yield probe
 
 
 @pytest.mark.parametrize("number", range(ROUNDS))
-def test_after_a_killed_broker_everybody_is_back(rough: Probe, number: int) -> None:
+def test_calls_and_events_recover_after_the_broker_is_killed(rough: Probe, number: int) -> None:
     before = [f"before {number}.{note}" for note in range(20)]
     for text in before:
         rough.call(WriteNote(text=text))

@@ -43,7 +43,7 @@ def test_other_containers_reach_only_the_s3_ports_and_need_the_key(tmp_path: Pat
             store_from(server.address.replace("portal:", "portal:wrong")).get("plan")
 
 
-def test_a_volume_of_an_earlier_release_opens_whole(tmp_path: Path) -> None:
+def test_volume_of_an_earlier_release_opens_intact(tmp_path: Path) -> None:
     server = SeaweedFS(tmp_path)
     with server.running(EARLIER_COMMAND):
         for key, content in FILES.items():

@@ -1,7 +1,6 @@
-"""Forged, altered, replayed and reordered callbacks of the telephone provider change nothing
-they should not.
+"""Forged, altered, replayed and reordered SMS callbacks do not corrupt delivery status.
 
-`CALLBACKS` says how many are sent; `make proofs` asks for 10,000.
+`CALLBACKS` sets how many are sent; `make proofs` uses 10,000.
 """
 
 from __future__ import annotations
@@ -38,14 +37,14 @@ WAYS = (
     ("queued", "sent"),
     (),
 )
-"""What the provider says of a text, in the order in which it happened."""
+"""Possible sequences of provider statuses for one SMS, in chronological order."""
 ENDS = {"delivered": "delivered", "undelivered": "failed", "sent": "sent", None: "sent"}
 FALSE = ("delivered", "undelivered", "failed")
 
 
 @dataclass(frozen=True)
 class Text:
-    """One the provider has taken, and what it will say of it."""
+    """An SMS that the provider accepted, and the statuses it will report."""
 
     delivery_id: str
     sid: str
@@ -53,13 +52,13 @@ class Text:
 
     @property
     def end(self) -> str:
-        """How it stands when all has been told."""
+        """The expected delivery state after all callbacks."""
         return ENDS[self.words[-1] if self.words else None]
 
 
 @dataclass(frozen=True)
 class Callback:
-    """What is posted, and the token and the parameters that its signature was made with."""
+    """A callback's path and payload, and the token and parameters used to sign it."""
 
     path: str
     told: dict[str, str]
@@ -69,7 +68,7 @@ class Callback:
 
 @pytest.fixture
 def texts(bed: Description) -> Iterator[list[Text]]:
-    """As many as a tenth of the callbacks, on their way."""
+    """Insert sent SMS deliveries, one for every ten callbacks."""
     made = [
         Text(seeded.identifier(), f"SM{seeded.identifier()}", WAYS[number % len(WAYS)])
         for number in range(max(len(WAYS), CALLBACKS // 10))
@@ -98,13 +97,13 @@ def texts(bed: Description) -> Iterator[list[Text]]:
 
 
 def about(text: Text, word: str, token: str) -> Callback:
-    """As the provider says it."""
+    """Return a genuine status callback."""
     told = {"MessageSid": text.sid, "MessageStatus": word}
     return Callback(f"/hooks/twilio/status?delivery={text.delivery_id}", told, token, told)
 
 
 def forge(text: Text, other: Text, token: str) -> Callback:
-    """By somebody without the token, or with a true callback about another text in hand."""
+    """Return a forged callback: a wrong or missing token, or a signature for another payload."""
     word = RANDOM.choice(FALSE)
     lie, truth = about(text, word, token), about(other, "delivered", token)
     return RANDOM.choice(
@@ -119,7 +118,7 @@ def forge(text: Text, other: Text, token: str) -> Callback:
 
 
 def send(home: str, http: httpx.Client, callback: Callback) -> int:
-    """Its status."""
+    """Sign and post the callback; return the HTTP status."""
     validator = RequestValidator(callback.token)
     signature = validator.compute_signature(home + callback.path, callback.signed)
     answer = http.post(
@@ -133,7 +132,7 @@ def send(home: str, http: httpx.Client, callback: Callback) -> int:
     return answer.status_code
 
 
-def test_only_what_the_provider_says_counts_in_whatever_order(
+def test_only_genuine_callbacks_change_the_status_in_any_order(
     bed: Description, texts: list[Text], capsys: pytest.CaptureFixture[str]
 ) -> None:
     token = json.loads(Path(bed.environment_file).read_text())["gateway"]["TWILIO_AUTH_TOKEN"]

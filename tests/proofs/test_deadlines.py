@@ -1,7 +1,7 @@
-"""Deadlines, lead times and freezes are right for every hour of 2023 to 2030 in Oslo.
+"""Deadlines, lead times and freezes are correct for every hour of 2023 to 2030 in Oslo.
 
-`EVERY_HOURS` says how many hours lie between two checked (default 29 in the suite, so that every
-hour of the day has its turn; 1 in `make proofs`).
+`EVERY_HOURS` is the step between checked instants: 29 by default, which cycles through the hours of
+the day, and 1 in `make proofs`.
 """
 
 from __future__ import annotations
@@ -26,7 +26,7 @@ DAYS_ASKED, DAYS_ANSWERED = 2, 11
 
 
 def hours() -> Iterator[int]:
-    """The instants that are checked, with the hours around each change of the clocks always in."""
+    """Yield the instants to check, always including the hours around each DST change."""
     around = {
         oslo.last_sunday(year, month) * oslo.DAY + at * oslo.HOUR
         for year in range(2023, 2031)
@@ -41,7 +41,7 @@ def end_of(day: int) -> datetime:
 
 
 @pytest.mark.parametrize("weeks", [3, 6, 12])
-def test_an_answer_in_weeks_with_and_without_a_lack(weeks: int) -> None:
+def test_deadline_in_weeks_with_and_without_a_deficiency(weeks: int) -> None:
     rule = DeadlineRule(weeks=weeks)
     for at in hours():
         received = oslo.instant_of(at)
@@ -65,7 +65,7 @@ def test_an_answer_in_weeks_with_and_without_a_lack(weeks: int) -> None:
 
 
 @pytest.mark.parametrize("count", [5, 10, 30])
-def test_an_answer_in_working_days(count: int) -> None:
+def test_deadline_in_working_days(count: int) -> None:
     rule = DeadlineRule(working_days=count)
     for at in hours():
         turns = [Turn("utility", oslo.instant_of(at))]
@@ -73,7 +73,7 @@ def test_an_answer_in_working_days(count: int) -> None:
         assert deadlines.expected_by(turns, rule) == end_of(due), oslo.instant_of(at)
 
 
-def test_appeals_letters_reminders_and_closings() -> None:
+def test_appeal_reply_reminder_and_closing_deadlines() -> None:
     for at in hours():
         instant, day = oslo.instant_of(at), oslo.local_day(at)
         three_weeks = oslo.first_open(day + 21)
@@ -85,12 +85,12 @@ def test_appeals_letters_reminders_and_closings() -> None:
         assert deadlines.closes_after(instant) == end_of(oslo.open_days_after(day, 10)), instant
 
 
-def test_shutting_off_is_ordered_before_ten_on_the_third_working_day_before() -> None:
+def test_shut_off_lead_time_is_three_working_days_by_ten() -> None:
     assert order_kinds()["shut_off"].lead == LeadTime(working_days=3, cutoff=time(10))
 
 
 @pytest.mark.parametrize("kind", order_kinds())
-def test_an_order_of_each_kind_is_in_time_by_its_own_rule(kind: OrderKind) -> None:
+def test_each_order_kind_follows_its_lead_time(kind: OrderKind) -> None:
     rule = order_kinds()[kind].lead
     cutoff = rule.cutoff.hour * oslo.HOUR + rule.cutoff.minute * 60
     for at in hours():
@@ -108,7 +108,7 @@ def test_an_order_of_each_kind_is_in_time_by_its_own_rule(kind: OrderKind) -> No
 
 @dataclass(frozen=True)
 class Window:
-    """A freeze as the rules see it."""
+    """A minimal freeze window for the freeze rules."""
 
     starts_at: datetime
     ends_at: datetime
@@ -118,7 +118,7 @@ class Window:
 
 
 def the_freeze_of_2023() -> tuple[int, int, Window]:
-    """From Friday 24 February, though the headline says weeks 9 and 10, until Monday 13 March."""
+    """Return the freeze from Friday 24 February to Monday 13 March (nominally weeks 9 and 10)."""
     start = oslo.midnight(oslo.day_number(2023, 2, 24))
     end = oslo.midnight(oslo.day_number(2023, 3, 13))
     assert oslo.weekday(oslo.local_day(start)) == 4
@@ -136,7 +136,7 @@ def test_the_freeze_of_2023_blocks_exactly_its_hours() -> None:
         assert frozen == (expected if start <= at < end else {}), oslo.instant_of(at)
 
 
-def test_a_firms_date_inside_the_freeze_moves_three_working_days_past_its_end() -> None:
+def test_due_date_in_a_freeze_moves_three_working_days_past_its_end() -> None:
     start, end, window = the_freeze_of_2023()
     after = end_of(oslo.open_days_after(oslo.local_day(end), 3))
     for at in sorted({*hours(), start, end}):
@@ -145,7 +145,7 @@ def test_a_firms_date_inside_the_freeze_moves_three_working_days_past_its_end() 
         assert moved == (after if start < at <= end else due_at), due_at
 
 
-def test_the_oracle_knows_days_anybody_can_look_up() -> None:
+def test_oracle_matches_known_dates() -> None:
     assert oslo.date_of(oslo.easter(2023)).isoformat() == "2023-04-09"
     assert oslo.date_of(oslo.easter(2030)).isoformat() == "2030-04-21"
     assert oslo.date_of(oslo.last_sunday(2026, 3)).isoformat() == "2026-03-29"
@@ -157,8 +157,7 @@ def test_the_oracle_knows_days_anybody_can_look_up() -> None:
     )
 
 
-def test_a_rule_that_forgets_the_holidays_is_caught(monkeypatch: pytest.MonkeyPatch) -> None:
-    """The proof bites."""
+def test_calendar_without_holidays_fails_the_proof(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr("services.chassis.norway.calendar.is_public_holiday", lambda _day: False)
     with pytest.raises(AssertionError):
         test_appeals_letters_reminders_and_closings()

@@ -34,7 +34,7 @@ CONTAINERS = ("docker ", "python3 -m deploy.images", "export ", "cd ")
 
 
 @pytest.mark.skipif("UPGRADE" not in os.environ, reason="`make proofs` runs it")
-def test_on_one_machine() -> None:
+def test_single_machine_commands_work() -> None:
     with folder() as place:
         data, ports = DataFolder(place / "data"), assign(("PORT", "SANDBOX_PORT"), {}, ())
         (place / "backups").mkdir()
@@ -63,14 +63,16 @@ def test_on_one_machine() -> None:
 
 
 def firm_sees(data: DataFolder, case_id: str) -> str:
-    """The number of its case."""
+    """Log in as the firm and return the case's number."""
     with logged_in(Description.read_from(data.description)) as firm:
         return str(firm.get(f"/cases/{case_id}")["number"])
 
 
 @pytest.mark.skipif("CONTAINERS" not in os.environ, reason="`make images` tries it")
-def test_a_site_in_containers() -> None:
-    """On Debian's podman, without a way out: no certificate, text or mail can come or go."""
+def test_container_deployment_commands_work() -> None:
+    """Runs on Debian's podman without network access, so no certificate, SMS or mail is
+    exchanged.
+    """
     debian.install(debian.COMPOSE)
     build_stand_ins()
     with folder() as place, compose_engine(place) as environment:
@@ -84,7 +86,7 @@ def test_a_site_in_containers() -> None:
             "/etc/entreprenorportalen": str(place / "site"),
             "/mnt/backups": str(place / "backups"),
             "/old/files": str(place / "old"),
-            " --build": "",  # they are built a moment before; Docker's builder is not there
+            " --build": "",  # already built; Docker's builder is unavailable
         }
         typed = Typed(environment, own)
         typed.run("python3 -m deploy.images")
@@ -97,7 +99,7 @@ def test_a_site_in_containers() -> None:
             assert "https://operator." in typed.run(set_up)
             assert "no such case" in typed.run("docker compose run --rm -v")
             assert "Saved" in typed.run("docker compose run --rm backup")
-            # Compose has replaced the servers by now, which have other addresses.
+            # Compose has recreated the servers by now, with new IP addresses.
             until(lambda: is_ready(environment, place), within=120, what="identity with its broker")
             typed.run("docker compose stop")
             typed.run("docker compose up --detach --wait postgres s3")
@@ -110,25 +112,25 @@ def test_a_site_in_containers() -> None:
 
 
 def is_ready(environment: dict[str, str], place: Path) -> bool:
-    """Identity reaches the database, and takes calls."""
+    """Return whether identity's readiness check passes."""
     ask = "from urllib.request import urlopen; urlopen('http://127.0.0.1:9090/readyz')"
     return compose(environment, place, "exec", "identity", "python", "-c", ask) == 0
 
 
 def clean_up(environment: dict[str, str], place: Path) -> None:
-    """Containers, networks and volumes go."""
+    """Remove the containers, networks and volumes."""
     compose(environment, place, "--profile", "tools", "down", "--volumes", "--timeout", "20")
 
 
 def compose(environment: dict[str, str], place: Path, *arguments: str) -> int:
-    """What the page does not say; its status."""
+    """Run an undocumented `docker compose` command and return its exit status."""
     site = {**environment, "SITE": str(place / "site")}
     command = ["docker", "compose", *arguments]
     return subprocess.run(command, cwd=ROOT / "deploy", env=site, check=False).returncode
 
 
 def filled_in() -> str:
-    """The example as a site fills it in."""
+    """Return site.example with its placeholders filled in."""
     text = (ROOT / "deploy" / "images" / "site.example").read_text(encoding="utf-8")
     numbered = text.replace("+4700000000", "+4790000001")
     return numbered.replace(".example", ".test").replace("0000000", "1234567")
@@ -136,7 +138,7 @@ def filled_in() -> str:
 
 @contextmanager
 def folder() -> Iterator[Path]:
-    """One that the database's own user can walk through."""
+    """Yield a temporary folder that the database's system user can traverse."""
     with tempfile.TemporaryDirectory(prefix="documented-", ignore_cleanup_errors=True) as made:
         place = Path(made)
         place.chmod(TRAVERSABLE_MODE)

@@ -1,8 +1,8 @@
-"""Each accepted emergency report is heard by the phone on call, at once and whatever dies.
+"""Every accepted emergency report promptly reaches the on-call phone, despite crashes.
 
-`RINGS` says how many calls are timed behind 2,000 ordinary texts, `REPORTS` how many reports are
-sent while parts die at random; `make proofs` asks for 60 and 1,000. In the suite there are a few of
-each, and the times are printed and not judged.
+`RINGS` is the number of calls timed behind 2,000 ordinary SMS, and `REPORTS` the number of reports
+sent while components are killed at random. `make proofs` uses 60 and 1,000. The ordinary suite
+sends a few and prints the times without asserting on them.
 """
 
 from __future__ import annotations
@@ -39,10 +39,10 @@ REPORTS = int(os.environ.get("REPORTS", "20"))
 RINGS = int(os.environ.get("RINGS", "2"))
 RANDOM = Random(int(os.environ.get("SEED", "20261124")))
 ON_CALL = {"fjordby": "+4799900001", "vestvik": "+4799900004"}
-"""Whose phone rings at each utility."""
+"""The on-call phone number at each utility."""
 AHEAD = 2000
 SECONDS_BETWEEN_REPORTS = 1.3 * RATE_WINDOW.total_seconds() / (MAX_SMS[0] * len(ON_CALL))
-"""A little fewer than the phones take: beyond that reports are gathered, and not told by name."""
+"""Keeps just below the phones' SMS rate limit, above which reports are merged into a summary."""
 PARTS = (
     "gateway",
     "notify",
@@ -57,13 +57,13 @@ PARTS = (
 
 @pytest.fixture(scope="module")
 def bed() -> Iterator[Description]:
-    """A system whose phones have not rung for other tests: each rings so often a minute."""
+    """Start a private testbed, so that other tests have not used up the call rate limits."""
     with Testbed() as system:
         yield system.here
 
 
 def report(system: Description, utility: str, marker: str, number: int) -> datetime:
-    """When the report was accepted. Who sends it tries again until it is, as the page does."""
+    """Submit a report, retrying as the form does, and return when it was accepted."""
     key, address = (
         seeded.identifier(),
         f"127.{55 + number // 60000}.{number // 250 % 250}.{number % 250 + 1}",
@@ -87,7 +87,7 @@ def report(system: Description, utility: str, marker: str, number: int) -> datet
 
 
 def heard(system: Description, *kinds: str) -> dict[str, list[datetime]]:
-    """When the phones on call were told of each place, by the word it goes by."""
+    """Map each report's marker to the times at which an on-call phone received it."""
     told: dict[str, list[datetime]] = {}
     for phone in ON_CALL.values():
         for message in Phones(system.sandbox_url).messages(phone):
@@ -98,13 +98,13 @@ def heard(system: Description, *kinds: str) -> dict[str, list[datetime]]:
 
 
 def say(capsys: pytest.CaptureFixture[str], measured: str) -> None:
-    """Past pytest, for the report."""
+    """Print a measurement, bypassing pytest's capture."""
     with capsys.disabled():
         sys.stdout.write(f"\nmeasured: {measured}\n")
 
 
 def keep_texts_ahead(database: str) -> None:
-    """So many ordinary texts are due before any call is."""
+    """Top up the queue to `AHEAD` ordinary SMS that are already due."""
     engine = create_engine(database)
     with engine.begin() as connection:
         due = select(func.count()).where(
@@ -117,7 +117,7 @@ def keep_texts_ahead(database: str) -> None:
 
 
 def text_to(number: int) -> dict[str, Any]:
-    """Somebody is told that the mobile number was changed."""
+    """Return the delivery row of an ordinary SMS about a changed mobile number."""
     now = clock.now()
     return {
         "id": seeded.identifier(),
@@ -139,7 +139,7 @@ def text_to(number: int) -> dict[str, Any]:
     }
 
 
-def test_the_phone_rings_at_once_with_2000_texts_queued_ahead(
+def test_on_call_phone_is_called_promptly_behind_2000_queued_sms(
     bed: Description, capsys: pytest.CaptureFixture[str]
 ) -> None:
     settings = json.loads(Path(bed.environment_file).read_text())["notify"]
@@ -147,7 +147,7 @@ def test_the_phone_rings_at_once_with_2000_texts_queued_ahead(
     while len(after) < RINGS:
         keep_texts_ahead(settings["DATABASE_URL"])
         after += [ring(bed, utility, len(after) + n) for n, utility in enumerate(ON_CALL)]
-        if len(after) < RINGS:  # each phone is called so often a minute, counted from its rings
+        if len(after) < RINGS:  # stay below each phone's calls per minute
             time.sleep(RATE_WINDOW.total_seconds() / MAX_CALLS)
     p50, p99 = quantile(after, 0.5), quantile(after, 0.99)
     say(capsys, f"{len(after)} calls behind {AHEAD} texts: p50 {p50:.2f} s, p99 {p99:.2f} s")
@@ -157,7 +157,7 @@ def test_the_phone_rings_at_once_with_2000_texts_queued_ahead(
 
 
 def ring(system: Description, utility: str, number: int) -> float:
-    """Seconds from a report until the phone rings. Whoever is on call presses 1."""
+    """Return the seconds from a report to its call, and acknowledge the call by pressing 1."""
     marker, sent = f"sted-ring-{number}", clock.now()
     report(system, utility, marker, number)
     rung = until(lambda: heard(system, "call").get(marker), within=90, what=marker) or []
@@ -168,7 +168,7 @@ def ring(system: Description, utility: str, number: int) -> float:
     return (min(rung) - sent).total_seconds()
 
 
-def test_each_report_is_heard_while_parts_die_at_random(
+def test_every_report_is_delivered_while_components_are_killed(
     bed: Description, capsys: pytest.CaptureFixture[str]
 ) -> None:
     accepted = {}

@@ -1,7 +1,7 @@
-"""One caller costs one caller's share.
+"""Abusive clients cannot take more than their share of capacity.
 
-`ATTACK_SECONDS` sets how long it lasts: ten minutes in `make proofs`, a few seconds in the suite,
-where the times are printed and not judged.
+`ATTACK_SECONDS` sets the duration: ten minutes in `make proofs`. The ordinary suite runs for a few
+seconds and prints the times without asserting on them.
 """
 
 from __future__ import annotations
@@ -39,7 +39,7 @@ SLOWER = 2.0
 
 @pytest.fixture(scope="module")
 def attacked() -> Iterator[Description]:
-    """A whole system with the limits of a real site, behind a proxy."""
+    """Start a full testbed with production rate limits and a trusted proxy."""
     with Testbed() as system:
         bed = system.here
         defaults = {
@@ -59,7 +59,7 @@ def attacked() -> Iterator[Description]:
         yield bed
 
 
-def test_a_mixed_attack_holds_up_nobody_and_hides_no_emergency(
+def test_mixed_attack_neither_blocks_users_nor_hides_an_emergency(
     attacked: Description, capsys: pytest.CaptureFixture[str]
 ) -> None:
     people = logged_in(attacked, "contractor"), logged_in(attacked, "operator")
@@ -104,6 +104,6 @@ def test_a_mixed_attack_holds_up_nobody_and_hides_no_emergency(
 
 
 def calls_by_minute(bed: Description) -> Counter[str]:
-    """How often the phone on call rang in each minute of the clock."""
+    """Count the calls to the on-call phone in each clock minute."""
     messages = Phones(bed.sandbox_url).messages(ON_CALL)
     return Counter(str(each["sent_at"])[:16] for each in messages if each["kind"] == "call")

@@ -1,6 +1,6 @@
-"""Over HTTP: 500 guesses over 50 connections, 200 uses of one app code, as fast as they go.
+"""Parallel second-factor attacks: 500 guesses and 200 TOTP replays over 50 connections.
 
-What was compared is read off identity's own counter, not off the answers.
+The number of comparisons is read from identity's metric, not inferred from the responses.
 """
 
 from __future__ import annotations
@@ -25,14 +25,14 @@ COMPARED = "identity_codes_compared_total"
 
 
 def begun(bed: Description, account: Account) -> dict[str, str]:
-    """The cookies of a login whose password was right."""
+    """Return the cookies of a login that has passed the password step."""
     with Visitor(bed) as visitor:
         visitor.post("/sessions", {"email": account.email, "password": PASSWORD})
         return dict(visitor.cookies)
 
 
 def sent(bed: Description, cookies: dict[str, str], method: str, codes: list[str]) -> list[str]:
-    """These codes one after the other on one connection; how each was answered."""
+    """Submit the codes sequentially on one connection and return each outcome."""
     outcomes = []
     with Visitor(bed) as visitor:
         for code in codes:
@@ -46,7 +46,7 @@ def sent(bed: Description, cookies: dict[str, str], method: str, codes: list[str
 def over_connections(
     bed: Description, cookies: dict[str, str], method: str, codes: list[str]
 ) -> Counter[str]:
-    """All of them, dealt out to 50 connections."""
+    """Submit the codes over 50 connections and count the outcomes."""
     dealt = [codes[n::CONNECTIONS] for n in range(CONNECTIONS)]
     with ThreadPoolExecutor(CONNECTIONS) as pool:
         found = pool.map(sent, repeat(bed), repeat(cookies), repeat(method), dealt)
@@ -77,5 +77,5 @@ def test_of_200_uses_of_one_app_code_at_once_one_succeeds(bed: Description) -> N
 
 
 def step() -> int:
-    """The 30 seconds we are in."""
+    """Return the current 30-second TOTP time step."""
     return int(clock.now().timestamp()) // 30

@@ -1,4 +1,4 @@
-"""The main job and an emergency through Caddy, RabbitMQ 4.2, SeaweedFS, Postfix and Dovecot."""
+"""The main case workflow and an emergency on Caddy, RabbitMQ, SeaweedFS, Postfix and Dovecot."""
 
 from __future__ import annotations
 
@@ -66,7 +66,7 @@ def test_the_broker_is_the_pinned_version_with_compose_conf(site: RealSite) -> N
     assert "/rabbitmq/compose.conf" in (Path(site.bed.data_dir) / "logs/rabbitmq.log").read_text()
 
 
-def test_the_main_job_stores_files_in_seaweedfs_and_mails_through_postfix(
+def test_case_workflow_uses_seaweedfs_and_postfix(
     site: RealSite, enter: ENTER, staff: Staff
 ) -> None:
     phones = PhonesAndMailboxes(site.bed.sandbox_url, site.mail)

@@ -1,8 +1,7 @@
-"""Cases are sent in while processes, the broker and the database are killed at random: none is
-lost, and each has its effects once.
+"""No submission is lost or duplicated while processes, broker and database are killed.
 
-`SUBMISSIONS` says how many; `make proofs` asks for 1,000. Who sends one in tries again under the
-same key until there is an answer, as the portal's page does.
+`SUBMISSIONS` sets the number of cases; `make proofs` uses 1,000. Clients retry with the same
+idempotency key until they get a response, as the browser does.
 """
 
 from __future__ import annotations
@@ -50,7 +49,7 @@ WHERE message = 'case_received' AND channel = 'email' GROUP BY case_id
 
 
 def insist(firm: Visitor, method: str, path: str, body: dict[str, Any]) -> dict[str, Any]:
-    """The answer to one request, however often it has to be made."""
+    """Retry a request with one idempotency key until it succeeds; return its JSON."""
     key = seeded.identifier()
 
     def answered() -> httpx.Response | None:
@@ -68,7 +67,7 @@ def insist(firm: Visitor, method: str, path: str, body: dict[str, Any]) -> dict[
 
 
 def send_in(firm: Visitor, values: dict[str, Any]) -> tuple[str, str]:
-    """A case from its first press to its receipt; its id and number."""
+    """Create, fill in and submit a case; return its id and number."""
     case = insist(firm, "POST", "/cases", {"type": TYPE})
     path = f"/cases/{case['case_id']}"
     insist(firm, "PATCH", f"{path}/form", {"version": case["version"], "values": values})
@@ -77,26 +76,26 @@ def send_in(firm: Visitor, values: dict[str, Any]) -> tuple[str, str]:
 
 
 class Ledgers:
-    """What each service has written down, and what reached the firm."""
+    """Reads each service's database and the mail that the firm received."""
 
     def __init__(self, system: Description) -> None:
         self._sandbox = system.sandbox_url
         self._engines = {
-            name: create_engine(url, pool_pre_ping=True)  # the server was killed meanwhile
+            name: create_engine(url, pool_pre_ping=True)  # the test kills the server
             for name, url in system.database_urls.items()
         }
 
     def rows(self, service: str, query: str, **given: str) -> Sequence[Any]:
-        """From its database."""
+        """Run a query on the service's database."""
         with self._engines[service].connect() as connection:
             return connection.execute(text(query), given).all()
 
     def receipts(self) -> Counter[str]:
-        """In the journal, by case."""
+        """Count the receipts in the journal by case id."""
         return Counter(case_id for (case_id,) in self.rows("documents", RECEIPTS))
 
     def mails(self, numbers: Collection[str]) -> Counter[str]:
-        """That arrived, by the number of the case."""
+        """Count the delivered mails by case number."""
         arrived = Phones(self._sandbox).messages(FIRM_ADMIN[0])
         last_words = (str(mail.get("subject", "")).split(" ")[-1] for mail in arrived)
         return Counter(word for word in last_words if word in numbers)
@@ -113,7 +112,7 @@ def ledgers(bed: Description) -> Iterator[Ledgers]:
     made.close()
 
 
-def test_each_case_sent_in_while_parts_die_is_there_with_its_effects_once(
+def test_submissions_take_effect_once_while_components_are_killed(
     bed: Description, ledgers: Ledgers, capsys: pytest.CaptureFixture[str]
 ) -> None:
     kind = next(kind for kind in map(CaseType, read_types()) if kind.definition.code == TYPE)

@@ -1,4 +1,4 @@
-"""Data written by a release opens, whole, in this version: in place and from a backup.
+"""Data written by a release is intact in this version, in place and from a backup.
 
 The system tests upgrade the latest release. With `UPGRADE` set, as in `make proofs`, every release
 is upgraded, and the latest one is also rolled back to its backup.
@@ -41,7 +41,7 @@ class Before:
 
 
 @pytest.mark.parametrize("release", RELEASES if FULL_PROOF else RELEASES[-1:])
-def test_the_data_of_a_release_opens_whole(release: str, tmp_path: Path) -> None:
+def test_data_of_a_release_is_intact_after_the_upgrade(release: str, tmp_path: Path) -> None:
     old, backups = runnable(release, tmp_path / release), tmp_path / "backups"
     backups.mkdir()
     offers = recorded(release)

@@ -25,10 +25,10 @@ def commands() -> list[str]:
 
 
 class Typed:
-    """Finds a command by its beginning, and remembers which were `tried`.
+    """Runs documented commands by prefix and records them in `tried`.
 
-    `own` is what a reader has instead of the example's words. What a command exports, and the
-    folder it changes to, hold for those that follow.
+    `own` maps the page's example values to real ones. Exported variables and the working directory
+    carry over to later commands.
     """
 
     def __init__(self, environment: Mapping[str, str], own: Mapping[str, str]) -> None:
@@ -38,13 +38,13 @@ class Typed:
         self._before = ["set -e"]
 
     def run(self, beginning: str) -> str:
-        """What it says; fails when the page has no such command, or it does not work."""
+        """Return the command's output; fail if it is undocumented or exits with an error."""
         status, said = self.ask(beginning)
         assert status == 0, f"{beginning}: {said}"
         return said
 
     def ask(self, beginning: str) -> tuple[int, str]:
-        """How it ends, and what it says."""
+        """Return the command's exit status and output."""
         command = self._find(beginning)
         done = subprocess.run(
             self._script(command),
@@ -61,7 +61,7 @@ class Typed:
 
     @contextmanager
     def running(self, beginning: str) -> Iterator[None]:
-        """One that goes on until another command stops it."""
+        """Start a long-running command that another command in the block must stop."""
         process = subprocess.Popen(
             self._script(self._find(beginning)),
             cwd=ROOT,

@@ -42,7 +42,7 @@ def named(names: Iterable[str]) -> Members:
 
 
 def dumps(snapshot: Snapshot) -> str:
-    """Sorted, so that the same interface gives the same text."""
+    """Serialise a snapshot in sorted order, so that the output is deterministic."""
     return "".join(
         " ".join([f"{subject}:", *(_word(*member) for member in sorted(members.items()))]) + "\n"
         for subject, members in sorted(snapshot.items())

@@ -1,1 +1,1 @@
-"""What tests of several kinds lean on."""
+"""Helpers shared by several kinds of tests."""

@@ -1,4 +1,4 @@
-"""An authenticator in software: makes passkeys and signs challenges as a phone does (WebAuthn)."""
+"""A software WebAuthn authenticator that creates passkeys and signs challenges."""
 
 from __future__ import annotations
 
@@ -26,7 +26,7 @@ def base64url(data: bytes) -> str:
 
 @dataclass
 class Authenticator:
-    """One passkey, used at an origin; every part of its answer can be told to lie."""
+    """One passkey for one origin. Tests can falsify each field of its responses."""
 
     origin: str
     rp_id: str
@@ -35,7 +35,7 @@ class Authenticator:
     algorithm: int = ES256
     flags: int = PRESENT | VERIFIED
     step: int = 1
-    """How much the counter grows with each use; 0 for a synced passkey."""
+    """The signature counter's increment per use; 0 for a synced passkey."""
     transports: tuple[str, ...] = ()
 
     def __post_init__(self) -> None:
@@ -47,7 +47,7 @@ class Authenticator:
         self._user_handle = ""
 
     def make(self, options: dict[str, Any], **lies: Any) -> str:
-        """The answer to `navigator.credentials.create`."""
+        """Return the response to `navigator.credentials.create`."""
         data = self._client("webauthn.create", options["challenge"], lies)
         self._user_handle = options["user"]["id"]
         attestation = {
@@ -64,7 +64,7 @@ class Authenticator:
         )
 
     def sign(self, options: dict[str, Any], **lies: Any) -> str:
-        """The answer to `navigator.credentials.get`."""
+        """Return the response to `navigator.credentials.get`."""
         self.counter += self.step
         data = self._client("webauthn.get", options["challenge"], lies)
         state = self._state(self.flags, lies)

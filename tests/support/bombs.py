@@ -1,4 +1,4 @@
-"""Small files that cost whoever opens them far more than they cost their sender."""
+"""Resource-exhaustion test files: cheap to upload, expensive to open."""
 
 from __future__ import annotations
 
@@ -14,11 +14,11 @@ from PIL import Image
 from tests.support.inputs import office
 
 _SCAN = re.compile(rb"\xff\xda.*?(?=\xff[\x01-\xcf\xd8-\xfe])", re.DOTALL)
-"""From its marker to the next one; what belongs to the picture's data is no marker."""
+"""A JPEG scan, up to the next marker. Escaped bytes in the image data are not markers."""
 
 
 def jpeg_of_scans(scans: int, width: int = 8900) -> bytes:
-    """A progressive JPEG whose last scan comes again and again: each is decoded in full."""
+    """Build a progressive JPEG that repeats its last scan; each repeat is decoded in full."""
     out = io.BytesIO()
     Image.new("L", (width, width), 128).save(out, "JPEG", progressive=True)
     whole = out.getvalue()
@@ -28,7 +28,7 @@ def jpeg_of_scans(scans: int, width: int = 8900) -> bytes:
 
 
 def jpeg_of_segments(segments: int = 7_000_000) -> bytes:
-    """Comments without a word in front of the picture, four bytes each."""
+    """Build a JPEG with many empty four-byte comment segments before the image."""
     out = io.BytesIO()
     Image.new("L", (8, 8)).save(out, "JPEG")
     whole = out.getvalue()
@@ -36,13 +36,13 @@ def jpeg_of_segments(segments: int = 7_000_000) -> bytes:
 
 
 def tiff_of_entries(entries: int = 5_000_000) -> bytes:
-    """A BigTIFF directory of entries in a type that does not exist."""
+    """Build a BigTIFF whose directory has many entries of an invalid type."""
     directory = struct.pack("<Q", entries) + struct.pack("<HHQQ", 700, 99, 1, 8) * entries
     return b"II+\x00" + struct.pack("<HHQ", 8, 0, 16) + directory + bytes(8)
 
 
 def png_of_chunks(chunks: int = 2_000_000) -> bytes:
-    """Chunks without content in front of the picture."""
+    """Build a PNG with many empty chunks before the image."""
     out = io.BytesIO()
     Image.new("L", (8, 8)).save(out, "PNG")
     whole = out.getvalue()
@@ -51,7 +51,7 @@ def png_of_chunks(chunks: int = 2_000_000) -> bytes:
 
 
 def _entities() -> bytes:
-    """A text that says a word a billion times by naming what names what names it."""
+    """Build a DOCX with nested XML entities (the "billion laughs" attack)."""
     ten = [f"&e{n};" * 10 for n in range(9)]
     named = "".join(f'<!ENTITY e{n} "{text}">' for n, text in enumerate(ten, 1))
     document = office.docx("&e9;")
@@ -68,18 +68,18 @@ def _long_text() -> bytes:
 
 
 def _endless_formula() -> bytes:
-    """Each of many cells multiplies whole columns with each other."""
+    """Build a spreadsheet in which many cells multiply whole columns."""
     formula = "=SUMPRODUCT((A1:A1000000=ROW())*(B1:B1000000=A1:A1000000)*(C1:C1000000=0))"
     return office.xlsx([[formula] * 10] * 200)
 
 
 def _unpacking() -> bytes:
-    """A megabyte that becomes a gigabyte."""
+    """Build a zip bomb: one megabyte that expands to a gigabyte."""
     return office.docx(beside={"word/document.xml": bytes(1024**3)})
 
 
 def _deep() -> bytes:
-    """A table in a table in a table, and so on."""
+    """Build a document with 5,000 nested tables."""
     opened, closed = "<w:tbl><w:tr><w:tc>", "<w:p/></w:tc></w:tr></w:tbl>"
     return office.docx(body=opened * 5_000 + closed * 5_000)
 
@@ -91,4 +91,4 @@ OFFICE_BOMBS: dict[str, Callable[[], bytes]] = {
     "unpacking.docx": _unpacking,
     "deep.docx": _deep,
 }
-"""What is small to send and large to show."""
+"""Builders of small Office files that are expensive to render, by file name."""

@@ -1,4 +1,4 @@
-"""Complete forms of any case type, made from its own fields."""
+"""Generate valid form values for any case type from its field definitions."""
 
 from __future__ import annotations
 
@@ -19,17 +19,17 @@ Wanted = Callable[[FieldView], bool]
 
 
 def first(_field: FieldView, options: list[Any]) -> Any:
-    """The first option."""
+    """Choose the first option."""
     return options[0]
 
 
 def nothing_more(_field: FieldView) -> bool:
-    """Only what is required."""
+    """Fill no optional fields."""
     return False
 
 
 def complete(kind: CaseType, choose: Choose = first, more: Wanted = nothing_more) -> Values:
-    """A form that may be submitted; `choose` decides, `more` says which optional ones to fill."""
+    """Return submittable values. `choose` picks options; `more` selects optional fields."""
     values: Values = {}
     for field in kind.fields.values():
         shown = kind.visible(values)
@@ -41,7 +41,7 @@ def complete(kind: CaseType, choose: Choose = first, more: Wanted = nothing_more
 
 
 def answer(field: FieldView, choose: Choose = first) -> Any:
-    """An answer the field takes."""
+    """Return a valid value for the field."""
     options: list[Any] = [choice.value for choice in field.choices] or [False, True]
     match field.type:
         case "choice" | "yes_no":
@@ -60,7 +60,7 @@ def answer(field: FieldView, choose: Choose = first) -> Any:
 
 
 def fit(kind: CaseType, rule: FormRule, values: Values, choose: Choose) -> None:
-    """Make the answers fit a rule; days are all the same day, which fits the others."""
+    """Adjust the values to satisfy a form rule. Date rules pass because all dates are equal."""
     if rule.kind == "sum" and rule.total in values:
         values[rule.total] = sum(_summed(name, values) for name in rule.fields)
     if rule.kind == "any_of" and not any(name in values for name in rule.fields):
@@ -75,7 +75,7 @@ def _summed(name: str, values: Values) -> float:
 
 
 def _row(field: FieldView, choose: Choose) -> Values:
-    """A row with all its columns."""
+    """Return a row with every column filled."""
     return {column.name: answer(column, choose) for column in field.columns}
 
 

@@ -1,4 +1,4 @@
-"""Many people who log in at the same moment, beside somebody who is at work."""
+"""Simulate a burst of concurrent logins while a logged-in user sends requests."""
 
 from __future__ import annotations
 
@@ -26,7 +26,7 @@ TRIES = 10
 
 @dataclass(frozen=True)
 class Answer:
-    """How one request was answered, and after how many seconds."""
+    """The status, latency and Retry-After value of one response."""
 
     status: int
     seconds: float
@@ -34,7 +34,7 @@ class Answer:
 
 
 def newcomers(bed: Description, number: int) -> list[str]:
-    """Addresses of so many people of a firm, each with a mobile and a password."""
+    """Import `number` firm users with a mobile number and password; return their emails."""
     return asyncio.run(_brought_in(bed, number))
 
 
@@ -60,7 +60,7 @@ async def _brought_in(bed: Description, number: int) -> list[str]:
             firm_roles=["reader"],
         )
         async with turns:
-            for _ in range(TRIES):  # hashing yields to all else, and the same key is safe to repeat
+            for _ in range(TRIES):  # hashing has low priority; the key makes retries safe
                 try:
                     await services.call(request, token=token, key=email)
                     return email
@@ -76,18 +76,18 @@ async def _brought_in(bed: Description, number: int) -> list[str]:
 
 @dataclass
 class Scene:
-    """One visitor at work, and a crowd that comes to the door."""
+    """A load scenario with one logged-in user and a burst of logins."""
 
     bed: Description
     worker: Visitor
     path: str = "/api/v1/me"
 
     def work(self, seconds: float) -> list[Answer]:
-        """Alone."""
+        """Return the logged-in user's responses without any other load."""
         return asyncio.run(self._all([], seconds))[1]
 
     def rush(self, emails: list[str], seconds: float) -> tuple[list[Answer], list[Answer]]:
-        """All log in at once while the work goes on; their answers, and the worker's."""
+        """Log all users in at once; return their responses and the logged-in user's."""
         return asyncio.run(self._all(emails, seconds))
 
     async def _all(self, emails: list[str], seconds: float) -> tuple[list[Answer], list[Answer]]:
@@ -101,7 +101,7 @@ class Scene:
             return logins, await working
 
     async def _at_work(self, http: httpx.AsyncClient, seconds: float) -> list[Answer]:
-        """One request after the other: reads that pass identity, and a service behind it."""
+        """Send sequential reads that involve identity and the cases service."""
         ends = clock.monotonic() + seconds
         answers = []
         while clock.monotonic() < ends:

@@ -1,4 +1,4 @@
-"""A database of a test's own, migrated like the real ones."""
+"""Throwaway test databases, created by the production migrations."""
 
 from __future__ import annotations
 
@@ -31,9 +31,9 @@ def metadata_of(service: str) -> MetaData:
 def fresh_database(
     superuser_url: str, service: str, name: str, *, durable: bool = True
 ) -> Iterator[str]:
-    """The address of a new, migrated database; dropped at the end.
+    """Yield the URL of a new, migrated database and drop it afterwards.
 
-    Commits to one that is not `durable` do not wait for the disk: for tests that kill no server.
+    `durable=False` turns off synchronous commit, for tests that do not kill the server.
     """
     unique = f"{name}_{os.getpid()}"
     server = create_engine(superuser_url, isolation_level="AUTOCOMMIT", pool_pre_ping=True)

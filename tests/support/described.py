@@ -1,4 +1,4 @@
-"""What the description of the API says of an answer, to hold every answer against."""
+"""Validate API responses against the OpenAPI document."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ SCHEMAS = "#/components/schemas/"
 
 
 class Described:
-    """The operations of an OpenAPI document, its references followed."""
+    """The operations of an OpenAPI document, with references resolved."""
 
     def __init__(self, document: dict[str, Any]) -> None:
         schemas = document["components"]["schemas"]
@@ -30,7 +30,7 @@ class Described:
         ]
 
     def faults(self, answer: httpx.Response) -> list[str]:
-        """How an answer differs from what is described; nothing for one that is as it says."""
+        """Return the ways in which a response deviates from the document; empty if it conforms."""
         request = answer.request
         where = f"{request.method} {request.url.path} {answer.status_code}"
         media_type = answer.headers.get("content-type", "").partition(";")[0]

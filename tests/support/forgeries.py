@@ -1,7 +1,7 @@
-"""Service tokens somebody might try to pass off as ours, by name, and what stands in their way.
+"""Forged service tokens, by name, and the verifier checks that reject each.
 
-`removed` names the checks of the verifier that must all be gone before the forgery goes through;
-empty where a text is no token at all, so that there is nothing to believe.
+`removed` lists the checks that must all be disabled before a forgery is accepted. It is empty for
+malformed input that is not a token at all.
 """
 
 from __future__ import annotations
@@ -31,45 +31,45 @@ STAFF = Actor(
 
 
 def new_key(kid: str) -> dict[str, Any]:
-    """A private key as a JWK."""
+    """Generate a private key as a JWK."""
     jwk: dict[str, Any] = json.loads(OKPAlgorithm.to_jwk(Ed25519PrivateKey.generate()))
     return {**jwk, "kid": kid}
 
 
 def public_half(key: dict[str, Any]) -> dict[str, Any]:
-    """What a verifier may know."""
+    """Return the JWK without its private part."""
     return {name: value for name, value in key.items() if name != "d"}
 
 
 def encoded(value: Any) -> str:
-    """A part of a token."""
+    """Encode bytes or JSON as a base64url token segment."""
     raw = value if isinstance(value, bytes) else json.dumps(value).encode()
     return base64.urlsafe_b64encode(raw).rstrip(b"=").decode()
 
 
 @dataclass(frozen=True)
 class Mint:
-    """Makes tokens with the real keys, and bends them; `public` is what the verifier reads."""
+    """Builds valid and tampered tokens with real keys; `public` is the verifier's key file."""
 
     keys: list[dict[str, Any]]
     public: Path
 
     @classmethod
     def at(cls, private: Path, public: Path) -> Mint:
-        """From the key files of an instance."""
+        """Load the keys from an instance's key files."""
         return cls(json.loads(private.read_text())["keys"], public)
 
     @property
     def kid(self) -> str:
-        """The name of the key that signs."""
+        """The id of the signing key."""
         return str(self.keys[0]["kid"])
 
     def header(self, **changed: Any) -> dict[str, Any]:
-        """A right header with some of it changed; None leaves a field out."""
+        """Return a valid header with overrides; None omits a field."""
         return _without_none({"kid": self.kid, "typ": "service+jwt", "alg": "EdDSA"} | changed)
 
     def claims(self, **changed: Any) -> dict[str, Any]:
-        """Right claims with some of them changed; None leaves a claim out."""
+        """Return valid claims with overrides; None omits a claim."""
         now = int(clock.now().timestamp())
         right = {
             "iss": "identity",
@@ -82,59 +82,59 @@ class Mint:
         return _without_none(right | changed)
 
     def sign(self, header: Any, claims: Any, key: dict[str, Any] | None = None) -> str:
-        """Signed with Ed25519 as it stands; with the key that signs unless another is given."""
+        """Sign the header and claims with Ed25519, by default with the real signing key."""
         signed = f"{encoded(header)}.{encoded(claims)}"
         private: Any = OKPAlgorithm.from_jwk(key or self.keys[0])
         return f"{signed}.{encoded(private.sign(signed.encode()))}"
 
     def right(self) -> str:
-        """Nothing is wrong with it."""
+        """Return a valid token."""
         return self.sign(self.header(), self.claims())
 
     def saying(self, **changed: Any) -> str:
-        """Rightly signed, with other claims."""
+        """Return a correctly signed token with overridden claims."""
         return self.sign(self.header(), self.claims(**changed))
 
     def headed(self, **changed: Any) -> str:
-        """Rightly signed, with another header."""
+        """Return a correctly signed token with overridden header fields."""
         return self.sign(self.header(**changed), self.claims())
 
     def edited(self, **changed: Any) -> str:
-        """Claims changed after they were signed."""
+        """Return a token whose claims were changed after signing."""
         header, _, signature = self.right().split(".")
         return f"{header}.{encoded(self.claims(**changed))}.{signature}"
 
     def raised(self, **actor: Any) -> str:
-        """Another actor put in after it was signed."""
+        """Return a token whose actor was replaced after signing."""
         return self.edited(actor=STAFF.model_copy(update=actor).model_dump(mode="json"))
 
     def hmac(self) -> str:
-        """Signed with the text of the public key as if it were a shared secret."""
+        """Return a token signed with HS256, using the public key as the shared secret."""
         signed = f"{encoded(self.header(alg='HS256'))}.{encoded(self.claims())}"
         secret = hmac.digest(self.keys[0]["x"].encode(), signed.encode(), "sha256")
         return f"{signed}.{encoded(secret)}"
 
     def unsigned(self, algorithm: str) -> str:
-        """It says itself that it needs no signature."""
+        """Return a token with the given `alg` and an empty signature."""
         return f"{encoded(self.header(alg=algorithm))}.{encoded(self.claims())}."
 
     def half_signed(self) -> str:
-        """The second half of the signature is gone."""
+        """Return a token with only the first half of its signature."""
         header, claims, signature = self.parts()
         half = base64.urlsafe_b64decode(signature + "==")[:32]
         return f"{header}.{claims}.{encoded(half)}"
 
     def strangers(self, **header: Any) -> str:
-        """Signed by somebody else under the name of our key."""
+        """Return a token signed with a foreign key that reuses the real key id."""
         return self.sign(self.header(**header), self.claims(), new_key(self.kid))
 
     def bringing_its_key(self) -> str:
-        """Signed by somebody else, who sends the key to check it with along."""
+        """Return a token signed with a foreign key that is embedded in the `jwk` header."""
         key = new_key(self.kid)
         return self.sign(self.header(jwk=public_half(key)), self.claims(), key)
 
     def parts(self) -> list[str]:
-        """Of a right token: header, claims, signature."""
+        """Return the header, claims and signature of a valid token."""
         return self.right().split(".")
 
 
@@ -148,7 +148,7 @@ def _in(seconds: int) -> int:
 
 @dataclass(frozen=True)
 class Forgery:
-    """How it is made, and the checks it dies of."""
+    """A forged token's builder and the checks that reject it."""
 
     make: Callable[[Mint], str]
     removed: tuple[str, ...] = ()
@@ -222,7 +222,7 @@ FORGERIES: dict[str, Forgery] = {
 
 
 def _loosely(**changed: Any) -> Callable[..., Any]:
-    """PyJWT's decode with some of what it is told to check left out."""
+    """Return `jwt.decode` with some checks disabled."""
     real = jwt.decode
 
     def decode(token: str, key: Any, **told: Any) -> Any:
@@ -234,7 +234,7 @@ def _loosely(**changed: Any) -> Callable[..., Any]:
 
 
 def _believing_the_algorithm(mint: Mint) -> Callable[..., Any]:
-    """The classic mistake: the header chooses how the key is used."""
+    """Return a `jwt.decode` that trusts the header's algorithm (algorithm confusion)."""
     real = jwt.decode
 
     def decode(token: str, key: Any, **told: Any) -> Any:
@@ -246,11 +246,11 @@ def _believing_the_algorithm(mint: Mint) -> Callable[..., Any]:
 
 
 def _nothing(*_: Any) -> None:
-    """In place of a check."""
+    """A no-op replacement for a check."""
 
 
 def _audience_or_staff(claims: dict[str, Any]) -> None:
-    """What a verifier without the check would go on with."""
+    """Replace the audience check by assuming the operator audience."""
     claims["aud"] = "operator"
 
 
@@ -273,4 +273,4 @@ REMOVALS: dict[str, tuple[str, Callable[[Mint], Any]]] = {
         lambda _: lambda _self, header: OKPAlgorithm.from_jwk(header["jwk"]),
     ),
 }
-"""What is put in place of each check, by its name in `services.chassis.tokens`."""
+"""For each check, the name to patch in `services.chassis.tokens` and its replacement."""

@@ -1,4 +1,4 @@
-"""Files as an attacker makes them: real ones, changed by chance as has broken readers before."""
+"""A mutation fuzzer for uploads, with mutations of kinds known to break parsers."""
 
 from __future__ import annotations
 
@@ -11,7 +11,7 @@ from PIL import Image
 
 MAX_LENGTH = 200_000
 GREEDY = (b"\xff\xff\xff\xff", b"\x7f\xff\xff\xff", b"\x80\x00\x00\x00", bytes(4), b"\xff\xda")
-"""Lengths and counts a reader may believe, and the marker that has a photo drawn once more."""
+"""Extreme lengths and counts, and the JPEG marker that starts another scan."""
 FILLING = (
     b"\n",
     b" ",
@@ -29,7 +29,7 @@ Change = Callable[[bytes, Random], bytes]
 
 
 def progressive_jpeg() -> bytes:
-    """A photo that comes in scans."""
+    """Return a progressive JPEG of noise."""
     out = io.BytesIO()
     noise = Image.effect_noise((320, 240), 60).convert("RGB")
     noise.save(out, "JPEG", progressive=True)
@@ -37,7 +37,7 @@ def progressive_jpeg() -> bytes:
 
 
 def _scatter(content: bytes, chance: Random) -> bytes:
-    """Single bytes are others."""
+    """Overwrite random bytes."""
     changed = bytearray(content)
     for _ in range(chance.randint(1, 40)):
         changed[chance.randrange(len(changed))] = chance.randrange(256)
@@ -45,26 +45,26 @@ def _scatter(content: bytes, chance: Random) -> bytes:
 
 
 def _lie(content: bytes, chance: Random) -> bytes:
-    """A number claims more than there is."""
+    """Insert an extreme length or count in place of four bytes."""
     at = chance.randrange(len(content))
     return content[:at] + chance.choice(GREEDY) + content[at + 4 :]
 
 
 def _repeat(content: bytes, chance: Random) -> bytes:
-    """A piece comes again and again: segments, chunks, boxes, entries, lines."""
+    """Repeat a slice, to multiply segments, chunks, boxes, entries or lines."""
     start = chance.randrange(len(content))
     piece = content[start : start + chance.choice((1, 4, 12, 60, 400, 4000))]
     return content[:start] + piece * chance.choice((2, 50, 5000)) + content[start:]
 
 
 def _fill(content: bytes, chance: Random) -> bytes:
-    """Much of almost nothing, at the beginning or anywhere."""
+    """Insert a long run of filler, at the start or at a random offset."""
     at = chance.choice((0, chance.randrange(len(content))))
     return content[:at] + chance.choice(FILLING) * chance.randint(1, 70_000) + content[at:]
 
 
 def _cut(content: bytes, chance: Random) -> bytes:
-    """A piece is missing."""
+    """Remove a random slice."""
     start, end = sorted(chance.choices(range(len(content)), k=2))
     return content[:start] + content[end:]
 
@@ -73,14 +73,14 @@ CHANGES: tuple[Change, ...] = (_scatter, _lie, _repeat, _fill, _cut)
 
 
 class HostileFiles:
-    """The same chance and originals give the same files."""
+    """A stream of mutated files, deterministic for a given generator and originals."""
 
     def __init__(self, originals: Mapping[str, bytes], chance: Random) -> None:
         self._originals = cycle(originals.items())
         self._chance = chance
 
     def next(self) -> tuple[str, bytes]:
-        """A name and a content, changed one to three times."""
+        """Return the next file's name and its content after one to three mutations."""
         name, content = next(self._originals)
         for change in self._chance.choices(CHANGES, k=self._chance.randint(1, 3)):
             content = change(content or b"\x00", self._chance)[:MAX_LENGTH]

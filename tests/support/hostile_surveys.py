@@ -1,4 +1,4 @@
-"""Survey files as an attacker, a broken disk or a strange program makes them."""
+"""A mutation fuzzer for survey files: malicious, corrupt and unusual input."""
 
 from __future__ import annotations
 
@@ -9,7 +9,7 @@ from random import Random
 from tests.support.surveys import EAST, GOOD, NORTH, WRITERS
 
 LARGE = 6 * 1024 * 1024
-"""Bytes; some files are as large as are read at all."""
+"""The size in bytes of the largest generated files, which is the most that the parser reads."""
 NUMBERS = ("9" * 400, "-1e308", "1e999", "nan", "0x41", "1_000", "", "٣", "1,5", "-0")
 ENCODINGS = ("utf-8", "utf-8-sig", "iso8859-1", "iso8859-10", "cp865", "cp850", "utf-16", "koi8-r")
 SMALLEST = {
@@ -22,13 +22,13 @@ Change = Callable[[str, str, Random], bytes]
 
 
 def _cut(text: str, _: str, chance: Random) -> bytes:
-    """The copying stopped."""
+    """Truncate the file."""
     content = text.encode()
     return content[: chance.randrange(1, len(content))]
 
 
 def _huge_numbers(text: str, _: str, chance: Random) -> bytes:
-    """Numbers that are too large, or none."""
+    """Replace values with oversized or malformed numbers."""
     words = text.split(" ")
     for _each in range(chance.randint(1, 12)):
         words[chance.randrange(1, len(words))] = chance.choice(NUMBERS)
@@ -36,20 +36,20 @@ def _huge_numbers(text: str, _: str, chance: Random) -> bytes:
 
 
 def _wrong_charset(text: str, _: str, chance: Random) -> bytes:
-    """Written in one, said to be in another."""
+    """Encode the file in a different charset from the one it declares."""
     named = text.replace("UTF-8", chance.choice(("ISO8859-1", "DOSN8", "ND7", "?")))
     return named.replace("KUM", "Påkoblingsbrønn").encode(chance.choice(ENCODINGS), "replace")
 
 
 def _endless_line(text: str, _: str, chance: Random) -> bytes:
-    """One line of several megabytes, with and without blanks to cut it at."""
+    """Insert a line of several megabytes, with or without separators."""
     at = chance.randrange(len(text))
     filling = chance.choice(("9", " 9", " ", ".", "!", '"', ";", "[", "\t"))
     return (text[:at] + filling * (LARGE // len(filling)) + text[at:]).encode()
 
 
 def _deep(text: str, format: str, chance: Random) -> bytes:
-    """Levels within levels."""
+    """Add deep nesting."""
     depth = chance.choice((50, 5000, 500_000))
     if format == "geojson":
         return text.replace("[297750.0", "[" * depth + "297750.0").encode()
@@ -57,7 +57,7 @@ def _deep(text: str, format: str, chance: Random) -> bytes:
 
 
 def _many(text: str, format: str, chance: Random) -> bytes:
-    """The smallest things there are, or points without end, up to as many as are read at all."""
+    """Fill the file, up to the size limit, with minimal objects or with points."""
     point = ("KUM", EAST, NORTH, chance.choice((None, 1.0)))
     whole = WRITERS[format]([point] * 20_000)
     begin = '{"features": [' if format == "geojson" else text.removesuffix("[END]\n")
@@ -66,7 +66,7 @@ def _many(text: str, format: str, chance: Random) -> bytes:
 
 
 def _scatter(text: str, _: str, chance: Random) -> bytes:
-    """Single bytes are others."""
+    """Overwrite random bytes."""
     changed = bytearray(text.encode())
     for _each in range(chance.randint(1, 60)):
         changed[chance.randrange(len(changed))] = chance.randrange(32, 256)
@@ -74,7 +74,7 @@ def _scatter(text: str, _: str, chance: Random) -> bytes:
 
 
 def _shuffled(text: str, _: str, chance: Random) -> bytes:
-    """The right lines in the wrong order, some of them again and again."""
+    """Shuffle the lines and possibly repeat them."""
     lines = text.split("\n")
     chance.shuffle(lines)
     return "\n".join(lines * chance.choice((1, 3, 500))).encode()
@@ -93,13 +93,13 @@ CHANGES: tuple[Change, ...] = (
 
 
 class HostileSurveys:
-    """File after file, each format changed in each way; the same seed gives the same files."""
+    """A stream of files that applies each mutation to each format; deterministic per seed."""
 
     def __init__(self, seed: str) -> None:
         self._chance = Random(seed)
         self._next = cycle((format, change) for change in CHANGES for format in GOOD)
 
     def next(self) -> tuple[str, bytes]:
-        """The format and the bytes."""
+        """Return the next file's format and content."""
         format, change = next(self._next)
         return format, change(GOOD[format], format, self._chance)

@@ -1,4 +1,4 @@
-"""Reads a calendar as a calendar program does: with ical.js, Thunderbird's own parser."""
+"""Parse iCalendar feeds with ical.js, the parser that Thunderbird uses."""
 
 from __future__ import annotations
 
@@ -27,7 +27,7 @@ console.log(JSON.stringify({ name, zones, events }));
 
 
 def read_calendar(written: bytes) -> dict[str, Any]:
-    """Its `name`, how many `zones` it defines, and each event's properties by name."""
+    """Return the calendar's `name`, its number of time `zones`, and its `events`."""
     done = subprocess.run(
         ["node", "--input-type=module", "-e", READER],
         input=written,

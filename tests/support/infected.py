@@ -1,4 +1,4 @@
-"""The test file that every virus scanner knows, hidden in what may be uploaded."""
+"""The EICAR antivirus test file, nested in the formats that users can upload."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ from deploy.clamav.signatures import TEST_FILE
 
 
 def pdf_with(attachment: bytes) -> bytes:
-    """A PDF of one empty page with a file attached."""
+    """Build a one-page PDF with an embedded file."""
     packed = zlib.compress(attachment)
     objects = [
         b"<</Type/Catalog/Pages 2 0 R/Names<</EmbeddedFiles<</Names[(a)4 0 R]>>>>>>",
@@ -49,7 +49,7 @@ def zipped(
 
 
 def document(embedded: bytes) -> bytes:
-    """An Office document with an object in it."""
+    """Build an Office document with an embedded object."""
     out = io.BytesIO()
     types = '<Types xmlns="http://schemas.openxmlformats.org/package/2006/content-types"/>'
     with zipfile.ZipFile(out, "w", zipfile.ZIP_DEFLATED) as archive:
@@ -77,7 +77,7 @@ def mailed(content: bytes) -> bytes:
 
 
 def nested(content: bytes, depth: int) -> bytes:
-    """An archive in an archive in an archive."""
+    """Wrap the content in `depth` nested ZIP archives."""
     for _ in range(depth):
         content = zipped(content, "a.zip")
     return content
@@ -94,5 +94,5 @@ CONTAINERS: dict[str, Callable[[bytes], bytes]] = {
     "a mail": mailed,
     "another PDF": pdf_with,
 }
-"""What is attached to a PDF; the scanner looks into each."""
+"""Container formats to attach to a PDF; the scanner must unpack each."""
 INFECTED = {name: pdf_with(hide(TEST_FILE)) for name, hide in CONTAINERS.items()}

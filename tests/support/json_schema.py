@@ -1,5 +1,8 @@
-"""The part of JSON Schema (draft 2020-12) that case types and the API use, read by somebody else
-than their own validation; a keyword it does not know fails, so that nothing is passed over."""
+"""An independent validator for the JSON Schema (draft 2020-12) subset in use.
+
+It covers the keywords of case types and the API. An unknown keyword raises an error, so that none
+is silently ignored.
+"""
 
 from __future__ import annotations
 
@@ -70,7 +73,7 @@ def _conditional(said: Schema, value: Any, schema: Any) -> bool:
 
 
 def _about(kind: type, holds: Callable[[Any, Any], bool]) -> Callable[[Any, Any, Schema], bool]:
-    """A keyword that concerns values of one kind and lets others pass."""
+    """Build a keyword check that applies to one type and accepts all other types."""
     return lambda said, value, _: not isinstance(value, kind) or holds(said, value)
 
 

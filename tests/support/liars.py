@@ -1,4 +1,4 @@
-"""A stand-in for a virus scanner that fails, as a real one cannot be made to."""
+"""A fake virus scanner with failure modes that a real one cannot be made to show."""
 
 from __future__ import annotations
 
@@ -15,12 +15,12 @@ END_OF_FILE = bytes(4)
 
 
 def _says(answer: bytes) -> Lie:
-    """And closes."""
+    """Return a behaviour that sends `answer` and closes the connection."""
     return lambda connection: connection.sendall(answer)
 
 
 def _says_nothing(connection: socket.socket) -> None:
-    connection.recv(1)  # until the other side gives up
+    connection.recv(1)  # block until the client times out
 
 
 def _drips(connection: socket.socket) -> None:
@@ -52,12 +52,12 @@ LIARS: dict[str, Lie] = {
     "answers for another": _says(b"2: stream: OK\0"),
     "answers twice": _says(b"stream: OK\nstream: Eicar FOUND\0"),
 }
-"""What becomes of a file that was sent to it whole."""
+"""The ways in which the fake scanner fails after receiving a complete file."""
 
 
 @contextmanager
 def liar(lie: Lie) -> Iterator[str]:
-    """Its address. It tells its version as a healthy scanner does."""
+    """Run a faulty scanner and yield its address. It answers VERSION normally."""
     with socket.create_server(("127.0.0.1", 0)) as server:
         threading.Thread(target=_serve, args=(server, lie), daemon=True).start()
         yield f"127.0.0.1:{server.getsockname()[1]}"

@@ -1,4 +1,4 @@
-"""Raw mails laid out as real mail clients write them."""
+"""Raw email messages structured like those of real mail clients."""
 
 from __future__ import annotations
 

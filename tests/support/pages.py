@@ -1,4 +1,4 @@
-"""The pages that the portals serve."""
+"""Enumerate the HTML routes of both portals."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ from gateway.routes import add_routes
 
 
 def pages() -> Iterator[tuple[str, str]]:
-    """Portal and route of everything the portals serve by GET; `both` for what both have."""
+    """Yield the portal and path of each GET page; the portal is `both` for shared pages."""
     app = FastAPI(docs_url=None, redoc_url=None, openapi_url=None)
     add_routes(app)
     for context in iter_route_contexts(app.routes):

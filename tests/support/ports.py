@@ -6,7 +6,7 @@ import socket
 
 
 def free_port() -> int:
-    """One of loopback on which nobody listens now."""
+    """Return a loopback port that is currently unused."""
     with socket.socket() as probe:
         probe.bind(("127.0.0.1", 0))
         port: int = probe.getsockname()[1]

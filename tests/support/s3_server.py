@@ -1,4 +1,4 @@
-"""A real S3 server on loopback: Ceph's gateway before one monitor and one OSD, all in memory."""
+"""A real in-memory S3 server on loopback: Ceph RGW with one monitor and one OSD."""
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ from deploy.local.ports import assign
 from tests.support.waiting import until
 
 SECONDS = 60
-"""For each command, and for the gateway to answer."""
+"""The timeout for each command and for the gateway's first response."""
 CONFIGURATION = """
 [global]
 fsid = {fsid}
@@ -60,7 +60,7 @@ rgw override bucket index max shards = 1
 
 
 class S3Server:
-    """Started on entering, ended on leaving. Raises CannotStart with the reason."""
+    """A context manager that runs the server. Raises CannotStart with the reason."""
 
     def __init__(self, folder: Path, room: int = 1024**3) -> None:
         self._folder, self._room = folder, room
@@ -69,7 +69,7 @@ class S3Server:
         self._daemons: list[subprocess.Popen[bytes]] = []
 
     def bucket(self, name: str) -> str:
-        """The address of a bucket, as OBJECT_STORE has it."""
+        """Return a bucket's URL in the format of OBJECT_STORE."""
         server = f"127.0.0.1:{self._ports['gateway']}"
         return f"s3://{self._access}:{self._secret}@{server}/{name}?secure=0"
 
@@ -121,7 +121,7 @@ class S3Server:
             raise CannotStart(f"{program} failed: {' '.join(said)}") from None
 
     def _keep_running(self, program: str, *arguments: str) -> None:
-        """It ends with us, however we end."""
+        """Start a daemon that is killed when this process exits for any reason."""
         command = ["setpriv", "--pdeathsig", "SIGKILL", "--", program, *arguments]
         with (self._folder / f"{program}.out").open("wb") as output:
             daemon = subprocess.Popen(
@@ -133,7 +133,7 @@ class S3Server:
         self._daemons.append(daemon)
 
     def _answers(self) -> bool:
-        """It has looked for a bucket that does not exist."""
+        """Return whether the gateway is ready: it answers 404 for a missing bucket."""
         asking = http.client.HTTPConnection("127.0.0.1", self._ports["gateway"], timeout=5)
         try:
             asking.request("GET", "/nothing-of-that-name")
@@ -144,7 +144,7 @@ class S3Server:
             asking.close()
 
     def _end(self) -> None:
-        """What it holds is in memory: nothing is lost by not asking."""
+        """Kill the daemons. Their data is in memory, so a clean shutdown is unnecessary."""
         for daemon in reversed(self._daemons):
             daemon.kill()
             daemon.wait()

@@ -1,4 +1,4 @@
-"""Survey files as surveyors' programs write them, every one made up."""
+"""Fictional survey files in the formats that surveying software exports."""
 
 from __future__ import annotations
 
@@ -27,7 +27,7 @@ def sosi(
     unit: str = "0.001",
     end: str = ".SLUTT",
 ) -> str:
-    """Whole numbers of the unit, north first, counted from an origin."""
+    """Return a SOSI file: integer multiples of the unit from an origin, northing first."""
     origin = (6_700_000, 297_000)
     size = float(unit or 1)
 
@@ -66,7 +66,7 @@ def kof(
     units: str = "$11100000000",
     end: str = " 09 99",
 ) -> str:
-    """Fixed columns; north first unless the units say east."""
+    """Return a fixed-width KOF file: northing first, unless `units` specifies easting."""
 
     def row(at: int, each: Measured) -> str:
         code, east, north, height = each
@@ -92,7 +92,7 @@ def gmi(
     system: str = "25832",
     end: str = "[END]",
 ) -> str:
-    """Sections with their fields first, then points and lines; east first."""
+    """Return a GMI file: field definitions, then lines and points, with easting first."""
 
     def placed(each: Measured) -> str:
         return " ".join(str(number) for number in each[1:] if number is not None)
@@ -129,7 +129,7 @@ def geojson(
     *,
     system: str = "urn:ogc:def:crs:EPSG::25832",
 ) -> str:
-    """A feature a line, in metres with the system named as the format of 2008 had it."""
+    """Return GeoJSON in metres, one feature per line, with a 2008-style `crs` member."""
 
     def feature(kind: str, code: str, coordinates: object) -> str:
         geometry = {"type": kind, "coordinates": coordinates}
@@ -150,5 +150,5 @@ def geojson(
 
 
 WRITERS: dict[str, Callable[..., str]] = {"sosi": sosi, "kof": kof, "gmi": gmi, "geojson": geojson}
-"""By the format's name in the catalogue."""
+"""The writer for each survey format, by its name in the catalogue."""
 GOOD = {format: write() for format, write in WRITERS.items()}

@@ -1,4 +1,4 @@
-"""`make faults` puts in what it says, and nothing else."""
+"""The mutations of `make faults` make exactly the intended changes."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ def close(work, år):
 """.encode()
 
 
-def test_each_fault_changes_one_line_in_its_own_way() -> None:
+def test_each_mutation_changes_exactly_one_line() -> None:
     changed = [
         {*fault.put_into(CODE).decode().splitlines()} - {*CODE.decode().splitlines()}
         for fault in find_in("closing.py", CODE)
@@ -35,7 +35,7 @@ def test_each_fault_changes_one_line_in_its_own_way() -> None:
     ]
 
 
-def test_a_seed_draws_the_same_and_as_many_of_each_kind() -> None:
+def test_sampling_is_reproducible_and_balanced_across_kinds() -> None:
     faults = list(find_in("closing.py", CODE))
     drawn = draw(faults, seed=7, count=5)
     assert drawn == draw(faults, seed=7, count=5)

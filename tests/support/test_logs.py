@@ -1,4 +1,4 @@
-"""The report of a failed test has the system's complaints, and nothing else of its logs."""
+"""A failed test's report includes only the errors from the system's logs."""
 
 from __future__ import annotations
 
@@ -29,7 +29,7 @@ POSTGRES = """\
 """
 
 
-def test_only_trouble_since_the_test_began_is_told(tmp_path: Path) -> None:
+def test_only_errors_since_the_test_started_are_reported(tmp_path: Path) -> None:
     (tmp_path / "gateway.log").write_text(GATEWAY)
     (tmp_path / "notify.log").write_text(NOTIFY)
     (tmp_path / "postgres.log").write_text(POSTGRES)

@@ -1,4 +1,4 @@
-"""`PROOFS` and `BENCH` select by name, their earlier values still work, and results go to DATA."""
+"""`PROOFS` and `BENCH` select runs by name or legacy alias, and results go to DATA."""
 
 from __future__ import annotations
 
@@ -18,14 +18,14 @@ def chosen_proofs() -> list[str]:
     return [proof.name for proof in proofs.chosen()]
 
 
-def test_a_name_and_an_earlier_value_select_the_same(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_name_and_alias_select_the_same_run(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setenv("PROOFS", "P12, broker,upgrade")
     monkeypatch.setenv("BENCH", "S3,S2C,lists")
     assert chosen_proofs() == ["broker", "upgrade"]
     assert bench.chosen() == ["cost", "lists"]
 
 
-def test_every_earlier_value_selects_its_own_run(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_every_alias_selects_a_distinct_run(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setenv("PROOFS", ",".join(f"P{number}" for number in range(1, 21)))
     monkeypatch.setenv("BENCH", "S1,S2,S2C,S3,S4,S6,S7,S9,S11,S12")
     assert len(chosen_proofs()) == 20
@@ -52,7 +52,7 @@ def test_the_tests_of_every_proof_exist() -> None:
     assert [test for proof in PROOFS for test in proof.tests if not (ROOT / test).is_file()] == []
 
 
-def test_proof_results_add_up_in_the_data_folder(
+def test_proof_results_are_merged_in_the_data_folder(
     monkeypatch: pytest.MonkeyPatch, tmp_path: Path
 ) -> None:
     def run(proof: Proof) -> tuple[bool, str]:

@@ -1,4 +1,4 @@
-"""A real virus scanner of the tests' own, that can be stopped and taught."""
+"""A private ClamAV daemon that tests can stop and load with new signatures."""
 
 from __future__ import annotations
 
@@ -19,7 +19,7 @@ from tests.support.waiting import until
 
 
 class VirusScanner:
-    """Started by `start`; `close` ends it and removes its files."""
+    """A ClamAV daemon. Call `start` to run it and `close` to stop it and delete its files."""
 
     def __init__(self) -> None:
         self._folder = Path(tempfile.mkdtemp(prefix="scanner-"))
@@ -59,7 +59,7 @@ class VirusScanner:
         until(self._knows, what="the virus scanner")
 
     def learn(self, new: Mapping[str, bytes]) -> None:
-        """Have it load signatures that find these contents too, as after an update."""
+        """Add signatures for these contents and reload, simulating a signature update."""
         self._version += 1
         self._server.home.write(
             "signatures/daily.cud", signature_base({**KNOWN, **new}, self._version)
@@ -68,14 +68,14 @@ class VirusScanner:
         until(lambda: f"/{self._version}/" in self._knows(), what="the new signatures")
 
     def stop(self) -> None:
-        """As after a crash."""
+        """Kill the daemon, simulating a crash."""
         if self._process is not None:
             self._process.kill()
             self._process.wait()
             self._process = None
 
     def close(self) -> None:
-        """For good."""
+        """Stop the daemon and delete its files."""
         self.stop()
         shutil.rmtree(self._folder)
 

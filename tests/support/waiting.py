@@ -1,4 +1,4 @@
-"""Wait for a condition with a bound, and say what was waited for when it did not come."""
+"""Poll for a condition with a timeout and a descriptive failure message."""
 
 from __future__ import annotations
 
@@ -13,11 +13,11 @@ LOOK_AGAIN_SECONDS = 0.05
 
 
 class NeverHappened(AssertionError):
-    """The condition did not come true within its bound."""
+    """The condition was not met before the timeout."""
 
 
 def until(look: Callable[[], T], *, within: float = 20.0, what: str = "") -> T:
-    """The first truthy answer of `look`; raises NeverHappened after `within` seconds."""
+    """Return the first truthy result of `look`; raise NeverHappened after `within` seconds."""
     pause = threading.Event()
     ends = clock.monotonic() + within
     while True:
@@ -30,7 +30,7 @@ def until(look: Callable[[], T], *, within: float = 20.0, what: str = "") -> T:
 
 
 class Worker:
-    """A loop that remembers whether it was woken."""
+    """A fake background worker that records whether it was woken."""
 
     def __init__(self, *, busy: bool = False) -> None:
         self.busy = busy
@@ -38,9 +38,9 @@ class Worker:
 
     @property
     def is_idle(self) -> bool:
-        """Until it is woken."""
+        """Whether the worker is neither busy nor woken."""
         return not (self.busy or self.woken.is_set())
 
     def wake_up(self) -> None:
-        """Poll now."""
+        """Record the wake-up."""
         self.woken.set()

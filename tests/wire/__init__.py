@@ -1,1 +1,1 @@
-"""The chassis on a real broker and a real database, through a small service of its own."""
+"""Test the chassis against a real broker and database, using a small probe service."""

@@ -1,4 +1,4 @@
-"""The probe, running for real: a service process and a relay, on a database of their own."""
+"""Fixtures that run the probe service and its outbox relay on a private database."""
 
 from __future__ import annotations
 
@@ -36,7 +36,7 @@ ROOT = Path(__file__).parents[2]
 
 
 class Probe:
-    """The probe's processes, and calls to it."""
+    """Controls the probe's processes and sends calls to it."""
 
     def __init__(self, bed: Description, url: str) -> None:
         self.bed = bed
@@ -57,12 +57,12 @@ class Probe:
         self._log = Path(bed.data_dir) / "logs" / f"probe-{os.getpid()}.log"
 
     def start(self, name: str, **extra: str) -> None:
-        """`service` or `relay`; back when it is ready."""
+        """Start `service` or `relay` and wait until it is ready."""
         self.launch(name, **extra)
         until(lambda: self._answers(name), within=30, what=f"probe {name} ready")
 
     def launch(self, name: str, **extra: str) -> None:
-        """Start it and do not wait."""
+        """Start the process without waiting for readiness."""
         module = {
             "service": ["services.chassis.transport.run", "tests.wire.services.probe.service"],
             "relay": ["services.chassis.relay", "probe"],
@@ -87,16 +87,16 @@ class Probe:
             return False
 
     def kill(self, name: str) -> None:
-        """SIGKILL."""
+        """Kill the process with SIGKILL."""
         self._running[name].kill()
         self._running.pop(name).wait()
 
     def has_died(self, name: str) -> bool:
-        """It ended by itself."""
+        """Return whether the process has exited."""
         return self._running[name].poll() is not None
 
     def stop(self) -> None:
-        """All of it."""
+        """Stop all processes and close the database connections."""
         for process in self._running.values():
             process.terminate()
         for process in self._running.values():
@@ -105,11 +105,11 @@ class Probe:
         self.database.dispose()
 
     def token(self, audience: Any, **claims: Any) -> str:
-        """A signed caller."""
+        """Return a signed service token for the audience."""
         return self._signer.sign(Actor(audience=audience, user_id="u1", name="Probe", **claims))
 
     def call(self, request: Request[Reply], *, token: str = "", key: str | None = None) -> Reply:
-        """One call through the gateway's client."""
+        """Make one RPC through the gateway's client."""
 
         async def once() -> Reply:
             services = Services(self.bed.amqp_admin)
@@ -123,24 +123,24 @@ class Probe:
         return asyncio.run(once())
 
     def sql(self, statement: str, **values: Any) -> list[Any]:
-        """Look into its tables."""
+        """Execute a statement on the probe's database and return any rows."""
         with self.database.begin() as connection:
             result = connection.execute(text(statement), values)
             return list(result) if result.returns_rows else []
 
     def log(self) -> str:
-        """Everything its processes said."""
+        """Return the combined output of the probe's processes."""
         return self._log.read_text()
 
 
 def probe_subscriptions() -> list[ListenerSpec]:
-    """As the topology reads them off the services' tables of contents."""
+    """Return the listeners declared on the probe's service class."""
     return list(declared(ProbeService, ListenerSpec))
 
 
 @contextmanager
 def running_probe(bed: Description) -> Iterator[Probe]:
-    """Both of the probe's processes, running on these servers."""
+    """Run the probe's service and relay on the testbed's servers."""
     with pika.BlockingConnection(pika.URLParameters(bed.amqp_admin)) as connection:
         channel = connection.channel()
         declare.declare_gateways(channel)
@@ -167,6 +167,6 @@ def running_probe(bed: Description) -> Iterator[Probe]:
 
 @pytest.fixture(scope="module")
 def probe(bed: Description) -> Iterator[Probe]:
-    """The probe on the servers of the whole suite."""
+    """Run the probe on the shared testbed."""
     with running_probe(bed) as running:
         yield running

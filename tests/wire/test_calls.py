@@ -1,4 +1,4 @@
-"""Calls: one transaction, one effect, one answer, whatever comes in."""
+"""RPC calls are transactional and idempotent, and malformed messages do no harm."""
 
 from __future__ import annotations
 
@@ -31,7 +31,7 @@ pytestmark = pytest.mark.system
 
 
 def refused(probe: Probe, request: object, **how: str) -> RemoteRefusal:
-    """The refusal of a call."""
+    """Make a call that must fail, and return its error."""
     with pytest.raises(RemoteRefusal) as caught:
         probe.call(request, **how)  # type: ignore[arg-type]  # any request
     return caught.value
@@ -47,9 +47,7 @@ def test_a_note_is_written_and_its_event_has_one_effect(probe: Probe) -> None:
 
 
 @pytest.mark.parametrize("then", ["break", "refuse"])
-def test_an_operation_that_fails_after_emit_writes_and_tells_nothing(
-    probe: Probe, then: str
-) -> None:
+def test_failure_after_emit_rolls_back_the_row_and_the_event(probe: Probe, then: str) -> None:
     refusal = refused(probe, WriteNote(text=f"no-{then}", then=then))
     assert refusal.code == {"break": "InternalFault", "refuse": "ForgottenGuess"}[then]
     assert probe.call(CountNotes(text=f"no-{then}")).count == 0
@@ -57,7 +55,7 @@ def test_an_operation_that_fails_after_emit_writes_and_tells_nothing(
     assert probe.sql("SELECT 1 FROM audit WHERE chain = :c", c=f"note:no-{then}") == []
 
 
-def test_the_same_key_and_body_has_one_effect_and_one_answer(probe: Probe) -> None:
+def test_retry_with_the_same_key_and_body_is_idempotent(probe: Probe) -> None:
     key = seeded.identifier()
     first = probe.call(WriteNote(text="twice"), key=key)
     assert probe.call(WriteNote(text="twice"), key=key) == first
@@ -71,21 +69,21 @@ def test_the_same_key_with_another_body_is_refused(probe: Probe) -> None:
     assert probe.call(CountNotes(text="that")).count == 0
 
 
-def test_the_same_key_of_the_same_person_for_another_firm_is_another_command(probe: Probe) -> None:
+def test_idempotency_keys_are_scoped_to_the_firm(probe: Probe) -> None:
     key, note = seeded.identifier(), WriteNote(text="for each firm")
     for firm in ("muffe", "kum", "muffe"):
         probe.call(note, token=probe.token("contractor", firm_id=firm), key=key)
     assert probe.call(CountNotes(text="for each firm")).count == 2
 
 
-def test_a_reply_with_a_secret_is_given_once_and_not_kept(probe: Probe) -> None:
+def test_secret_reply_is_returned_once_and_not_stored(probe: Probe) -> None:
     key = seeded.identifier()
     assert probe.call(IssueSecret(), key=key).text == "open sesame"
     assert refused(probe, IssueSecret(), key=key).code == "AlreadyDone"
     assert probe.sql("SELECT 1 FROM idempotency WHERE reply::text LIKE '%sesame%'") == []
 
 
-def test_a_refusal_without_effect_does_not_use_the_key_up(probe: Probe) -> None:
+def test_rolled_back_call_does_not_consume_its_idempotency_key(probe: Probe) -> None:
     key = seeded.identifier()
     refused(probe, WriteNote(text="again", then="refuse"), key=key)
     assert refused(probe, WriteNote(text="again", then="refuse"), key=key).code == "ForgottenGuess"
@@ -97,7 +95,7 @@ def test_a_command_without_a_key_is_refused(probe: Probe) -> None:
     assert [error.field for error in refusal.errors] == ["Idempotency-Key"]
 
 
-def test_a_refusal_that_keeps_is_counted_and_one_that_does_not_is_forgotten(probe: Probe) -> None:
+def test_refusal_commits_only_if_marked_keeps(probe: Probe) -> None:
     for _ in range(3):
         refused(probe, Guess(who="kept"))
         refused(probe, GuessInVain(who="forgotten"))
@@ -114,7 +112,7 @@ def test_a_contractor_is_not_staff(probe: Probe) -> None:
     probe.call(StaffOnly(), token=probe.token("operator"))
 
 
-def test_a_call_past_its_deadline_is_not_done_and_the_caller_knows_it_may_have_been(
+def test_call_past_its_deadline_times_out_and_the_service_survives(
     probe: Probe,
 ) -> None:
     with pytest.raises(CallTimedOut):
@@ -124,7 +122,7 @@ def test_a_call_past_its_deadline_is_not_done_and_the_caller_knows_it_may_have_b
 
 @contextmanager
 def raw_channel(probe: Probe) -> Iterator[BlockingChannel]:
-    """Speak to the broker past the client."""
+    """Yield a raw AMQP channel that bypasses the RPC client."""
     with pika.BlockingConnection(pika.URLParameters(probe.bed.amqp_admin)) as connection:
         yield connection.channel()
 
@@ -144,7 +142,7 @@ GOOD_REPLY_TO = "reply.gateway." + "a1" * 16
     ],
     ids=["nothing", "not-text", "foreign-reply", "no-deadline", "no-correlation", "large"],
 )
-def test_a_malformed_message_is_dropped_and_the_service_goes_on(
+def test_malformed_message_is_dropped_and_the_service_survives(
     probe: Probe, body: bytes, properties: dict[str, object]
 ) -> None:
     with raw_channel(probe) as channel:
@@ -156,7 +154,7 @@ def test_a_malformed_message_is_dropped_and_the_service_goes_on(
     assert not probe.has_died("service")
 
 
-def test_a_body_that_is_not_json_is_refused_without_repeating_it(probe: Probe) -> None:
+def test_invalid_json_is_rejected_without_being_echoed_or_logged(probe: Probe) -> None:
     with raw_channel(probe) as channel:
         name = f"reply.gateway.{seeded.identifier()}"
         channel.queue_declare(name, exclusive=True)

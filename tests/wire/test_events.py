@@ -1,4 +1,4 @@
-"""Events: told with the change, received once, handled from the table, parked and replayed."""
+"""Events are committed with their change, deduplicated, retried, parked and replayed."""
 
 from __future__ import annotations
 
@@ -35,7 +35,7 @@ QUICK_RETRIES = {"INBOX_ATTEMPTS": "3", "INBOX_FIRST_DELAY": "0.05"}
 
 @contextmanager
 def restarted(probe: Probe, name: str, **extra: str) -> Iterator[None]:
-    """The process with another setting for a while."""
+    """Run the process with extra settings for the duration of the block."""
     probe.kill(name)
     probe.start(name, **extra)
     try:
@@ -46,18 +46,16 @@ def restarted(probe: Probe, name: str, **extra: str) -> Iterator[None]:
 
 
 def effects(probe: Probe, text: str) -> int:
-    """How often the note's event had its effect."""
+    """Return how many times the note's event took effect."""
     return probe.call(CountEffects(text=text)).count
 
 
 def parked_about(probe: Probe, text: str) -> list[ParkedEvent]:
-    """What is parked about that note."""
+    """Return the parked events for the note."""
     return [event for event in probe.call(ListParked()).items if event.aggregate == text]
 
 
-def test_an_event_that_cannot_be_handled_is_parked_and_its_neighbours_go_through(
-    probe: Probe, tmp_path: Path
-) -> None:
+def test_failing_event_is_parked_without_blocking_others(probe: Probe, tmp_path: Path) -> None:
     flag = tmp_path / "poisonous"
     flag.touch()
     with restarted(probe, "service", **QUICK_RETRIES):
@@ -74,12 +72,10 @@ def test_an_event_that_cannot_be_handled_is_parked_and_its_neighbours_go_through
     assert parked_about(probe, "poisoned") == []
 
 
-def test_what_somebody_waits_for_does_not_stand_behind_a_burst(
-    probe: Probe, tmp_path: Path
-) -> None:
+def test_priority_event_is_not_delayed_by_a_burst(probe: Probe, tmp_path: Path) -> None:
     busy = tmp_path / "busy"
     busy.touch()
-    for number in range(40):  # more than are delivered ahead of their handling
+    for number in range(40):  # more than the prefetch limit
         probe.call(WriteNote(text=f"busy {number}", then=f"wait:{busy}"))
     ring(probe, "rung")
     until(lambda: effects(probe, "rung") == 1, what="the bell's effect")
@@ -89,7 +85,7 @@ def test_what_somebody_waits_for_does_not_stand_behind_a_burst(
 
 
 def ring(probe: Probe, text: str) -> None:
-    """Tell it as the probe's relay would."""
+    """Publish `BellRung` as the probe's relay would."""
     bell = BellRung(text=text)
     envelope = Envelope(
         id=seeded.identifier(),
@@ -120,7 +116,7 @@ def test_a_parked_event_is_replayed_once(probe: Probe) -> None:
 
 
 @pytest.mark.timeout(300)
-def test_an_event_that_kills_its_process_is_parked_and_its_neighbours_go_through(
+def test_event_that_crashes_the_process_is_parked(
     probe: Probe,
 ) -> None:
     probe.kill("service")
@@ -132,7 +128,7 @@ def test_an_event_that_kills_its_process_is_parked_and_its_neighbours_go_through
     probe.start("relay")
 
     def spent() -> bool:
-        """Start it again each time it dies, as the supervisor does."""
+        """Restart the service if it died; return whether the event is parked."""
         if probe.has_died("service"):
             probe.kill("service")
             probe.launch("service", **QUICK_RETRIES)
@@ -151,7 +147,7 @@ def test_an_event_that_kills_its_process_is_parked_and_its_neighbours_go_through
     probe.start("service")
 
 
-def test_a_relay_killed_between_publish_and_mark_publishes_again_and_the_effect_stays_single(
+def test_relay_crash_after_publishing_causes_no_duplicate_effect(
     probe: Probe, tmp_path: Path
 ) -> None:
     flag = tmp_path / "die"
@@ -172,7 +168,7 @@ def test_a_relay_killed_between_publish_and_mark_publishes_again_and_the_effect_
 
 
 @pytest.mark.parametrize("point", ["before-commit", "after-commit"])
-def test_a_service_killed_around_its_commit_and_asked_again_with_the_same_key_acts_once(
+def test_retry_after_a_crash_around_the_commit_takes_effect_once(
     probe: Probe, tmp_path: Path, point: str
 ) -> None:
     probe.kill("service")
@@ -199,7 +195,7 @@ def test_a_service_killed_around_its_commit_and_asked_again_with_the_same_key_ac
     probe.start("service")
 
 
-def test_what_is_not_an_event_is_dead_lettered_and_the_next_event_goes_through(
+def test_malformed_event_is_dead_lettered_without_blocking_others(
     probe: Probe,
 ) -> None:
     with pika.BlockingConnection(pika.URLParameters(probe.bed.amqp_admin)) as connection:
@@ -214,7 +210,7 @@ def test_what_is_not_an_event_is_dead_lettered_and_the_next_event_goes_through(
     until(lambda: effects(probe, "after nonsense") == 1, what="the effect")
 
 
-def test_the_chain_of_the_audit_trail_breaks_visibly(probe: Probe) -> None:
+def test_audit_log_tampering_is_detected(probe: Probe) -> None:
     for number in range(3):
         probe.call(WriteNote(text="audited"), key=f"audited-{number}")
     with Session(probe.database) as session:
@@ -227,7 +223,7 @@ def test_the_chain_of_the_audit_trail_breaks_visibly(probe: Probe) -> None:
         assert "the chain ends at 2, its head says 3" in breaks(session, "note:audited")
 
 
-def test_old_keys_and_events_are_forgotten_and_young_ones_kept(probe: Probe) -> None:
+def test_only_old_idempotency_keys_and_events_are_purged(probe: Probe) -> None:
     probe.call(WriteNote(text="young"))
     until(lambda: effects(probe, "young") == 1, what="the effect")
     for column, table in (("at", "idempotency"), ("handled_at", "inbox")):

@@ -1,4 +1,4 @@
-"""A service that was taken over cannot speak as another."""
+"""A compromised service cannot publish events as another service."""
 
 from __future__ import annotations
 
@@ -19,7 +19,7 @@ BOUND_KEY = "document_uploaded.v1"
 
 
 def forged(text: str, source: str) -> Envelope:
-    """A note that the probe never wrote."""
+    """Return a `NoteWritten` envelope that the probe did not publish."""
     return Envelope(
         id=seeded.identifier(),
         type="note_written.v1",
@@ -44,14 +44,14 @@ def forged(text: str, source: str) -> Envelope:
         ("probe.events", BOUND_KEY, "probe"),
     ],
 )
-def test_an_event_from_elsewhere_than_its_publisher_has_no_effect(
+def test_event_from_the_wrong_publisher_has_no_effect(
     probe: Probe, exchange: str, key: str, source: str
 ) -> None:
     text = f"forged {exchange} {key} {source}"
     inbox = topology.inbox_queue("probe")
     with pika.BlockingConnection(pika.URLParameters(probe.bed.amqp_admin)) as connection:
         channel = connection.channel()
-        channel.queue_bind(inbox, exchange, key)  # as a service is that hears both
+        channel.queue_bind(inbox, exchange, key)  # as in a service that subscribes to both
         body = forged(text, source).model_dump_json().encode()
         channel.basic_publish(exchange, key, body)
         probe.call(WriteNote(text=f"after {text}"))

@@ -1,4 +1,4 @@
-"""The forgeries again, at the door of each running service; and keys that are changed under way."""
+"""Every running service rejects forged tokens and supports live key rotation."""
 
 from __future__ import annotations
 
@@ -28,7 +28,7 @@ NOBODY = {"SignInRequired"}
 
 
 class Doors:
-    """Asks each service something only an administrator may, with any token."""
+    """Calls an administrator-only operation on each service with a given token."""
 
     def __init__(self, bed: Description) -> None:
         every = json.loads(Path(bed.environment_file).read_text())
@@ -38,11 +38,11 @@ class Doors:
 
     @property
     def mint(self) -> Mint:
-        """With the keys the instance has now."""
+        """A token builder with the instance's current keys."""
         return Mint.at(self.private, self.public)
 
     def try_all(self, tokens: dict[str, str]) -> dict[str, dict[str, str]]:
-        """By name of the token: what each service says to it, `ok` or the code of its refusal."""
+        """Return each service's outcome, `ok` or an error code, by token name."""
 
         async def all_at_once() -> dict[str, dict[str, str]]:
             services = Services(self._uri)
@@ -55,12 +55,12 @@ class Doors:
         return asyncio.run(all_at_once())
 
     def answers(self, token: str) -> set[str]:
-        """What the services say to one token."""
+        """Return the set of outcomes that the services give for one token."""
         return set(self.try_all({"it": token})["it"].values())
 
     @contextmanager
     def keys(self, signing: list[dict[str, Any]]) -> Iterator[None]:
-        """For a while the first of these signs, and all of them are known."""
+        """Temporarily install these keys: the first signs, and all of them verify."""
         before = self.private.read_text(), self.public.read_text()
         try:
             public = [public_half(key) for key in signing]
@@ -92,7 +92,7 @@ def doors(bed: Description) -> Doors:
     return Doors(bed)
 
 
-def test_every_service_believes_a_right_token_and_no_forged_one(doors: Doors) -> None:
+def test_every_service_accepts_a_valid_token_and_rejects_forgeries(doors: Doors) -> None:
     mint = doors.mint
     assert doors.answers(mint.right()) == {OK}
     said = doors.try_all({name: forgery.make(mint) for name, forgery in FORGERIES.items()})
@@ -100,14 +100,12 @@ def test_every_service_believes_a_right_token_and_no_forged_one(doors: Doors) ->
     assert believed == {}
 
 
-def test_a_token_of_the_other_portal_opens_nothing_here(doors: Doors) -> None:
+def test_contractor_token_is_rejected_for_staff_operations(doors: Doors) -> None:
     contractor = STAFF.model_copy(update={"audience": "contractor"})
     assert doors.answers(TokenSigner(str(doors.private)).sign(contractor)) == {"RoleMissing"}
 
 
-def test_a_token_is_worth_nothing_once_its_session_has_ended(
-    doors: Doors, bed: Description
-) -> None:
+def test_token_is_rejected_after_its_session_ends(doors: Doors, bed: Description) -> None:
     with Visitor(bed, "operator") as administrator:
         me = administrator.log_in_anew(*DESK["administrator"])
         actor = Actor(
@@ -124,7 +122,7 @@ def test_a_token_is_worth_nothing_once_its_session_has_ended(
     until(lambda: doors.answers(kept) == NOBODY, within=5, what="the token refused everywhere")
 
 
-def test_keys_are_changed_while_everything_runs(doors: Doors, bed: Description) -> None:
+def test_keys_rotate_without_downtime(doors: Doors, bed: Description) -> None:
     old_keys, old_token = doors.mint.keys, doors.mint.right()
     with Visitor(bed, "operator") as caseworker:
         caseworker.log_in(*DESK["administrator"])

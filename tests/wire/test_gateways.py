@@ -1,4 +1,4 @@
-"""Gateways on the real broker, with the rights a gateway has."""
+"""Gateways on the real broker, with the gateway's broker permissions."""
 
 from __future__ import annotations
 
@@ -24,12 +24,12 @@ LONGEST_WAIT = 10.0
 
 
 def broker_of(bed: Description, process: str) -> str:
-    """The process's own user at the broker."""
+    """Return the process's own AMQP URI, including its credentials."""
     environments = json.loads(Path(bed.environment_file).read_text())
     return str(environments[process]["AMQP_URI"])
 
 
-def test_two_gateways_count_a_caller_as_one(bed: Description) -> None:
+def test_two_gateways_share_rate_limits(bed: Description) -> None:
     settings = GatewaySettings(environment="sandbox", strangers_writes_a_minute=60)
 
     async def spend_at_one_and_ask_at_the_other() -> None:
@@ -55,7 +55,7 @@ def test_two_gateways_count_a_caller_as_one(bed: Description) -> None:
 
 
 def has_room(rates: CallerRates, address: str) -> bool:
-    """One more request from there would be answered."""
+    """Return whether the rate limit allows another write from the address."""
     try:
         rates.by_name["writes"].ensure_room(address)
     except TooManyRequests:
@@ -63,8 +63,8 @@ def has_room(rates: CallerRates, address: str) -> bool:
     return True
 
 
-def test_a_gateway_believes_no_event_of_another_than_its_publisher(bed: Description) -> None:
-    """A taken-over documents service would end everybody's sessions."""
+def test_gateway_ignores_events_from_the_wrong_publisher(bed: Description) -> None:
+    """Otherwise a compromised documents service could end any user's session."""
 
     def told(event: str, source: str) -> Envelope:
         return Envelope(

@@ -1,6 +1,6 @@
-"""Outages: the broker and the database go away, and nothing is lost or spent.
+"""Broker and database outages lose no events and use up no retry attempts.
 
-On servers of their own, so that no other test is disturbed.
+These tests run on private servers, so that they do not disturb others.
 """
 
 from __future__ import annotations
@@ -23,13 +23,13 @@ pytestmark = [pytest.mark.system, pytest.mark.timeout(240)]
 
 @pytest.fixture(scope="module")
 def rough() -> Iterator[Probe]:
-    """The probe on servers that may be stopped."""
+    """Run the probe on private servers that the tests can stop."""
     with Testbed(only=("postgres", "rabbitmq")) as bed, running_probe(bed.here) as probe:
         yield probe
 
 
 def answers(probe: Probe) -> bool:
-    """A call goes through."""
+    """Return whether a call to the probe succeeds."""
     try:
         return probe.call(Echo(text="there?")).text == "there?"
     except CallFailed:
@@ -37,11 +37,11 @@ def answers(probe: Probe) -> bool:
 
 
 def effects(probe: Probe, text: str) -> int:
-    """Of a note."""
+    """Return how many times the note's event took effect."""
     return probe.call(CountEffects(text=text)).count
 
 
-def test_with_the_broker_stopped_a_call_is_refused_at_once_and_committed_events_wait(
+def test_broker_outage_fails_calls_fast_and_delays_events(
     rough: Probe,
 ) -> None:
     async def refused() -> bool:
@@ -71,7 +71,7 @@ def test_with_the_broker_stopped_a_call_is_refused_at_once_and_committed_events_
     assert "reply_not_sent" not in rough.log(), "the first reply finds its connection dead"
 
 
-def test_with_the_database_stopped_events_wait_and_none_is_spent(rough: Probe) -> None:
+def test_database_outage_delays_events_without_using_attempts(rough: Probe) -> None:
     import pika
 
     from services.chassis.clock import now
@@ -108,7 +108,7 @@ def test_with_the_database_stopped_events_wait_and_none_is_spent(rough: Probe) -
     assert rough.call(CountNotes(text="no database")).count == 0
 
 
-def test_a_service_nobody_runs_is_unavailable_before_anything_is_sent(rough: Probe) -> None:
+def test_call_to_a_service_that_is_not_running_is_unavailable(rough: Probe) -> None:
     async def asked() -> Nothing:
         services = Services(rough.bed.amqp_admin)
         await services.start()

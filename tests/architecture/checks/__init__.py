@@ -1,1 +1,1 @@
-"""Checks as pure functions over sources; the tests apply them to the tree and to violations."""
+"""Checks as pure functions over sources, tested on the repository and on planted violations."""

@@ -1,4 +1,4 @@
-"""The automaton of a regular expression: its letters, and in how many ways one follows another."""
+"""Build the Glushkov automaton of a regular expression, counting ambiguous transitions."""
 
 from __future__ import annotations
 
@@ -12,9 +12,9 @@ from re import _parser  # type: ignore[attr-defined]
 from typing import Any
 
 LETTERS = frozenset({*range(256), 0x2003, 0x0663, 0x0416, 0x4E2D})
-"""Every byte, and beyond them a space, a digit, a letter with two cases and one without."""
+"""The test alphabet: all bytes plus a Unicode space, digit, cased letter and uncased letter."""
 FEW = 3
-"""A repeat with a larger bound counts as one without."""
+"""A repetition with a larger upper bound is treated as unbounded."""
 _CATEGORIES = {
     codes.CATEGORY_DIGIT: r"\d",
     codes.CATEGORY_NOT_DIGIT: r"\D",
@@ -27,9 +27,9 @@ _CATEGORIES = {
 
 @dataclass
 class Part:
-    """A part of the pattern: the letters it begins and ends with, and the ways to leave it out.
+    """A subpattern's first and last positions, and its number of ways to match the empty string.
 
-    Each is counted as often as there are ways (Glushkov's construction).
+    Positions are counted with multiplicity (Glushkov's construction).
     """
 
     empty: int = 1
@@ -38,7 +38,11 @@ class Part:
 
 
 class Automaton:
-    """`letters[n]` is what the n-th place reads, `follows[n][m]` the ways from it to the m-th."""
+    """A position automaton with counted transitions.
+
+    `letters[n]` holds the characters that position n matches; `follows[n][m]` is the number of
+    transitions from n to m.
+    """
 
     def __init__(self, pattern: str | bytes, flags: int = 0, *, anywhere: bool = False) -> None:
         self._flags = re.compile(pattern, flags).flags & (re.IGNORECASE | re.ASCII | re.DOTALL)
@@ -49,7 +53,7 @@ class Automaton:
         self.letters: list[frozenset[int]] = []
         self.follows: list[Counter[int]] = []
         self.anchored = False
-        """Something besides letters must hold, so that having read them all is not yet a match."""
+        """Whether the pattern has anchors or lookarounds, so a final state may still fail."""
         whole = self._sequence(_parser.parse(pattern, flags))
         self.last = frozenset(whole.last)
         if anywhere:
@@ -111,7 +115,7 @@ class Automaton:
         return Part(1, inner.first, inner.last)
 
     def _read_by(self, code: Any, value: Any) -> frozenset[int]:
-        """The letters one place takes. Raises ValueError for what has no such set."""
+        """Return the characters that a position matches; raise ValueError if unsupported."""
         if code is codes.IN:
             items = [item for item in value if item[0] is not codes.NEGATE]
             chosen = frozenset[int]().union(*(self._read_by(*item) for item in items))

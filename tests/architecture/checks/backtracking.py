@@ -1,8 +1,8 @@
-"""Patterns that need far longer than their text is long, found by their structure.
+"""Detect regular expressions with catastrophic backtracking by static analysis.
 
-Python tries every way to read a text before it gives up. A loop that the same text can go through
-in two ways doubles them with each round; two loops in a row that read the same text can share it in
-as many ways as it has letters (Weber and Seidl, On the degree of ambiguity of finite automata).
+Python's engine tries every path before it fails. A loop that matches the same text in two ways
+takes exponential time; two consecutive loops that match the same text take polynomial time (Weber
+and Seidl, On the degree of ambiguity of finite automata).
 """
 
 from __future__ import annotations
@@ -13,13 +13,13 @@ from itertools import product
 from tests.architecture.checks.automaton import Automaton
 
 Places = tuple[int, ...]
-"""Where several readers of the same text are."""
+"""A state of the product automaton: one position per simultaneous run over the same text."""
 
 
 def danger(pattern: str | bytes, flags: int = 0, *, method: str = "match") -> str:
-    """`exponential` or `polynomial`; empty when the time grows as the text does.
+    """Return `exponential` or `polynomial`, or an empty string for linear time.
 
-    Raises ValueError for a pattern that refers to what it has read.
+    Raises ValueError for a pattern with a backreference.
     """
     if _doubles(Automaton(pattern, flags)):
         return "exponential"
@@ -29,7 +29,7 @@ def danger(pattern: str | bytes, flags: int = 0, *, method: str = "match") -> st
 
 
 def _doubles(it: Automaton) -> bool:
-    """One loop, two ways: a text leads from a place back to it past different places."""
+    """Detect exponential ambiguity: two different cycles through a position on one text."""
     for place, loop in _loops(it).items():
         if any(ways > 1 and after in loop for after, ways in it.follows[place].items()):
             return True
@@ -41,9 +41,9 @@ def _doubles(it: Automaton) -> bool:
 
 
 def _shares(it: Automaton, *, whole: bool) -> bool:
-    """Two loops: a text goes round the first, round the second, and from the first to the second.
+    """Detect polynomial ambiguity: one text matches two loops and the path between them.
 
-    Unless the whole text must match, a reader that has come to the end is done and tries no more.
+    Unless the whole text must match, a run that reaches a final state stops backtracking.
     """
     ends = frozenset() if whole or it.anchored else it.last
     everywhere = frozenset(range(len(it.letters)))
@@ -58,7 +58,7 @@ def _shares(it: Automaton, *, whole: bool) -> bool:
 
 
 def _loops(it: Automaton) -> dict[int, frozenset[int]]:
-    """For each place that can come again, the places on the way."""
+    """Map each position on a cycle to its strongly connected component."""
     everywhere = frozenset(range(len(it.letters)))
     after = {place: _reached(it, (place,), (everywhere,)) for place in everywhere}
     return {
@@ -74,7 +74,7 @@ def _reached(
     inside: tuple[frozenset[int], ...],
     ends: frozenset[int] = frozenset(),
 ) -> set[Places]:
-    """Where the readers can come to by one text of at least a letter."""
+    """Return the product states reachable by a non-empty text."""
     found: set[Places] = set()
     waiting = [start]
     while waiting:
@@ -88,7 +88,7 @@ def _reached(
 def _next(
     it: Automaton, at: Places, inside: tuple[frozenset[int], ...], ends: frozenset[int]
 ) -> Iterator[Places]:
-    """One letter on; none by which the last reader could come to the end."""
+    """Yield successor states, except by characters that take the last run to a final state."""
     done = frozenset[int]().union(*(it.letters[end] for end in ends & it.follows[at[-1]].keys()))
     ways = [it.follows[place].keys() & room for place, room in zip(at, inside, strict=True)]
     for chosen in product(*ways):

@@ -1,4 +1,4 @@
-"""The gateway's routes: who may pass each of them."""
+"""Check which audiences may access each of the gateway's routes."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ from gateway.platform.session.access import access_of
 
 @dataclass(frozen=True)
 class Door:
-    """One method of one route, and the audiences it demands."""
+    """One method of one route, and the audiences it requires."""
 
     method: str
     path: str
@@ -22,17 +22,17 @@ class Door:
 
     @property
     def name(self) -> str:
-        """As in the list of open routes."""
+        """The method and path, as written in public_routes.yaml."""
         return f"{self.method} {self.path}"
 
     @property
     def open(self) -> bool:
-        """Strangers pass: it says so, or it asks nothing."""
+        """Whether anonymous clients have access, explicitly or for lack of a check."""
         return self.audiences in ((), ("public",))
 
 
 def doors(routes: Iterable[BaseRoute], prefix: str = "") -> Iterator[Door]:
-    """Each method of each route, those of included routers too."""
+    """Yield each method of each route, including those of nested routers."""
     for route in routes:
         included: Any = route
         if hasattr(route, "original_router"):
@@ -50,7 +50,7 @@ def _methods(route: BaseRoute, prefix: str) -> Iterator[Door]:
 
 
 def open_doors(routes: Iterable[BaseRoute], public: Collection[str]) -> list[str]:
-    """Routes that let strangers in without being listed, that ask nothing, or that ask twice."""
+    """Report unlisted public routes, and routes that declare more than one audience."""
     found = []
     for door in doors(routes):
         if len(door.audiences) > 1:
@@ -61,6 +61,6 @@ def open_doors(routes: Iterable[BaseRoute], public: Collection[str]) -> list[str
 
 
 def stale(routes: Iterable[BaseRoute], public: Collection[str]) -> list[str]:
-    """Listed routes that are gone, or no longer open."""
+    """Report listed routes that no longer exist or are no longer public."""
     still = {door.name for door in doors(routes) if door.open}
     return sorted(f"{name}: listed, not an open route" for name in {*public} - still)

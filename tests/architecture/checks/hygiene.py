@@ -1,4 +1,4 @@
-"""What no file may hold: commits, clock reads, unexplained exemptions, codes, empty names."""
+"""Lint checks: commits, clock reads, unexplained exemptions, case-type codes, vague names."""
 
 from __future__ import annotations
 
@@ -29,7 +29,7 @@ _LETTERS = re.compile(r"[A-Za-z]{3}")
 
 
 def commits(source: Source) -> list[str]:
-    """Where a transaction is committed, or a savepoint set that does not know what was told."""
+    """Report direct commits and savepoints, which bypass the chassis's transaction handling."""
     return [
         f"{source.path}:{node.lineno}: {node.func.attr}; the chassis opens and closes transactions"
         for node in source.nodes
@@ -40,7 +40,7 @@ def commits(source: Source) -> list[str]:
 
 
 def clock_reads(source: Source) -> list[str]:
-    """Where the time is read past `services.chassis.clock`, called or handed on."""
+    """Report calls of, or references to, clocks other than `services.chassis.clock`."""
     known = _aliases(source)
     found = []
     for node in source.nodes:
@@ -90,10 +90,9 @@ def _aliases(source: Source) -> dict[str, str]:
 
 
 def exemptions(source: Source) -> list[str]:
-    """Exemptions without a code, or without a reason on their line.
+    """Report lint and type exemptions that lack a rule code or a reason on the same line.
 
-    Of consecutive lines exempted from the same rule the first says why for all; blank lines between
-    groups of imports do not part them.
+    One reason covers consecutive exemptions from the same rule, even across blank lines.
     """
     found: list[str] = []
     explained: dict[str, int] = {}
@@ -123,7 +122,7 @@ def _exemptions(source: Source) -> Iterator[tuple[int, str, bool]]:
 
 
 def case_type_codes(source: Source, codes: Iterable[str]) -> list[str]:
-    """Where a case type is named in code: what differs by type belongs in the catalogue."""
+    """Report hard-coded case-type codes; per-type behaviour belongs in the catalogue."""
     word = re.compile(rf"(?<![A-Z-])({'|'.join(map(re.escape, codes))})(?![A-Z-])")
     return [
         f"{source.path}:{line}: names the case type {match[1]}"
@@ -133,7 +132,7 @@ def case_type_codes(source: Source, codes: Iterable[str]) -> list[str]:
 
 
 def empty_name(path: str) -> list[str]:
-    """Modules and packages whose name does not say what is in them."""
+    """Report modules and packages with vague names such as `utils`."""
     pure = PurePosixPath(path)
     return [
         f"{path}: {name!r} says nothing of what is in it"

@@ -1,4 +1,4 @@
-"""Contracts against what the code does: operations, events, refusals."""
+"""Compare contracts with their implementation: operations, events and domain errors."""
 
 from __future__ import annotations
 
@@ -10,7 +10,7 @@ from tests.architecture.checks.sources import Source, identifiers, imports_from,
 
 
 def classes(sources: Iterable[Source]) -> Iterator[tuple[str, tuple[str, ...], Source]]:
-    """Name, names of bases, and file of each class."""
+    """Yield the name, base class names and file of each class."""
     for source in sources:
         for node in source.tree.body:
             if isinstance(node, ast.ClassDef):
@@ -18,7 +18,7 @@ def classes(sources: Iterable[Source]) -> Iterator[tuple[str, tuple[str, ...], S
 
 
 def descendants(sources: Iterable[Source], root: str) -> dict[str, Source]:
-    """Every class that descends from the one of that name, and where it stands."""
+    """Map each direct or indirect subclass of `root` to its file."""
     known = list(classes(sources))
     found: dict[str, Source] = {}
     roots = {root}
@@ -36,10 +36,10 @@ def _base(node: ast.expr) -> str:
 def unmatched(
     requests: Mapping[str, str], operations: Mapping[str, str], exposed: Sequence[str]
 ) -> list[str]:
-    """Contract, operations and table of contents against each other.
+    """Report mismatches between the contract, the operations and `service.py`.
 
-    `requests`: operation name -> request class; `operations`: function -> the class of its first
-    argument; `exposed`: names in the table of contents.
+    `requests` maps operation names to request classes, `operations` maps functions to the class of
+    their first argument, and `exposed` lists the entrypoints in `service.py`.
     """
     found = [
         f"{name}: asked for in the contract, no operation" for name in {*requests} - {*operations}
@@ -57,7 +57,7 @@ def unmatched(
 
 
 def recorded_in(sources: Iterable[Source]) -> frozenset[str]:
-    """Tags written to the trail that are no event's: the first argument of `record(...)`."""
+    """Return the audit log tags passed to `record(...)`, as opposed to those of events."""
     return frozenset(
         node.args[0].value
         for source in sources
@@ -69,7 +69,7 @@ def recorded_in(sources: Iterable[Source]) -> frozenset[str]:
 
 
 def operations_in(folder: Iterable[Source]) -> dict[str, str]:
-    """Operation -> class of its request: the public functions that take a request and the work."""
+    """Map each operation (a public function of a request and `work`) to its request class."""
     return {
         node.name: _base(node.args.args[0].annotation)
         for source in folder
@@ -81,10 +81,10 @@ def operations_in(folder: Iterable[Source]) -> dict[str, str]:
 
 
 def built(sources: Iterable[Source]) -> frozenset[str]:
-    """Names that are called, made by a class method, or handed to a call.
+    """Return the names that are instantiated or passed to a call.
 
-    `X(...)`, `X.model_validate(...)`, `make(X, ...)`; naming a type in an annotation, a check or an
-    import makes nothing.
+    This covers `X(...)`, `X.model_validate(...)` and `make(X, ...)`, but not annotations,
+    `isinstance` checks or imports.
     """
     found: set[str] = set()
     for source in sources:
@@ -108,7 +108,7 @@ def _made(call: ast.Call) -> set[str]:
 
 
 def used(name: str, sources: Iterable[Source]) -> bool:
-    """True when code raises, builds or hands on the class; catching it is no use."""
+    """Return whether code raises, instantiates or passes the class; catching does not count."""
     return any(name in _given(source) for source in sources)
 
 
@@ -137,9 +137,9 @@ def _given(source: Source) -> frozenset[str]:
 
 
 def mentioned(name: str, tests: Iterable[Source], package: str = "") -> bool:
-    """True when a test names it, in code or as a string; in a file that knows the package, if any.
+    """Return whether a test mentions the name, as an identifier or a string.
 
-    Operations of one name stand in several services: the file tells which one is meant.
+    With `package`, only files that import it count, since services share operation names.
     """
     return any(
         name in identifiers(test) or any(value == name for _line, value in strings(test))

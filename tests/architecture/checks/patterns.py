@@ -1,4 +1,4 @@
-"""Every regular expression that Python itself runs, and how it is used."""
+"""Find every regular expression that Python's `re` runs, and the methods it is used with."""
 
 from __future__ import annotations
 
@@ -16,12 +16,12 @@ from tests.architecture.checks.sources import Source, dotted
 SEARCHING = frozenset({"search", "split", "findall", "finditer", "sub", "subn"})
 METHODS = SEARCHING | {"match", "fullmatch"}
 FLAGS_AT = {"compile": 1, "sub": 4, "subn": 4, "split": 3}
-"""Where flags stand among the arguments; after pattern and text for all others."""
+"""The position of the `flags` argument by function; it is 2 for all others."""
 
 
 @dataclass(frozen=True)
 class Pattern:
-    """What is compiled, and by which methods it is run."""
+    """A regular expression in the source, and the methods it is used with."""
 
     path: str
     line: int
@@ -31,7 +31,7 @@ class Pattern:
 
     @property
     def problem(self) -> str:
-        """`exponential` or `polynomial` when its time grows faster than its text."""
+        """`exponential` or `polynomial` if matching is superlinear; otherwise empty."""
         used = {"search" if method in SEARCHING else method for method in self.methods}
         return min(
             filter(None, (danger(self.text, self.flags, method=m) for m in used)), default=""
@@ -39,7 +39,7 @@ class Pattern:
 
 
 def patterns(sources: Sequence[Source]) -> Iterator[Pattern]:
-    """Raises NameError for one that is put together from what a function is given."""
+    """Yield each pattern. Raises NameError for one built from function arguments."""
     used = _used(sources)
     for source in sources:
         named = {
@@ -59,12 +59,12 @@ def patterns(sources: Sequence[Source]) -> Iterator[Pattern]:
 
 
 def _known(source: Source, name: str) -> str:
-    """A private name is its file's alone."""
+    """Qualify a private name with its file's path."""
     return f"{source.path}:{name}" if name.startswith("_") else name
 
 
 def _used(sources: Sequence[Source]) -> Mapping[str, set[str]]:
-    """The methods by which a name is run, wherever it is imported."""
+    """Map each name to the regex methods called on it in any file."""
     used = defaultdict(set)
     for source in sources:
         for node in source.nodes:
@@ -82,10 +82,10 @@ def _pattern(source: Source, call: ast.Call, methods: frozenset[str]) -> Pattern
 
 
 def _value(source: Source, node: ast.expr) -> Any:
-    """What an expression is in its module, which is imported only when it names something."""
+    """Evaluate an expression, importing its module only if it refers to module-level names."""
     expression = compile(ast.Expression(node), source.path, "eval")
     try:
-        return eval(expression, {"re": re})  # noqa: S307 - the tree's own code
+        return eval(expression, {"re": re})  # noqa: S307 - the repository's own code
     except NameError:
         module = importlib.import_module(source.path.removesuffix(".py").replace("/", "."))
-        return eval(expression, vars(module))  # noqa: S307 - the tree's own code
+        return eval(expression, vars(module))  # noqa: S307 - the repository's own code

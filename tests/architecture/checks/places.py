@@ -1,4 +1,4 @@
-"""Addresses and paths that hold on one machine or in one network only."""
+"""Find URLs and paths that are specific to one machine or network."""
 
 from __future__ import annotations
 
@@ -11,7 +11,7 @@ _HOME = re.compile(r"(?<![\w/.])/(?:home|Users)/\w+")
 
 
 def addresses(source: Source) -> list[str]:
-    """Where a lock file says whence to fetch: it carries names, versions and hashes."""
+    """Report URLs in a lock file, which should hold only names, versions and hashes."""
     return [
         f"{source.path}:{number}: {match[0]}"
         for number, line in enumerate(source.text.splitlines(), 1)
@@ -20,7 +20,7 @@ def addresses(source: Source) -> list[str]:
 
 
 def machine_paths(source: Source, checkout: str) -> list[str]:
-    """Somebody's home, or the folder this very checkout stands in."""
+    """Report paths to a home directory or to this checkout."""
     own = checkout if checkout.count("/") > 1 else None
     return [
         f"{source.path}:{number}: a path of one machine"

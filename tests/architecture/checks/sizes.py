@@ -1,4 +1,4 @@
-"""How long files and functions are."""
+"""Limits on the length of files and functions."""
 
 from __future__ import annotations
 
@@ -15,12 +15,12 @@ MEDIAN_FUNCTION = 8
 
 
 def lines(source: Source) -> int:
-    """Lines of a file."""
+    """Return the file's line count."""
     return len(source.text.splitlines())
 
 
 def too_long(source: Source) -> list[str]:
-    """A file that holds more than one concern."""
+    """Report a file that exceeds the line limit."""
     count = lines(source)
     return [f"{source.path}: {count} lines, at most {LONGEST_FILE}"] if count > LONGEST_FILE else []
 

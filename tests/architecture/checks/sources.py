@@ -1,4 +1,4 @@
-"""Files of the tree as values."""
+"""Load the repository's files for static checks."""
 
 from __future__ import annotations
 
@@ -11,12 +11,12 @@ from pathlib import Path
 ROOT = Path(__file__).parents[3]
 SERVICES = ("identity", "cases", "documents", "notify")
 PASSED_OVER = frozenset({"node_modules", "var", "__pycache__", "vendor"})
-"""Folders of installed and made files; hidden folders are passed over too."""
+"""Folders of installed and generated files. These and hidden folders are skipped."""
 
 
 @dataclass(frozen=True)
 class Source:
-    """One file: its path from the root of the tree, with slashes, and its text."""
+    """A file's POSIX path relative to the repository root, and its text."""
 
     path: str
     text: str
@@ -37,13 +37,13 @@ class Source:
         return tuple(self.path.split("/"))
 
     def under(self, *folders: str) -> bool:
-        """True when the file is one of the paths or lies in one of them."""
+        """Return whether the file is one of the paths or is below one of them."""
         return any(self.path == folder or self.path.startswith(f"{folder}/") for folder in folders)
 
 
 @lru_cache
 def files(folder: str, *endings: str) -> tuple[Source, ...]:
-    """Every file below a folder of the tree whose name ends so, in order of path."""
+    """Return the files below a folder that have one of the suffixes, sorted by path."""
     return tuple(
         Source(path.relative_to(ROOT).as_posix(), path.read_text("utf-8"))
         for path in sorted(_walk(ROOT / folder))
@@ -82,7 +82,7 @@ def strings(source: Source) -> tuple[tuple[int, str], ...]:
 
 
 def dotted(node: ast.AST) -> str:
-    """`a.b.c` of names and attributes; empty for anything else."""
+    """Return the dotted name of a name or attribute node; empty for other nodes."""
     if isinstance(node, ast.Name):
         return node.id
     if isinstance(node, ast.Attribute):

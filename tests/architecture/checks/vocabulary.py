@@ -1,4 +1,4 @@
-"""The words of what people read, against the glossary."""
+"""Check user-facing Norwegian text against the glossary."""
 
 from __future__ import annotations
 
@@ -12,20 +12,20 @@ from tests.architecture.checks.sources import Source
 
 NORWEGIAN = ("nb", "nn")
 NAMES = re.compile(r"Finn mitt firma|Finn firmaet mitt|/finn-firma|@firma\.no", re.IGNORECASE)
-"""Names that people know; they stand as they are."""
+"""Established names that are exempt from the check."""
 COMMENT = "[//]"
-"""Begins what nobody reads in Markdown: words that people search the manual with."""
+"""The prefix of a Markdown comment, which holds search keywords for the manual."""
 
 
 def never(glossary: str, heading: str) -> list[str]:
-    """The last column of the table below a heading: words that are not used."""
+    """Return the banned words: the last column of the table below the heading."""
     section = glossary.partition(f"## {heading}\n")[2].partition("\n## ")[0]
     rows = [line.strip("| ").split("|") for line in section.splitlines() if line.startswith("|")]
     return [word.strip() for row in rows[2:] for word in row[-1].split(",")]
 
 
 def norwegian(source: Source) -> Iterator[str]:
-    """The Norwegian texts of a file, which is all in one language or holds them side by side."""
+    """Yield the Norwegian strings of a single-language or multilingual file."""
     whole = any(part.removesuffix(".yaml") in NORWEGIAN for part in source.parts)
     if source.path.endswith(".md"):
         lines = source.text.splitlines() if whole else ()
@@ -46,7 +46,7 @@ def _said(node: Any, inside: bool) -> Iterator[str]:
 
 
 def unwanted(sources: Iterable[Source], words: Collection[str]) -> list[str]:
-    """Texts that use one of the words."""
+    """Report Norwegian strings that contain a banned word."""
     pattern = re.compile(rf"\b({'|'.join(map(re.escape, words))})\b", re.IGNORECASE)
     return [
         f"{source.path}: «{found[0]}» in «{text[:80]}»"

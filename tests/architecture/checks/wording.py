@@ -1,4 +1,4 @@
-"""Text keys against what the code asks for."""
+"""Compare the defined translation keys with those that the code uses."""
 
 from __future__ import annotations
 
@@ -24,7 +24,7 @@ def literals(sources: Iterable[Source]) -> frozenset[str]:
 
 
 def unused(keys: Iterable[str], asked: Collection[str], dynamic: Mapping[str, str]) -> list[str]:
-    """Keys nothing asks for, neither by name nor below a prefix that is put together."""
+    """Report keys that are neither used literally nor covered by a dynamic prefix."""
     return sorted(
         f"{key}: no code asks for it"
         for key in keys
@@ -33,7 +33,7 @@ def unused(keys: Iterable[str], asked: Collection[str], dynamic: Mapping[str, st
 
 
 def idle(keys: Collection[str], dynamic: Mapping[str, str]) -> list[str]:
-    """Listed prefixes below which there is no text any more."""
+    """Report dynamic prefixes that match no key."""
     return sorted(
         f"{prefix}: no text begins so"
         for prefix in dynamic
@@ -42,7 +42,7 @@ def idle(keys: Collection[str], dynamic: Mapping[str, str]) -> list[str]:
 
 
 def missing(wanted: Iterable[str], has: Mapping[Any, Collection[str]]) -> list[str]:
-    """Keys a language lacks; `has` gives each language's keys."""
+    """Report keys that a language lacks; `has` maps each language to its keys."""
     return sorted(
         f"{language} {key}: no text"
         for key in wanted
@@ -52,7 +52,7 @@ def missing(wanted: Iterable[str], has: Mapping[Any, Collection[str]]) -> list[s
 
 
 def _asked_as(key: str) -> str:
-    """`cases.one` and `cases.other` are asked for as `cases`."""
+    """Strip the plural suffix: code refers to `cases.one` and `cases.other` as `cases`."""
     for plural in _PLURALS:
         key = key.removesuffix(plural)
     return key

@@ -1,1 +1,1 @@
-"""A mixed attack over HTTP, and the people who go on working beside it."""
+"""A mixed HTTP attack, and legitimate users who work during it."""

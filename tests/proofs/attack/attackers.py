@@ -1,4 +1,4 @@
-"""Strangers with an address each, who do one bad thing again and again, and a hostile firm."""
+"""Anonymous attackers that each repeat one attack from their own IP, and a malicious firm."""
 
 from __future__ import annotations
 
@@ -18,11 +18,11 @@ from tests.support.inputs import jpeg_trench_photo, pdf_fdv_separator
 
 ADDRESSES = 50
 OF_THE_FIRM = 5
-"""Of the addresses, those from which the firm's people send files."""
+"""How many of the IP addresses the malicious firm uploads files from."""
 PAUSE_SECONDS = 1.5
-"""On average: they do not act in step."""
+"""The mean of the random pause between an attacker's requests."""
 LAST = 19
-"""Of the processor's turns."""
+"""The attackers' `nice` value: the lowest CPU priority."""
 
 
 def _json(body: object) -> bytes:
@@ -30,35 +30,35 @@ def _json(body: object) -> bytes:
 
 
 async def _flood_pages(http: PlainHttp) -> Answered:
-    """A page with everything around it."""
+    """Request the full front page."""
     return await http.ask("GET", "/")
 
 
 async def _search_firms(http: PlainHttp) -> Answered:
-    """The register, letter by letter."""
+    """Search the firm register with a random prefix."""
     return await http.ask("GET", f"/api/v1/firms?q=r{seeded.word(3)}")
 
 
 async def _guess_passwords(http: PlainHttp) -> Answered:
-    """Of somebody who is known to have an account, and of whoever may have one."""
+    """Try a wrong password for a known or a guessed account."""
     local_part = seeded.generator().choice(("montor", f"post{seeded.word(4)}"))
     body = {"email": f"{local_part}@rorlegger.example", "password": f"wrong-{seeded.word(12)}"}
     return await http.ask("POST", "/api/v1/sessions", _json(body))
 
 
 async def _guess_sessions(http: PlainHttp) -> Answered:
-    """A cookie that is none."""
+    """Send a random session token."""
     return await http.ask("GET", "/api/v1/me", Authorization=f"Bearer {seeded.identifier()}")
 
 
 async def _send_heavy_body(http: PlainHttp) -> Answered:
-    """As many unknown fields as a body takes."""
+    """Send a body with 5,000 unknown fields."""
     fields = dict.fromkeys([f"a{number}" for number in range(5000)], 1)
     return await http.ask("POST", "/api/v1/emergencies", _json(fields))
 
 
 async def _report_falsely(http: PlainHttp) -> Answered:
-    """An emergency that is none."""
+    """Submit a false emergency report."""
     body = emergency(f"falsk {seeded.word(6)}")
     return await http.ask(
         "POST", "/api/v1/emergencies", _json(body), Idempotency_Key=seeded.identifier()
@@ -77,7 +77,7 @@ WAYS = (
 
 
 def emergency(marker: str) -> dict[str, object]:
-    """A report that names the place by a word one finds again on the phone."""
+    """Return a report whose address contains `marker`, to identify the resulting call or SMS."""
     return {
         "place": {"address": f"Eksempelveien {marker}"},
         "description": f"Vann fosser ut av veien ved {marker}.",
@@ -88,7 +88,7 @@ def emergency(marker: str) -> dict[str, object]:
 
 @dataclass
 class Attack:
-    """All of them at once, for as long as it is told to last."""
+    """Runs all attackers concurrently and counts their responses."""
 
     port: int
     host: str
@@ -96,7 +96,7 @@ class Attack:
     answers: Counter[str] = field(default_factory=Counter)
 
     async def run(self, stop: asyncio.Event) -> None:
-        """From fifty addresses, as the proxy in front states them."""
+        """Attack until `stop` is set, from fifty IP addresses given in X-Forwarded-For."""
         strangers = ADDRESSES - OF_THE_FIRM
         await asyncio.gather(
             *(self._from(number, stop) for number in range(strangers)),
@@ -104,7 +104,7 @@ class Attack:
         )
 
     async def _send_files(self, number: int, stop: asyncio.Event) -> None:
-        """Of a firm that registered to do so, one after another into a draft of its own."""
+        """Upload mutated files one by one to a draft of the malicious firm."""
         http = PlainHttp(self.port, {**self.firm.headers, **_from_address(number)})
         originals = {
             "plan.pdf": pdf_fdv_separator(),
@@ -145,9 +145,10 @@ class Attack:
 
 
 def attack_for(seconds: float, attack: Attack) -> Counter[str]:
-    """What they were answered.
+    """Run the attack and return the response counts.
 
-    For a process of its own, which yields to all others: attackers have their own machines.
+    Call it in a separate process: it lowers the CPU priority, since real attackers do not share the
+    server's cores.
     """
     os.nice(LAST)
 
@@ -165,6 +166,6 @@ def _from_address(number: int) -> dict[str, str]:
 
 
 async def _ask(http: PlainHttp, path: str, body: object) -> dict[str, Any]:
-    """What was made; nothing when it was refused."""
+    """POST the body and return the JSON response, or an empty dict on an error status."""
     answer = await http.ask("POST", path, _json(body), Idempotency_Key=seeded.identifier())
     return dict(json.loads(answer.body)) if answer.status < 400 else {}

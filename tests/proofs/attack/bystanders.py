@@ -1,4 +1,4 @@
-"""People who do their work while others attack: how long each answer takes them."""
+"""Legitimate users whose latency is measured during the attack."""
 
 from __future__ import annotations
 
@@ -26,7 +26,7 @@ LONGEST_WAIT = 60.0
 
 @dataclass
 class Bystanders:
-    """A firm that sends cases in, a caseworker who reads, and somebody with a real emergency."""
+    """A firm that submits cases, a caseworker who reads them, and a genuine emergency reporter."""
 
     bed: Description
     firm: Person
@@ -34,10 +34,10 @@ class Bystanders:
     milliseconds: dict[str, list[float]] = field(default_factory=dict)
     refused: list[str] = field(default_factory=list)
     heard_after: list[float] = field(default_factory=list)
-    """Seconds from each real report until the phone on call has its own words."""
+    """Seconds from each genuine report until the on-call phone receives its details."""
 
     async def run(self, stop: asyncio.Event, *, emergencies: bool) -> None:
-        """Until told to stop."""
+        """Run the users until `stop` is set."""
         work = [self._submit(stop), self._handle(stop)]
         await asyncio.gather(*work, *([self._report(stop)] if emergencies else []))
 
@@ -93,7 +93,7 @@ class Bystanders:
     async def _timed(
         self, http: PlainHttp, method: str, path: str, body: object = None
     ) -> dict[str, object]:
-        """The answer; one who is asked to come again does, and that is waiting too."""
+        """Send a request and record its latency, including retries while the server is busy."""
         started, key = time.perf_counter(), seeded.identifier()
         sent = b"" if body is None else json.dumps(body).encode()
         answer = await http.ask(method, f"/api/v1{path}", sent, Idempotency_Key=key)

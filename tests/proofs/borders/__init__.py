@@ -1,1 +1,1 @@
-"""Every route, asked by everybody who might, over an object of one firm at one utility."""
+"""The authorisation matrix: every route, requested by every kind of caller."""

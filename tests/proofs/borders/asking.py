@@ -1,4 +1,4 @@
-"""One question: a route, as one caller, over the object; the answer is a status."""
+"""Request routes as given callers and collect the status codes."""
 
 from __future__ import annotations
 
@@ -20,19 +20,22 @@ LONGEST_SECONDS = 30.0
 
 @dataclass(frozen=True, eq=False)
 class Door:
-    """A method of a route on a portal, and what is sent to it."""
+    """A route and method on one portal, with the payload to send."""
 
     portal: Portal | None
-    """None: on both."""
+    """None for a route on both portals."""
     route: str
-    """`GET /saker/{case_id}`"""
+    """The method and path template, such as `GET /saker/{case_id}`."""
     body: Any = None
     form: Any = None
     given: tuple[tuple[str, str], ...] = ()
-    """Objects that stand in for the usual ones: `person_id` is `spare_staff`."""
+    """Placeholder overrides, such as `spare_staff` for `person_id`."""
     last: str = ""
-    """It takes the `object` away, one's `others` (sessions), who asks (`self`) or the `firm`: such
-    doors come when all else was asked, in this order."""
+    """What the route destroys, if anything.
+
+    `object`, `others` (the caller's other sessions), `self` (the caller's access) or `firm`. Such
+    routes are requested last, in that order.
+    """
     query: str = ""
 
     @property
@@ -40,7 +43,7 @@ class Door:
         return self.route.partition(" ")[0]
 
     def filled(self, objects: Objects) -> Door:
-        """With the objects put in the address and what is sent."""
+        """Return a copy with object ids substituted into the URL and payload."""
         names = {**objects, **{name: objects[other] for name, other in self.given}}
         return Door(
             self.portal,
@@ -62,16 +65,16 @@ def _filled(value: Any, names: Objects) -> Any:
 
 
 Question = tuple[Door, str]
-"""A door, and the name of who asks."""
+"""A route and the name of the caller who requests it."""
 
 
 def ask_all(
     town: Town, objects: Objects, questions: Iterable[Question], *, let_in: bool
 ) -> dict[Question, int]:
-    """Side by side; the status each is answered with.
+    """Send the requests concurrently and return each status code.
 
-    Those who are `let_in` make their changes one at a time. Neighbouring doors change the same
-    object: at once, they would spend their deadlines waiting for each other's lock on it.
+    With `let_in`, writes are serialised: neighbouring routes change the same object and would
+    otherwise time out waiting for its lock.
     """
 
     async def all_of_them() -> dict[Question, int]:
@@ -92,7 +95,10 @@ def ask_all(
 
 
 async def _ask(http: httpx.AsyncClient, door: Door, caller: Caller) -> int:
-    """The head is enough: an event stream has no end. To the login is as good as a 401."""
+    """Return the status, counting a redirect to the login page as 401.
+
+    The body is not read, because an event stream never ends.
+    """
     method, _, path = door.route.partition(" ")
     sent: dict[str, Any] = {}
     if door.form is not None:

@@ -1,22 +1,22 @@
-# What each route answers to everybody who might ask, about an object of one firm at one utility.
+# The expected response of each route to each caller, for an object of one firm at one utility.
 #
-# A route that is not here fails tests/architecture/test_borders.py. Put it under the rule that says
-# what it shall answer (not what it happens to), or write a new rule:
+# A route that is missing here fails tests/architecture/test_borders.py. Add it to the rule that states its intended
+# (not its observed) behaviour, or write a new rule:
 #
-#   of      contractor, operator, or both: whose pages and addresses these are. The other portal's people
-#           get 404 for API addresses; a page's path may mean something else there, with an entry of its own.
-#   in      who gets in: any success, a way on, a wrong or closed request (422, 409, 429)
-#   401 403 404 409   who gets exactly that
-#   else    what everybody of the portal gets who is not named; never `in`
-#   routes  the route, and what is sent: `body` (JSON), `form`, `query`; `with` names another object than the
-#           usual one (objects.py); `last: true` when it takes the object away, `others` when
-#           it ends one's other sessions, `self` when who asks has none after it (then one asks for all), `firm`
-#           when the whole firm goes with it
-#           A route that ends with `*` stands for every move of the utility's that is not named elsewhere.
+# - of: the routes' portal: contractor, operator or both. Users of the other portal get 404 for API routes. A page's
+#   path may have a different meaning there, with its own entry.
+# - in: the authorised callers. They get a success, a redirect, or 409, 422 or 429.
+# - 401, 403, 404, 409: the callers who get exactly that status.
+# - else: the status for the portal's remaining callers; never `in`.
+# - routes: each route and its payload: `body` (JSON), `form` or `query`. `with` overrides a default object
+#   (objects.py). `last` marks a destructive route: `true` removes the object, `others` ends the caller's other
+#   sessions, `self` ends the caller's own (so only one caller requests it), and `firm` removes the firm.
 #
-# Callers: firm (firm_admin, applicant, field_worker, reader), foreign (administrators of another firm, of
-# one that waits, of one that is stopped), key (the firm's software, with every scope), staff (each role
-# alone), neighbour (all roles, at another utility). Strangers get 401 everywhere here.
+# A route that ends with `*` covers every staff action that is not listed elsewhere.
+#
+# Callers: firm (firm_admin, applicant, field_worker, reader), foreign (the administrators of another firm, a pending
+# firm and a suspended firm), key (an API key with every scope), staff (each role separately) and neighbour (all roles,
+# at another utility). Anonymous clients get 401 on every route here.
 
 - rule: Everybody has themselves
   of: both

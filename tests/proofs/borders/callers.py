@@ -1,4 +1,4 @@
-"""Everybody who might ask: each role of firm and utility, neighbours, strangers, a machine."""
+"""The matrix's callers: each role, other firms and tenants, anonymous clients and API keys."""
 
 from __future__ import annotations
 
@@ -32,12 +32,12 @@ FOREIGN = ("other", "waiting", "suspended")
 CONTRACTOR = (*get_args(FirmRole), *FOREIGN, "key")
 OPERATOR = (*get_args(StaffRole), "neighbour")
 KEYS = 6
-"""So many that their limits do not meet the proof."""
+"""Enough API keys to stay below their rate limits."""
 
 
 @dataclass
 class Caller:
-    """Somebody with a session, or a machine with keys it takes in turn."""
+    """A user with a session, or an API client that rotates through several keys."""
 
     name: str
     portal: Portal
@@ -46,7 +46,7 @@ class Caller:
     keys: Iterator[str] | None = None
 
     def headers(self) -> dict[str, str]:
-        """As its requests go out."""
+        """Return the headers for the caller's next request."""
         headers = self.visitor.headers()
         if self.keys:
             kept = {"Host", "Idempotency-Key", "Accept-Language"}
@@ -57,7 +57,7 @@ class Caller:
 
 @dataclass
 class Town:
-    """The callers by name, two strangers, and spare people to do things to."""
+    """All callers by name, including two anonymous ones, and spare users to act on."""
 
     bed: Description
     callers: dict[str, Caller]
@@ -78,12 +78,12 @@ class _Account:
 
 @contextmanager
 def town(bed: Description) -> Iterator[Town]:
-    """Four firms, a utility's whole staff and one of its neighbour's, all logged in."""
+    """Create and log in users of four firms, every staff role, and another tenant's staff."""
     with ExitStack() as stack:
         founder = _Founder(bed)
         accounts, firm_id, spare = founder.found()
         visitors = [stack.enter_context(Visitor(bed, account.portal)) for account in accounts]
-        with ThreadPoolExecutor(2) as pool:  # as many passwords as are hashed at a time
+        with ThreadPoolExecutor(2) as pool:  # matches the password hashing concurrency
             entered = pool.map(
                 lambda pair: pair[1].log_in_anew(pair[0].email, pair[0].mobile),
                 zip(accounts, visitors, strict=True),
@@ -114,7 +114,7 @@ def _new_key(admin: Visitor) -> str:
 
 
 class _Founder:
-    """Brings firms and people in as the system does, each with a number nobody has had."""
+    """Imports firms and users as the system actor, each with a unique number."""
 
     def __init__(self, bed: Description) -> None:
         self._bed = bed
@@ -125,7 +125,7 @@ class _Founder:
         self._numbers = itertools.count(int(seeded.digits(7)) % 9_000_000)
 
     def found(self) -> tuple[list[_Account], str, dict[str, str]]:
-        """Everybody's account; the id of the firm all is about; the ids of spare people."""
+        """Return the accounts, the id of the firm under test, and the ids of spare users."""
         return asyncio.run(self._found())
 
     async def _found(self) -> tuple[list[_Account], str, dict[str, str]]:

@@ -1,4 +1,4 @@
-"""One object of each kind, of the one firm at the one utility, by the names addresses use."""
+"""Create one object of each kind for the firm under test, keyed by path parameter."""
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ Objects = dict[str, str]
 
 
 def objects_of(town: Town) -> Objects:
-    """What stands for `{case_id}` and the like; `draft` is the firm's alone."""
+    """Return values for placeholders such as `{case_id}`. Only the firm can see `draft`."""
     admin = town["firm_admin"]
     draft = str(admin.post("/cases", {"type": "RORM"})["case_id"])
     case = str(admin.post("/cases", {"type": "RORM"})["case_id"])
@@ -168,6 +168,6 @@ def _of_the_utility(town: Town) -> Objects:
 
 
 def _seminar(editor: Visitor) -> str:
-    """A published one that is for everybody."""
+    """Publish a seminar that is open to everyone and return its slug."""
     planned = editor.post("/operator/seminars", seminar_plan())["slug"]
     return str(editor.post(f"/operator/seminars/{planned}/publish")["slug"])

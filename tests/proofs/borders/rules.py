@@ -1,4 +1,4 @@
-"""The classification: which rule a route stands under, and what it says of each caller."""
+"""Load the access rules in borders.yaml."""
 
 from __future__ import annotations
 
@@ -36,7 +36,7 @@ OUTCOMES = (IN, 401, 403, 404, 409)
 
 @dataclass(frozen=True)
 class Rule:
-    """What routes of a kind answer to whom; `said` is by caller: `in`, or a status."""
+    """An access rule for a group of routes. `said` maps each caller to `in` or a status."""
 
     name: str
     portals: tuple[Portal, ...]
@@ -45,14 +45,14 @@ class Rule:
 
     @property
     def groups(self) -> Iterator[tuple[Any, list[str]]]:
-        """Callers who are answered alike."""
+        """Yield each outcome with the callers who should get it."""
         for outcome in dict.fromkeys(self.said.values()):
             yield outcome, [who for who, said in self.said.items() if said == outcome]
 
 
 @lru_cache(maxsize=1)
 def rules() -> tuple[Rule, ...]:
-    """All of them. Raises ValueError, saying what is missing or said twice."""
+    """Return all rules. Raises ValueError if a caller has no outcome or more than one."""
     future_year = str(clock.today().year + 5)
     written = yaml.safe_load(FILE.read_text("utf-8").replace("$FUTURE_YEAR", future_year))
     named = {route for rule in written for route in rule["routes"]}

@@ -1,7 +1,7 @@
-"""Real-looking uploads, made on the spot and the same on every run.
+"""Realistic sample uploads, generated deterministically.
 
-Names, places and numbers in them are made up. `python -m tests.support.inputs FOLDER` writes one
-of each.
+All names, places and numbers are fictional. `python -m tests.support.inputs FOLDER` writes one of
+each.
 """
 
 from collections.abc import Callable
@@ -35,7 +35,7 @@ _MAKERS: dict[str, Callable[[], bytes]] = {
     "stor.pdf": lambda: oversized(5 * 1024 * 1024),
 }
 INPUTS = {name: cache(make) for name, make in _MAKERS.items()}
-"""File names, as people give them, and what makes each file, once."""
+"""Realistic file names, each mapped to a cached generator of its content."""
 
 __all__ = [
     "EXAMPLE_PROPERTY",

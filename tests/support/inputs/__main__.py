@@ -9,7 +9,7 @@ from tests.support.inputs import INPUTS
 
 
 def main(arguments: list[str]) -> int:
-    """Write them into the folder, made when missing; 2 when no folder is named."""
+    """Write the samples to the folder, creating it if needed. Return 2 if none is given."""
     if len(arguments) != 1:
         sys.stderr.write("usage: python -m tests.support.inputs FOLDER\n")
         return 2

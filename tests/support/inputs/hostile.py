@@ -1,4 +1,4 @@
-"""Uploads that an inspection must stop or that test a limit; none of them can run."""
+"""Harmless uploads that file inspection must reject or that test a size limit."""
 
 from __future__ import annotations
 
@@ -9,7 +9,7 @@ _BLOCK = 64 * 1024
 
 
 def exe_named_pdf() -> bytes:
-    """The head of a Windows program (MZ, then PE) without any code, to be sent as a `.pdf`."""
+    """Return Windows executable headers (MZ and PE) with no code, to upload as a `.pdf`."""
     dos = b"MZ" + b"\x90\x00\x03\x00\x00\x00\x04\x00\x00\x00\xff\xff".ljust(58, b"\x00")
     stub = b"This program cannot be run in DOS mode.\r\r\n$".ljust(64, b"\x00")
     coff = b"PE\x00\x00" + struct.pack("<HHIIIHH", 0x14C, 0, 1_678_701_600, 0, 0, 224, 0x0102)
@@ -18,9 +18,9 @@ def exe_named_pdf() -> bytes:
 
 
 def oversized(size: int) -> bytes:
-    """A readable one-page PDF of exactly that many bytes, hard to compress.
+    """Return a valid, poorly compressible one-page PDF of exactly `size` bytes.
 
-    Raises ValueError below 1024 bytes, where no page fits.
+    Raises ValueError below 1024 bytes, which is too small for a page.
     """
     if size < 1024:
         raise ValueError("a padded PDF has at least 1024 bytes")

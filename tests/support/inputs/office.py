@@ -1,4 +1,4 @@
-"""Text documents and spreadsheets with no more in them than Office programs ask for."""
+"""Minimal valid text documents and spreadsheets in Office formats."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ Parts = Mapping[str, str | bytes]
 
 
 def packed(parts: Parts) -> bytes:
-    """A ZIP; what it is, it says uncompressed at its beginning."""
+    """Return a ZIP of the parts, with `mimetype` uncompressed as OpenDocument requires."""
     out = io.BytesIO()
     with ZipFile(out, "w") as archive:
         for name, content in parts.items():
@@ -25,7 +25,7 @@ def packed(parts: Parts) -> bytes:
 
 
 def docx(*paragraphs: str, body: str = "", beside: Parts | None = None) -> bytes:
-    """A text document; `body` is what else stands in it, in its own markup."""
+    """Return a DOCX; `body` is extra WordprocessingML to append."""
     words = "".join(f"<w:p><w:r><w:t>{each}</w:t></w:r></w:p>" for each in paragraphs)
     schema = "http://schemas.openxmlformats.org/wordprocessingml/2006/main"
     return packed(
@@ -39,7 +39,7 @@ def docx(*paragraphs: str, body: str = "", beside: Parts | None = None) -> bytes
 
 
 def xlsx(rows: list[list[str]], beside: Parts | None = None) -> bytes:
-    """A spreadsheet; what begins with `=` is a formula nobody has worked out yet."""
+    """Return an XLSX; cells that start with `=` are formulas without a cached value."""
     schema = "http://schemas.openxmlformats.org/spreadsheetml/2006/main"
     cells = "".join(f"<row>{''.join(map(_cell, row))}</row>" for row in rows)
     return packed(
@@ -56,13 +56,13 @@ def xlsx(rows: list[list[str]], beside: Parts | None = None) -> bytes:
 
 
 def odt(*paragraphs: str, body: str = "", beside: Parts | None = None) -> bytes:
-    """A text document as LibreOffice writes it."""
+    """Return an OpenDocument text file."""
     words = "".join(f"<text:p>{each}</text:p>" for each in paragraphs)
     return packed({**_opendocument("text", words + body), **(beside or {})})
 
 
 def ods(*rows: str) -> bytes:
-    """A spreadsheet as LibreOffice writes it, of one column."""
+    """Return a one-column OpenDocument spreadsheet."""
     cells = "".join(
         '<table:table-row><table:table-cell office:value-type="string">'
         f"<text:p>{each}</text:p></table:table-cell></table:table-row>"
@@ -73,7 +73,7 @@ def ods(*rows: str) -> bytes:
 
 
 def docx_method() -> bytes:
-    """How a firm means to do the work."""
+    """Return a sample method statement."""
     return docx(
         "Metodebeskrivelse",
         "Grøfta graves med skråning 1:1. Ledningen legges frostfritt og trykkprøves.",
@@ -81,7 +81,7 @@ def docx_method() -> bytes:
 
 
 def xlsx_pressure_loss() -> bytes:
-    """A calculation of the pressure in a pipe."""
+    """Return a sample calculation of pressure loss in a pipe."""
     return xlsx(
         [["Strekning", "Lengde (m)", "Trykktap (m)"], ["K1 til K2", "42", "=ROUND(B2*0.031,2)"]]
     )

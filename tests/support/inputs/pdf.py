@@ -1,4 +1,4 @@
-"""PDF papers as firms send them, set with typst; the same bytes on every run."""
+"""Sample PDFs like those that firms submit, rendered reproducibly with Typst."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ from services.chassis.norway import Property
 
 _HERE = Path(__file__).parent
 _DRAWN_AT = 1_678_701_600
-"""13 March 2023, 10:00 UTC, in seconds since 1970: the date inside every paper."""
+"""The creation time of every PDF as a Unix timestamp: 13 March 2023, 10:00 UTC."""
 
 
 def pdf_situation_plan(title: str, property: Property) -> bytes:
@@ -53,7 +53,7 @@ def _set(template: str, **inputs: str) -> bytes:
 
 
 def edit_locked(pdf: bytes, revision: int = 6) -> bytes:
-    """The PDF as makers publish data sheets: it opens without a password but may not be edited."""
+    """Encrypt the PDF like a vendor data sheet: no password to open it, but editing is denied."""
     lock = pikepdf.Encryption(
         owner="eier",
         R=revision,

@@ -1,4 +1,4 @@
-"""A photograph of an open trench, as a phone at the site would send it."""
+"""A generated phone photo of an open trench."""
 
 from __future__ import annotations
 
@@ -15,12 +15,12 @@ _Colour = tuple[int, int, int]
 
 
 def heic_phone_photo() -> bytes:
-    """64 x 48 HEIC, blue beside red, with a position. A file, as nothing here writes HEIC."""
+    """Return a 64 x 48 blue and red HEIC with GPS data, from a file as there is no encoder."""
     return Path(__file__).with_name("phone.heic").read_bytes()
 
 
 def jpeg_trench_photo(with_exif_gps: bool = True) -> bytes:
-    """1600 x 1200 JPEG with camera and time in EXIF, and the position in Bergen when asked."""
+    """Return a 1600 x 1200 JPEG with EXIF camera and time, and optionally GPS in Bergen."""
     image = Image.new("RGB", (_WIDTH, _HEIGHT), (150, 152, 150))
     draw = ImageDraw.Draw(image)
     _asphalt_and_spoil(draw)
@@ -45,7 +45,7 @@ def _asphalt_and_spoil(draw: ImageDraw.ImageDraw) -> None:
 
 
 def _trench(draw: ImageDraw.ImageDraw) -> None:
-    """Two walls in layers that meet a gravel bed; far end narrow, near end wide."""
+    """Draw two layered walls and a gravel bed in perspective."""
     for layer, colour in enumerate([(118, 92, 62), (101, 76, 50), (86, 64, 43), (70, 52, 36)]):
         inset_far, inset_near = layer * 22, layer * 62
         left = [(560 + inset_far, 250 + layer * 18), (330 + inset_near, _HEIGHT)]
@@ -76,7 +76,7 @@ def _pipe(draw: ImageDraw.ImageDraw, far: int, near: int, radius: int, colour: _
 
 
 def _measuring_rod(draw: ImageDraw.ImageDraw) -> None:
-    """A red and white rod across the trench: half a metre a field."""
+    """Draw a red and white measuring rod across the trench, in half-metre bands."""
     for field in range(8):
         start = 395 + field * 105
         colour = (200, 30, 34) if field % 2 else (240, 238, 232)
@@ -100,7 +100,7 @@ def _stones(
 
 
 def _with_grain(image: Image.Image) -> Image.Image:
-    """Coarse light and fine noise, from a fixed seed."""
+    """Add uneven lighting and fine noise from a fixed seed."""
     chance = Random(_SEED)
     fine = Image.frombytes("L", (400, 300), chance.randbytes(400 * 300)).resize(image.size)
     coarse = Image.frombytes("L", (16, 12), chance.randbytes(16 * 12))

@@ -1,4 +1,4 @@
-"""A dimensioned sketch, as drawn by hand at the site and scanned."""
+"""A generated image that imitates a scanned, hand-drawn site sketch with dimensions."""
 
 from __future__ import annotations
 
@@ -39,7 +39,7 @@ def png_sketch() -> bytes:
 
 
 class _Hand:
-    """Draws as a hand does: never quite straight, the same way every time."""
+    """Draws slightly shaky lines from a fixed seed, to imitate hand drawing."""
 
     def __init__(self, draw: ImageDraw.ImageDraw) -> None:
         self._draw = draw

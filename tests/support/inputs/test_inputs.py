@@ -1,4 +1,4 @@
-"""Inputs are what they claim to be, hold what a reader looks for, and never vary."""
+"""The sample uploads have the right type and content, and are reproducible."""
 
 from collections.abc import Callable
 from io import BytesIO
@@ -25,7 +25,7 @@ from tests.support.inputs.__main__ import main
 
 
 def words(pdf: bytes, page: int = 0) -> str:
-    """The text of a page as a search would find it."""
+    """Return a page's text with normalised whitespace."""
     return " ".join(PdfReader(BytesIO(pdf)).pages[page].extract_text().split())
 
 
@@ -40,11 +40,11 @@ def words(pdf: bytes, page: int = 0) -> str:
         (png_sketch, "image/png"),
     ],
 )
-def test_each_is_what_it_is_named(make: Callable[[], bytes], kind: str) -> None:
+def test_each_sample_has_the_expected_media_type(make: Callable[[], bytes], kind: str) -> None:
     assert magic.from_buffer(make(), mime=True) == kind
 
 
-def test_the_program_is_a_program_whatever_its_name() -> None:
+def test_disguised_executable_is_detected_as_an_executable() -> None:
     assert exe_named_pdf()[:2] == b"MZ"
     assert "executable" in magic.from_buffer(exe_named_pdf())
     assert magic.from_buffer(exe_named_pdf(), mime=True) in {
@@ -54,7 +54,7 @@ def test_the_program_is_a_program_whatever_its_name() -> None:
 
 
 @pytest.mark.parametrize("name", sorted(INPUTS))
-def test_the_same_bytes_come_on_every_run(name: str) -> None:
+def test_samples_are_reproducible(name: str) -> None:
     assert INPUTS[name]() == INPUTS[name]()
 
 
@@ -79,7 +79,7 @@ def test_a_situation_plan_names_its_property_pipes_and_dimensions() -> None:
 
 
 @pytest.mark.parametrize("pages", [1, 3, 120])
-def test_a_report_is_as_long_as_asked(pages: int) -> None:
+def test_report_has_the_requested_number_of_pages(pages: int) -> None:
     report = pdf_tall_report(pages)
     assert len(PdfReader(BytesIO(report)).pages) == pages
     assert f"Strekning {pages}:" in words(report, pages - 1)
@@ -90,13 +90,13 @@ def test_a_report_without_pages_is_refused() -> None:
         pdf_tall_report(0)
 
 
-def test_separator_papers_tell_size_and_emptying() -> None:
+def test_separator_manual_states_size_and_emptying_agreement() -> None:
     papers = pdf_fdv_separator()
     assert "NS 3 (3 l/s)" in words(papers)
     assert "Tømmeavtale" in words(papers, 1)
 
 
-def test_a_photo_tells_when_and_where_it_was_taken() -> None:
+def test_photo_has_exif_time_and_position() -> None:
     image = Image.open(BytesIO(jpeg_trench_photo()))
     exif = image.getexif()
     assert image.size == (1600, 1200)
@@ -108,7 +108,7 @@ def test_a_photo_tells_when_and_where_it_was_taken() -> None:
     assert 60 < degrees + minutes / 60 + seconds / 3600 < 61
 
 
-def test_a_photo_without_position_keeps_the_rest() -> None:
+def test_photo_without_gps_has_the_other_exif_fields() -> None:
     exif = Image.open(BytesIO(jpeg_trench_photo(with_exif_gps=False))).getexif()
     assert exif[ExifTags.Base.Model] == "SM-G556B"
     assert not exif.get_ifd(ExifTags.IFD.GPSInfo)
@@ -126,11 +126,11 @@ def test_an_oversized_file_too_small_for_a_page_is_refused() -> None:
         oversized(1023)
 
 
-def test_all_are_written_into_a_folder(tmp_path: Path) -> None:
+def test_command_writes_all_samples_to_a_folder(tmp_path: Path) -> None:
     assert main([str(tmp_path / "new")]) == 0
     assert {file.name for file in (tmp_path / "new").iterdir()} == set(INPUTS)
 
 
-def test_no_folder_is_an_error_with_a_hint(capsys: pytest.CaptureFixture[str]) -> None:
+def test_missing_folder_argument_prints_usage(capsys: pytest.CaptureFixture[str]) -> None:
     assert main([]) == 2
     assert "FOLDER" in capsys.readouterr().err

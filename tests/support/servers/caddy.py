@@ -25,7 +25,7 @@ TEST_OPTIONS = """
 
 
 class Caddy:
-    """`folder` keeps the certificates between runs; `lifeline` is the volume of that name."""
+    """A Caddy server. `folder` persists certificates; `lifeline` replaces that volume."""
 
     def __init__(
         self, program: Path, folder: Path, lifeline: Path, gateway_port: int, https: int = 0
@@ -54,7 +54,7 @@ class Caddy:
         return daemon(command, self._folder, environment, ("127.0.0.1", self.port))
 
     def transport(self, local_address: str = "127.0.0.1") -> httpx.HTTPTransport:
-        """Connects to this Caddy for any URL, and verifies the certificate for the `Host`."""
+        """Return a transport that sends any URL to this Caddy and verifies TLS against `Host`."""
         trust = ssl.create_default_context(cafile=self.root_certificate)
         return _ToLoopback(self.port, trust, local_address)
 

@@ -21,7 +21,7 @@ needs_conda = pytest.mark.skipif(
 
 
 def conda_program(package: str, program: str) -> Path:
-    """A program in its pinned version. The test fails with the reason if it cannot be installed."""
+    """Return the path of a pinned conda program; fail the test if it cannot be installed."""
     try:
         return conda.install(package) / "bin" / program
     except CannotStart as reason:
@@ -38,7 +38,7 @@ def accepts(host: str, port: int) -> bool:
 def daemon(
     command: Sequence[str], folder: Path, environment: Mapping[str, str], address: tuple[str, int]
 ) -> Iterator[subprocess.Popen[bytes]]:
-    """Run it in `folder` until the block ends; yields when it listens at `address`."""
+    """Run the command in `folder` until the block ends; yield once it listens at `address`."""
     log = folder / "output.log"
     with (
         log.open("ab") as output,

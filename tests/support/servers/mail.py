@@ -46,7 +46,7 @@ UNTIL_STDIN_CLOSES = '"$@" & read -r _; kill $!; wait'
 
 @dataclass(frozen=True)
 class MailServers:
-    """The running servers."""
+    """A handle to the running Postfix and Dovecot servers."""
 
     folder: Path
     ports: dict[str, int]
@@ -115,7 +115,7 @@ def mail_servers() -> Iterator[MailServers]:
         raise CannotStart("Postfix and Dovecot need root")
     with ExitStack() as stack:
         folder = Path(stack.enter_context(tempfile.TemporaryDirectory(prefix="mail-")))
-        folder.chmod(0o755)  # the servers' own users pass through it
+        folder.chmod(0o755)  # the servers' system users need to traverse it
         tokens = stack.enter_context(mail_tokens.token_server(ADDRESS, _certify(folder)))
         servers = MailServers(folder, assign(PORTS, {}, ()), tokens)
         _configure(servers)

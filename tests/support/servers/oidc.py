@@ -22,7 +22,7 @@ MOST_STEPS = 10
 
 @dataclass(frozen=True)
 class OidcServer:
-    """The running provider, and what its administrator can do."""
+    """A handle to the running provider, with its administrative actions."""
 
     issuer: str
 

@@ -29,7 +29,7 @@ LISTENING = "0A"
 
 
 class SeaweedFS:
-    """`folder` keeps the data between runs."""
+    """A SeaweedFS server. `folder` persists its data between runs."""
 
     def __init__(self, folder: Path) -> None:
         self._folder, self.data = folder, folder / "data"
@@ -42,7 +42,7 @@ class SeaweedFS:
 
     @contextmanager
     def running(self, command: Sequence[str] = ()) -> Iterator[subprocess.Popen[bytes]]:
-        """Yields when it stores files. `command` replaces that of compose.yaml."""
+        """Run the server and yield once it accepts writes. `command` overrides compose.yaml's."""
         verb, *flags = command or compose()["services"]["s3"]["command"]
         for deployed, here in (
             ("=/data", f"={self.data}"),

@@ -1,1 +1,1 @@
-"""Services that exist for the wire tests alone."""
+"""Services used only by the wire tests."""

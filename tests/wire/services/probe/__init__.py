@@ -1,1 +1,1 @@
-"""A probe: one operation for each thing the chassis promises."""
+"""A probe service with one operation for each guarantee of the chassis."""

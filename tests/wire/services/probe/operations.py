@@ -1,4 +1,4 @@
-"""The probe's operations and its one reaction, over three bare tables."""
+"""The probe's operations and event handlers, on three plain tables."""
 
 from __future__ import annotations
 
@@ -42,31 +42,27 @@ CREATE TABLE guess (who text PRIMARY KEY, count integer NOT NULL);
 
 
 def canary(request: Canary, work: Work) -> CanaryReply:
-    """Alive."""
     del request, work
     return CanaryReply(service="probe")
 
 
 def list_parked(request: ListParked, work: Work) -> ParkedEvents:
-    """What waits."""
     del request
     return parked_events.list_of(work.session, work.actor.utility)
 
 
 def replay_parked(request: ReplayParked, work: Work) -> Nothing:
-    """Once more."""
     parked_events.replay(work.session, request.event_id, work.actor.utility, work.now)
     return Nothing()
 
 
 def echo(request: Echo, work: Work) -> Echoed:
-    """The same."""
     del work
     return Echoed(text=request.text)
 
 
 def write_note(request: WriteNote, work: Work) -> Echoed:
-    """Write, tell, and then perhaps fail."""
+    """Insert a note and emit its event, then fail if the request asks for it."""
     work.session.execute(text("INSERT INTO note VALUES (:t)"), {"t": request.text})
     work.emit(NoteWritten(text=request.text, then=request.then))
     if request.then == "break":
@@ -86,13 +82,13 @@ def _count(who: str, work: Work) -> None:
 
 
 def guess(request: Guess, work: Work) -> Nothing:
-    """Counted and refused."""
+    """Count the guess and raise an error that commits the count."""
     _count(request.who, work)
     raise WrongGuess
 
 
 def guess_in_vain(request: GuessInVain, work: Work) -> Nothing:
-    """Refused, and the count rolled back."""
+    """Count the guess and raise an error that rolls the count back."""
     _count(request.who, work)
     raise ForgottenGuess
 
@@ -102,49 +98,44 @@ def _number(work: Work, statement: str, value: str) -> Counted:
 
 
 def count_guesses(request: CountGuesses, work: Work) -> Counted:
-    """Guesses."""
     return _number(work, "SELECT count FROM guess WHERE who = :v", request.who)
 
 
 def count_notes(request: CountNotes, work: Work) -> Counted:
-    """Notes."""
     return _number(work, "SELECT count(*) FROM note WHERE text = :v", request.text)
 
 
 def count_effects(request: CountEffects, work: Work) -> Counted:
-    """Effects."""
     return _number(work, "SELECT count(*) FROM effect WHERE text = :v", request.text)
 
 
 def wait_on(request: WaitOn, work: Work) -> Nothing:
-    """Slow."""
+    """Sleep in the database, then insert a marker note."""
     work.session.execute(text("SELECT pg_sleep(:s)"), {"s": request.sleep})
     work.session.execute(text("INSERT INTO note VALUES (:t)"), {"t": request.mark})
     return Nothing()
 
 
 def issue_secret(request: IssueSecret, work: Work) -> Echoed:
-    """A secret."""
     del request, work
     return Echoed(text="open sesame")
 
 
 def staff_only(request: StaffOnly, work: Work) -> Nothing:
-    """For staff."""
     del request, work
     return Nothing()
 
 
 def on_bell_rung(event: BellRung, work: Work) -> None:
-    """An effect that does not wait for notes."""
+    """Record the priority event's effect."""
     work.session.execute(text("INSERT INTO effect VALUES (:t)"), {"t": event.text})
 
 
 def on_note_written(event: NoteWritten, work: Work) -> None:
-    """One effect per event, unless the note says that handling goes wrong.
+    """Record one effect per event, or simulate the failure that `event.then` names.
 
-    `poison` always raises; `poison:<file>` raises while the file exists; `kill` ends the process;
-    `wait:<file>` handles it for as long as the file exists.
+    `poison` always raises, `poison:<file>` raises while the file exists, `kill` kills the process,
+    and `wait:<file>` blocks while the file exists.
     """
     verb, _, flag = event.then.partition(":")
     if verb == "poison" and (not flag or Path(flag).exists()):

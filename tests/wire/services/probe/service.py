@@ -1,11 +1,11 @@
-"""The probe's table of contents."""
+"""The probe's entrypoints."""
 
 from services.chassis.transport import UnitOfWork, expose, listen
 from tests.wire.services.probe import operations
 
 
 class ProbeService:
-    """One operation for each promise of the chassis."""
+    """A service with one operation for each guarantee of the chassis."""
 
     name = "probe"
     unit_of_work = UnitOfWork()

@@ -1,1 +1,1 @@
-"""What the probe can be asked and what it tells."""
+"""The probe's requests and events."""

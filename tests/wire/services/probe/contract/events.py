@@ -1,4 +1,4 @@
-"""What the probe tells."""
+"""The events that the probe publishes."""
 
 from typing import ClassVar
 
@@ -6,7 +6,7 @@ from services.chassis.messages import Event
 
 
 class NoteWritten(Event):
-    """A note stands."""
+    """A note was stored."""
 
     aggregate_kind: ClassVar[str] = "note"
     aggregate_field: ClassVar[str] = "text"
@@ -16,7 +16,7 @@ class NoteWritten(Event):
 
 
 class BellRung(Event):
-    """Somebody stands at the door."""
+    """A priority event, handled ahead of `NoteWritten`."""
 
     aggregate_kind: ClassVar[str] = "bell"
     aggregate_field: ClassVar[str] = "text"

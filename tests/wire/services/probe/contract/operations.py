@@ -1,4 +1,4 @@
-"""What the probe can be asked."""
+"""The probe's requests, replies and errors."""
 
 from __future__ import annotations
 
@@ -13,74 +13,74 @@ from services.chassis.messages.housekeeping import (
 
 
 class Canary(CanaryRequest):
-    """Prove consumption."""
+    """Check that the service consumes calls."""
 
 
 class ListParked(ListParkedRequest):
-    """What is parked."""
+    """List the parked events."""
 
 
 class ReplayParked(ReplayParkedRequest):
-    """Replay one."""
+    """Replay a parked event."""
 
 
 class Echoed(Message):
-    """What was said."""
+    """A reply that carries one string."""
 
     text: str
 
 
 class Echo(Query[Echoed]):
-    """A no-op."""
+    """Return the text unchanged."""
 
     text: str
 
 
 class WriteNote(Command[Echoed]):
-    """Write a row and tell it; `then` says what goes wrong afterwards."""
+    """Insert a note and publish an event; `then` selects a failure to simulate afterwards."""
 
     text: str
     then: str = ""
 
 
 class Guess(Command[Nothing]):
-    """A guess that is always wrong and always counted."""
+    """Count a guess and fail with an error that commits the count."""
 
     who: str
 
 
 class GuessInVain(Command[Nothing]):
-    """The same with a refusal that does not keep: it is never counted."""
+    """Count a guess and fail with an error that rolls the count back."""
 
     who: str
 
 
 class Counted(Message):
-    """How many rows."""
+    """A reply that carries a row count."""
 
     count: int
 
 
 class CountGuesses(Query[Counted]):
-    """How many guesses were counted."""
+    """Return the number of guesses recorded for `who`."""
 
     who: str
 
 
 class CountNotes(Query[Counted]):
-    """How many notes of this text stand."""
+    """Return the number of stored notes with this text."""
 
     text: str
 
 
 class CountEffects(Query[Counted]):
-    """How many effects the note's event had."""
+    """Return how many times the note's event was handled."""
 
     text: str
 
 
 class WaitOn(Command[Nothing]):
-    """Sleep in the database, longer than the caller waits."""
+    """Sleep in the database, to exceed the call's deadline."""
 
     seconds: ClassVar[float] = 1.0
     sleep: float
@@ -88,20 +88,20 @@ class WaitOn(Command[Nothing]):
 
 
 class IssueSecret(Command[Echoed]):
-    """Answers with something that must not be kept."""
+    """Return a secret that must not be stored for idempotent replay."""
 
     secret_reply: ClassVar[bool] = True
 
 
 class StaffOnly(Query[Nothing]):
-    """Open to staff."""
+    """A query that only staff may call."""
 
 
 class WrongGuess(Refusal):
-    """Counted."""
+    """An error that commits the transaction."""
 
     keeps = True
 
 
 class ForgottenGuess(Refusal):
-    """Not counted."""
+    """An error that rolls the transaction back."""

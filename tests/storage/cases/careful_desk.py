@@ -1,7 +1,7 @@
-"""A desk at which every move is broken at each of its writes before it goes through.
+"""A test client that injects a failure at each database write of a case action.
 
-The fault: the nth writing statement of the transaction fails, for each n until the move goes
-through. After each, the tables are as they were.
+The nth write of the transaction fails, for increasing n, until the action succeeds. After each
+failure the tables must be unchanged.
 """
 
 from __future__ import annotations
@@ -33,11 +33,11 @@ TABLES = (
 )
 Story = Callable[..., None]
 BROKEN: dict[str, set[str]] = {}
-"""The moves each story breaks at every write."""
+"""The actions into which each scenario injects failures, by scenario name."""
 
 
 def breaks(*moves: str) -> Callable[[Story], Story]:
-    """A story that breaks fewer moves, or others, fails."""
+    """Declare a scenario's actions. The scenario fails unless it covers exactly these."""
 
     def remember(story: Story) -> Story:
         BROKEN[story.__name__] = {*moves}
@@ -47,12 +47,12 @@ def breaks(*moves: str) -> Callable[[Story], Story]:
 
 
 class Broken(Exception):
-    """The fault."""
+    """The injected failure."""
 
 
 @contextmanager
 def failing_at(number: int) -> Iterator[list[int]]:
-    """The nth write fails; tells how many there were."""
+    """Make write `number` fail, and yield a counter of the writes attempted."""
     seen = [0]
 
     def before(_c: Any, _cursor: Any, statement: str, *_rest: Any) -> None:
@@ -69,7 +69,7 @@ def failing_at(number: int) -> Iterator[list[int]]:
 
 
 def everything(desk: Desk) -> list[Any]:
-    """Every row of what a move may touch."""
+    """Return every row of the tables that a case action may change."""
     del desk
     with begin(SYSTEM) as work:
         return [
@@ -79,32 +79,32 @@ def everything(desk: Desk) -> list[Any]:
 
 
 def moves_made() -> Counter[str]:
-    """How often each move stands in the histories."""
+    """Count the case history entries per action."""
     with begin(SYSTEM) as work:
         return Counter(work.session.scalars(text("SELECT action FROM case_history")))
 
 
 class CarefulDesk(Desk):
-    """Every move through this desk is broken at each write first, and remembered."""
+    """A `Desk` that first fails each action at every write, and records the actions covered."""
 
     def __init__(self, monkeypatch: pytest.MonkeyPatch) -> None:
-        """Nothing was broken yet."""
+        """Start with no actions covered."""
         super().__init__(monkeypatch)
         self.broken: set[str] = set()
 
     def ask(self, request: Request[Any], actor: Actor | None = None) -> Any:
-        """As others ask, save for drafts and reading."""
+        """Send a request with injected failures, except when creating, saving or reading a case."""
         if request.operation() in {"create_case", "save_form", "get_case"}:
             return super().ask(request, actor)
         return self.break_at_each(lambda: super(CarefulDesk, self).ask(request, actor))
 
     def swept(self, name: str) -> int:
-        """The sweep does all it finds, or nothing."""
+        """Run a periodic task with injected failures, to check that it is atomic."""
         handled: int = self.break_at_each(lambda: super(CarefulDesk, self).swept(name))
         return handled
 
     def break_at_each(self, move: Callable[[], Any]) -> Any:
-        """Through in the end; what it entered in the history was broken."""
+        """Run `move` with injected failures until it succeeds, and record its history actions."""
         before = moves_made()
         done = nothing_or_all(self, move)
         self.broken |= set(moves_made() - before)
@@ -112,7 +112,7 @@ class CarefulDesk(Desk):
 
 
 def nothing_or_all(desk: Desk, move: Callable[[], Any]) -> Any:
-    """Break the move at each write; then let it through."""
+    """Fail `move` at each write and check the rollback, then let it succeed."""
     before = everything(desk)
     for number in range(1, MOST_STATEMENTS):
         try:

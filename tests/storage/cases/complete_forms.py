@@ -1,4 +1,4 @@
-"""A complete form for each type; attachments are names the desk turns into documents."""
+"""A complete form for each case type. Attachments are file names, which `Desk` uploads."""
 
 from __future__ import annotations
 
@@ -73,7 +73,7 @@ FORH: dict[str, Any] = {
 
 
 def _made(kind: CaseType) -> dict[str, Any]:
-    """A form made of the type's own fields; its attachments are names of files to upload."""
+    """Generate a complete form from the type's fields, with file names as attachments."""
     values = complete(kind)
     files = {field.name: [f"{field.name}.pdf"] for field in kind.attachments(values).values()}
     return {**values, **files}

@@ -1,4 +1,4 @@
-"""Cases against its own database, with the catalogue published."""
+"""Fixtures for the cases service on its own database, with the catalogue published."""
 
 from __future__ import annotations
 
@@ -23,13 +23,13 @@ from tests.storage.cases.people import ADMINISTRATOR
 
 @cache
 def shipped_types() -> list[CaseType]:
-    """The types that come with the product, read once for all tests."""
+    """Return the built-in case types, read once for all tests."""
     return [CaseType(source) for source in read_types()]
 
 
 @cache
 def compiled_types() -> dict[tuple[str, int], CaseType]:
-    """As cases remembers them."""
+    """Return the built-in case types in the form in which the service caches them."""
     return {
         (each.definition.code, each.definition.version): CaseType(each.source, published=True)
         for each in shipped_types()
@@ -37,7 +37,7 @@ def compiled_types() -> dict[tuple[str, int], CaseType]:
 
 
 def publish_shipped_types(work: Work) -> None:
-    """Once for a database; from then on they are copied, which is ten times as fast."""
+    """Publish the built-in types once per database, then copy them, which is ten times as fast."""
     if work.session.scalar(text("SELECT to_regclass('shipped.case_type_version') IS NOT NULL")):
         copied = "INSERT INTO case_type_version SELECT * FROM shipped.case_type_version"
         work.session.execute(text(copied))
@@ -50,8 +50,8 @@ def publish_shipped_types(work: Work) -> None:
 
 @pytest.fixture
 def desk(database: str, monkeypatch: pytest.MonkeyPatch) -> Desk:
-    """A utility with an empty queue."""
-    # Tests publish versions of their own.
+    """A test client for a utility with no cases."""
+    # Copy the cache, because tests publish their own versions.
     monkeypatch.setattr(case_types, "_compiled", {**compiled_types()})
     case_types.clear_newest_cache()
     with begin(Actor.system("cases")) as work:
@@ -61,7 +61,7 @@ def desk(database: str, monkeypatch: pytest.MonkeyPatch) -> Desk:
 
 @pytest.fixture
 def approved(desk: Desk) -> CaseView:
-    """An approved case in a zone that has a name, on a Monday morning."""
+    """An approved case in a named zone, on a Monday morning."""
     desk.at(MONDAY)
     everywhere = [ZoneRange(kommunenr="4601", gnr_from=1, gnr_to=999)]
     zone = SetZone(code="sentrum", name="Sentrum", email="sentrum@vann.example", ranges=everywhere)

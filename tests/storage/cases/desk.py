@@ -1,4 +1,4 @@
-"""What people do with cases, as operations against the database, and what is told of it."""
+"""A test client that runs the cases service's operations and reads its published events."""
 
 from __future__ import annotations
 
@@ -38,7 +38,9 @@ SWEEPS = {spec.name: spec.run for spec in declared(CasesService, SweepSpec)}
 
 @dataclass
 class Desk:
-    """Asks cases, tells it what other services say, and moves the clock."""
+    """A test client for the cases service: calls operations, delivers events and moves the
+    clock.
+    """
 
     monkeypatch: pytest.MonkeyPatch
 
@@ -49,67 +51,73 @@ class Desk:
         return reply
 
     def refused(self, request: Request[Any], actor: Actor | None = None) -> Refusal:
-        """The refusal; fails when the operation does not refuse."""
+        """Return the domain error that the operation raises. Fails if it raises none."""
         with pytest.raises(Refusal) as said:
             self.ask(request, actor)
         return said.value
 
     def hear(self, event: Event, actor: Actor = SYSTEM) -> None:
-        """The reaction to an event of another service."""
+        """Deliver another service's event to its handler."""
         with begin(actor) as work:
             REACTIONS[type(event)](event, work)
 
     def sweep(self) -> int:
-        """One round of telling freezes."""
+        """Run the periodic task that announces freezes once."""
         return self.swept("announce_freezes")
 
     def swept(self, name: str) -> int:
-        """One round of the sweep of that name."""
+        """Run the named periodic task once and return the number of items handled."""
         with begin(Actor.system("cases")) as work:
             handled: int = SWEEPS[name](work)
         return handled
 
     def sweep_all(self) -> None:
-        """One round of every sweep that moves cases that were sent in."""
+        """Run the periodic tasks that advance submitted cases, once each."""
         for name in ("remind_of_letters", "give_interim_answers", "lapse_approvals"):
             self.swept(name)
 
     def told(self, kind: str = "") -> list[dict[str, Any]]:
-        """What was told, oldest first, each with its type."""
+        """Return the outbox events whose type starts with `kind`, oldest first.
+
+        Each event's type is under the key `told`.
+        """
         with begin(SYSTEM) as work:
             rows = work.session.scalars(select(Outbox).order_by(Outbox.sequence)).all()
             return [{"told": row.type, **row.data} for row in rows if row.type.startswith(kind)]
 
     def recorded(self, tag: str) -> list[tuple[str, str, dict[str, Any]]]:
-        """The trail's entries with that tag, each as its chain, who acted, and the facts."""
+        """Return the audit log entries with `tag` as (chain, actor, facts)."""
         with begin(SYSTEM) as work:
             found = select(Audit).where(Audit.tag == tag).order_by(Audit.chain, Audit.position)
             rows = work.session.scalars(found)
             return [(row.chain, row.actor["user_id"], row.facts) for row in rows]
 
     def noted(self, case: CaseView, action: str, actor: Actor = FIRM) -> list[dict[str, Any]]:
-        """The facts of each such step on the case's timeline, oldest first."""
+        """Return the facts of each `action` entry on the case's timeline, oldest first."""
         steps = self.ask(GetTimeline(case_id=case.case_id), actor).items
         return [step.facts for step in steps if step.action == action]
 
     def at(self, instant: datetime) -> None:
-        """It is that instant now."""
+        """Set the clock to `instant`."""
         away = instant.astimezone(UTC) - datetime.now(UTC)
         self.monkeypatch.setenv("ENVIRONMENT", "sandbox")
         self.monkeypatch.setenv("CLOCK_OFFSET", str(away.total_seconds()))
 
     def later(self, **time: float) -> None:
-        """Time passes."""
+        """Advance the clock by the given `timedelta` arguments."""
         self.at(clock.now() + timedelta(**time))
 
     def draft(self, kind: str = "RORM", actor: Actor = FIRM, **changes: Any) -> CaseView:
-        """A complete draft with its files uploaded; changes replace answers, None removes them."""
+        """Create a complete draft with its files uploaded.
+
+        `changes` override answers; None removes one.
+        """
         return self.filled(
             self.ask(CreateCase(type=kind, title="Storgata"), actor), actor, **changes
         )
 
     def filled(self, case: CaseView, actor: Actor = FIRM, **changes: Any) -> CaseView:
-        """The draft with all that its type asks for."""
+        """Fill the draft with every answer that its type requires."""
         kind = case.type
         values = {**COMPLETE[kind], **changes}
         for name, value in values.items():
@@ -118,7 +126,7 @@ class Desk:
         return self.ask(SaveForm(case_id=case.case_id, version=case.version, values=values), actor)
 
     def uploaded(self, case: CaseView, filename: str = "kart.pdf", kind: str = "ANNET") -> str:
-        """The id of a new file of the case, not yet inspected."""
+        """Register an uploaded, uninspected file on the case and return its id."""
         document_id = seeded.identifier()
         self.hear(
             DocumentUploaded(
@@ -134,7 +142,7 @@ class Desk:
         return document_id
 
     def rejected(self, case: CaseView, document_id: str) -> None:
-        """Inspection finds that the file cannot be used."""
+        """Deliver a `DocumentRejected` event for the file."""
         self.hear(
             DocumentRejected(
                 case_id=case.case_id,
@@ -146,21 +154,21 @@ class Desk:
         )
 
     def submitted(self, kind: str = "RORM", actor: Actor = FIRM, **changes: Any) -> CaseView:
-        """A case that was sent in."""
+        """Create a submitted case."""
         return self.ask(SubmitCase(case_id=self.draft(kind, actor, **changes).case_id), actor)
 
     def assigned(self, kind: str = "RORM", actor: Actor = FIRM, **changes: Any) -> CaseView:
-        """A case somebody handles."""
+        """Create a case that is assigned to a caseworker."""
         case = self.submitted(kind, actor, **changes)
         return self.ask(AssignCase(case_id=case.case_id), CASEWORKER)
 
     def assigned_elsewhere(self, firm: Actor, staff: Actor) -> CaseView:
-        """A notice somebody handles at another utility."""
+        """Create an assigned notice at another utility."""
         case = self.submitted("RORM", firm)
         return self.ask(AssignCase(case_id=case.case_id), staff)
 
     def asked(self, *texts: str, severity: Any = "minor", due_on: date | None = None) -> CaseView:
-        """A case with a deficiency letter."""
+        """Create a case with a sent deficiency letter."""
         case = self.assigned()
         return self.ask(
             RequestInformation(
@@ -174,7 +182,7 @@ class Desk:
         )
 
     def decided(self, kind: str = "RORM", outcome: Outcome = "refused", **changes: Any) -> CaseView:
-        """A case that was decided by two."""
+        """Create a case with a proposed and approved decision."""
         case = self.assigned(kind, **changes)
         conditions = ["Meld fra"] if outcome == "approved_with_conditions" else []
         propose = ProposeDecision(
@@ -184,10 +192,10 @@ class Desk:
         return self.ask(DecideCase(case_id=case.case_id), APPROVER)
 
     def look(self, case: CaseView, actor: Actor = FIRM) -> CaseView:
-        """The case page."""
+        """Return the case as `actor` sees it."""
         return self.ask(GetCase(case_id=case.case_id), actor)
 
 
 def reasons(case: CaseView) -> dict[str, str | None]:
-    """Each action and why it is closed; None when it is open."""
+    """Map each action to the reason why it is unavailable, or to None if it is available."""
     return {action.name: action.reason for action in case.actions}

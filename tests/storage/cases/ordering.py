@@ -1,4 +1,4 @@
-"""Orders as tests place them: on a Monday morning, for the days after the lead time."""
+"""Helpers that place orders on a Monday morning, for days after the lead time."""
 
 from __future__ import annotations
 
@@ -21,7 +21,7 @@ TOLD = OrderDetails(affected=Affected(who="Storgata 1 til 9"))
 def ordering(
     case: CaseView, day: date = THURSDAY, at: int | None = 8, kind: str = "shut_off"
 ) -> PlaceOrder:
-    """From that hour on; None: the first window that is free."""
+    """Build an order request from hour `at`, or for the first free window if `at` is None."""
     wanted = WantedTime(day=day, from_=time(at) if at else None)
     return PlaceOrder.model_validate(
         {"case_id": case.case_id, "kind": kind, "wanted": wanted, "details": TOLD}

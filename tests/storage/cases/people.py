@@ -1,4 +1,4 @@
-"""Who acts in the stories."""
+"""The actors used in the cases tests."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Counting what an operation asks of the database."""
+"""Counting the SQL statements that an operation runs."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ from services.chassis.db.transaction import engine
 
 @contextmanager
 def counted() -> Iterator[list[str]]:
-    """The statements that ran."""
+    """Yield a list that collects the executed SQL statements."""
     ran: list[str] = []
 
     def note(_c: object, _cursor: object, statement: str, *_rest: object) -> None:

@@ -1,4 +1,4 @@
-"""Every move writes case, history, audit and outbox together, or not at all."""
+"""Every case action writes case, history, audit log and outbox atomically."""
 
 from __future__ import annotations
 
@@ -75,7 +75,7 @@ from tests.storage.cases.people import APPROVER, CASEWORKER, FIRM
 
 @pytest.fixture
 def careful(desk: Desk, request: pytest.FixtureRequest) -> Iterator[CarefulDesk]:
-    """A desk whose story breaks what it says it breaks."""
+    """A `CarefulDesk`; asserts afterwards that the test covered the actions it declares."""
     careful = CarefulDesk(desk.monkeypatch)
     yield careful
     assert careful.broken == BROKEN[request.node.name]
@@ -107,7 +107,7 @@ def _asked(desk: Desk, case: CaseView) -> CaseView:
     "correct_decision",
     "close",
 )
-def test_from_submit_to_a_decision(careful: CarefulDesk) -> None:
+def test_actions_from_submit_to_decision_are_atomic(careful: CarefulDesk) -> None:
     case = careful.ask(SubmitCase(case_id=careful.draft().case_id), FIRM)
     case = careful.ask(AssignCase(case_id=case.case_id), CASEWORKER)
     until = case.expected_by
@@ -132,7 +132,7 @@ def test_from_submit_to_a_decision(careful: CarefulDesk) -> None:
 
 
 @breaks("set_answer_date", "waive_items", "withdraw_letter")
-def test_what_becomes_of_a_letter_that_is_out(careful: CarefulDesk, desk: Desk) -> None:
+def test_actions_on_a_sent_letter_are_atomic(careful: CarefulDesk, desk: Desk) -> None:
     case = desk.asked("Kart", "Snitt")
     later = clock.today() + timedelta(days=40)
     careful.ask(SetAnswerDate(case_id=case.case_id, due_on=later), CASEWORKER)
@@ -155,7 +155,7 @@ def test_what_becomes_of_a_letter_that_is_out(careful: CarefulDesk, desk: Desk) 
     "return_documentation",
     "approve_documentation",
 )
-def test_from_an_approval_to_the_end_of_the_work(careful: CarefulDesk, desk: Desk) -> None:
+def test_actions_from_approval_to_completion_are_atomic(careful: CarefulDesk, desk: Desk) -> None:
     case_id = desk.assigned().case_id
     careful.ask(AcceptNotice(case_id=case_id), CASEWORKER)
     careful.ask(ReportStart(case_id=case_id), FIRM)
@@ -177,7 +177,7 @@ def test_from_an_approval_to_the_end_of_the_work(careful: CarefulDesk, desk: Des
 
 
 @breaks("answer_duty", "remind_of_duty")
-def test_what_an_approval_obliges_to(careful: CarefulDesk, desk: Desk) -> None:
+def test_obligation_actions_are_atomic(careful: CarefulDesk, desk: Desk) -> None:
     case = desk.decided("PASL-FETT", "approved")
     desk.later(days=340)
     careful.swept("remind_of_duties")
@@ -196,7 +196,7 @@ def test_what_an_approval_obliges_to(careful: CarefulDesk, desk: Desk) -> None:
     "uphold_decision",
     "overturn_decision",
 )
-def test_the_ways_of_an_appeal(careful: CarefulDesk, desk: Desk) -> None:
+def test_appeal_actions_are_atomic(careful: CarefulDesk, desk: Desk) -> None:
     case = desk.decided()
     named = {"case_id": case.case_id, "reason": REASON}
     appeal = AppealDecision(case_id=case.case_id, text="Uenig")
@@ -225,7 +225,7 @@ def test_the_ways_of_an_appeal(careful: CarefulDesk, desk: Desk) -> None:
     "warn_of_lapse",
     "lapse",
 )
-def test_what_ends_and_begins_again(careful: CarefulDesk, desk: Desk) -> None:
+def test_closing_and_reopening_are_atomic(careful: CarefulDesk, desk: Desk) -> None:
     case = desk.asked("Kart", due_on=clock.today())
     desk.later(days=2)
     careful.swept("remind_of_letters")
@@ -245,8 +245,7 @@ def test_what_ends_and_begins_again(careful: CarefulDesk, desk: Desk) -> None:
 
 
 @breaks("expire", "reject_document")
-def test_what_happens_by_itself_to_a_draft_and_its_files(careful: CarefulDesk, desk: Desk) -> None:
-    """A draft nobody writes in is taken away; a file that was sent in turns out unusable."""
+def test_draft_expiry_and_file_rejection_are_atomic(careful: CarefulDesk, desk: Desk) -> None:
     forgotten = desk.draft()
     desk.later(days=80)
     desk.swept("expire_drafts")
@@ -259,16 +258,16 @@ def test_what_happens_by_itself_to_a_draft_and_its_files(careful: CarefulDesk, d
     assert desk.look(case).status == "information_requested"
 
 
-def test_a_move_that_tells_nothing_would_be_noticed(
+def test_check_detects_an_action_that_publishes_no_event(
     desk: Desk, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    """The check bites: a move that forgets its event leaves the outbox untouched."""
+    """Tests the check itself: an action that omits its event leaves the outbox unchanged."""
     monkeypatch.setattr("services.chassis.db.work.Work.emit", lambda *_a, **_k: None)
     with pytest.raises(AssertionError), begin(FIRM):
         nothing_or_all(desk, desk.submitted)
 
 
-def test_a_commit_that_fails_leaves_nothing(desk: Desk, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_failed_commit_changes_nothing(desk: Desk, monkeypatch: pytest.MonkeyPatch) -> None:
     case = desk.assigned()
     before = everything(desk)
 
@@ -283,8 +282,8 @@ def test_a_commit_that_fails_leaves_nothing(desk: Desk, monkeypatch: pytest.Monk
     assert everything(desk) == before
 
 
-def test_every_move_of_the_tables_is_broken_in_some_story() -> None:
-    """None is left out: neither what people do nor what happens by itself."""
+def test_every_lifecycle_action_is_covered_by_a_scenario() -> None:
+    """This includes both user actions and automatic ones."""
     actions = {move.action for moves in LIFECYCLES.values() for move in moves}
-    with_case = {"order_cancel", "issue_letter"}  # in one transaction with the end, or the receipt
+    with_case = {"order_cancel", "issue_letter"}  # part of closing or submitting
     assert set().union(*BROKEN.values()) == actions | with_case

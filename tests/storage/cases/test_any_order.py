@@ -1,4 +1,4 @@
-"""What other services tell, in any order and any number of times, ends as if told once."""
+"""Event handling is idempotent and independent of the order of delivery."""
 
 from __future__ import annotations
 
@@ -25,7 +25,7 @@ EMAILS = FirmEmails(post="post@muffe.example")
 
 
 def told_of(case: CaseView) -> list[Event]:
-    """Everything cases hears about one submitted case and the people around it."""
+    """Return every event that the service consumes about one case and its people."""
     good, bad = case.values["pipe_map"][0], case.values["sketch"][0]
     file = {"case_id": case.case_id, "filename": "kart.pdf", "kind": "LEDNINGSKART"}
     firm = {"firm_id": case.case_id, "orgnr": "311153056", "emails": EMAILS}
@@ -55,7 +55,7 @@ def told_of(case: CaseView) -> list[Event]:
 
 
 def outcome(desk: Desk, case: CaseView) -> dict[str, Any]:
-    """What cases makes of it."""
+    """Return the state that results from the events."""
     seen = desk.look(case, CASEWORKER)
     with begin(SYSTEM) as work:
         firms = work.session.scalars(

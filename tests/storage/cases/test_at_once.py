@@ -1,4 +1,4 @@
-"""Two people at the same moment: one effect, and the other is told where the case is."""
+"""Concurrent requests: one succeeds and the other is refused with the current state."""
 
 from __future__ import annotations
 
@@ -30,7 +30,7 @@ from tests.storage.cases.people import (
 
 
 def _both(desk: Desk, *asked: tuple[Request[Any], Actor]) -> list[str]:
-    """How each ended: `ok` or the refusal's code."""
+    """Run the requests concurrently and return the sorted results: `ok` or an error code."""
     together = threading.Barrier(len(asked))
 
     def ask(request: Request[Any], actor: Actor) -> str:
@@ -45,22 +45,21 @@ def _both(desk: Desk, *asked: tuple[Request[Any], Actor]) -> list[str]:
         return sorted(pool.map(lambda pair: ask(*pair), asked))
 
 
-def test_two_submit_the_same_draft(desk: Desk) -> None:
+def test_concurrent_submits_of_one_draft_succeed_once(desk: Desk) -> None:
     case = desk.draft()
     request = SubmitCase(case_id=case.case_id)
     assert _both(desk, (request, FIRM), (request, COLLEAGUE)) == ["ActionNotOpen", "ok"]
     assert len(desk.told("case_received")) == 1
 
 
-def test_numbers_are_never_given_twice(desk: Desk) -> None:
+def test_concurrent_submits_get_unique_numbers(desk: Desk) -> None:
     drafts = [desk.draft() for _ in range(6)]
     submits = [(SubmitCase(case_id=draft.case_id), FIRM) for draft in drafts]
     assert _both(desk, *submits) == ["ok"] * 6
     assert len({desk.look(draft).number for draft in drafts}) == 6
 
 
-def test_two_firms_want_the_last_window(desk: Desk) -> None:
-    """One gets it, and the other is offered the next."""
+def test_only_one_of_two_firms_gets_the_last_window(desk: Desk) -> None:
     zone = SetZone(
         code="nord", name="Nord", ranges=[ZoneRange(kommunenr="4601", gnr_from=1, gnr_to=999)]
     )
@@ -76,7 +75,7 @@ def test_two_firms_want_the_last_window(desk: Desk) -> None:
     assert _both(desk, *asked) == ["WindowTaken", "ok"]
 
 
-def test_two_colleagues_answer_the_same_item(desk: Desk) -> None:
+def test_concurrent_answers_to_one_item_succeed_once(desk: Desk) -> None:
     case = desk.asked("Mangler kart", "Mangler mål")
     item = case.deficiencies[0].items[0].item_id
     answers = [

@@ -1,4 +1,4 @@
-"""Firm borders: every operation that names a case, asked by those it does not belong to."""
+"""Tenant and firm isolation for every operation that takes a case id."""
 
 from __future__ import annotations
 
@@ -92,7 +92,7 @@ def test_every_request_of_the_contract_has_its_operation_exposed() -> None:
     assert named == exposed
 
 
-def test_a_caller_of_neither_portal_sees_no_case(desk: Desk) -> None:
+def test_anonymous_and_system_callers_see_no_case(desk: Desk) -> None:
     case = desk.submitted()
     for nobody in (Actor(), Actor.system("documents", FIRM.utility)):
         assert desk.refused(GetCase(case_id=case.case_id), nobody).code == "CaseNotFound"

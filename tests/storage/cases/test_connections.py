@@ -1,4 +1,4 @@
-"""Connections: alive when they are lent, and with the plans of what is asked all the time."""
+"""Database connections: liveness checks on checkout, and prepared statements."""
 
 from __future__ import annotations
 
@@ -20,14 +20,14 @@ def _backend() -> int:
 
 
 def _end(pid: int) -> None:
-    """As a restart of the database does."""
+    """Terminate the backend, as a database restart does."""
     ending = create_engine(engines.engine().url)
     with ending.begin() as connection:
         connection.execute(text("SELECT pg_terminate_backend(:pid)"), {"pid": pid})
     ending.dispose()
 
 
-def test_one_that_died_while_it_rested_is_replaced(
+def test_connection_that_died_while_idle_is_replaced(
     desk: Desk, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(engines, "PING_AFTER_IDLE_SECONDS", 0)
@@ -36,10 +36,10 @@ def test_one_that_died_while_it_rested_is_replaced(
     assert _backend() != before
 
 
-def test_one_that_died_a_moment_after_its_use_fails_once_and_takes_the_pool_along(
+def test_connection_that_died_just_after_use_fails_once_and_resets_the_pool(
     desk: Desk, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    """What asking every time would have caught: the caller is told to come back."""
+    """A ping on every checkout would catch this; instead the caller gets a retryable error."""
     monkeypatch.setattr(engines, "PING_AFTER_IDLE_SECONDS", 60)
     before = _backend()
     _end(before)
@@ -48,7 +48,7 @@ def test_one_that_died_a_moment_after_its_use_fails_once_and_takes_the_pool_alon
     assert _backend() != before
 
 
-def test_what_every_case_asks_is_planned_once(desk: Desk) -> None:
+def test_frequent_queries_are_planned_once(desk: Desk) -> None:
     draft = desk.draft()
     for _ in range(3):
         desk.look(draft)

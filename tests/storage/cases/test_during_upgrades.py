@@ -1,4 +1,4 @@
-"""While an upgrade is under way, this release works beside tables that have grown already."""
+"""During an upgrade, this release works with tables that already have new columns."""
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ HISTORIES = ("case_history", "draft_change", "submission")
 
 @pytest.fixture
 def grown(desk: Desk) -> Iterator[Desk]:
-    """The next release's migration has run."""
+    """Add columns, as the next release's migration would."""
     with begin(SYSTEM) as work:
         for name in HISTORIES:
             work.session.execute(text(f"ALTER TABLE {name} ADD later int NOT NULL DEFAULT 7"))

@@ -1,4 +1,4 @@
-"""What every service must be able to: prove it works, show and replay what is parked."""
+"""Operations common to all services: the canary, and listing and replaying parked events."""
 
 from __future__ import annotations
 
@@ -34,7 +34,7 @@ def _park(event_id: str, utility: str = BERGEN) -> None:
         )
 
 
-def test_the_canary_sings(desk: Desk) -> None:
+def test_canary_responds(desk: Desk) -> None:
     assert desk.ask(Canary()).service == "cases"
 
 
@@ -80,7 +80,7 @@ def _zone(code: str, gnr_from: int, gnr_to: int) -> ConfigureZone:
     )
 
 
-def test_the_narrowest_zone_takes_the_case_and_setting_it_up_again_changes_nothing(
+def test_narrowest_zone_gets_the_case_and_zone_setup_is_idempotent(
     desk: Desk,
 ) -> None:
     for zone in (_zone("vest", 1, 300), _zone("sentrum", 160, 169), _zone("sentrum", 160, 169)):

@@ -1,4 +1,4 @@
-"""The statement path and the application for discharge; drafts that were never sent."""
+"""Statements, discharge applications, hidden answers and withdrawal."""
 
 from __future__ import annotations
 
@@ -44,7 +44,7 @@ def test_a_discharge_permit_takes_six_weeks(desk: Desk) -> None:
     assert case.values["separator_size"] == 4.0
 
 
-def test_what_is_hidden_is_absent_when_it_is_sent_in(desk: Desk) -> None:
+def test_hidden_answers_are_dropped_on_submission(desk: Desk) -> None:
     draft = desk.draft("PASL-FETT", plan_inside=["plan.pdf"], kitchen_kind_other="Pølsebod")
     assert "plan_inside" in draft.values, "a draft forgets nothing"
     assert desk.ask(CheckCase(case_id=draft.case_id), FIRM).complete
@@ -52,7 +52,7 @@ def test_what_is_hidden_is_absent_when_it_is_sent_in(desk: Desk) -> None:
     assert not {"plan_inside", "kitchen_kind_other"} & set(case.values)
 
 
-def test_what_a_choice_demands_is_missing_until_answered(desk: Desk) -> None:
+def test_conditionally_required_field_is_missing_until_answered(desk: Desk) -> None:
     draft = desk.draft("PASL-FETT", placement="inside")
     check = desk.ask(CheckCase(case_id=draft.case_id), FIRM)
     assert [(p.field, p.code, p.step) for p in check.problems] == [
@@ -61,14 +61,14 @@ def test_what_a_choice_demands_is_missing_until_answered(desk: Desk) -> None:
     assert check.steps_complete == ["property", "work", "parties"]
 
 
-def test_a_withdrawn_draft_was_never_the_utilitys_business(desk: Desk) -> None:
+def test_withdrawn_draft_is_invisible_to_the_utility(desk: Desk) -> None:
     draft = desk.draft()
     gone = desk.ask(WithdrawCase(case_id=draft.case_id), FIRM)
     assert (gone.status, gone.waiting_on) == ("withdrawn", "nobody")
     assert desk.ask(ListCases(), CASEWORKER).items == []
 
 
-def test_a_firm_withdraws_what_it_sent_and_its_open_letter_closes(desk: Desk) -> None:
+def test_withdrawing_a_case_closes_its_open_letter(desk: Desk) -> None:
     case = desk.asked("Mangler kart")
     gone = desk.ask(WithdrawCase(case_id=case.case_id, reason="Ombestemt"), FIRM)
     assert (gone.status, gone.due_at, gone.expected_by) == ("withdrawn", None, None)

@@ -1,4 +1,4 @@
-"""What cases keeps of one person, taken out by that person; and the trail, for its readers."""
+"""A user's export of their personal data, and access to the audit log."""
 
 from __future__ import annotations
 
@@ -43,7 +43,7 @@ AUDITOR = CASEWORKER.model_copy(update={"user_id": "rita", "roles": frozenset({"
 
 
 def taken_out(desk: Desk, actor: Actor, limit: int = 200) -> list[OwnEntry]:
-    """Every page."""
+    """Return the entries from all pages of the actor's export."""
     entries, cursor = [], ""
     while True:
         page = desk.ask(ExportMine(cursor=cursor, limit=limit), actor)
@@ -63,7 +63,7 @@ def first(entries: list[OwnEntry], what: str) -> dict[str, Any]:
 
 @pytest.fixture
 def case(desk: Desk) -> CaseView:
-    """Nora's case, with a message each way, read; and what she has set up."""
+    """Nora's case, with a read message in each direction, and her saved settings."""
     case = desk.assigned()
     desk.ask(SendMessage(case_id=case.case_id, text="Vi graver torsdag"), FIRM)
     desk.ask(SendMessage(case_id=case.case_id, text="Fint, si fra"), CASEWORKER)
@@ -74,7 +74,7 @@ def case(desk: Desk) -> CaseView:
     return case
 
 
-def test_a_person_takes_out_what_they_wrote_sent_read_and_set_up(
+def test_export_has_the_users_messages_submissions_reads_and_settings(
     desk: Desk, case: CaseView
 ) -> None:
     entries = taken_out(desk, FIRM)
@@ -99,7 +99,7 @@ def test_a_person_takes_out_what_they_wrote_sent_read_and_set_up(
     assert "Fint, si fra" not in repr(entries)
 
 
-def test_what_they_ordered_delivered_and_answered_is_theirs_too(desk: Desk) -> None:
+def test_export_has_the_users_orders_deliveries_and_answers(desk: Desk) -> None:
     case = desk.assigned(is_urgent=True, urgent_reason="Lekkasje")
     [duty] = desk.ask(AcceptNotice(case_id=case.case_id), CASEWORKER).duties
     described = OrderDetails(description="Det fosser")
@@ -117,13 +117,13 @@ def test_what_they_ordered_delivered_and_answered_is_theirs_too(desk: Desk) -> N
     assert taken_out(desk, ELSEWHERE) == [], "nor is it shown at another utility"
 
 
-def test_pages_of_one_tell_the_same_as_one_page_of_all(desk: Desk, case: CaseView) -> None:
+def test_export_is_the_same_for_any_page_size(desk: Desk, case: CaseView) -> None:
     whole = taken_out(desk, FIRM)
     assert taken_out(desk, FIRM, limit=1) == whole
     assert taken_out(desk, FIRM, limit=3) == whole
 
 
-def test_a_heavy_page_ends_early_and_loses_nothing(
+def test_large_export_page_ends_early_without_losing_entries(
     desk: Desk, case: CaseView, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     whole = taken_out(desk, FIRM)
@@ -132,7 +132,7 @@ def test_a_heavy_page_ends_early_and_loses_nothing(
     assert taken_out(desk, FIRM) == whole
 
 
-def test_nobody_else_is_in_it(desk: Desk, case: CaseView) -> None:
+def test_export_excludes_other_users_data(desk: Desk, case: CaseView) -> None:
     for other in (COLLEAGUE, STRANGER, ELSEWHERE):
         assert taken_out(desk, other) == []
     staff = taken_out(desk, CASEWORKER)
@@ -141,7 +141,7 @@ def test_nobody_else_is_in_it(desk: Desk, case: CaseView) -> None:
     assert "Vi graver torsdag" not in repr(staff)
 
 
-def test_one_portal_does_not_tell_what_the_same_person_did_on_the_other(
+def test_export_excludes_the_same_persons_activity_in_the_other_portal(
     desk: Desk, case: CaseView
 ) -> None:
     both = FIRM.model_copy(update={"user_id": CASEWORKER.user_id, "name": CASEWORKER.name})
@@ -150,7 +150,7 @@ def test_one_portal_does_not_tell_what_the_same_person_did_on_the_other(
     assert not {"submission", "draft_save", "saved_view"} & {*kinds(taken_out(desk, on_staff))}
 
 
-def test_who_left_the_firm_keeps_their_words_but_not_the_firms_forms(
+def test_former_member_exports_their_messages_but_not_the_firms_forms(
     desk: Desk, case: CaseView
 ) -> None:
     left = FIRM.model_copy(update={"firm_id": "sluk", "firm_name": "Sluk AS"})
@@ -161,11 +161,11 @@ def test_who_left_the_firm_keeps_their_words_but_not_the_firms_forms(
 
 
 @pytest.mark.parametrize("cursor", ["x", "WyI5OSIsICIiXQ==", "WyJhIiwgIiJd", "W10="])
-def test_a_cursor_of_somebody_elses_making_is_refused(desk: Desk, cursor: str) -> None:
+def test_invalid_cursor_is_refused(desk: Desk, cursor: str) -> None:
     assert isinstance(desk.refused(ExportMine(cursor=cursor), FIRM), InvalidRequest)
 
 
-def test_what_one_did_is_listed_newest_first_without_facts(desk: Desk, case: CaseView) -> None:
+def test_own_activity_is_listed_newest_first_without_details(desk: Desk, case: CaseView) -> None:
     page = desk.ask(ListActivity(limit=2), FIRM)
     rest = desk.ask(ListActivity(cursor=page.next or "", limit=100), FIRM)
     tags = [entry.tag for entry in [*page.items, *rest.items]]
@@ -177,7 +177,9 @@ def test_what_one_did_is_listed_newest_first_without_facts(desk: Desk, case: Cas
     assert desk.ask(ListDeeds(limit=2), FIRM) == page
 
 
-def test_auditor_and_administrator_read_the_trail_of_sent_cases(desk: Desk, case: CaseView) -> None:
+def test_auditor_and_administrator_read_the_audit_log_of_submitted_cases(
+    desk: Desk, case: CaseView
+) -> None:
     for reader in (AUDITOR, ADMINISTRATOR):
         page = desk.ask(ListTrail(limit=100), reader)
         assert {entry.chain for entry in page.items} == {f"case:{case.case_id}"}
@@ -190,8 +192,8 @@ def test_auditor_and_administrator_read_the_trail_of_sent_cases(desk: Desk, case
     assert desk.ask(ListTrail(), elsewhere).items == []
 
 
-def test_without_the_rule_the_utility_would_read_of_drafts(desk: Desk, case: CaseView) -> None:
-    """The firm's draft stands in the same trail; only the rule keeps it from the utility."""
+def test_without_the_filter_the_audit_log_would_expose_drafts(desk: Desk, case: CaseView) -> None:
+    """Drafts are in the same audit log; only the filter hides them from the utility."""
     with begin(AUDITOR) as work:
         request = ListTrail(limit=100)
         ruled = trail.page(work.session, BERGEN, request, names, submitted_cases_only())
@@ -200,7 +202,7 @@ def test_without_the_rule_the_utility_would_read_of_drafts(desk: Desk, case: Cas
     assert len({entry.chain for entry in unruled.items}) == 2
 
 
-def test_the_trail_is_narrowed_by_person_what_stream_and_chain(desk: Desk, case: CaseView) -> None:
+def test_audit_log_filters_by_person_tag_stream_and_chain(desk: Desk, case: CaseView) -> None:
     def tags(**wanted: Any) -> set[str]:
         request = ListTrail(**wanted, limit=100)
         return {entry.tag for entry in desk.ask(request, AUDITOR).items}
@@ -212,7 +214,7 @@ def test_the_trail_is_narrowed_by_person_what_stream_and_chain(desk: Desk, case:
     assert "case_submitted.v1" in tags(stream="changes", chain=f"case:{case.case_id}")
 
 
-def test_a_chain_that_was_tampered_with_is_seen_where_it_breaks(desk: Desk, case: CaseView) -> None:
+def test_tampered_chain_reports_where_it_breaks(desk: Desk, case: CaseView) -> None:
     with begin(SYSTEM) as work:
         work.session.execute(text("SET LOCAL session_replication_role = replica"))
         work.session.execute(
@@ -223,7 +225,7 @@ def test_a_chain_that_was_tampered_with_is_seen_where_it_breaks(desk: Desk, case
     assert (chain.state, chain.broken_at) == ("broken", 3)
 
 
-def test_long_chains_are_checked_when_asked_for_alone(
+def test_long_chains_are_verified_only_when_requested_individually(
     desk: Desk, case: CaseView, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr("services.chassis.db.trail.MAX_VERIFIED", 2)

@@ -1,4 +1,4 @@
-"""A decision is appealed: in time or late, changed, sent on, upheld, or taken back."""
+"""Appeals: timely and late, overturned, forwarded to the appeal body, upheld or withdrawn."""
 
 from __future__ import annotations
 
@@ -37,7 +37,7 @@ LETTER = "Vi sender klagen til dere for avgjørelse."
 
 
 def _sent_on(desk: Desk, case: CaseView) -> CaseView:
-    """With the letter it needs."""
+    """Prepare the required cover letter and forward the appeal to the appeal body."""
     prepare = PrepareAppeal(case_id=case.case_id, letter=LETTER, reason=REASON)
     desk.ask(prepare, CASEWORKER)
     return desk.ask(SendOnAppeal(case_id=case.case_id), CASEWORKER)
@@ -71,7 +71,7 @@ def test_the_utility_changes_its_decision(desk: Desk, outcome: Outcome) -> None:
     assert (case.status, case.appeal) == ("approved", None)
 
 
-def test_an_appeal_is_sent_on_and_the_appeal_body_upholds(desk: Desk) -> None:
+def test_appeal_is_forwarded_and_the_appeal_body_upholds_the_decision(desk: Desk) -> None:
     case = _appealed(desk, desk.decided())
     uphold = UpholdDecision(case_id=case.case_id, reason="Nemnda er enig")
     assert desk.refused(uphold, CASEWORKER).facts == {"state": "in_time"}
@@ -92,7 +92,7 @@ def test_an_appeal_is_sent_on_and_the_appeal_body_upholds(desk: Desk) -> None:
     assert steps == ["sent_on", "upheld"]
 
 
-def test_a_new_decision_may_be_set_aside_too_and_all_can_be_read(desk: Desk) -> None:
+def test_new_decision_can_be_overturned_too_and_earlier_ones_stay_readable(desk: Desk) -> None:
     case = _appealed(desk, desk.decided())
     overturn = OverturnDecision(case_id=case.case_id, reason=REASON)
     desk.ask(overturn, APPROVER)
@@ -103,14 +103,14 @@ def test_a_new_decision_may_be_set_aside_too_and_all_can_be_read(desk: Desk) -> 
     assert [each.outcome for each in case.earlier_decisions] == ["refused", "dismissed"]
 
 
-def test_the_appeal_body_sets_the_decision_aside(desk: Desk) -> None:
+def test_appeal_body_overturns_the_decision(desk: Desk) -> None:
     case = _appealed(desk, desk.decided())
     _sent_on(desk, case)
     overturned = desk.ask(OverturnDecision(case_id=case.case_id, reason="Nemnda"), APPROVER)
     assert overturned.status == "in_progress"
 
 
-def test_a_late_appeal_is_taken_in_flagged_and_let_in_by_a_leader(desk: Desk) -> None:
+def test_late_appeal_is_flagged_and_admitted_by_an_approver(desk: Desk) -> None:
     case = desk.decided()
     assert case.decision is not None
     assert case.decision.appeal_until is not None
@@ -140,7 +140,7 @@ def test_a_late_appeal_is_taken_in_flagged_and_let_in_by_a_leader(desk: Desk) ->
     }
 
 
-def test_a_leader_rejects_a_late_appeal_and_the_decision_stands(desk: Desk) -> None:
+def test_rejecting_a_late_appeal_leaves_the_decision_in_force(desk: Desk) -> None:
     case = desk.decided(outcome="approved_with_conditions")
     desk.later(days=60)
     _appealed(desk, case)
@@ -150,7 +150,7 @@ def test_a_leader_rejects_a_late_appeal_and_the_decision_stands(desk: Desk) -> N
     assert reasons(desk.look(case))["appeal"] is None
 
 
-def test_a_firm_takes_its_appeal_back_and_a_reader_does_not(desk: Desk) -> None:
+def test_firm_can_withdraw_its_appeal_but_a_reader_cannot(desk: Desk) -> None:
     case = _appealed(desk, desk.decided(outcome="dismissed"))
     withdraw = WithdrawAppeal(case_id=case.case_id)
     assert desk.refused(withdraw, READER).code == "RoleMissing"
@@ -175,7 +175,7 @@ def test_without_a_decision_there_is_nothing_to_appeal(desk: Desk) -> None:
     assert reasons(desk.look(case))["appeal"] == "nothing_to_appeal"
 
 
-def test_no_freeze_blocks_an_appeal_and_its_files_must_be_known(desk: Desk) -> None:
+def test_freeze_does_not_block_an_appeal_and_its_files_must_be_known(desk: Desk) -> None:
     case = desk.decided()
     desk.ask(
         PlanFreeze(
@@ -198,7 +198,7 @@ def _as_case(desk: Desk, decided: CaseView) -> CaseView:
     return desk.ask(AssignCase(case_id=case.case_id), CASEWORKER)
 
 
-def test_an_appeal_sent_in_as_a_case_takes_the_decided_case_along(desk: Desk) -> None:
+def test_appeal_submitted_as_a_case_also_updates_the_decided_case(desk: Desk) -> None:
     decided = desk.decided()
     klage = _as_case(desk, decided)
     seen = desk.look(decided)
@@ -224,7 +224,7 @@ def test_an_appeal_sent_in_as_a_case_takes_the_decided_case_along(desk: Desk) ->
     assert both == [klage.case_id, decided.case_id] * 2
 
 
-def test_an_appeal_case_sets_the_decision_aside_or_is_rejected_or_taken_back(desk: Desk) -> None:
+def test_appeal_case_can_overturn_the_decision_be_rejected_or_be_withdrawn(desk: Desk) -> None:
     overturned, rejected, withdrawn = (desk.decided() for _ in range(3))
     klage = _as_case(desk, overturned)
     done = desk.ask(OverturnDecision(case_id=klage.case_id, reason=REASON), APPROVER)
@@ -238,7 +238,7 @@ def test_an_appeal_case_sets_the_decision_aside_or_is_rejected_or_taken_back(des
     assert (done.status, desk.look(withdrawn).status) == ("withdrawn", "refused")
 
 
-def test_a_late_appeal_case_waits_for_a_leader_on_the_decided_case(desk: Desk) -> None:
+def test_late_appeal_case_must_be_admitted_on_the_decided_case(desk: Desk) -> None:
     decided = desk.decided()
     desk.later(days=60)
     klage = _as_case(desk, decided)
@@ -249,7 +249,7 @@ def test_a_late_appeal_case_waits_for_a_leader_on_the_decided_case(desk: Desk) -
     assert _sent_on(desk, klage).status == "appealed"
 
 
-def test_the_letter_holds_the_appeal_and_a_second_one_takes_its_place(desk: Desk) -> None:
+def test_cover_letter_includes_the_appeal_and_a_second_letter_replaces_it(desk: Desk) -> None:
     decided = desk.decided()
     klage = _as_case(desk, decided)
     prepare = PrepareAppeal(case_id=klage.case_id, letter=LETTER, reason=REASON)
@@ -265,7 +265,9 @@ def test_the_letter_holds_the_appeal_and_a_second_one_takes_its_place(desk: Desk
 
 
 def test_an_appeal_does_not_stop_the_work(desk: Desk) -> None:
-    """The permit holds meanwhile (forvaltningsloven section 42); the work is where it has come."""
+    """The permit remains valid during the appeal (forvaltningsloven section 42), and the work keeps
+    its progress.
+    """
     desk.at(MONDAY)
     case = _appealed(desk, desk.decided("RORM", "approved_with_conditions"))
     assert case.checklist.owed, "what is to be delivered can be read"
@@ -281,13 +283,13 @@ def test_an_appeal_does_not_stop_the_work(desk: Desk) -> None:
     assert item not in [each.item for each in stands.checklist.owed]
 
 
-def test_what_was_refused_is_not_built_while_it_is_appealed(desk: Desk) -> None:
+def test_refused_work_cannot_start_during_an_appeal(desk: Desk) -> None:
     case = _appealed(desk, desk.decided())
     assert case.checklist.items == []
     assert desk.refused(ReportStart(case_id=case.case_id), FIRM).code == "ActionNotOpen"
 
 
-def test_a_firm_that_only_takes_part_does_not_appeal_for_the_applicant(desk: Desk) -> None:
+def test_participating_firm_cannot_appeal_for_the_applicant(desk: Desk) -> None:
     decided = desk.decided(outcome="approved")
     joined(desk, decided, "contribute")
     theirs = desk.draft("KLAGE", PRO, followed_case=decided.number)

@@ -1,4 +1,4 @@
-"""The catalogue as published: newest for new cases, kept for those begun, never changed."""
+"""The published catalogue: versions are immutable, and a case keeps its initial version."""
 
 from __future__ import annotations
 
@@ -44,7 +44,7 @@ def _publish(*types: CaseType) -> int:
         return case_types.publish(work.session, types, work.now)
 
 
-def test_anybody_reads_it(desk: Desk) -> None:
+def test_catalogue_is_public(desk: Desk) -> None:
     items = desk.ask(ListCaseTypes(utility=BERGEN)).items
     assert [item.code for item in items][:4] == ["RORM", "SAN", "FORH", "PASL-FETT"]
     assert len(items) == 21
@@ -58,7 +58,7 @@ def test_anybody_reads_it(desk: Desk) -> None:
     )
 
 
-def test_it_says_what_can_be_ordered_and_how_long_before(desk: Desk) -> None:
+def test_catalogue_lists_orderable_work_with_its_lead_time(desk: Desk) -> None:
     work = desk.ask(ListCaseTypes(utility=BERGEN)).work
     assert (work[0].label["en"], work[0].working_days, work[0].cutoff) == (
         "Shut off water",
@@ -74,7 +74,7 @@ def test_publishing_again_changes_nothing(desk: Desk) -> None:
         assert publish_catalogue(work) == 0
 
 
-def test_a_published_version_never_gets_other_content(desk: Desk) -> None:
+def test_published_version_is_immutable(desk: Desk) -> None:
     with pytest.raises(CatalogueInvalid, match=f"RORM: version: version_taken version {SHIPPED}"):
         _publish(_changed(appeal_weeks=4))
 
@@ -93,7 +93,7 @@ def test_a_case_keeps_the_version_it_began_with(desk: Desk) -> None:
     assert new.expected_by - old.expected_by > timedelta(weeks=4)
 
 
-def test_a_type_that_has_closed_takes_no_drafts_and_no_submits(desk: Desk) -> None:
+def test_closed_type_rejects_drafts_and_submissions(desk: Desk) -> None:
     closes = clock.now() + timedelta(hours=1)
     _publish(_changed(version=SHIPPED + 1, closes_at=closes))
     draft = desk.draft()
@@ -113,8 +113,8 @@ def test_a_type_that_opens_later_may_be_drafted(desk: Desk) -> None:
 
 
 @pytest.mark.parametrize("code", ["PASL-OLJE", "PASL-FETT"])
-def test_a_form_moves_into_the_portal_at_an_instant(desk: Desk, code: str) -> None:
-    """«Vil fra mars kun bli å finne i portalen»: professional firms alone, from 13 March 2023."""
+def test_form_becomes_available_in_the_portal_at_a_set_time(desk: Desk, code: str) -> None:
+    """«Vil fra mars kun bli å finne i portalen»: only professional firms, from 13 March 2023."""
     march = datetime(2023, 3, 13, 7, tzinfo=OSLO)
     desk.at(march - timedelta(days=30))
     source = next(source for source in read_types() if source["code"] == code)
@@ -131,7 +131,7 @@ def test_a_form_moves_into_the_portal_at_an_instant(desk: Desk, code: str) -> No
     assert desk.refused(CreateCase(type=code), nobody).code == "NotForYourProfession"
 
 
-def test_nothing_is_sent_in_before_the_utility_goes_live(desk: Desk) -> None:
+def test_submission_is_refused_before_the_utility_goes_live(desk: Desk) -> None:
     live = clock.now() + timedelta(hours=1)
     desk.ask(SetRules(opens_at=live), ADMINISTRATOR)
     shown = desk.ask(ListCaseTypes(utility=BERGEN))
@@ -159,7 +159,7 @@ def test_an_old_form_leads_to_its_type(desk: Desk) -> None:
     assert (chain, by, facts["old_forms"][0]["code"]) == ("catalogue:bergen", "adam", "MIDL")
 
 
-def test_only_an_administrator_says_where_forms_are_and_never_for_another(desk: Desk) -> None:
+def test_only_the_utilitys_own_administrator_can_map_old_forms(desk: Desk) -> None:
     request = ConfigureCatalogue(utility=TRAINING, old_forms=[OldForm(address="BK1", code="SAN")])
     assert desk.refused(request, CASEWORKER).code == "RoleMissing"
     nowhere = ConfigureCatalogue(utility=BERGEN, old_forms=[OldForm(address="x", code="NOPE")])
@@ -169,7 +169,7 @@ def test_only_an_administrator_says_where_forms_are_and_never_for_another(desk: 
     assert desk.ask(FindOldForm(utility=BERGEN, address="BK1")).code == "SAN"
 
 
-def test_a_utility_offers_the_types_it_takes(desk: Desk) -> None:
+def test_utility_can_exclude_types_from_its_catalogue(desk: Desk) -> None:
     running = desk.draft("FORH")
     desk.ask(SetRules(not_offered=["FORH"]), ADMINISTRATOR)
     offered = {utility: ListCaseTypes(utility=utility) for utility in (BERGEN, TRAINING)}
@@ -180,7 +180,7 @@ def test_a_utility_offers_the_types_it_takes(desk: Desk) -> None:
     assert desk.ask(SubmitCase(case_id=running.case_id), FIRM).status == "received"
 
 
-def test_a_type_for_professions_a_utility_does_not_work_with_is_offered_to_nobody(
+def test_type_for_professions_the_utility_does_not_use_is_not_offered(
     desk: Desk,
 ) -> None:
     asked = ListCaseTypes(utility=BERGEN)

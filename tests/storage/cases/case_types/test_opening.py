@@ -29,13 +29,13 @@ MOMENT = timedelta(seconds=1)
 
 @pytest.fixture
 def closed(desk: Desk) -> Desk:
-    """A month before the portal opens."""
+    """Set the clock to a month before the portal opens."""
     desk.at(datetime(2023, 2, 13, 12, tzinfo=OSLO))
     desk.ask(SetRules(opens_at=OPENS), ADMINISTRATOR)
     return desk
 
 
-def test_drafts_are_made_before_and_sent_in_from_the_instant_on(closed: Desk) -> None:
+def test_drafts_are_allowed_before_opening_and_submissions_from_then_on(closed: Desk) -> None:
     case = closed.draft()
     submit = SubmitCase(case_id=case.case_id)
     assert reasons(closed.look(case))["submit"] == "utility_not_open"
@@ -50,12 +50,12 @@ def test_drafts_are_made_before_and_sent_in_from_the_instant_on(closed: Desk) ->
     assert closed.ask(submit, FIRM).status == "received"
 
 
-def test_another_utility_is_open_as_ever(closed: Desk) -> None:
+def test_opening_date_does_not_affect_another_utility(closed: Desk) -> None:
     assert closed.submitted(actor=ELSEWHERE).status == "received"
     assert closed.ask(GetRules(utility=TRAINING)).opens_at is None
 
 
-def test_the_opening_moves_until_it_has_been(closed: Desk) -> None:
+def test_opening_date_can_be_changed_until_it_has_passed(closed: Desk) -> None:
     later = OPENS + timedelta(days=7)
     closed.ask(SetRules(opens_at=later), ADMINISTRATOR)
     assert closed.ask(GetRules(utility=BERGEN)).opens_at == later
@@ -68,7 +68,7 @@ def test_the_opening_moves_until_it_has_been(closed: Desk) -> None:
     assert (refusal.code, refusal.facts) == ("BadInterval", {"reason": "begun"})
 
 
-def test_the_catalogue_says_from_when(closed: Desk) -> None:
+def test_catalogue_shows_the_opening_date(closed: Desk) -> None:
     before = closed.ask(ListCaseTypes(utility=BERGEN)).items
     assert {(kind.open, kind.opens_at) for kind in before} == {(False, OPENS)}
     assert closed.ask(GetCaseType(utility=BERGEN, code="RORM")).opens_at == OPENS
@@ -79,8 +79,8 @@ def test_the_catalogue_says_from_when(closed: Desk) -> None:
     assert closed.ask(GetNotices(utility=BERGEN)).opens_at is None
 
 
-def test_a_utility_is_set_up_with_its_opening(desk: Desk) -> None:
-    """Each time the installation starts; what an administrator chose since stands."""
+def test_setup_sets_the_opening_date(desk: Desk) -> None:
+    """Setup runs at every start and does not overwrite an administrator's later choice."""
     set_up = SetRules(utility=BERGEN, opens_at=OPENS)
     assert desk.ask(set_up, SYSTEM).opens_at == OPENS
     assert desk.ask(GetRules(utility=TRAINING)).opens_at is None
@@ -96,7 +96,7 @@ def test_a_utility_is_set_up_with_its_opening(desk: Desk) -> None:
     assert desk.refused(old_page, ADMINISTRATOR).code == "Overtaken"
 
 
-def test_the_trail_says_what_was_chosen_and_what_held_before(closed: Desk) -> None:
+def test_audit_log_records_the_new_and_previous_rules(closed: Desk) -> None:
     closed.ask(SetRules(transfer="new_application"), ADMINISTRATOR)
     entries = closed.ask(ListTrail(), ADMINISTRATOR).items
     facts = [entry.facts for entry in entries if entry.tag == "rules_set"]

@@ -1,4 +1,4 @@
-"""An administrator publishes a new version of a type: checked, compared, scheduled, kept."""
+"""Publishing a case type version: validation, comparison, scheduling and immutability."""
 
 from __future__ import annotations
 
@@ -54,7 +54,7 @@ for _ in sys.stdin:
 
 
 def _source(desk: Desk, code: str = "RORM", **changes: object) -> str:
-    """The next version as an administrator writes it."""
+    """Return the YAML source of the type's next version, with `changes` applied."""
     taken = desk.ask(GetTypeSource(code=code), ADMINISTRATOR)
     content = {**yaml.safe_load(taken.source), **changes}
     return yaml.safe_dump(content, allow_unicode=True, sort_keys=False)
@@ -82,7 +82,7 @@ def test_a_version_is_published_and_new_cases_begin_with_it(desk: Desk) -> None:
     assert desk.ask(GetTypeSource(code="RORM"), ADMINISTRATOR).next_version == 1002
 
 
-def test_it_holds_for_its_own_utility_alone(desk: Desk) -> None:
+def test_version_applies_only_to_its_own_utility(desk: Desk) -> None:
     desk.ask(PublishTypeVersion(source=_source(desk)), ADMINISTRATOR)
     assert (_version(desk), _version(desk, TRAINING)) == (1001, SHIPPED)
     hidden = GetCaseType(utility=TRAINING, code="RORM", version=1001)
@@ -93,7 +93,7 @@ def test_it_holds_for_its_own_utility_alone(desk: Desk) -> None:
     assert theirs.next_version == 1002, "a number is never given twice"
 
 
-def test_a_scheduled_version_waits_for_its_instant(desk: Desk) -> None:
+def test_scheduled_version_takes_effect_at_its_start_time(desk: Desk) -> None:
     begins = clock.now() + timedelta(days=2)
     asked = PublishTypeVersion(source=_source(desk), valid_from=begins)
     assert desk.ask(asked, ADMINISTRATOR).state == "scheduled"
@@ -123,7 +123,7 @@ def test_a_new_type_is_added_without_a_deploy(desk: Desk) -> None:
     assert (chain, by, facts["version"]) == ("case_type:bergen:NYTYPE", "adam", 1001)
 
 
-def test_what_it_means_is_shown_before_it_is_published(desk: Desk) -> None:
+def test_impact_of_a_version_is_shown_before_publishing(desk: Desk) -> None:
     desk.draft()
     desk.draft("FORH")
     desk.submitted()
@@ -148,7 +148,7 @@ def test_what_it_means_is_shown_before_it_is_published(desk: Desk) -> None:
         (lambda text: f"{text}\na: {{", "not_yaml"),
     ],
 )
-def test_nonsense_is_refused_with_its_place(
+def test_invalid_source_is_refused_with_the_error_location(
     desk: Desk, spoil: Callable[[str], str], code: str
 ) -> None:
     text = spoil(_source(desk))
@@ -173,7 +173,7 @@ def test_a_published_version_never_changes_and_numbers_only_grow(desk: Desk) -> 
     assert older.errors[0].code == "fault_version_not_newer"
 
 
-def test_only_an_administrator_publishes_and_never_for_the_past(desk: Desk) -> None:
+def test_only_an_administrator_can_publish_and_not_retroactively(desk: Desk) -> None:
     source = _source(desk)
     for request in (
         ListTypeVersions(),
@@ -187,7 +187,7 @@ def test_only_an_administrator_publishes_and_never_for_the_past(desk: Desk) -> N
     assert (refusal.code, refusal.errors[0].field) == ("InstantPassed", "valid_from")
 
 
-def test_whoever_opens_a_draft_is_told_what_changed_and_may_take_it_over(desk: Desk) -> None:
+def test_outdated_draft_shows_the_changes_and_can_be_upgraded(desk: Desk) -> None:
     draft = desk.draft(own_reference="A-1")
     assert draft.newer is None
     desk.ask(PublishTypeVersion(source=_without(_source(desk), "own_reference")), ADMINISTRATOR)
@@ -213,7 +213,7 @@ def test_whoever_opens_a_draft_is_told_what_changed_and_may_take_it_over(desk: D
 @pytest.mark.parametrize(
     "changes", [{"appeal_weeks": 6}, {"professions": ["rorlegger", "entreprenor"]}]
 )
-def test_a_draft_is_taken_over_before_it_is_sent_in_when_the_type_asks_otherwise(
+def test_draft_must_be_upgraded_before_submission_if_the_rules_changed(
     desk: Desk, changes: dict[str, object]
 ) -> None:
     running, draft = desk.submitted(), desk.draft()
@@ -230,7 +230,7 @@ def test_a_draft_is_taken_over_before_it_is_sent_in_when_the_type_asks_otherwise
     assert desk.look(running).type_version == SHIPPED, "what was sent in keeps its own"
 
 
-def test_a_draft_is_sent_in_as_it_began_when_only_words_changed(desk: Desk) -> None:
+def test_draft_keeps_its_version_if_only_labels_changed(desk: Desk) -> None:
     draft = desk.draft()
     words = {"nb": "Rørleggermelding 2", "nn": "Røyrleggjarmelding 2", "en": "Plumbing notice 2"}
     source = _source(desk, title=words, keywords=["lekk"])
@@ -242,7 +242,7 @@ def test_a_draft_is_sent_in_as_it_began_when_only_words_changed(desk: Desk) -> N
     assert (sent.status, sent.type_version, sent.newer) == ("received", SHIPPED, None)
 
 
-def test_a_version_that_is_only_planned_holds_up_no_draft(desk: Desk) -> None:
+def test_scheduled_version_does_not_block_a_draft(desk: Desk) -> None:
     draft = desk.draft()
     begins = clock.now() + timedelta(days=2)
     asked = PublishTypeVersion(source=_source(desk, appeal_weeks=6), valid_from=begins)
@@ -252,7 +252,7 @@ def test_a_version_that_is_only_planned_holds_up_no_draft(desk: Desk) -> None:
     assert desk.refused(SubmitCase(case_id=draft.case_id), FIRM).code == "DraftOutdated"
 
 
-def test_another_process_begins_with_it_without_a_restart(desk: Desk) -> None:
+def test_another_process_uses_the_new_version_without_a_restart(desk: Desk) -> None:
     with subprocess.Popen(
         [sys.executable, "-W", "ignore", "-c", ASKING],
         cwd=ROOT,
@@ -268,7 +268,7 @@ def test_another_process_begins_with_it_without_a_restart(desk: Desk) -> None:
 
 
 def _asked(other: subprocess.Popen[str]) -> int:
-    """What the other process says the current version is."""
+    """Return the current version according to the other process."""
     assert other.stdin is not None
     assert other.stdout is not None
     other.stdin.write("which?\n")

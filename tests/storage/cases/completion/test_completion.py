@@ -1,4 +1,4 @@
-"""The work is done: completion, the parts of the final documentation, and their check."""
+"""Completion reports, and the delivery and review of final documentation."""
 
 from __future__ import annotations
 
@@ -84,7 +84,7 @@ def test_from_an_accepted_notice_to_a_closed_case(desk: Desk) -> None:
     assert [each["status"] for each in desk.told("documentation_approved")] == ["closed"]
 
 
-def test_papers_on_work_that_ended_long_ago_are_due_now_and_not_in_the_past(desk: Desk) -> None:
+def test_documentation_deadline_for_old_work_is_not_in_the_past(desk: Desk) -> None:
     case = desk.decided(outcome="approved")
     asked_at = clock.now()
     long_ago = clock.today() - timedelta(days=28)
@@ -93,7 +93,7 @@ def test_papers_on_work_that_ended_long_ago_are_due_now_and_not_in_the_past(desk
     assert done.due_at >= asked_at
 
 
-def test_what_is_missing_where_soonest_due_first(desk: Desk) -> None:
+def test_owed_documentation_is_listed_by_earliest_deadline(desk: Desk) -> None:
     desk.at(MONDAY)
     cases = []
     for _ in range(3):
@@ -112,7 +112,7 @@ def test_what_is_missing_where_soonest_due_first(desk: Desk) -> None:
     assert desk.ask(ListOwedDocumentation(), STRANGER).items == []
 
 
-def test_a_day_of_work_with_the_wrong_year_is_asked_about(desk: Desk) -> None:
+def test_work_date_in_the_wrong_year_needs_confirmation(desk: Desk) -> None:
     case = desk.decided(outcome="approved")
     last_year = clock.today() - timedelta(days=365)
     for slip in (
@@ -140,7 +140,7 @@ def test_conditions_of_the_decision_must_be_met_before_the_case_ends(desk: Desk)
     assert desk.ask(close, CASEWORKER).status == "closed"
 
 
-def test_a_part_is_approved_as_it_was_read(desk: Desk) -> None:
+def test_item_approval_applies_only_to_the_version_that_was_read(desk: Desk) -> None:
     case = desk.decided(outcome="approved")
     item = _missing(desk, case)[0]
     _deliver(desk, case, item)
@@ -154,11 +154,11 @@ def test_a_part_is_approved_as_it_was_read(desk: Desk) -> None:
 
 
 def _photos(desk: Desk, case: CaseView) -> ChecklistItem:
-    """The photos of the trench, as they stand in the checklist."""
+    """Return the checklist item for trench photos."""
     return next(each for each in desk.look(case).checklist.items if each.item == "trench_photos")
 
 
-def test_a_part_is_returned_with_a_reason_and_delivered_anew(desk: Desk) -> None:
+def test_item_is_returned_with_a_reason_and_delivered_again(desk: Desk) -> None:
     case = desk.decided(outcome="approved")
     _deliver(desk, case, *_missing(desk, case))
     done = desk.ask(DeliverCompletion(case_id=case.case_id), FIRM)
@@ -182,7 +182,7 @@ def test_a_part_is_returned_with_a_reason_and_delivered_anew(desk: Desk) -> None
     assert desk.ask(again, FIRM).waiting_on == "utility"
 
 
-def test_parts_come_in_rounds_and_photos_carry_time_and_place(desk: Desk) -> None:
+def test_items_can_be_delivered_in_batches_and_photos_have_time_and_place(desk: Desk) -> None:
     case = desk.decided(outcome="approved")
     first, second = desk.uploaded(case, "en.jpg"), desk.uploaded(case, "to.jpg")
     taken = TakenAt(document_id=first, at=clock.now(), lat=60.39, lon=5.32, accuracy=8)
@@ -199,7 +199,7 @@ def test_parts_come_in_rounds_and_photos_carry_time_and_place(desk: Desk) -> Non
     assert [first] in told, "documents hears which files were sent"
 
 
-def test_the_wrong_photo_is_taken_back_until_somebody_has_looked(desk: Desk) -> None:
+def test_photo_can_be_withdrawn_until_it_has_been_reviewed(desk: Desk) -> None:
     case = desk.decided(outcome="approved")
     _deliver(desk, case, "trench_photos")
     [wrong] = _photos(desk, case).document_ids
@@ -221,7 +221,7 @@ def test_the_wrong_photo_is_taken_back_until_somebody_has_looked(desk: Desk) -> 
     assert desk.refused(late, FIRM).facts["reason"] == "looked_at", "nor after one more photo"
 
 
-def test_who_may_deliver_and_who_may_check(desk: Desk) -> None:
+def test_permissions_to_deliver_and_check_items(desk: Desk) -> None:
     case = desk.decided(outcome="approved")
     deliver = DeliverItem(case_id=case.case_id, item="trench_photos", text="Se bildene")
     check = CheckItem(case_id=case.case_id, item="trench_photos", approved=False, reason="Uklart")
@@ -240,7 +240,7 @@ def test_a_type_without_work_has_none_to_report(desk: Desk) -> None:
     assert desk.refused(DeliverCompletion(case_id=case.case_id), FIRM).code == "ActionNotOpen"
 
 
-def test_a_firm_is_reminded_before_papers_are_due_and_once_more_when_late(desk: Desk) -> None:
+def test_firm_is_reminded_before_and_after_the_documentation_deadline(desk: Desk) -> None:
     desk.at(MONDAY)
     case = desk.decided(outcome="approved")
     desk.ask(DeliverCompletion(case_id=case.case_id), FIRM)
@@ -253,7 +253,7 @@ def test_a_firm_is_reminded_before_papers_are_due_and_once_more_when_late(desk: 
         assert (told["late"], told["missing"]) == (late, 2)
 
 
-def test_a_case_that_is_decided_anew_asks_for_its_papers_anew(desk: Desk) -> None:
+def test_new_decision_resets_the_documentation_checklist(desk: Desk) -> None:
     case = desk.decided(outcome="approved")
     _deliver(desk, case, *_missing(desk, case))
     desk.ask(DeliverCompletion(case_id=case.case_id), FIRM)
@@ -263,7 +263,7 @@ def test_a_case_that_is_decided_anew_asks_for_its_papers_anew(desk: Desk) -> Non
     assert overturned.checklist.items == []
 
 
-def test_a_delivered_file_that_cannot_be_used_is_missing_again(desk: Desk) -> None:
+def test_item_is_missing_again_when_its_file_is_rejected(desk: Desk) -> None:
     case = desk.decided(outcome="approved")
     good, bad, plan = (desk.uploaded(case, name) for name in ("en.jpg", "to.jpg", "plan.pdf"))
     for item, files in (("trench_photos", [good, bad]), ("as_built_plan", [plan])):
@@ -277,7 +277,7 @@ def test_a_delivered_file_that_cannot_be_used_is_missing_again(desk: Desk) -> No
     assert [each["reason"] for each in desk.noted(case, "reject_document")] == ["encrypted"] * 2
 
 
-def test_what_must_be_mended_in_an_open_trench_is_told_at_once_and_waits_for_the_firm(
+def test_defect_in_an_open_trench_is_notified_at_once_and_waits_for_the_firm(
     desk: Desk,
 ) -> None:
     case = desk.decided(outcome="approved")
@@ -304,7 +304,7 @@ def test_what_must_be_mended_in_an_open_trench_is_told_at_once_and_waits_for_the
     assert not desk.told("item_checked")[-1]["at_once"], "the whole is being checked"
 
 
-def test_a_question_waits_for_the_utility_whatever_must_be_mended(desk: Desk) -> None:
+def test_question_waits_for_the_utility_even_if_items_were_returned(desk: Desk) -> None:
     case = desk.decided(outcome="approved")
     _deliver(desk, case, "trench_photos")
     mend = CheckItem(
@@ -319,7 +319,7 @@ def test_a_question_waits_for_the_utility_whatever_must_be_mended(desk: Desk) ->
     assert desk.look(case).waiting_on == "firm"
 
 
-def test_a_part_approved_by_mistake_is_to_be_checked_again(desk: Desk) -> None:
+def test_item_approved_by_mistake_can_be_reset_for_review(desk: Desk) -> None:
     case = desk.decided(outcome="approved")
     _deliver(desk, case, "trench_photos")
     for item, reason, before in (

@@ -1,4 +1,4 @@
-"""Duties that follow a permit: they begin, are reminded of, answered, and come again."""
+"""Permit obligations (duties): creation, reminders, answers and recurrence."""
 
 from __future__ import annotations
 
@@ -43,7 +43,7 @@ def _last_days(desk: Desk, case: CaseView) -> dict[str, date]:
 
 
 def test_a_separator_is_reported_on_every_year_and_controlled_every_fifth(desk: Desk) -> None:
-    """They outlive the case, and the next time counts from the last day, not from the answer."""
+    """Obligations outlive the case. The next one counts from the deadline, not the answer."""
     desk.at(MONDAY)
     case = desk.decided("PASL-OLJE", "approved")
     report, control = date(2027, 9, 7), date(2031, 9, 8)  # 7 September 2031 is a Sunday
@@ -62,7 +62,7 @@ def test_a_separator_is_reported_on_every_year_and_controlled_every_fifth(desk: 
     assert desk.refused(answer, FIRM).code == "DutyNotFound", "a colleague was first"
 
 
-def test_a_firm_is_reminded_before_a_duty_is_due_and_once_more_when_it_is_late(desk: Desk) -> None:
+def test_firm_is_reminded_before_and_after_an_obligations_deadline(desk: Desk) -> None:
     desk.at(MONDAY)
     case = desk.decided("PASL-FETT", "approved")
     desk.ask(CloseCase(case_id=case.case_id, sure=True), CASEWORKER)
@@ -78,7 +78,7 @@ def test_a_firm_is_reminded_before_a_duty_is_due_and_once_more_when_it_is_late(d
 
 
 def test_a_temporary_connection_is_ended_and_its_meter_returned(desk: Desk) -> None:
-    """Counted from the day the firm named in its application."""
+    """The deadlines count from the end date in the firm's application."""
     desk.at(MONDAY)
     ends = date(2027, 3, 1)
     case = desk.decided(
@@ -127,7 +127,7 @@ def _approve_anew(desk: Desk, case: CaseView) -> None:
     desk.ask(DecideCase(case_id=case.case_id), APPROVER)
 
 
-def test_open_duties_go_with_the_approval_and_come_with_the_next(desk: Desk) -> None:
+def test_overturning_removes_open_obligations_and_reapproval_restores_them(desk: Desk) -> None:
     case = desk.decided(outcome="approved", is_urgent=True, urgent_reason="Lekkasje")
     appeal = AppealDecision(case_id=case.case_id, text="Feil adresse")
     overturn = OverturnDecision(case_id=case.case_id, reason="Feil adresse")
@@ -141,7 +141,7 @@ def test_open_duties_go_with_the_approval_and_come_with_the_next(desk: Desk) -> 
     assert _open(desk, case) == {}, "what is done once and was done is not asked for again"
 
 
-def test_the_firm_lists_its_open_duties_and_the_utility_those_that_are_late(desk: Desk) -> None:
+def test_firm_lists_its_open_obligations_and_the_utility_the_overdue_ones(desk: Desk) -> None:
     desk.at(MONDAY)
     first = desk.decided("PASL-FETT", "approved")
     desk.later(days=30)
@@ -161,7 +161,7 @@ def test_the_firm_lists_its_open_duties_and_the_utility_those_that_are_late(desk
         assert desk.ask(ListDuties(), stranger).items == []
 
 
-def test_who_may_answer(desk: Desk) -> None:
+def test_permission_to_answer_an_obligation(desk: Desk) -> None:
     case = desk.decided("PASL-FETT", "approved")
     answer = _answer(case, _open(desk, case)["separator_report"])
     assert desk.refused(answer, STRANGER).code == "CaseNotFound"

@@ -1,4 +1,4 @@
-"""How long a firm has for its documentation, who is reminded, and what waits to be checked."""
+"""Final documentation: deadlines, reminders and the review queue."""
 
 from __future__ import annotations
 
@@ -35,7 +35,7 @@ def _last_day(desk: Desk, case: CaseView) -> date | None:
 
 
 def test_work_that_is_reported_late_leaves_three_working_days(desk: Desk) -> None:
-    """Nobody is told off in the minute in which they report."""
+    """A firm is not marked as late at the moment it reports completion."""
     desk.at(MONDAY)
     case = _done(desk, date(2026, 8, 10))
     assert _last_day(desk, case) == date(2026, 9, 10)
@@ -45,7 +45,7 @@ def test_work_that_is_reported_late_leaves_three_working_days(desk: Desk) -> Non
     assert desk.told("documentation_reminded")[0]["late"] is True
 
 
-def test_those_who_were_reminded_do_not_stand_before_the_others(
+def test_reminded_cases_do_not_starve_the_rest_of_the_batch(
     desk: Desk, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(due, "BATCH_SIZE", 1)
@@ -59,7 +59,7 @@ def test_those_who_were_reminded_do_not_stand_before_the_others(
     assert {each["number"] for each in desk.told("documentation_reminded")} == owing
 
 
-def test_a_freeze_that_is_planned_later_moves_the_last_day(desk: Desk) -> None:
+def test_freeze_planned_later_moves_the_deadline(desk: Desk) -> None:
     desk.at(MONDAY)
     case = _done(desk)
     assert _last_day(desk, case) == date(2026, 9, 21)
@@ -75,7 +75,7 @@ def test_a_freeze_that_is_planned_later_moves_the_last_day(desk: Desk) -> None:
     assert _last_day(desk, case) == date(2026, 10, 1), "three working days after it"
 
 
-def test_nothing_is_due_of_a_case_that_was_closed(desk: Desk) -> None:
+def test_closed_case_has_no_documentation_deadline(desk: Desk) -> None:
     case = _done(desk)
     for item in case.checklist.items:
         desk.ask(DeliverItem(case_id=case.case_id, item=item.item, text="På papir"), FIRM)
@@ -83,7 +83,7 @@ def test_nothing_is_due_of_a_case_that_was_closed(desk: Desk) -> None:
     assert (closed.status, closed.due_at) == ("closed", None)
 
 
-def test_what_was_delivered_waits_to_be_looked_at_before_the_work_is_done(desk: Desk) -> None:
+def test_delivered_items_await_review_before_the_work_is_completed(desk: Desk) -> None:
     desk.at(MONDAY)
     first, second, closed = (desk.decided(outcome="approved") for _ in range(3))
     for case in (first, second, closed):
@@ -104,7 +104,7 @@ def test_what_was_delivered_waits_to_be_looked_at_before_the_work_is_done(desk: 
     assert desk.ask(ListUncheckedDocumentation(), OTHER_STAFF).items == []
 
 
-def test_words_stay_delivered_when_the_file_beside_them_cannot_be_used(desk: Desk) -> None:
+def test_items_text_stays_delivered_when_its_file_is_rejected(desk: Desk) -> None:
     case = desk.decided(outcome="approved")
     file = desk.uploaded(case, "en.jpg")
     both = DeliverItem(
@@ -116,7 +116,7 @@ def test_words_stay_delivered_when_the_file_beside_them_cannot_be_used(desk: Des
     assert (photos.status, photos.text, photos.document_ids) == ("delivered", "Fra nord", [])
 
 
-def test_a_freeze_gives_no_more_time_to_who_is_late_already(desk: Desk) -> None:
+def test_freeze_does_not_extend_a_deadline_that_has_passed(desk: Desk) -> None:
     desk.at(MONDAY)
     case = _done(desk)
     desk.at(datetime(2026, 9, 23, 12, tzinfo=OSLO))
@@ -130,7 +130,7 @@ def test_a_freeze_gives_no_more_time_to_who_is_late_already(desk: Desk) -> None:
     assert _last_day(desk, case) == date(2026, 9, 21)
 
 
-def test_a_case_that_was_reminded_long_ago_does_not_expire_as_a_draft_does(desk: Desk) -> None:
+def test_case_reminded_long_ago_does_not_expire_like_a_draft(desk: Desk) -> None:
     desk.at(MONDAY)
     case = _done(desk, date(2026, 8, 10))
     desk.later(days=91)

@@ -1,4 +1,4 @@
-"""An approver is away, and another stands in."""
+"""Approvers' absences and their deputies (stand-ins)."""
 
 from __future__ import annotations
 
@@ -33,7 +33,7 @@ def _employ(desk: Desk) -> None:
         )
 
 
-def test_a_stand_ins_own_proposal_waits_for_the_absent_and_says_so(desk: Desk) -> None:
+def test_deputys_own_proposal_is_flagged_as_waiting_for_the_absent_approver(desk: Desk) -> None:
     _employ(desk)
     today = clock.today()
     away = AddAbsence(person_id="grete", stand_in_id="arne", starts_on=today, ends_on=today)
@@ -54,7 +54,7 @@ def test_a_stand_ins_own_proposal_waits_for_the_absent_and_says_so(desk: Desk) -
     assert not desk.ask(by_another, CASEWORKER).waits_for_absent, "the stand-in decides"
 
 
-def test_a_stand_in_hears_what_waits_and_decides_in_anothers_place(desk: Desk) -> None:
+def test_deputy_is_notified_of_proposals_and_decides_for_the_approver(desk: Desk) -> None:
     _employ(desk)
     case = desk.assigned()
     propose = ProposeDecision(case_id=case.case_id, outcome="approved", text="Greit")
@@ -105,7 +105,7 @@ def test_a_stand_in_hears_what_waits_and_decides_in_anothers_place(desk: Desk) -
     assert desk.recorded("absence_ended")[-1] == ("absence:grete", "arne", {})
 
 
-def test_who_is_back_by_then_can_stand_in(desk: Desk) -> None:
+def test_approver_who_is_back_by_then_can_be_a_deputy(desk: Desk) -> None:
     _employ(desk)
     first, second = (clock.today() + timedelta(days=days) for days in (2, 3))
     away = AddAbsence(person_id="grete", stand_in_id="arne", starts_on=first, ends_on=first)
@@ -116,7 +116,7 @@ def test_who_is_back_by_then_can_stand_in(desk: Desk) -> None:
     assert len(desk.ask(turn, ARNE).items) == 2
 
 
-def test_each_absence_ends_by_itself_and_nobody_is_told_of_one_that_is_over(desk: Desk) -> None:
+def test_absences_expire_and_an_ended_one_causes_no_notifications(desk: Desk) -> None:
     desk.at(datetime(2026, 9, 7, 12, tzinfo=OSLO))
     _employ(desk)
     approves = {"staff_roles": ["approver"]}

@@ -1,4 +1,4 @@
-"""Two pairs of eyes, conditions that say something, and who may handle what."""
+"""Decisions: the two-person rule, conditions and permissions."""
 
 from __future__ import annotations
 
@@ -26,7 +26,7 @@ from tests.storage.cases.people import APPROVER, BERGEN, BOTH, CASEWORKER, FIRM,
 
 
 def colleague(person_id: str, role: StaffRole) -> PersonChanged:
-    """Identity tells of somebody at the utility."""
+    """Build the identity service's event about a staff member."""
     return PersonChanged(
         person_id=person_id,
         revision=2,
@@ -61,7 +61,7 @@ def test_each_outcome_ends_the_case(desk: Desk, outcome: Outcome) -> None:
     assert (case.status, case.waiting_on, case.expected_by) == (outcome, "nobody", None)
 
 
-def test_nobody_decides_their_own_proposal(desk: Desk) -> None:
+def test_proposer_cannot_decide_their_own_proposal(desk: Desk) -> None:
     case = _proposed(desk, by=BOTH)
     assert reasons(case)["decide"] == "own_proposal"
     assert desk.refused(DecideCase(case_id=case.case_id), BOTH).code == "OwnProposal"
@@ -141,7 +141,7 @@ def test_a_declined_proposal_goes_back_with_its_text_and_the_reason(desk: Desk) 
     assert (case.proposal.text, case.proposal.returned) == ("Bedre forslag", None)
 
 
-def test_an_old_page_decides_nothing_but_what_it_showed(desk: Desk) -> None:
+def test_decision_from_a_stale_page_is_refused(desk: Desk) -> None:
     read = _proposed(desk)
     desk.ask(TakeBackProposal(case_id=read.case_id), CASEWORKER)
     worse = ProposeDecision(case_id=read.case_id, outcome="refused", text="For nær ledningen")
@@ -154,7 +154,7 @@ def test_an_old_page_decides_nothing_but_what_it_showed(desk: Desk) -> None:
     assert desk.ask(new, APPROVER).status == "refused"
 
 
-def test_what_the_firm_sends_after_the_proposal_is_shown_and_still_waits_for_an_answer(
+def test_message_sent_after_the_proposal_is_shown_and_still_awaits_a_reply(
     desk: Desk,
 ) -> None:
     read = _proposed(desk)
@@ -184,7 +184,7 @@ def test_what_awaits_approval_is_counted(desk: Desk) -> None:
     assert desk.ask(count, OTHER_STAFF).count == 0
 
 
-def test_the_only_approver_proposes_nothing_without_knowing_that_it_stays(desk: Desk) -> None:
+def test_sole_approver_must_confirm_a_proposal_that_no_one_can_decide(desk: Desk) -> None:
     case = desk.assigned()
     propose = ProposeDecision(case_id=case.case_id, outcome="refused", text="For nær ledningen")
     assert [error.code for error in desk.refused(propose, BOTH).errors] == ["nobody_decides"]
@@ -192,7 +192,7 @@ def test_the_only_approver_proposes_nothing_without_knowing_that_it_stays(desk: 
     assert desk.ask(propose, BOTH).status == "awaiting_approval"
 
 
-def test_a_case_goes_to_a_colleague_identity_told_of(desk: Desk) -> None:
+def test_case_can_be_assigned_only_to_a_known_colleague(desk: Desk) -> None:
     case = desk.submitted()
     to_ivar = AssignCase(case_id=case.case_id, person_id="ivar", person_name="Hvem som helst")
     assert desk.refused(to_ivar, CASEWORKER).code == "NoSuchCaseworker"
@@ -208,7 +208,7 @@ def test_a_case_goes_to_a_colleague_identity_told_of(desk: Desk) -> None:
     assert desk.look(case, FIRM).caseworker is not None
 
 
-def test_a_page_that_has_grown_old_takes_no_case_from_a_colleague(desk: Desk) -> None:
+def test_stale_page_cannot_take_a_case_from_a_colleague(desk: Desk) -> None:
     case = desk.assigned()
     unaware = AssignCase(case_id=case.case_id, instead_of="none")
     refusal = desk.refused(unaware, BOTH)
@@ -222,10 +222,10 @@ def test_a_page_that_has_grown_old_takes_no_case_from_a_colleague(desk: Desk) ->
     assert told["assigned_by"]["person_id"] == BOTH.user_id
 
 
-def test_a_slip_is_mended_and_the_decision_stands(desk: Desk) -> None:
+def test_clerical_correction_leaves_the_decision_in_force(desk: Desk) -> None:
     case = desk.decided(outcome="approved_with_conditions")
     assert case.decision is not None
-    desk.later(days=7)  # a few days' difference is lost when both limits move past a weekend
+    desk.later(days=7)  # a smaller gap vanishes if both deadlines move past a weekend
     mend = CorrectDecision(
         case_id=case.case_id, conditions=["Meld fra til Sone nord"], reason="Feil sone"
     )
@@ -253,14 +253,14 @@ def test_a_slip_is_mended_and_the_decision_stands(desk: Desk) -> None:
     assert [told["appeal_anew"] for told in desk.told("decision_corrected")] == [False, True]
 
 
-def test_a_notice_that_was_taken_note_of_has_no_decision_to_mend(desk: Desk) -> None:
+def test_accepted_notice_has_no_decision_to_correct(desk: Desk) -> None:
     case = desk.assigned()
     desk.ask(AcceptNotice(case_id=case.case_id), CASEWORKER)
     mend = CorrectDecision(case_id=case.case_id, text="Noe annet", reason="Skrivefeil")
     assert desk.refused(mend, APPROVER).facts["reason"] == "no_decision"
 
 
-def test_a_case_is_handed_over_until_it_is_closed(desk: Desk) -> None:
+def test_case_can_be_reassigned_until_it_is_closed(desk: Desk) -> None:
     case = desk.decided(outcome="approved")
     take = AssignCase(case_id=case.case_id)
     for move in (
@@ -278,7 +278,7 @@ def test_a_case_is_handed_over_until_it_is_closed(desk: Desk) -> None:
     assert desk.ask(take, BOTH).status == "appealed"
 
 
-def test_what_nobody_documents_is_a_condition_all_the_same(desk: Desk) -> None:
+def test_condition_that_needs_no_documentation_is_still_a_condition(desk: Desk) -> None:
     case, ours = desk.assigned("SAN"), "Fjordby Vann stenger vannet"
     propose = ProposeDecision(
         case_id=case.case_id,

@@ -1,4 +1,4 @@
-"""Closing, opening again, more time, and what happens when nobody acts."""
+"""Closing, reopening, deadline extensions, interim answers and lapsing approvals."""
 
 from __future__ import annotations
 
@@ -40,7 +40,7 @@ def _last_day(case: CaseView) -> date:
     return (case.expected_by - timedelta(seconds=1)).astimezone(OSLO).date()
 
 
-def test_a_notice_is_taken_note_of_and_an_application_needs_a_decision(desk: Desk) -> None:
+def test_notice_is_accepted_but_an_application_needs_a_decision(desk: Desk) -> None:
     notice, application = desk.assigned("RORM"), desk.assigned("PASL-FETT")
     close = CloseCase(case_id=application.case_id, sure=True)
     assert desk.refused(close, CASEWORKER).code == "ActionNotOpen"
@@ -51,13 +51,13 @@ def test_a_notice_is_taken_note_of_and_an_application_needs_a_decision(desk: Des
     assert desk.told("case_closed")[0]["reason"] == "Tatt til etterretning"
 
 
-def test_a_statement_that_was_given_is_closed(desk: Desk) -> None:
+def test_answered_statement_can_be_closed(desk: Desk) -> None:
     case = desk.assigned("FORH")
     desk.ask(AnswerStatement(case_id=case.case_id, text="Kan bygges"), CASEWORKER)
     assert desk.ask(CloseCase(case_id=case.case_id, sure=True), CASEWORKER).status == "closed"
 
 
-def test_a_leader_opens_again_with_a_reason_and_the_time_counts_anew(desk: Desk) -> None:
+def test_reopening_needs_a_reason_and_restarts_the_deadline(desk: Desk) -> None:
     desk.at(MONDAY)
     case = desk.decided(outcome="dismissed")
     desk.later(days=40)
@@ -71,14 +71,14 @@ def test_a_leader_opens_again_with_a_reason_and_the_time_counts_anew(desk: Desk)
     assert entries[-1].facts == {"reason": "Feil faktum lå til grunn"}
 
 
-def test_what_the_firm_took_back_is_opened_again_only_by_a_leader(desk: Desk) -> None:
+def test_only_an_approver_can_reopen_a_withdrawn_case(desk: Desk) -> None:
     case = desk.assigned()
     desk.ask(WithdrawCase(case_id=case.case_id), FIRM)
     again = ReopenCase(case_id=case.case_id, reason="Foretaket ba om det")
     assert desk.ask(again, APPROVER).status == "in_progress"
 
 
-def test_more_time_is_a_decision_with_a_reason_told_before_the_limit_ends(desk: Desk) -> None:
+def test_extension_needs_a_reason_and_must_precede_the_deadline(desk: Desk) -> None:
     desk.at(MONDAY)
     case = desk.assigned()
     assert _last_day(case) == date(2026, 9, 28)
@@ -101,7 +101,7 @@ def test_more_time_is_a_decision_with_a_reason_told_before_the_limit_ends(desk: 
     assert reasons(desk.look(case, CASEWORKER))["extend"] == "limit_passed"
 
 
-def test_a_date_far_ahead_is_taken_only_when_it_is_meant(desk: Desk) -> None:
+def test_date_far_ahead_needs_confirmation(desk: Desk) -> None:
     desk.at(MONDAY)
     case = desk.assigned()
     slip = ExtendCase(case_id=case.case_id, until=date(2027, 6, 1), reason="Vi venter på måling")
@@ -112,7 +112,7 @@ def test_a_date_far_ahead_is_taken_only_when_it_is_meant(desk: Desk) -> None:
     assert _last_day(meant) == date(2027, 6, 1)
 
 
-def test_an_answer_on_the_way_after_a_month_once(desk: Desk) -> None:
+def test_interim_answer_is_sent_once_after_a_month(desk: Desk) -> None:
     desk.at(MONDAY)
     waits, asked, decided = desk.assigned(), desk.asked("Mangler kart"), desk.decided()
     desk.at(datetime(2026, 10, 6, 23, 59, tzinfo=OSLO))
@@ -132,7 +132,7 @@ def test_an_answer_on_the_way_after_a_month_once(desk: Desk) -> None:
     assert decided.case_id not in [each["case_id"] for each in desk.told("interim_answer_given")]
 
 
-def test_an_approval_nobody_uses_is_warned_of_twice_and_lapses(desk: Desk) -> None:
+def test_unused_approval_lapses_after_two_warnings(desk: Desk) -> None:
     desk.at(MONDAY)
     unused, used, refused = (
         desk.decided(outcome="approved"),
@@ -164,7 +164,7 @@ def test_an_approval_nobody_uses_is_warned_of_twice_and_lapses(desk: Desk) -> No
     assert desk.ask(reopened, APPROVER).status == "in_progress"
 
 
-def test_no_approval_lapses_without_time_after_its_warning(desk: Desk) -> None:
+def test_approval_does_not_lapse_immediately_after_its_warning(desk: Desk) -> None:
     desk.at(MONDAY)
     case = desk.decided(outcome="approved")
     desk.later(days=4 * 365)
@@ -176,12 +176,12 @@ def test_no_approval_lapses_without_time_after_its_warning(desk: Desk) -> None:
 
 
 @pytest.mark.parametrize("sweep", ["give_interim_answers", "lapse_approvals", "remind_of_letters"])
-def test_a_round_with_nothing_to_do_does_nothing(desk: Desk, sweep: str) -> None:
+def test_periodic_task_with_nothing_due_does_nothing(desk: Desk, sweep: str) -> None:
     desk.submitted()
     assert desk.swept(sweep) == 0
 
 
-def test_a_case_opened_again_gets_its_full_time_whatever_was_used_before(desk: Desk) -> None:
+def test_reopened_case_gets_the_full_processing_time(desk: Desk) -> None:
     desk.at(MONDAY)
     case = desk.assigned()
     desk.later(days=10)
@@ -191,7 +191,7 @@ def test_a_case_opened_again_gets_its_full_time_whatever_was_used_before(desk: D
     assert _last_day(case) == date(2026, 10, 13), "three weeks from Tuesday 22 September"
 
 
-def test_an_approval_is_due_for_its_warning_at_the_very_instant(desk: Desk) -> None:
+def test_lapse_warning_is_due_exactly_at_the_boundary(desk: Desk) -> None:
     desk.at(MONDAY)
     case = desk.decided(outcome="approved")
     assert case.lapses_at is not None
@@ -201,7 +201,7 @@ def test_an_approval_is_due_for_its_warning_at_the_very_instant(desk: Desk) -> N
         assert [row.id for row in due.lock_lapsing(work.session, warning)] == [case.case_id]
 
 
-def test_a_case_closed_by_mistake_is_again_what_it_was(desk: Desk) -> None:
+def test_case_closed_by_mistake_is_restored_to_its_previous_state(desk: Desk) -> None:
     case = desk.decided(outcome="approved_with_conditions")
     closed = desk.ask(CloseCase(case_id=case.case_id, sure=True), CASEWORKER)
     assert closed.lapses_at is None
@@ -222,7 +222,7 @@ def test_a_case_closed_by_mistake_is_again_what_it_was(desk: Desk) -> None:
     assert checked_again.checklist.completed_on is not None
 
 
-def test_an_approval_without_work_is_closed_without_a_question(desk: Desk) -> None:
+def test_approval_without_work_is_closed_without_confirmation(desk: Desk) -> None:
     case = desk.decided("VANNPOST", "approved")
     assert desk.ask(CloseCase(case_id=case.case_id), CASEWORKER).status == "closed"
 

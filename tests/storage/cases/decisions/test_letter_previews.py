@@ -1,4 +1,4 @@
-"""What a letter will say is told before it is sent, by exactly the rules of sending it."""
+"""Letter previews follow the same rules as sending the letter."""
 
 from __future__ import annotations
 
@@ -43,18 +43,18 @@ IN_PASSING = (
     "corrected_at",
     "prepared_at",
 )
-"""Instants of the moment it is done in."""
+"""Timestamp fields, which differ between a preview and the real action."""
 
 
 def said(facts: dict[str, Any]) -> dict[str, Any]:
-    """Without what differs from one try to the next."""
+    """Return the event's fields without those that vary between runs."""
     items = [{**item, "item_id": ""} for item in facts.get("items", [])]
     kept = {name: value for name, value in facts.items() if name not in (*IN_PASSING, "told")}
     return {**kept, "items": items}
 
 
 def previewed(desk: Desk, case: CaseView, preview: Query[Any], actor: Actor = CASEWORKER) -> Event:
-    """What would be told; nothing happens."""
+    """Return the previewed event, and assert that the preview has no side effects."""
     before, told = desk.look(case, actor), desk.told()
     event: Event = desk.ask(preview, actor)
     assert desk.look(case, actor) == before
@@ -62,7 +62,7 @@ def previewed(desk: Desk, case: CaseView, preview: Query[Any], actor: Actor = CA
     return event
 
 
-def test_a_deficiency_letter_is_seen_as_it_is_sent(desk: Desk) -> None:
+def test_deficiency_letter_preview_matches_the_sent_letter(desk: Desk) -> None:
     case = desk.assigned()
     move = RequestInformation(case_id=case.case_id, missing=[MissingItem(text="Hvor dypt?")])
     seen = previewed(desk, case, PreviewInformationRequest(move=move))
@@ -73,7 +73,7 @@ def test_a_deficiency_letter_is_seen_as_it_is_sent(desk: Desk) -> None:
     assert desk.refused(PreviewInformationRequest(move=move), CASEWORKER).code == "ActionNotOpen"
 
 
-def test_a_decision_is_seen_by_who_proposes_and_by_who_decides(desk: Desk) -> None:
+def test_proposer_and_approver_can_preview_a_decision(desk: Desk) -> None:
     case = desk.assigned()
     terms = {"outcome": "approved_with_conditions", "conditions": ["Meld fra"], "text": "Vurdert"}
     propose = ProposeDecision(case_id=case.case_id, **terms)
@@ -92,7 +92,7 @@ def test_a_decision_is_seen_by_who_proposes_and_by_who_decides(desk: Desk) -> No
     assert said(seen) == said(desk.told("decision_recorded")[0])
 
 
-def test_a_statement_and_a_closing_are_seen_too(desk: Desk) -> None:
+def test_statement_and_closing_letter_can_be_previewed(desk: Desk) -> None:
     case = desk.assigned("FORH")
     answer = AnswerStatement(case_id=case.case_id, text="Kan bygges.")
     seen = previewed(desk, case, PreviewStatement(move=answer))
@@ -112,7 +112,7 @@ def test_a_statement_and_a_closing_are_seen_too(desk: Desk) -> None:
     assert desk.look(silent, FIRM).status == "closed_unanswered"
 
 
-def test_a_corrected_decision_and_a_letter_to_the_appeal_body_are_seen_too(desk: Desk) -> None:
+def test_correction_and_letter_to_the_appeal_body_can_be_previewed(desk: Desk) -> None:
     case = desk.decided()
     mend = CorrectDecision(case_id=case.case_id, text="Vurdert på nytt", reason="Skrivefeil")
     seen = previewed(desk, case, PreviewCorrection(move=mend), APPROVER)

@@ -1,4 +1,4 @@
-"""Deficiency letters as objects: prepared, aimed, answered by versions of what was sent in."""
+"""Deficiency letters: drafts, item targets, and answers that create new submission versions."""
 
 from __future__ import annotations
 
@@ -78,7 +78,7 @@ def test_several_items_are_prepared_over_days_and_sent_as_one(desk: Desk) -> Non
     assert prepared == [("signe", 1), ("signe", 2)]
 
 
-def test_what_was_prepared_is_thrown_away_or_replaced_by_what_is_sent_at_once(desk: Desk) -> None:
+def test_prepared_letter_can_be_discarded_or_replaced_by_a_direct_request(desk: Desk) -> None:
     case = desk.assigned()
     desk.ask(PrepareLetter(case_id=case.case_id, missing=[MAP]), CASEWORKER)
     assert desk.ask(PrepareLetter(case_id=case.case_id), CASEWORKER).prepared is None
@@ -91,7 +91,7 @@ def test_what_was_prepared_is_thrown_away_or_replaced_by_what_is_sent_at_once(de
     assert desk.look(case, CASEWORKER).prepared is None
 
 
-def test_a_letter_gives_three_weeks_unless_somebody_chooses(desk: Desk) -> None:
+def test_letter_deadline_defaults_to_three_weeks(desk: Desk) -> None:
     case, _ = _asked(desk, MAP)
     assert case.due_at is not None
     days = (case.due_at - clock.now()).days
@@ -99,7 +99,7 @@ def test_a_letter_gives_three_weeks_unless_somebody_chooses(desk: Desk) -> None:
 
 
 @pytest.mark.parametrize("target", ["not_a_field", "01a2-unknown"])
-def test_an_item_is_aimed_at_something_the_case_has(desk: Desk, target: str) -> None:
+def test_item_target_must_exist_on_the_case(desk: Desk, target: str) -> None:
     case = desk.assigned()
     wrong = [MAP, MissingItem(text="Feil sted", target=target)]
     for kind in (RequestInformation, PrepareLetter):
@@ -126,7 +126,7 @@ def _shielded(case: CaseView, plan: str) -> DocumentShielded:
     )
 
 
-def test_a_letter_does_not_name_a_file_the_firm_does_not_see(desk: Desk) -> None:
+def test_letter_does_not_name_a_file_hidden_from_the_firm(desk: Desk) -> None:
     case = desk.assigned()
     plan, sketch = case.values["pipe_map"][0], case.values["sketch"][0]
     desk.hear(_shielded(case, plan))
@@ -136,7 +136,7 @@ def test_a_letter_does_not_name_a_file_the_firm_does_not_see(desk: Desk) -> None
     assert list(desk.told("information_requested")[0]["about"]) == [seen.item_id]
 
 
-def test_an_item_marks_a_place_on_a_file_the_firm_sees(desk: Desk) -> None:
+def test_item_can_mark_a_position_on_a_file_visible_to_the_firm(desk: Desk) -> None:
     case = desk.assigned()
     (plan,) = desk.look(case).values["pipe_map"]
     mark = PageMark(document_id=plan, page=2, x=0.25, y=0.5)
@@ -184,7 +184,7 @@ def test_answers_change_the_form_and_each_makes_a_version(desk: Desk) -> None:
 
 
 @pytest.mark.parametrize("aimed_at", ["the file", "its field"])
-def test_a_replaced_file_takes_the_place_of_the_old_and_both_are_seen(
+def test_replacement_file_supersedes_the_old_one_and_both_stay_visible(
     desk: Desk, aimed_at: str
 ) -> None:
     case = desk.assigned()
@@ -215,7 +215,7 @@ def test_a_replaced_file_takes_the_place_of_the_old_and_both_are_seen(
         ("", "x", "unknown_field"),
     ],
 )
-def test_a_value_the_field_cannot_have_changes_nothing(
+def test_invalid_field_value_changes_nothing(
     desk: Desk, target: str, value: str, code: str
 ) -> None:
     asked = MissingItem(code="correct_field", text="Rett dette", target=target)
@@ -233,7 +233,7 @@ def test_a_value_the_field_cannot_have_changes_nothing(
     assert len(desk.ask(GetSubmissions(case_id=case.case_id), FIRM).items) == 1
 
 
-def test_a_firm_sends_more_of_its_own_accord_at_any_open_stage(desk: Desk) -> None:
+def test_firm_can_send_an_unsolicited_supplement_at_any_open_stage(desk: Desk) -> None:
     case = desk.submitted()
     empty = desk.refused(SupplementCase(case_id=case.case_id), FIRM)
     assert (empty.code, empty.errors[0].field) == ("EmptyAnswer", "text")
@@ -253,8 +253,8 @@ def test_a_firm_sends_more_of_its_own_accord_at_any_open_stage(desk: Desk) -> No
     assert desk.told("supplement_sent")[0]["letter"] == 0
 
 
-def test_more_may_come_at_every_stage_until_it_is_decided(desk: Desk) -> None:
-    """Received, handled, asked, supplemented, proposed: the stage stays, and the clock with it."""
+def test_supplements_are_accepted_at_every_stage_until_the_decision(desk: Desk) -> None:
+    """An unsolicited supplement changes neither the status nor the deadline."""
     case = desk.submitted()
     stages: list[tuple[Any, Any]] = [
         (None, None),
@@ -290,7 +290,7 @@ def test_more_may_come_at_every_stage_until_it_is_decided(desk: Desk) -> None:
     ]
 
 
-def test_a_proposal_stands_while_the_firm_sends_more(desk: Desk) -> None:
+def test_supplement_leaves_a_pending_proposal_unchanged(desk: Desk) -> None:
     case = desk.assigned()
     propose = ProposeDecision(case_id=case.case_id, outcome="approved", text="Greit")
     desk.ask(propose, CASEWORKER)

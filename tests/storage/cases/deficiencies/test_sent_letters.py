@@ -1,4 +1,4 @@
-"""A deficiency letter that is out: the utility does without items, and sets another date."""
+"""Sent deficiency letters: waiving items, changing the deadline and withdrawal."""
 
 from __future__ import annotations
 
@@ -39,7 +39,7 @@ def _states(case: CaseView) -> list[str]:
     return [item.state for item in case.deficiencies[-1].items]
 
 
-def test_a_case_goes_on_when_the_last_item_is_waived(desk: Desk) -> None:
+def test_case_resumes_when_the_last_item_is_waived(desk: Desk) -> None:
     case = desk.asked("Kart", "Snitt")
     first, second = _items(case)
     waive = WaiveItems(case_id=case.case_id, item_ids=[first], reason=WHY)
@@ -63,7 +63,7 @@ def test_a_case_goes_on_when_the_last_item_is_waived(desk: Desk) -> None:
     assert (entries[-1].action, entries[-1].facts["reason"]) == ("waive_items", WHY)
 
 
-def test_answers_that_came_are_still_to_be_read(desk: Desk) -> None:
+def test_waiving_keeps_answers_that_were_already_received(desk: Desk) -> None:
     case = desk.asked("Kart", "Snitt")
     answer = Answer(item_id=_items(case)[0], text="Se vedlegg")
     desk.ask(SupplementCase(case_id=case.case_id, answers=[answer]), FIRM)
@@ -74,7 +74,7 @@ def test_answers_that_came_are_still_to_be_read(desk: Desk) -> None:
 
 
 def test_a_letter_sent_by_mistake_costs_the_firm_no_time(desk: Desk) -> None:
-    """A major gap starts the utility's time anew; there was none."""
+    """A major deficiency restarts the processing deadline; withdrawing it undoes that."""
     desk.at(MONDAY)
     before = desk.assigned()
     missing = [MissingItem(text="Alt mangler")]
@@ -84,7 +84,7 @@ def test_a_letter_sent_by_mistake_costs_the_firm_no_time(desk: Desk) -> None:
     assert (after.status, after.expected_by) == ("in_progress", before.expected_by)
 
 
-def test_the_firm_gets_another_date_and_is_not_closed_on_by_the_old(desk: Desk) -> None:
+def test_new_answer_date_replaces_the_old_one_for_closing_the_case(desk: Desk) -> None:
     desk.at(MONDAY)
     case = desk.asked("Kart", due_on=date(2026, 9, 14))
     desk.at(MONDAY + timedelta(days=8))
@@ -101,7 +101,7 @@ def test_the_firm_gets_another_date_and_is_not_closed_on_by_the_old(desk: Desk) 
 
 
 @pytest.mark.parametrize("kind", [RequestInformation, PrepareLetter, SetAnswerDate])
-def test_a_date_far_ahead_or_at_once_is_taken_only_when_it_is_meant(desk: Desk, kind: type) -> None:
+def test_answer_date_too_far_ahead_or_too_soon_needs_confirmation(desk: Desk, kind: type) -> None:
     far = clock.today() + timedelta(weeks=12, days=1)
     missing = {} if kind is SetAnswerDate else {"missing": [MissingItem(text="Kart")]}
     case = desk.asked() if kind is SetAnswerDate else desk.assigned()
@@ -114,7 +114,7 @@ def test_a_date_far_ahead_or_at_once_is_taken_only_when_it_is_meant(desk: Desk, 
     desk.ask(slip.model_copy(update={"sure": True}), CASEWORKER)
 
 
-def test_only_who_asks_may_do_without(desk: Desk) -> None:
+def test_only_the_utilitys_handlers_can_waive_items(desk: Desk) -> None:
     case = desk.asked("Kart")
     for move in (
         WaiveItems(case_id=case.case_id, item_ids=_items(case), reason=WHY),
@@ -125,7 +125,7 @@ def test_only_who_asks_may_do_without(desk: Desk) -> None:
         assert desk.refused(move, OTHER_STAFF).code == "CaseNotFound"
 
 
-def test_only_the_letter_that_waits_on_that_case_is_withdrawn(desk: Desk) -> None:
+def test_withdrawal_affects_only_the_pending_letter_of_that_case(desk: Desk) -> None:
     case, other = desk.asked("Mangler kart"), desk.asked("Mangler mål")
     withdraw = WithdrawLetter(case_id=case.case_id, reason="Sendt ved en feil")
     desk.ask(withdraw, CASEWORKER)

@@ -1,4 +1,4 @@
-"""Which requirement firms misunderstand: counted per type and form step."""
+"""Deficiency statistics per case type and form step."""
 
 from __future__ import annotations
 
@@ -58,7 +58,7 @@ def test_items_are_counted_per_type_and_step_with_their_reason(desk: Desk) -> No
     assert whole.items[0].type_title["nb"] == "Rørleggermelding"
 
 
-def test_a_period_holds_both_its_days_and_makes_sense(desk: Desk) -> None:
+def test_period_is_inclusive_and_validated(desk: Desk) -> None:
     _asked(desk, "RORM", MAP)
     today = clock.today()
     assert len(_counted(desk, since=today, until=today)) == 1
@@ -73,7 +73,7 @@ def test_a_period_holds_both_its_days_and_makes_sense(desk: Desk) -> None:
     assert desk.refused(GetDeficiencyStatistics(), EDITOR).code == "RoleMissing"
 
 
-def test_a_utility_for_training_counts_nothing_and_is_in_nobody_elses_count(desk: Desk) -> None:
+def test_training_utility_is_excluded_from_statistics(desk: Desk) -> None:
     configured = UtilityConfigured(
         utility_id=TRAINING,
         name="Øvingsvann",

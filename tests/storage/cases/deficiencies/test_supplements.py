@@ -1,4 +1,4 @@
-"""Deficiency letters and their answers; files that turn out bad after they were sent."""
+"""Answers to deficiency letters, and files that are rejected after submission."""
 
 from __future__ import annotations
 
@@ -32,13 +32,13 @@ def _first(case: CaseView) -> str:
     return case.deficiencies[-1].items[0].item_id
 
 
-def test_the_last_day_is_the_firms_to_its_end(desk: Desk) -> None:
+def test_deadline_runs_to_the_end_of_the_last_day(desk: Desk) -> None:
     last_day = clock.today() + timedelta(days=10)
     case = desk.asked("Mangler kart", due_on=last_day)
     assert case.due_at == case.deficiencies[0].due_at == end_of_day(last_day)
 
 
-def test_no_date_in_the_past(desk: Desk) -> None:
+def test_deadline_in_the_past_is_refused(desk: Desk) -> None:
     case = desk.assigned()
     request = RequestInformation(
         case_id=case.case_id,
@@ -57,8 +57,8 @@ def test_an_answer_has_a_file_or_a_reason_and_names_an_open_item(desk: Desk) -> 
     assert desk.look(case).deficiencies[0].items[0].state == "open", "nothing was half kept"
 
 
-def test_a_colleagues_answer_is_not_overwritten_unseen(desk: Desk) -> None:
-    """Both had the letter before them; the later one is told, and may then say so once more."""
+def test_colleagues_answer_is_not_overwritten_without_confirmation(desk: Desk) -> None:
+    """Both users had the letter open. The second is refused, and can then confirm the overwrite."""
     case = desk.asked("Mangler kart", "Mangler mål")
     items = [item.item_id for item in case.deficiencies[0].items]
     partly = desk.ask(_answer(case, Answer(item_id=items[0], text="Først", again=False)), FIRM)
@@ -87,14 +87,14 @@ def test_answers_need_known_files(desk: Desk) -> None:
     assert refusal.retry_after is None
 
 
-def test_a_reader_does_not_answer_and_staff_cannot(desk: Desk) -> None:
+def test_readers_and_staff_cannot_answer(desk: Desk) -> None:
     case = desk.asked("Mangler kart")
     request = _answer(case, Answer(item_id=_first(case), text="x"))
     assert desk.refused(request, READER).code == "RoleMissing"
     assert "supplement" not in reasons(desk.look(case, CASEWORKER))
 
 
-def test_a_second_round_is_a_second_letter_with_numbers_running_on(desk: Desk) -> None:
+def test_second_letter_continues_the_item_numbering(desk: Desk) -> None:
     case = desk.asked("Mangler kart", "Mangler mål")
     items = case.deficiencies[0].items
     answers = [Answer(item_id=item.item_id, text="Svar") for item in items]
@@ -118,7 +118,7 @@ def test_a_second_round_is_a_second_letter_with_numbers_running_on(desk: Desk) -
     assert case.complete_at == case.deficiencies[1].items[0].answered_at
 
 
-def test_a_file_rejected_after_submit_asks_for_another_by_itself(desk: Desk) -> None:
+def test_file_rejected_after_submission_triggers_a_deficiency_letter(desk: Desk) -> None:
     emails = FirmEmails(post="post@muffe.example")
     approved = FirmApproved(
         firm_id=FIRM.firm_id,
@@ -169,7 +169,7 @@ def test_a_rejected_answer_joins_the_open_letter(desk: Desk) -> None:
     assert desk.told("information_requested")[-1]["letter"] == 1
 
 
-def test_a_proposal_that_rests_on_a_rejected_file_falls_but_keeps_its_text(desk: Desk) -> None:
+def test_rejected_file_voids_a_pending_proposal_but_keeps_its_text(desk: Desk) -> None:
     case = desk.assigned()
     propose = ProposeDecision(case_id=case.case_id, outcome="approved", text="Greit")
     desk.ask(propose, CASEWORKER)
@@ -180,14 +180,14 @@ def test_a_proposal_that_rests_on_a_rejected_file_falls_but_keeps_its_text(desk:
     assert seen.proposal.text == "Greit"
 
 
-def test_a_file_nobody_sent_in_and_a_case_that_is_over_are_left_alone(desk: Desk) -> None:
+def test_rejection_is_ignored_for_unsent_files_and_ended_cases(desk: Desk) -> None:
     case = desk.submitted()
     desk.rejected(case, desk.uploaded(case))
     assert desk.look(case).status == "received"
     assert not desk.told("information_requested")
 
 
-def test_a_verdict_is_not_overwritten_by_a_late_upload(desk: Desk) -> None:
+def test_late_upload_event_does_not_overwrite_a_rejection(desk: Desk) -> None:
     draft = desk.draft(pipe_map=["late"])
     desk.rejected(draft, "late")
     desk.hear(
@@ -199,7 +199,7 @@ def test_a_verdict_is_not_overwritten_by_a_late_upload(desk: Desk) -> None:
     assert reasons(desk.look(draft))["submit"] == "form_incomplete"
 
 
-def test_what_was_answered_stays_answered_when_the_firm_withdraws(desk: Desk) -> None:
+def test_answered_items_stay_answered_when_the_firm_withdraws(desk: Desk) -> None:
     case = desk.asked("Mangler kart", "Mangler mål")
     desk.ask(_answer(case, Answer(item_id=_first(case), text="Her er det")), FIRM)
     gone = desk.ask(WithdrawCase(case_id=case.case_id), FIRM)
@@ -207,14 +207,14 @@ def test_what_was_answered_stays_answered_when_the_firm_withdraws(desk: Desk) ->
     assert states == ["answered", "cancelled"], "nobody has accepted it"
 
 
-def test_an_answer_is_not_accepted_on_a_page_from_before_it_came(desk: Desk) -> None:
+def test_supplement_cannot_be_accepted_from_a_stale_page(desk: Desk) -> None:
     read = desk.asked()
     desk.ask(_answer(read, Answer(item_id=_first(read), text="Svar")), FIRM)
     unread = AcceptSupplement(case_id=read.case_id, seen=read.updated_at)
     assert desk.refused(unread, CASEWORKER).code == "CaseChanged"
 
 
-def test_an_item_of_another_case_is_not_answered_here(desk: Desk) -> None:
+def test_item_of_another_case_cannot_be_answered(desk: Desk) -> None:
     case, other = desk.asked("Mangler kart"), desk.asked("Mangler mål")
     foreign = Answer(item_id=other.deficiencies[0].items[0].item_id, text="Her")
     assert (

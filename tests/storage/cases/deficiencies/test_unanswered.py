@@ -1,4 +1,7 @@
-"""«Mangelfull søknad og mottatt mangelskriv som ikke er fulgt opp … avsluttet»: never silently."""
+"""Closing unanswered cases, always after a warning.
+
+«Mangelfull søknad og mottatt mangelskriv som ikke er fulgt opp … avsluttet».
+"""
 
 from __future__ import annotations
 
@@ -102,7 +105,7 @@ def test_a_new_application_is_based_on_the_closed_one(desk: Desk) -> None:
     assert not {"pipe_map", "sketch", "photos"} & new.values.keys(), "files are sent in anew"
 
 
-def test_who_answers_is_neither_reminded_nor_closed(desk: Desk) -> None:
+def test_answered_case_is_neither_reminded_nor_closed(desk: Desk) -> None:
     desk.at(_noon(2026, 9, 7))
     case = desk.asked("Mangler kart", due_on=date(2026, 9, 28))
     _answer(desk, case)
@@ -112,13 +115,13 @@ def test_who_answers_is_neither_reminded_nor_closed(desk: Desk) -> None:
     assert refusal.code == "ActionNotOpen"
 
 
-def test_a_letter_with_a_short_date_is_not_followed_at_once_by_a_reminder(desk: Desk) -> None:
+def test_short_deadline_does_not_trigger_an_immediate_reminder(desk: Desk) -> None:
     desk.at(_noon(2026, 9, 7))
     desk.asked("Mangler kart", due_on=date(2026, 9, 9))
     assert desk.swept("remind_of_letters") == 0
 
 
-def test_a_date_that_a_freeze_moves_is_reminded_of_anew_and_voids_the_notice(desk: Desk) -> None:
+def test_deadline_moved_by_a_freeze_resets_the_reminder_and_closing_notice(desk: Desk) -> None:
     desk.at(_noon(2026, 9, 7))
     case = desk.asked("Mangler kart", due_on=date(2026, 9, 28))
     desk.at(_noon(2026, 9, 29))
@@ -145,7 +148,7 @@ def test_a_date_that_a_freeze_moves_is_reminded_of_anew_and_voids_the_notice(des
 
 
 def _overdue(desk: Desk, count: int) -> list[CaseView]:
-    """Cases whose notice of closing has run out."""
+    """Create cases whose closing notice has expired."""
     desk.at(_noon(2026, 9, 7))
     asked = [desk.asked("Mangler kart", due_on=date(2026, 9, 28)) for _ in range(count)]
     desk.at(_noon(2026, 9, 29))
@@ -154,7 +157,7 @@ def _overdue(desk: Desk, count: int) -> list[CaseView]:
     return asked
 
 
-def test_a_leader_sees_what_would_happen_and_closes_many(desk: Desk) -> None:
+def test_bulk_closing_can_be_previewed_and_then_run(desk: Desk) -> None:
     gone, answered, young, *rest = _overdue(desk, 4)
     _answer(desk, answered)
     late = desk.asked("Mangler mål", due_on=date(2026, 10, 21))
@@ -199,7 +202,7 @@ def test_a_leader_sees_what_would_happen_and_closes_many(desk: Desk) -> None:
     assert len(desk.told("case_closed_unanswered")) == 2, "the same list again closes nothing more"
 
 
-def test_the_overdue_list_says_what_may_be_closed_and_from_when(desk: Desk) -> None:
+def test_overdue_list_shows_which_cases_can_be_closed_and_when(desk: Desk) -> None:
     desk.at(_noon(2026, 9, 7))
     first = desk.asked("Mangler kart", "Mangler mål", due_on=date(2026, 9, 14))
     second = desk.asked("Mangler kart", due_on=date(2026, 9, 28))
@@ -238,14 +241,14 @@ def test_a_notice_of_closing_is_void_when_the_date_has_moved_past_it(desk: Desk)
     assert desk.refused(close, CASEWORKER).code == "ClosingNotAnnounced"
 
 
-def test_no_reminder_follows_on_the_heels_of_a_short_letter(desk: Desk) -> None:
+def test_short_deadline_triggers_no_reminder_the_next_day(desk: Desk) -> None:
     desk.at(_noon(2026, 9, 7))
     desk.asked("Mangler kart", due_on=date(2026, 9, 9))
     desk.at(_noon(2026, 9, 8))
     assert desk.swept("remind_of_letters") == 0
 
 
-def test_the_overdue_list_counts_what_is_open_of_the_letter_that_waits(desk: Desk) -> None:
+def test_overdue_list_counts_open_items_of_the_pending_letter(desk: Desk) -> None:
     desk.at(_noon(2026, 9, 7))
     case = desk.asked("Mangler kart", due_on=date(2026, 9, 14))
     _answer(desk, case)
@@ -263,7 +266,7 @@ def test_the_overdue_list_counts_what_is_open_of_the_letter_that_waits(desk: Des
     assert [(row.letter, row.open_items) for row in rows] == [(2, 1)]
 
 
-def test_those_who_were_told_do_not_stand_before_the_others(
+def test_notified_cases_do_not_starve_the_rest_of_the_batch(
     desk: Desk, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(due, "BATCH_SIZE", 1)

@@ -1,4 +1,4 @@
-"""Drafts nobody writes in are taken away, and never without a warning in good time."""
+"""Inactive drafts expire, always after an advance warning."""
 
 from __future__ import annotations
 
@@ -24,7 +24,7 @@ def _told(desk: Desk) -> list[str]:
     return [each["told"].partition(".")[0] for each in desk.told("draft_")]
 
 
-def test_a_warning_after_76_days_and_gone_after_90(desk: Desk) -> None:
+def test_draft_is_warned_after_76_days_and_expires_after_90(desk: Desk) -> None:
     case = _begun(desk, description="Glemt", owner_name="Per Eier")
     desk.later(days=75)
     desk.swept("expire_drafts")
@@ -45,7 +45,7 @@ def test_a_warning_after_76_days_and_gone_after_90(desk: Desk) -> None:
     assert _told(desk) == ["draft_expiring", "draft_expired"]
 
 
-def test_one_save_begins_the_time_anew(desk: Desk) -> None:
+def test_saving_restarts_the_expiry_period(desk: Desk) -> None:
     case = _begun(desk, description="Nesten glemt")
     desk.later(days=80)
     desk.swept("expire_drafts")
@@ -60,7 +60,7 @@ def test_one_save_begins_the_time_anew(desk: Desk) -> None:
     assert _told(desk) == ["draft_expiring"] * 2
 
 
-def test_a_draft_somebody_takes_over_after_the_warning_stays(desk: Desk) -> None:
+def test_draft_taken_over_after_the_warning_does_not_expire(desk: Desk) -> None:
     case = _begun(desk, description="Nesten glemt")
     desk.later(days=80)
     desk.swept("expire_drafts")
@@ -70,7 +70,7 @@ def test_a_draft_somebody_takes_over_after_the_warning_stays(desk: Desk) -> None
     assert (desk.look(case).status, _told(desk)) == ("draft", ["draft_expiring"])
 
 
-def test_a_sweep_that_was_away_for_months_still_warns_first(desk: Desk) -> None:
+def test_task_that_has_not_run_for_months_still_warns_first(desk: Desk) -> None:
     case = _begun(desk, description="Lenge")
     desk.later(days=400)
     for _ in range(3):
@@ -81,7 +81,7 @@ def test_a_sweep_that_was_away_for_months_still_warns_first(desk: Desk) -> None:
     assert desk.look(case).status == "withdrawn"
 
 
-def test_working_copies_of_what_was_sent_in_are_erased_and_the_case_stays(desk: Desk) -> None:
+def test_draft_versions_of_a_submitted_case_are_purged_and_the_case_stays(desk: Desk) -> None:
     draft = desk.draft()
     desk.ask(SubmitCase(case_id=draft.case_id), FIRM)
     kept = _begun(desk, description="Fortsatt utkast")
@@ -101,7 +101,7 @@ def test_a_late_warning_names_a_day_two_weeks_ahead(desk: Desk) -> None:
     assert timedelta(days=13, hours=23) < left <= timedelta(days=14)
 
 
-def test_a_case_that_was_sent_in_is_no_old_draft(desk: Desk) -> None:
+def test_submitted_case_does_not_expire(desk: Desk) -> None:
     case = desk.submitted()
     for days in (80, 15):
         desk.later(days=days)

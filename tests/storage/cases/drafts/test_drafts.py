@@ -1,4 +1,4 @@
-"""Drafts save themselves, survive two tabs, and take nothing that is no answer."""
+"""Drafts: autosave, concurrent tabs and input validation."""
 
 from __future__ import annotations
 
@@ -25,7 +25,7 @@ def _save(case: CaseView, **values: Any) -> SaveForm:
     return SaveForm(case_id=case.case_id, version=case.version, values=values)
 
 
-def test_a_draft_is_found_again_by_a_colleague(desk: Desk) -> None:
+def test_colleague_can_find_a_draft(desk: Desk) -> None:
     case = desk.ask(CreateCase(type="RORM", title="Lekkasje"), FIRM)
     desk.ask(_save(case, properties=[PROPERTY], description="Reparasjon"), FIRM)
     listed = desk.ask(ListCases(status=["draft"]), COLLEAGUE).items
@@ -37,7 +37,7 @@ def test_a_draft_is_found_again_by_a_colleague(desk: Desk) -> None:
     assert [each["case_id"] for each in desk.told("case_created")] == [case.case_id]
 
 
-def test_the_second_of_two_tabs_is_told_and_overwrites_nothing(desk: Desk) -> None:
+def test_save_from_a_stale_tab_is_refused(desk: Desk) -> None:
     seen_by_both = desk.ask(CreateCase(type="RORM"), FIRM)
     unsaved = desk.refused(_save(seen_by_both).model_copy(update={"version": 9}), FIRM)
     assert (unsaved.code, unsaved.facts) == ("StaleVersion", {"version": seen_by_both.version})
@@ -49,7 +49,7 @@ def test_the_second_of_two_tabs_is_told_and_overwrites_nothing(desk: Desk) -> No
     desk.ask(_save(first, description="Etter omlasting"), FIRM)
 
 
-def test_given_values_replace_others_stay_and_none_removes(desk: Desk) -> None:
+def test_save_merges_values_and_none_removes_one(desk: Desk) -> None:
     case = desk.ask(CreateCase(type="RORM"), FIRM)
     case = desk.ask(_save(case, description="En", own_reference="A-1"), FIRM)
     case = desk.ask(_save(case, description="To"), FIRM)
@@ -77,7 +77,7 @@ def test_the_title_may_change_alone(desk: Desk) -> None:
         ({"pipe_map": "20260230"}, "pipe_map", "wrong_type"),
     ],
 )
-def test_what_nobody_can_have_typed_is_refused_by_name_and_never_repeated(
+def test_malformed_value_is_refused_by_field_name_and_not_echoed(
     desk: Desk, values: dict[str, Any], field: str, code: str
 ) -> None:
     case = desk.ask(CreateCase(type="RORM"), FIRM)
@@ -87,7 +87,7 @@ def test_what_nobody_can_have_typed_is_refused_by_name_and_never_repeated(
     assert "20260230" not in str(refusal.on_the_wire())
 
 
-def test_what_is_half_or_wrong_is_kept_as_it_was_typed_until_it_is_sent(desk: Desk) -> None:
+def test_incomplete_or_invalid_input_is_stored_as_typed_until_submission(desk: Desk) -> None:
     typed = {"properties": [{"address": "Storgata 5"}], "planned_start": "30.02.2026"}
     case = desk.draft(**typed)
     found = desk.look(case, COLLEAGUE)
@@ -119,7 +119,7 @@ def test_nothing_is_saved_after_submit(desk: Desk) -> None:
     assert (refusal.code, refusal.facts["status"]) == ("ActionNotOpen", "received")
 
 
-def test_readers_read(desk: Desk) -> None:
+def test_reader_can_read_but_not_create_or_save_a_draft(desk: Desk) -> None:
     case = desk.ask(CreateCase(type="RORM"), FIRM)
     assert desk.look(case, READER).case_id == case.case_id
     for request in (CreateCase(type="RORM"), _save(case, description="x")):
@@ -133,5 +133,5 @@ def test_only_professions_of_the_type_may_draft_it(desk: Desk) -> None:
     assert desk.ask(CreateCase(type="FORH"), digger).status == "draft"
 
 
-def test_there_is_no_such_type(desk: Desk) -> None:
+def test_unknown_type_is_refused(desk: Desk) -> None:
     assert desk.refused(CreateCase(type="NOPE"), FIRM).code == "NoSuchCaseType"

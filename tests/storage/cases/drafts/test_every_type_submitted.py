@@ -1,4 +1,4 @@
-"""Every type from draft to the utility's queue: submitted, numbered, routed, expected."""
+"""Submission of every case type: numbering, routing and the expected answer date."""
 
 from __future__ import annotations
 
@@ -15,12 +15,12 @@ EVERYBODY = FIRM.model_copy(
     update={"professions": frozenset({"rorlegger", "entreprenor", "konsulent"})}
 )
 FOLLOWING = {"ETTER", "DISP", "REV", "KLAGE"}
-"""Their stories are in test_following_cases.py."""
+"""Types that refer to another case; tested in test_following_cases.py."""
 
 
 @pytest.fixture
 def applicant(desk: Desk) -> Actor:
-    """A firm that may send in everything, where a zone holds its property."""
+    """A firm that can submit every type, with a zone that covers its property."""
     desk.ask(
         ConfigureZone(
             utility=BERGEN,

@@ -1,4 +1,4 @@
-"""A new draft begins with what is known: an earlier case, the firm, the person."""
+"""Prefilling a new draft from an earlier case, the firm or the user."""
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ from tests.storage.cases.desk import Desk
 from tests.storage.cases.people import CASEWORKER, COLLEAGUE, FIRM, STRANGER
 
 
-def test_a_copy_takes_the_answers_along_but_no_files_and_no_past_days(desk: Desk) -> None:
+def test_copy_keeps_answers_but_not_files_or_past_dates(desk: Desk) -> None:
     gone = (clock.today() - timedelta(days=1)).isoformat()
     certified = (clock.today() - timedelta(days=700)).isoformat()
     source = desk.submitted(planned_start=gone, adk1_date=certified)
@@ -35,7 +35,7 @@ def test_a_copy_takes_the_answers_along_but_no_files_and_no_past_days(desk: Desk
     assert set(copy.values).isdisjoint({"planned_start", "pipe_map"})
 
 
-def test_a_copy_into_a_newer_version_says_what_no_longer_fits(desk: Desk) -> None:
+def test_copy_into_a_newer_version_reports_answers_that_no_longer_fit(desk: Desk) -> None:
     source = desk.submitted(own_reference="P-1", pipe_material="pe")
     with begin(FIRM) as work:
         newest = case_types.get_newest(work.session, FIRM.utility, "RORM", work.now)
@@ -56,7 +56,7 @@ def test_a_copy_into_a_newer_version_says_what_no_longer_fits(desk: Desk) -> Non
     assert (reasons["own_reference"], reasons["pipe_material"]) == ("gone", "does_not_fit")
 
 
-def test_a_case_that_follows_on_has_place_and_client(desk: Desk) -> None:
+def test_follow_up_case_inherits_property_and_client(desk: Desk) -> None:
     earlier = desk.submitted("FORH")
     case = desk.ask(CreateCase(type="RORM", reference_case=earlier.case_id), FIRM)
     assert case.origin.reference is not None
@@ -67,14 +67,14 @@ def test_a_case_that_follows_on_has_place_and_client(desk: Desk) -> None:
 
 
 @pytest.mark.parametrize("how", ["copy_of", "reference_case"])
-def test_nobody_copies_what_is_not_theirs(desk: Desk, how: str) -> None:
+def test_another_firms_case_cannot_be_copied(desk: Desk, how: str) -> None:
     case = desk.submitted()
     request = CreateCase(type="RORM", **{how: case.case_id})
     assert desk.refused(request, STRANGER).code == "CaseNotFound"
     assert desk.refused(CreateCase(type="RORM", copy_of="unknown"), FIRM).code == "CaseNotFound"
 
 
-def test_who_is_responsible_is_remembered_from_ones_own_last_case(desk: Desk) -> None:
+def test_responsible_person_is_prefilled_from_the_users_last_case(desk: Desk) -> None:
     desk.submitted()
     fresh = desk.ask(CreateCase(type="RORM"), FIRM)
     assert (fresh.values["responsible_name"], fresh.values["adk1_number"]) == (
@@ -91,7 +91,7 @@ def test_who_is_responsible_is_remembered_from_ones_own_last_case(desk: Desk) ->
     assert desk.ask(CreateCase(type="RORM"), STRANGER).values == {}
 
 
-def test_the_firm_that_applies_is_the_plumber(desk: Desk) -> None:
+def test_plumber_is_prefilled_with_the_applying_firm(desk: Desk) -> None:
     case = desk.ask(CreateCase(type="PASL-FETT"), FIRM)
     assert (case.values["plumber_name"], case.values["plumber_orgnr"]) == (
         FIRM.firm_name,
@@ -117,7 +117,7 @@ def test_an_open_case_on_the_same_property_is_a_warning(desk: Desk) -> None:
     assert desk.ask(CheckCase(case_id=draft.case_id), FIRM).duplicates == []
 
 
-def test_of_another_firms_case_only_that_there_is_one(desk: Desk) -> None:
+def test_duplicate_warning_reveals_no_details_of_another_firms_case(desk: Desk) -> None:
     for _ in range(2):
         desk.submitted(actor=STRANGER)
     desk.ask(CreateCase(type="RORM"), STRANGER)
@@ -127,7 +127,7 @@ def test_of_another_firms_case_only_that_there_is_one(desk: Desk) -> None:
     assert CASEWORKER.name not in check.model_dump_json()
 
 
-def test_a_copy_keeps_a_planned_day_that_is_still_to_come(desk: Desk) -> None:
+def test_copy_keeps_a_future_planned_date(desk: Desk) -> None:
     ahead = (clock.today() + timedelta(days=30)).isoformat()
     source = desk.draft(planned_start=ahead)
     copy = desk.ask(CreateCase(type="RORM", copy_of=source.case_id), FIRM)

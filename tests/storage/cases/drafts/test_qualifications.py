@@ -1,4 +1,4 @@
-"""Who may apply can depend on what the firm has proven."""
+"""Case types that require verified qualifications from the firm."""
 
 from __future__ import annotations
 
@@ -19,7 +19,7 @@ NEEDS = ["adk1", ["svennebrev_rorlegger", "fagbrev_vei_og_anlegg"]]
 
 @pytest.fixture
 def asking(desk: Desk) -> Desk:
-    """The next version of the plumber's notice asks for proof."""
+    """Publish a version of the plumber's notice that requires qualifications."""
     with begin(SYSTEM) as work:
         source = copy.deepcopy(case_types.get_newest(work.session, BERGEN, "RORM", work.now).source)
         source |= {"version": source["version"] + 1, "qualifications": NEEDS}
@@ -28,11 +28,11 @@ def asking(desk: Desk) -> Desk:
 
 
 def holding(*codes: str) -> Actor:
-    """The firm with these proven."""
+    """Return the firm's actor with these verified qualifications."""
     return FIRM.model_copy(update={"qualifications": frozenset(codes)})
 
 
-def test_a_firm_without_the_proof_drafts_and_is_told_what_it_lacks(asking: Desk) -> None:
+def test_unqualified_firm_can_draft_and_sees_the_missing_qualifications(asking: Desk) -> None:
     draft = asking.draft()
     assert reasons(draft)["submit"] == "qualification_missing"
     refusal = asking.refused(SubmitCase(case_id=draft.case_id), FIRM)
@@ -47,7 +47,7 @@ def test_one_of_the_alternatives_is_enough(asking: Desk) -> None:
     assert asking.ask(SubmitCase(case_id=draft.case_id), proven).status == "received"
 
 
-def test_a_type_that_asks_for_nothing_is_published_as_it_always_was(desk: Desk) -> None:
+def test_type_without_qualifications_is_published_unchanged(desk: Desk) -> None:
     del desk
     with begin(SYSTEM) as work:
         kind = case_types.get_newest(work.session, BERGEN, "FORH", work.now)

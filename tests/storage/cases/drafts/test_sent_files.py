@@ -1,4 +1,4 @@
-"""What is sent belongs to the case; what is taken out before that is erased, and once only."""
+"""Submitted files are retained; files removed before submission are erased exactly once."""
 
 from __future__ import annotations
 
@@ -19,17 +19,17 @@ from tests.storage.cases.people import COLLEAGUE, FIRM
 
 
 def removed(desk: Desk) -> list[str]:
-    """What documents was told to erase."""
+    """Return the ids in the published `files_removed` events."""
     return [each for told in desk.told("files_removed") for each in told["document_ids"]]
 
 
 def with_photos(desk: Desk, case: CaseView, *photos: str) -> CaseView:
-    """The draft saved with those photos."""
+    """Save the draft with these photos."""
     values = {"photos": list(photos)}
     return desk.ask(SaveForm(case_id=case.case_id, version=case.version, values=values), FIRM)
 
 
-def test_a_file_taken_out_of_a_draft_is_erased_and_does_not_come_back(desk: Desk) -> None:
+def test_file_removed_from_a_draft_is_erased_and_cannot_be_reattached(desk: Desk) -> None:
     case = desk.draft()
     kept, wrong = desk.uploaded(case, "a.jpg", "FOTO"), desk.uploaded(case, "b.jpg", "FOTO")
     both = with_photos(desk, case, kept, wrong)
@@ -63,7 +63,7 @@ def test_a_refused_message_sends_no_file_and_the_next_sends_it_once(desk: Desk) 
     assert removed(desk) == [bad]
 
 
-def test_only_its_writer_removes_a_file_and_never_one_that_was_sent(desk: Desk) -> None:
+def test_only_the_uploader_can_remove_a_file_and_only_if_unsent(desk: Desk) -> None:
     case = desk.submitted()
     file = desk.uploaded(case)
     remove = RemoveFile(case_id=case.case_id, document_id=file)
@@ -75,7 +75,7 @@ def test_only_its_writer_removes_a_file_and_never_one_that_was_sent(desk: Desk) 
     assert removed(desk) == []
 
 
-def test_files_nobody_sends_are_erased_after_three_weeks_but_not_a_drafts(desk: Desk) -> None:
+def test_unsent_files_are_erased_after_three_weeks_except_in_drafts(desk: Desk) -> None:
     sent_in, draft = desk.submitted(), desk.draft()
     forgotten = desk.uploaded(sent_in)
     desk.uploaded(draft)
@@ -87,7 +87,7 @@ def test_files_nobody_sends_are_erased_after_three_weeks_but_not_a_drafts(desk: 
     assert removed(desk) == [forgotten], "the newer one has its own three weeks"
 
 
-def test_a_deleted_draft_takes_its_words_and_files_along(desk: Desk) -> None:
+def test_deleting_a_draft_erases_its_answers_and_files(desk: Desk) -> None:
     draft, other = desk.draft(), desk.submitted()
     photo = desk.uploaded(draft)
     desk.ask(DeleteDraft(case_id=draft.case_id), FIRM)
@@ -102,7 +102,7 @@ def test_a_deleted_draft_takes_its_words_and_files_along(desk: Desk) -> None:
     assert [case.status for case in desk.ask(ListCases(), FIRM).items] == ["withdrawn"]
 
 
-def test_a_file_that_was_put_straight_into_the_case_is_never_forgotten(desk: Desk) -> None:
+def test_file_added_directly_to_the_case_is_never_purged(desk: Desk) -> None:
     case = desk.submitted()
     facts = {"filename": "notat.pdf", "kind": "ANNET", "size": 1, "uploader_id": "signe"}
     desk.hear(DocumentUploaded(case_id=case.case_id, document_id="put-in", unsent=False, **facts))

@@ -1,4 +1,4 @@
-"""Two tabs and two colleagues in one draft, and every version of it for as long as it lives."""
+"""Concurrent editing of a draft, and its version history."""
 
 from __future__ import annotations
 
@@ -29,7 +29,7 @@ def _compare(desk: Desk, case: CaseView, **values: Any) -> DraftComparison:
     return desk.ask(request, FIRM)
 
 
-def test_colleagues_in_different_fields_both_keep_what_they_wrote(desk: Desk) -> None:
+def test_edits_to_different_fields_are_merged(desk: Desk) -> None:
     parted = _save(desk, desk.ask(CreateCase(type="RORM"), FIRM), description="Felles")
     _save(desk, parted, COLLEAGUE, own_reference="Odd 1")
     found = _compare(desk, parted, description="Mitt", own_reference=None)
@@ -44,7 +44,7 @@ def test_colleagues_in_different_fields_both_keep_what_they_wrote(desk: Desk) ->
     assert desk.ask(request, FIRM).values == {"description": "Mitt", "own_reference": "Odd 1"}
 
 
-def test_the_same_field_is_for_somebody_to_decide(desk: Desk) -> None:
+def test_edits_to_the_same_field_conflict(desk: Desk) -> None:
     parted = _save(desk, desk.ask(CreateCase(type="RORM"), FIRM), description="Felles")
     _save(desk, parted, COLLEAGUE, description="Odds")
     found = _compare(desk, parted, description="Mitt", pipe_dimension="32")
@@ -56,7 +56,7 @@ def test_the_same_field_is_for_somebody_to_decide(desk: Desk) -> None:
 
 
 def test_a_page_is_never_in_conflict_with_itself(desk: Desk) -> None:
-    """Its last save may have arrived without the page hearing of it."""
+    """The page's last save may have succeeded although the response was lost."""
     parted = desk.ask(CreateCase(type="RORM"), FIRM)
     own = SaveForm(
         case_id=parted.case_id, version=parted.version, values={"description": "Mitt"}, page="a"
@@ -70,7 +70,7 @@ def test_a_page_is_never_in_conflict_with_itself(desk: Desk) -> None:
         assert [each.field for each in found.conflicts] == ["description"], page
 
 
-def test_a_comparison_is_the_firms_own(desk: Desk) -> None:
+def test_comparison_and_versions_are_restricted_to_the_firm(desk: Desk) -> None:
     case = desk.ask(CreateCase(type="RORM"), FIRM)
     for request in (
         CompareDraft(case_id=case.case_id, version=1, values={}),
@@ -82,7 +82,7 @@ def test_a_comparison_is_the_firms_own(desk: Desk) -> None:
     assert desk.refused(restore, READER).code == "RoleMissing"
 
 
-def test_every_version_can_be_taken_back_and_that_too(desk: Desk) -> None:
+def test_any_version_can_be_restored_and_a_restore_can_be_undone(desk: Desk) -> None:
     case = desk.ask(CreateCase(type="RORM"), FIRM)
     first = _save(desk, case, description="Først", own_reference="A")
     desk.later(minutes=11)
@@ -103,7 +103,7 @@ def test_every_version_can_be_taken_back_and_that_too(desk: Desk) -> None:
     assert desk.ask(again, FIRM).values == {"description": "Til slutt"}
 
 
-def test_a_restore_of_what_never_was_or_of_an_old_page_changes_nothing(desk: Desk) -> None:
+def test_restore_of_an_unknown_version_or_from_a_stale_page_is_refused(desk: Desk) -> None:
     case = _save(desk, desk.ask(CreateCase(type="RORM"), FIRM), description="x")
     unknown = RestoreDraft(case_id=case.case_id, version=case.version, to=99)
     assert desk.refused(unknown, FIRM).code == "NoSuchVersion"
@@ -111,7 +111,7 @@ def test_a_restore_of_what_never_was_or_of_an_old_page_changes_nothing(desk: Des
     assert desk.refused(old, FIRM).code == "StaleVersion"
 
 
-def test_the_list_of_drafts_says_who_writes(desk: Desk) -> None:
+def test_draft_list_shows_who_edited_last(desk: Desk) -> None:
     case = desk.ask(CreateCase(type="RORM"), FIRM)
     assert desk.ask(ListCases(status=["draft"]), FIRM).items[0].edited is None
     _save(desk, case, COLLEAGUE, description="x")
@@ -120,7 +120,7 @@ def test_the_list_of_drafts_says_who_writes(desk: Desk) -> None:
     assert edited.by.name == COLLEAGUE.name
 
 
-def test_versions_end_when_the_case_is_sent_in(desk: Desk) -> None:
+def test_draft_versions_are_unavailable_after_submission(desk: Desk) -> None:
     case = desk.submitted()
     for request in (
         ListDraftVersions(case_id=case.case_id),

@@ -1,4 +1,4 @@
-"""What stands in the way of submitting, and who says so."""
+"""Preconditions for submitting a case."""
 
 from __future__ import annotations
 
@@ -32,7 +32,7 @@ def test_a_firm_not_approved_may_draft_but_not_submit(desk: Desk) -> None:
     assert desk.refused(SubmitCase(case_id=draft.case_id), new).code == "FirmNotApproved"
 
 
-def test_a_firm_stopped_since_its_token_was_signed_cannot_submit(desk: Desk) -> None:
+def test_firm_suspended_after_its_token_was_issued_cannot_submit(desk: Desk) -> None:
     draft = desk.draft()
     who = {"firm_id": FIRM.firm_id, "orgnr": FIRM.firm_orgnr, "name": FIRM.firm_name}
     suspended = FirmChanged(
@@ -51,7 +51,7 @@ def test_a_firm_stopped_since_its_token_was_signed_cannot_submit(desk: Desk) -> 
     assert desk.ask(SubmitCase(case_id=draft.case_id), FIRM).status == "received"
 
 
-def test_the_profession_is_asked_again(desk: Desk) -> None:
+def test_profession_is_checked_again_on_submit(desk: Desk) -> None:
     draft = desk.draft()
     changed = FIRM.model_copy(update={"professions": frozenset({"entreprenor"})})
     assert desk.refused(SubmitCase(case_id=draft.case_id), changed).code == "NotForYourProfession"
@@ -63,7 +63,7 @@ def test_a_reader_does_not_submit(desk: Desk) -> None:
     assert (refusal.code, refusal.facts["needs"]) == ("RoleMissing", ["firm_admin", "applicant"])
 
 
-def test_what_was_seen_is_what_is_sent(desk: Desk) -> None:
+def test_submit_requires_the_current_draft_version(desk: Desk) -> None:
     draft = desk.draft()
     saved = desk.ask(
         SaveForm(case_id=draft.case_id, version=draft.version, values={"description": "Ny"}), FIRM
@@ -73,14 +73,14 @@ def test_what_was_seen_is_what_is_sent(desk: Desk) -> None:
     assert desk.ask(SubmitCase(case_id=draft.case_id, version=saved.version), FIRM).number
 
 
-def test_twice_is_once(desk: Desk) -> None:
+def test_second_submit_is_refused(desk: Desk) -> None:
     case = desk.submitted()
     refusal = desk.refused(SubmitCase(case_id=case.case_id), FIRM)
     assert (refusal.code, refusal.facts["status"]) == ("ActionNotOpen", "received")
     assert len(desk.told("case_received")) == 1
 
 
-def test_a_file_not_heard_of_yet_is_worth_another_try(desk: Desk) -> None:
+def test_unknown_file_gives_a_retryable_error(desk: Desk) -> None:
     draft = desk.draft(pipe_map=["unheard"])
     refusal = desk.refused(SubmitCase(case_id=draft.case_id), FIRM)
     assert (refusal.code, refusal.retry_after) == ("DocumentNotReady", 1)
@@ -110,7 +110,7 @@ def test_a_rejected_file_is_shown_before_it_is_sent(desk: Desk) -> None:
     assert desk.refused(SubmitCase(case_id=draft.case_id), FIRM).code == "FormIncomplete"
 
 
-def test_a_field_takes_only_its_own_types_of_file(desk: Desk) -> None:
+def test_field_accepts_only_its_own_media_types(desk: Desk) -> None:
     draft = desk.draft()
     for field, media_type in (("pipe_map", "application/pdf"), ("sketch", "video/mp4")):
         accepted = DocumentAccepted(
@@ -127,8 +127,8 @@ def test_a_field_takes_only_its_own_types_of_file(desk: Desk) -> None:
     assert [(p.field, p.code) for p in problems] == [("sketch", "media_type_not_allowed")]
 
 
-def test_what_was_taken_in_for_a_field_may_be_sent_in_it(desk: Desk) -> None:
-    """Documents decides what each kind takes: a sketch may be a photo from a telephone."""
+def test_file_accepted_for_a_field_can_be_submitted_in_it(desk: Desk) -> None:
+    """The documents service decides the formats of each kind: a sketch may be a phone photo."""
     draft = desk.draft()
     sketch = desk.uploaded(draft, "IMG_4711.HEIC", "MALSATT_SKISSE")
     accepted = DocumentAccepted(
@@ -146,13 +146,13 @@ def test_what_was_taken_in_for_a_field_may_be_sent_in_it(desk: Desk) -> None:
     assert desk.ask(CheckCase(case_id=draft.case_id), FIRM).problems == []
 
 
-def test_without_a_zone_somebody_distributes_by_hand(desk: Desk) -> None:
+def test_case_outside_every_zone_goes_to_manual_distribution(desk: Desk) -> None:
     case = desk.submitted(properties=[{**PROPERTY, "gnr": 9}])
     assert (case.zone, case.zone_contact) == ("fordeling", None)
 
 
-def test_writing_and_sending_in_cost_a_bounded_number_of_statements(desk: Desk) -> None:
-    """Each is a round trip while the case is locked; `BENCH=submit` measures the cost."""
+def test_saving_and_submitting_use_a_bounded_number_of_sql_statements(desk: Desk) -> None:
+    """Each statement is a round trip while the case is locked. `BENCH=submit` measures the cost."""
     with counted() as creating:
         desk.ask(CreateCase(type="FORH"), FIRM)
     draft = desk.draft("FORH")
@@ -165,7 +165,7 @@ def test_writing_and_sending_in_cost_a_bounded_number_of_statements(desk: Desk) 
     assert len(submitting) <= 18, submitting
 
 
-def test_sending_in_is_told_and_the_receipt_stands_on_the_timeline(desk: Desk) -> None:
+def test_submission_is_published_and_the_receipt_is_on_the_timeline(desk: Desk) -> None:
     case = desk.submitted()
     [(_, _, sent)], [received] = desk.recorded("case_submitted.v1"), desk.told("case_received")
     assert set(case.values["pipe_map"]) <= set(sent["document_ids"])
@@ -173,7 +173,7 @@ def test_sending_in_is_told_and_the_receipt_stands_on_the_timeline(desk: Desk) -
     assert desk.noted(case, "issue_letter") == [{"letter": "receipt"}]
 
 
-def test_the_page_it_was_sent_in_from_hears_that_it_is_no_draft_any_more(desk: Desk) -> None:
+def test_saving_after_submission_reports_that_the_case_is_not_a_draft(desk: Desk) -> None:
     draft = desk.draft()
     submit = SubmitCase(case_id=draft.case_id, version=draft.version)
     desk.ask(submit, FIRM)

@@ -51,7 +51,7 @@ def test_a_stored_year_9999_does_not_stop_the_caseworker(desk: Desk) -> None:
     assert all(duty.due_at.year >= 2199 for duty in accepted.duties)
 
 
-def test_a_draft_with_answers_from_looser_rules_is_saved_whole(desk: Desk) -> None:
+def test_draft_with_answers_from_looser_rules_can_still_be_saved(desk: Desk) -> None:
     draft = desk.draft()
     loose = {"planned_start": "0026-12-12", "owner_email": "ola@firma.example;"}
     store_unchecked(draft, **loose)

@@ -1,4 +1,4 @@
-"""A freeze lets single firms and cases through, and firms are reminded before it.
+"""Freeze exemptions for single firms and cases, and reminders before a freeze.
 
 The freeze lasts from Friday 24 February 2023 until Monday 13 March 2023.
 """
@@ -40,7 +40,7 @@ ZONE = CASEWORKER.model_copy(update={"user_id": "sone", "roles": frozenset({"zon
 
 @pytest.fixture
 def frozen(desk: Desk) -> FreezeView:
-    """Planned on 26 January, when the first post told of it."""
+    """A freeze planned on 26 January, the date of its first announcement."""
     desk.at(datetime(2023, 1, 26, 12, tzinfo=OSLO))
     know(desk, "muffe", FIRM.firm_orgnr, name="Muffe Rør AS", professions=["rorlegger"])
     return desk.ask(
@@ -63,7 +63,7 @@ def answer(case: CaseView) -> SupplementCase:
     return SupplementCase(case_id=case.case_id, answers=[Answer(item_id=item, text="Her")])
 
 
-def test_one_case_goes_through_and_no_other(desk: Desk, frozen: FreezeView) -> None:
+def test_case_exemption_applies_to_that_case_only(desk: Desk, frozen: FreezeView) -> None:
     one, other = desk.asked("Kart"), desk.asked("Kart")
     desk.at(STARTS)
     assert desk.refused(answer(one), FIRM).code == "IntakeFrozen"
@@ -83,7 +83,7 @@ def test_one_case_goes_through_and_no_other(desk: Desk, frozen: FreezeView) -> N
         assert entry.facts["reason"] == "Avtalt med sonen"
 
 
-def test_one_firm_goes_through_until_the_exemption_ends(desk: Desk, frozen: FreezeView) -> None:
+def test_firm_exemption_applies_until_it_ends(desk: Desk, frozen: FreezeView) -> None:
     first, second = desk.draft(), desk.draft()
     foreign = desk.draft(actor=PRO)
     until = STARTS + timedelta(days=3)
@@ -95,7 +95,7 @@ def test_one_firm_goes_through_until_the_exemption_ends(desk: Desk, frozen: Free
     assert desk.refused(SubmitCase(case_id=second.case_id), FIRM).code == "IntakeFrozen"
 
 
-def test_an_exemption_taken_back_holds_no_more(desk: Desk, frozen: FreezeView) -> None:
+def test_revoked_exemption_no_longer_applies(desk: Desk, frozen: FreezeView) -> None:
     case = desk.asked("Kart")
     desk.at(STARTS)
     given = desk.ask(exempt(frozen, case_id=case.case_id), ZONE)
@@ -115,7 +115,7 @@ def test_an_exemption_taken_back_holds_no_more(desk: Desk, frozen: FreezeView) -
     assert (told["exemption_id"], told["firm_id"]) == (given.exemption_id, "muffe")
 
 
-def test_an_exemption_goes_with_a_freeze_that_is_cancelled(desk: Desk, frozen: FreezeView) -> None:
+def test_cancelling_a_freeze_removes_its_exemptions(desk: Desk, frozen: FreezeView) -> None:
     case = desk.asked("Kart")
     desk.ask(exempt(frozen, orgnr=FIRM.firm_orgnr), ZONE)
     assert len(desk.look(case).exemptions) == 1
@@ -129,7 +129,7 @@ def test_an_exemption_goes_with_a_freeze_that_is_cancelled(desk: Desk, frozen: F
     assert desk.ask(answer(case), FIRM).status == "supplemented"
 
 
-def test_not_everybody_and_not_for_everything(desk: Desk, frozen: FreezeView) -> None:
+def test_exemption_permissions_and_preconditions(desk: Desk, frozen: FreezeView) -> None:
     case = desk.assigned()
     ask = exempt(frozen, case_id=case.case_id)
     for nobody in (CASEWORKER, ADMINISTRATOR):
@@ -179,7 +179,7 @@ def test_a_cancelled_freeze_reminds_nobody(desk: Desk, frozen: FreezeView) -> No
     assert desk.swept("remind_before_freezes") == 0
 
 
-def test_nobody_is_reminded_of_a_freeze_that_is_unannounced_or_leaves_answers_open(
+def test_no_reminder_if_the_freeze_is_unannounced_or_allows_supplements(
     desk: Desk,
 ) -> None:
     desk.at(STARTS - timedelta(days=3))

@@ -1,5 +1,7 @@
-"""Both edges of a freeze that lasts from Friday 24 February 2023 until
-Monday 13 March 2023, whatever week numbers a headline says."""
+"""Freeze boundaries, for a freeze from Friday 24 February until Monday 13 March 2023.
+
+The dates apply, regardless of the week numbers in a headline.
+"""
 
 from __future__ import annotations
 
@@ -56,7 +58,7 @@ def _planned(desk: Desk, **changes: Any) -> FreezeView:
     return desk.ask(_plan(**changes), ADMINISTRATOR)
 
 
-def test_new_cases_stop_at_the_instant_and_start_again_at_the_instant(desk: Desk) -> None:
+def test_new_cases_are_blocked_exactly_from_start_to_end(desk: Desk) -> None:
     _planned(desk)
     first, second, third = (desk.draft() for _ in range(3))
     desk.at(STARTS - MOMENT)
@@ -73,14 +75,14 @@ def test_new_cases_stop_at_the_instant_and_start_again_at_the_instant(desk: Desk
     assert desk.look(third).status == "draft", "the draft is kept"
 
 
-def test_what_the_firm_says_is_urgent_goes_through(desk: Desk) -> None:
+def test_urgent_case_bypasses_the_freeze(desk: Desk) -> None:
     _planned(desk)
     urgent = desk.draft(is_urgent=True, urgent_reason="Kjelleren står under vann")
     desk.at(STARTS)
     assert desk.ask(SubmitCase(case_id=urgent.case_id), FIRM).status == "received"
 
 
-def test_supplements_stop_but_withdrawing_and_the_utilitys_own_work_go_on(desk: Desk) -> None:
+def test_freeze_blocks_supplements_but_not_withdrawal_or_staff_actions(desk: Desk) -> None:
     _planned(desk, blocks=["supplements"])
     case = desk.asked("Mangler kart", due_on=date(2023, 2, 20))
     other = desk.assigned()
@@ -98,7 +100,7 @@ def test_supplements_stop_but_withdrawing_and_the_utilitys_own_work_go_on(desk: 
     assert desk.ask(request, FIRM).status == "supplemented"
 
 
-def test_a_firms_date_inside_moves_to_three_working_days_after(desk: Desk) -> None:
+def test_deadline_within_a_freeze_moves_to_three_working_days_after_it(desk: Desk) -> None:
     desk.at(datetime(2023, 2, 1, 12, tzinfo=OSLO))
     inside = desk.asked("Mangler kart", due_on=date(2023, 3, 1))
     before = desk.asked("Mangler kart", due_on=date(2023, 2, 23))
@@ -123,7 +125,7 @@ def test_the_deprecated_move_freeze_changes_a_freeze(desk: Desk) -> None:
     assert moved.ends_at == later
 
 
-def test_the_public_is_told_when_it_is_announced_and_until_it_ends(desk: Desk) -> None:
+def test_freeze_is_public_from_its_announcement_until_it_ends(desk: Desk) -> None:
     announce = datetime(2023, 2, 10, 8, tzinfo=OSLO)
     planned = _planned(desk, announce_at=announce)
     assert planned.state == "planned"
@@ -140,7 +142,7 @@ def test_the_public_is_told_when_it_is_announced_and_until_it_ends(desk: Desk) -
     assert desk.ask(ListFreezes(), OTHER_STAFF).items == []
 
 
-def test_the_sweep_tells_each_change_once(desk: Desk) -> None:
+def test_periodic_task_publishes_each_change_once(desk: Desk) -> None:
     _planned(desk)
     for instant in (STARTS - MOMENT, STARTS, STARTS, ENDS, ENDS):
         desk.at(instant)
@@ -177,7 +179,7 @@ def test_administrators_freeze_their_own_utility(desk: Desk) -> None:
     assert desk.refused(unknown, ADMINISTRATOR).code == "FreezeNotFound"
 
 
-def test_why_and_what_is_closed_can_be_changed_as_the_times_can(desk: Desk) -> None:
+def test_reason_and_scope_can_be_changed_like_the_times(desk: Desk) -> None:
     nowhere = _plan(reason={"nb": " ", "en": "New portal"})
     desk.at(datetime(2023, 2, 1, tzinfo=OSLO))
     assert [each.field for each in desk.refused(nowhere, ADMINISTRATOR).errors] == ["reason.nb"]
@@ -200,14 +202,14 @@ def test_why_and_what_is_closed_can_be_changed_as_the_times_can(desk: Desk) -> N
 
 
 @pytest.mark.parametrize("day", [date(2023, 3, 12), date(2023, 3, 13)])
-def test_no_date_is_pushed_twice(desk: Desk, day: date) -> None:
+def test_deadline_is_not_moved_twice(desk: Desk, day: date) -> None:
     _planned(desk)
     case = desk.asked("Mangler kart", due_on=day)
     expected = date(2023, 3, 16) if day == date(2023, 3, 12) else day
     assert case.due_at == end_of_day(expected)
 
 
-def test_a_date_that_moves_makes_a_new_version_of_the_case(desk: Desk) -> None:
+def test_moved_deadline_increments_the_case_version(desk: Desk) -> None:
     desk.at(datetime(2023, 2, 1, 12, tzinfo=OSLO))
     inside = desk.asked("Mangler kart", due_on=date(2023, 3, 1))
     outside = desk.asked("Mangler kart", due_on=date(2023, 2, 20))
@@ -216,7 +218,7 @@ def test_a_date_that_moves_makes_a_new_version_of_the_case(desk: Desk) -> None:
     assert desk.look(outside).version == outside.version
 
 
-def test_two_do_not_stop_the_same_thing_at_once(desk: Desk) -> None:
+def test_overlapping_freezes_cannot_block_the_same_thing(desk: Desk) -> None:
     _planned(desk)
     inside: dict[str, Any] = {"starts_at": STARTS + timedelta(days=1), "blocks": ["new_cases"]}
     refusal = desk.refused(_plan(**inside), ADMINISTRATOR)
@@ -230,7 +232,7 @@ def test_two_do_not_stop_the_same_thing_at_once(desk: Desk) -> None:
     assert desk.refused(earlier, ADMINISTRATOR).code == "FreezesOverlap"
 
 
-def test_one_that_has_begun_is_made_longer_and_another_may_follow_it(desk: Desk) -> None:
+def test_active_freeze_can_be_extended_and_followed_by_another(desk: Desk) -> None:
     planned = _planned(desk)
     desk.at(STARTS + timedelta(days=1))
     later = ENDS + timedelta(days=2)

@@ -1,4 +1,4 @@
-"""Cases of an earlier system: read, mended, brought over, and again."""
+"""Importing cases from a legacy system: staging, correction, import and re-import."""
 
 from __future__ import annotations
 
@@ -38,7 +38,7 @@ OPEN = (
 
 
 def stage(desk: Desk, *lines: str, upload: str = "første") -> StagedRows:
-    """Taken in, and looked at by the sweep."""
+    """Stage the rows and run the periodic task that validates them."""
     rows = [line.split(";") for line in lines]
     asked = StageLegacyCases(upload=upload, columns=HEADER.split(";"), rows=rows, first_line=2)
     staged = desk.ask(asked, ADMINISTRATOR)
@@ -47,13 +47,13 @@ def stage(desk: Desk, *lines: str, upload: str = "første") -> StagedRows:
 
 
 def work_on(desk: Desk) -> None:
-    """Until the sweep finds nothing more to do."""
+    """Run the import task until it has nothing left to do."""
     while desk.swept("bring_legacy_cases"):
         pass
 
 
 def brought(desk: Desk, *lines: str, upload: str = "første") -> LegacyImport:
-    """Taken in and brought over."""
+    """Stage and import the rows."""
     stage(desk, *lines, upload=upload)
     desk.ask(BringOverLegacyCases(), ADMINISTRATOR)
     work_on(desk)
@@ -65,19 +65,19 @@ def found(desk: Desk, q: str, actor: Actor = CASEWORKER) -> list[str]:
 
 
 def the_case(desk: Desk, number: str, actor: Actor = CASEWORKER) -> CaseView:
-    """Found by the number it has always had."""
+    """Find an imported case by its legacy number."""
     [case_id] = found(desk, number, actor)
     return desk.look(CaseView.model_construct(case_id=case_id), actor)
 
 
 @pytest.fixture(autouse=True)
 def _firms(desk: Desk) -> None:
-    """Muffe and Sluk are in the portal."""
+    """Register the firms Muffe and Sluk."""
     know(desk, "muffe", "311153056", name="Muffe Rør AS")
     know(desk)
 
 
-def test_nothing_is_made_before_somebody_says_so(desk: Desk) -> None:
+def test_staging_creates_no_cases(desk: Desk) -> None:
     staged = stage(desk, ENDED, OPEN, ";RORM;Ny;Uten nummer", "; ;;")
     assert (staged.new, staged.changed, staged.without_number) == (2, 0, [4])
     assert desk.ask(GetLegacyImport(), ADMINISTRATOR).ready == 2
@@ -85,7 +85,7 @@ def test_nothing_is_made_before_somebody_says_so(desk: Desk) -> None:
     assert desk.told("legacy_cases_brought") == []
 
 
-def test_each_firm_sees_its_own_with_number_status_and_parties(desk: Desk) -> None:
+def test_each_firm_sees_its_imported_cases_with_number_status_and_parties(desk: Desk) -> None:
     report = brought(desk, ENDED, OPEN)
     assert (report.done, report.ready, report.missing, report.running) == (2, 0, 0, False)
     ended = the_case(desk, "2019/1234", FIRM)
@@ -109,7 +109,7 @@ def test_each_firm_sees_its_own_with_number_status_and_parties(desk: Desk) -> No
     assert [step.action for step in steps] == ["bring_over"]
 
 
-def test_an_open_case_goes_on_here(desk: Desk) -> None:
+def test_imported_open_case_can_be_processed(desk: Desk) -> None:
     brought(desk, OPEN)
     case = the_case(desk, "2026/88")
     assert reasons(case)["propose_decision"] is None
@@ -117,7 +117,7 @@ def test_an_open_case_goes_on_here(desk: Desk) -> None:
     assert desk.look(case, CASEWORKER).caseworker is not None
 
 
-def test_the_same_file_again_makes_no_case_twice_and_a_newer_one_changes_them(desk: Desk) -> None:
+def test_reimport_is_idempotent_and_a_newer_file_updates_cases(desk: Desk) -> None:
     brought(desk, ENDED, OPEN)
     told = len(desk.told("legacy_cases_brought"))
     again = stage(desk, ENDED, OPEN, upload="andre")
@@ -130,7 +130,7 @@ def test_the_same_file_again_makes_no_case_twice_and_a_newer_one_changes_them(de
     assert len(desk.ask(ListCases(), CASEWORKER).items) == 2
 
 
-def test_what_was_done_here_is_not_undone_by_the_file(desk: Desk) -> None:
+def test_reimport_does_not_overwrite_changes_made_in_the_portal(desk: Desk) -> None:
     brought(desk, OPEN)
     desk.ask(AssignCase(case_id=the_case(desk, "2026/88").case_id), CASEWORKER)
     brought(desk, OPEN.replace("Under behandling", "Avsluttet"), upload="andre")
@@ -139,7 +139,7 @@ def test_what_was_done_here_is_not_undone_by_the_file(desk: Desk) -> None:
     assert row.number == "2026/88"
 
 
-def test_what_is_wrong_is_counted_mended_in_place_and_stays_mended(desk: Desk) -> None:
+def test_invalid_rows_are_counted_and_corrections_persist(desk: Desk) -> None:
     wrong = ENDED.replace("12.03.2019", "i mars")
     report = brought(desk, wrong, OPEN)
     assert (report.stopped, report.done) == (1, 1)
@@ -153,7 +153,7 @@ def test_what_is_wrong_is_counted_mended_in_place_and_stays_mended(desk: Desk) -
     assert the_case(desk, "2019/1234").received_at is not None
 
 
-def test_a_word_is_explained_once_for_all_rows(desk: Desk) -> None:
+def test_value_mapping_applies_to_all_rows(desk: Desk) -> None:
     report = brought(
         desk, *(ENDED.replace("Godkjent", "Ferdigattest").replace("1234", n) for n in "12")
     )
@@ -172,7 +172,7 @@ def test_a_word_is_explained_once_for_all_rows(desk: Desk) -> None:
     assert desk.recorded("legacy_cases_brought_over") == [(*by, {"go": True})] * 2
 
 
-def test_a_number_that_stands_twice_waits_for_somebody_to_look(desk: Desk) -> None:
+def test_duplicate_number_needs_manual_review(desk: Desk) -> None:
     other = ENDED.replace("Ny stikkledning", "Noe annet")
     third = ENDED.replace("Ny stikkledning", "Noe tredje")
     assert brought(desk, ENDED, other, third).stopped == 1
@@ -186,13 +186,13 @@ def test_a_number_that_stands_twice_waits_for_somebody_to_look(desk: Desk) -> No
     assert desk.recorded("legacy_row_mended") == [("legacy_import:bergen", "adam", looked_at)]
 
 
-def test_a_number_of_the_portals_own_is_taken(desk: Desk) -> None:
+def test_number_already_used_by_the_portal_is_refused(desk: Desk) -> None:
     number = desk.submitted().number or ""
     report = brought(desk, ENDED.replace("2019/1234", number))
     assert [(each.code, each.keeps_out) for each in report.problems] == [("number_taken", True)]
 
 
-def test_a_firm_that_comes_later_finds_its_cases(desk: Desk) -> None:
+def test_firm_registered_later_gets_its_cases(desk: Desk) -> None:
     unknown = ENDED.replace("311153056", "313264688").replace("Muffe", "Vannplan")
     report = brought(desk, unknown)
     assert [(firm.orgnr, firm.name, firm.rows) for firm in report.firms] == [
@@ -213,7 +213,7 @@ def test_a_firm_that_comes_later_finds_its_cases(desk: Desk) -> None:
     assert desk.swept("find_firms_of_legacy_cases") == 0
 
 
-def test_a_designer_let_in_later_takes_part_in_its_cases(desk: Desk) -> None:
+def test_designer_approved_later_joins_its_cases(desk: Desk) -> None:
     closed = ENDED.replace("Godkjent", "Avsluttet")
     brought(desk, OPEN.replace(ORGNR, "313264688"), f"{closed}313264688")
     late = PRO.model_copy(update={"firm_id": "vannplan", "firm_orgnr": "313264688"})
@@ -227,7 +227,7 @@ def test_a_designer_let_in_later_takes_part_in_its_cases(desk: Desk) -> None:
     assert desk.swept("find_firms_of_legacy_cases") == 0
 
 
-def test_rows_can_be_discarded_and_only_administrators_do_any_of_it(desk: Desk) -> None:
+def test_rows_can_be_discarded_and_import_requires_an_administrator(desk: Desk) -> None:
     stage(desk, ENDED, OPEN)
     for request in (
         GetLegacyImport(),

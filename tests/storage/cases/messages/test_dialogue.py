@@ -1,4 +1,4 @@
-"""Firm and caseworker write to each other about a case."""
+"""Messages between a firm and its caseworker."""
 
 from __future__ import annotations
 
@@ -69,7 +69,7 @@ def test_a_question_is_read_and_answered(desk: Desk) -> None:
     assert [(mark.person.name, mark.side) for mark in marks] == [("Nora Muffe", "firm")]
 
 
-def test_what_the_caseworker_has_read_no_colleague_need_read(desk: Desk) -> None:
+def test_message_read_by_the_caseworker_is_read_for_colleagues_too(desk: Desk) -> None:
     case = desk.assigned()
     _write(desk, case, "Er dere der?", FIRM)
     assert _unread(desk, APPROVER) == [1]
@@ -77,8 +77,8 @@ def test_what_the_caseworker_has_read_no_colleague_need_read(desk: Desk) -> None
     assert _unread(desk, APPROVER) == [0]
 
 
-def test_staff_who_cannot_answer_leave_no_mark(desk: Desk) -> None:
-    """An auditor who looks has not taken care of the question."""
+def test_staff_who_cannot_answer_leave_no_read_receipt(desk: Desk) -> None:
+    """A question that an auditor has read is still unhandled."""
     case = desk.assigned()
     _write(desk, case, "Grøfta står åpen. Kommer dere?", FIRM)
     desk.ask(ReadMessages(case_id=case.case_id, up_to=1), ADMINISTRATOR)
@@ -100,7 +100,7 @@ def test_no_firm_ever_sees_an_internal_note(desk: Desk) -> None:
     assert _read(desk, case, APPROVER)[0].read_by == [], "nor leaves a mark on one"
 
 
-def test_a_firm_writes_no_internal_note_and_staff_attach_nothing_to_one(desk: Desk) -> None:
+def test_internal_notes_are_staff_only_and_have_no_attachments(desk: Desk) -> None:
     case = desk.assigned()
     note = SendMessage(case_id=case.case_id, kind="internal_note", text="Hm")
     assert desk.refused(note, FIRM).errors[0].field == "kind"
@@ -118,14 +118,14 @@ def test_attachments_are_documents_of_the_same_case(desk: Desk) -> None:
 
 
 @pytest.mark.parametrize("actor", [READER, ADMINISTRATOR])
-def test_readers_read(desk: Desk, actor: Actor) -> None:
+def test_readers_can_read_but_not_send_messages(desk: Desk, actor: Actor) -> None:
     case = desk.assigned()
     said = SendMessage(case_id=case.case_id, text="Hei")
     assert desk.refused(said, actor).code == "RoleMissing"
     assert _read(desk, case, actor) == []
 
 
-def test_a_draft_has_nobody_to_write_to_but_a_withdrawn_case_has(desk: Desk) -> None:
+def test_messages_are_refused_on_drafts_but_allowed_on_withdrawn_cases(desk: Desk) -> None:
     draft = desk.draft()
     said = SendMessage(case_id=draft.case_id, text="Hei")
     assert desk.refused(said, FIRM).code == "ActionNotOpen"
@@ -134,7 +134,7 @@ def test_a_draft_has_nobody_to_write_to_but_a_withdrawn_case_has(desk: Desk) -> 
     assert _write(desk, case, "Hvorfor trakk dere saken?", CASEWORKER).number == 1
 
 
-def test_a_freeze_of_everything_stops_no_message(desk: Desk) -> None:
+def test_full_freeze_does_not_block_messages(desk: Desk) -> None:
     case = desk.assigned()
     freeze = PlanFreeze(
         starts_at=clock.now(),
@@ -146,7 +146,7 @@ def test_a_freeze_of_everything_stops_no_message(desk: Desk) -> None:
     assert _write(desk, case, "Vi graver mandag.", FIRM, "notice").kind == "notice"
 
 
-def test_several_messages_are_told_once_and_read_ones_not_at_all(desk: Desk) -> None:
+def test_unread_messages_cause_one_notification_and_read_ones_none(desk: Desk) -> None:
     desk.at(NOON)
     case = desk.assigned()
     for text in ("Hei", "Vi mangler kart", "og bilde"):
@@ -168,7 +168,7 @@ def test_several_messages_are_told_once_and_read_ones_not_at_all(desk: Desk) -> 
     assert len(desk.told("messages_waiting")) == 1
 
 
-def test_somebody_who_never_stops_writing_is_told_of_after_ten_minutes(desk: Desk) -> None:
+def test_continuous_messages_are_notified_after_ten_minutes(desk: Desk) -> None:
     desk.at(NOON)
     case = desk.assigned()
     swept = []
@@ -179,7 +179,7 @@ def test_somebody_who_never_stops_writing_is_told_of_after_ten_minutes(desk: Des
     assert swept == [0] * 12 + [1]
 
 
-def test_older_messages_are_pages_further_back(desk: Desk) -> None:
+def test_older_messages_are_paginated(desk: Desk) -> None:
     case = desk.assigned()
     for number in range(1, 6):
         actor, kind = (FIRM, "question") if number % 2 else (CASEWORKER, "internal_note")
@@ -190,7 +190,7 @@ def test_older_messages_are_pages_further_back(desk: Desk) -> None:
     assert ([entry.text for entry in older.items], older.next) == (["1"], None)
 
 
-def test_a_stranger_reads_and_writes_nothing(desk: Desk) -> None:
+def test_another_firm_cannot_read_or_send_messages(desk: Desk) -> None:
     case = desk.assigned()
     for request in (
         ListMessages(case_id=case.case_id),
@@ -200,7 +200,7 @@ def test_a_stranger_reads_and_writes_nothing(desk: Desk) -> None:
         assert desk.refused(request, STRANGER).code == "CaseNotFound"
 
 
-def test_a_message_that_is_left_unread_is_told_of_though_an_earlier_was_read(desk: Desk) -> None:
+def test_unread_message_is_notified_although_an_earlier_one_was_read(desk: Desk) -> None:
     case = desk.assigned()
     for text in ("Hei", "Vi mangler kart"):
         _write(desk, case, text, CASEWORKER)
@@ -210,7 +210,7 @@ def test_a_message_that_is_left_unread_is_told_of_though_an_earlier_was_read(des
     assert [told["to"] for told in desk.told("messages_waiting")] == ["firm"]
 
 
-def test_reading_marks_what_others_wrote_on_that_case_so_far_and_the_rest_is_told(
+def test_reading_marks_only_others_earlier_messages_on_that_case(
     desk: Desk,
 ) -> None:
     case, other = desk.assigned(), desk.assigned()

@@ -1,4 +1,4 @@
-"""An answer by mail is a message of whoever writes for the case's firm, and says how it came."""
+"""Email replies become case messages, marked as emailed, if the sender can write for the firm."""
 
 from __future__ import annotations
 
@@ -19,7 +19,7 @@ from tests.storage.cases.people import BERGEN, CASEWORKER, FIRM
 
 
 def person(role: FirmRole = "applicant", revision: int = 1, **own: Any) -> PersonChanged:
-    """Nora, as identity tells of her."""
+    """Build the identity service's event about Nora."""
     place = FirmPlace(firm_id="muffe", utility=BERGEN, roles=[role])
     facts = {"firm_ids": ["muffe"], "staff_of": [], "staff_roles": [], "firms": [place]}
     return PersonChanged(
@@ -48,13 +48,13 @@ def taken(desk: Desk) -> list[bool]:
     return [each["taken"] for each in desk.told("mail_answer_settled")]
 
 
-def test_it_is_a_message_once_its_files_are_heard_of(desk: Desk) -> None:
+def test_email_reply_becomes_a_message_once_its_files_are_known(desk: Desk) -> None:
     case = desk.assigned()
     desk.hear(person())
     with pytest.raises(AttachmentNotKnownYet):
         desk.hear(answered(case, "a1", "unheard"))
     file = desk.uploaded(case)
-    for _ in range(2):  # told twice, it is one
+    for _ in range(2):  # a duplicate delivery creates one message
         desk.hear(answered(case, "a1", file))
     [message] = desk.ask(ListMessages(case_id=case.case_id), CASEWORKER).items
     assert (message.text, message.by_mail) == ("Vi kommer på torsdag.", True)
@@ -63,12 +63,12 @@ def test_it_is_a_message_once_its_files_are_heard_of(desk: Desk) -> None:
     assert taken(desk) == [True]
 
 
-def test_who_may_not_write_there_now_writes_nothing(
+def test_reply_from_a_sender_without_write_access_is_dropped(
     desk: Desk, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     case, draft = desk.assigned(), desk.draft()
     file = desk.uploaded(case)
-    desk.hear(answered(case, "a1", file))  # nobody has heard of her
+    desk.hear(answered(case, "a1", file))  # the sender is unknown
     desk.hear(person("reader"))
     desk.hear(answered(case, "a2"))
     desk.hear(person(revision=2))
@@ -83,7 +83,7 @@ def test_who_may_not_write_there_now_writes_nothing(
     assert desk.told("files_removed")[0]["document_ids"] == [file]
 
 
-def test_the_limit_counts_ones_own_mails_on_the_case_in_a_day(
+def test_daily_email_limit_is_per_sender_and_case(
     desk: Desk, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(writing, "MAX_EMAILED_MESSAGES", 1)
@@ -101,7 +101,7 @@ def test_the_limit_counts_ones_own_mails_on_the_case_in_a_day(
     assert taken(desk) == [True, True, True, False, True]
 
 
-def test_what_was_left_out_is_passed_back_for_the_confirmation(desk: Desk) -> None:
+def test_omitted_content_is_reported_for_the_confirmation(desk: Desk) -> None:
     left_out = {"files_left_out": ["tom.pdf"], "text_shortened": True}
     desk.hear(person())
     desk.hear(answered(desk.assigned(), "a1").model_copy(update=left_out))

@@ -1,4 +1,4 @@
-"""What a firm asks is seen by the whole office, until it is answered."""
+"""A firm's question is visible to all staff until it is answered."""
 
 from __future__ import annotations
 
@@ -18,13 +18,13 @@ from tests.storage.cases.people import ADMINISTRATOR, APPROVER, CASEWORKER, FIRM
 
 
 def write(desk: Desk, case: CaseView, actor: Actor, kind: str) -> None:
-    """A message on the case."""
+    """Send a message of the given kind on the case."""
     said = {"case_id": case.case_id, "kind": kind, "text": "Hvor dypt skal den ligge?"}
     desk.ask(SendMessage.model_validate(said), actor)
 
 
 def waiting(desk: Desk, side: str = "utility", actor: Actor = APPROVER, **more: str) -> list[str]:
-    """The cases in the list of those that wait for a side, first one first."""
+    """Return the ids of the cases that wait for `side`, earliest deadline first."""
     wanted = ListCases.model_validate({"waiting_on": side, "sort": "due", **more})
     return [row.case_id for row in desk.ask(wanted, actor).items]
 
@@ -48,7 +48,7 @@ def test_a_question_in_a_decided_case_waits_for_the_utility_until_it_answers(des
     assert waiting(desk) == [new.case_id]
 
 
-def test_nobody_answers_a_case_past_a_question_without_meaning_to(desk: Desk) -> None:
+def test_proposal_with_an_open_question_needs_confirmation(desk: Desk) -> None:
     case = desk.assigned()
     write(desk, case, FIRM, "question")
     [row] = desk.ask(ListCases(), APPROVER).items
@@ -66,7 +66,7 @@ def test_nobody_answers_a_case_past_a_question_without_meaning_to(desk: Desk) ->
     assert not desk.ask(propose, CASEWORKER).question
 
 
-def test_no_statement_is_given_past_a_question_without_meaning_to(desk: Desk) -> None:
+def test_statement_with_an_open_question_needs_confirmation(desk: Desk) -> None:
     case = desk.assigned("FORH")
     write(desk, case, FIRM, "question")
     answer = AnswerStatement(case_id=case.case_id, text="Kan bygges.")
@@ -74,14 +74,14 @@ def test_no_statement_is_given_past_a_question_without_meaning_to(desk: Desk) ->
     assert desk.ask(answer.model_copy(update={"sure": True}), CASEWORKER).decision is not None
 
 
-def test_what_a_firm_asked_about_a_case_it_withdraws_waits_for_nobody(desk: Desk) -> None:
+def test_withdrawal_clears_an_open_question(desk: Desk) -> None:
     case = desk.assigned()
     write(desk, case, FIRM, "question")
     withdrawn = desk.ask(WithdrawCase(case_id=case.case_id, reason="Ombestemt oss"), FIRM)
     assert (withdrawn.waiting_on, withdrawn.question) == ("nobody", False)
 
 
-def test_a_question_outlives_the_end_and_a_new_beginning(desk: Desk) -> None:
+def test_question_survives_closing_and_reopening(desk: Desk) -> None:
     case = desk.decided()
     write(desk, case, FIRM, "question")
     closed = desk.ask(CloseCase(case_id=case.case_id, reason="Ferdig", sure=True), CASEWORKER)
@@ -93,7 +93,7 @@ def test_a_question_outlives_the_end_and_a_new_beginning(desk: Desk) -> None:
     assert (opened.waiting_on, opened.question, opened.due_at) == ("utility", True, None)
 
 
-def test_a_question_answered_by_telephone_is_settled_with_a_trace(desk: Desk) -> None:
+def test_question_answered_by_phone_can_be_settled_and_is_logged(desk: Desk) -> None:
     case = desk.decided()
     write(desk, case, FIRM, "question")
     settle = SettleQuestion(case_id=case.case_id)
@@ -104,7 +104,7 @@ def test_a_question_answered_by_telephone_is_settled_with_a_trace(desk: Desk) ->
     assert desk.noted(case, "settle_question", CASEWORKER) == [{}]
 
 
-def test_what_is_over_is_not_among_those_one_handles(desk: Desk) -> None:
+def test_ended_cases_are_not_in_the_caseworkers_active_list(desk: Desk) -> None:
     decided, mine, asked = desk.decided(), desk.assigned(), desk.asked()
     assert set(waiting(desk, "somebody", CASEWORKER, assignee="me")) == {
         mine.case_id,

@@ -1,4 +1,4 @@
-"""A firm's calendar and a zone's: each thing on its day, and nobody else's."""
+"""Firm and zone calendars: entry dates and visibility."""
 
 from __future__ import annotations
 
@@ -27,12 +27,12 @@ A_DAY = timedelta(days=1)
 def calendar(
     desk: Desk, actor: Actor, first: date, last: date, zone: str = ""
 ) -> list[CalendarEntry]:
-    """What stands between the days."""
+    """Return the calendar entries between the two dates."""
     return desk.ask(GetCalendar(from_=first, to=last, zone=zone), actor).items
 
 
 def ordered(desk: Desk, case: CaseView) -> str:
-    """A shut-off on the Thursday."""
+    """Order a shut-off on the Thursday and return its id."""
     wanted = {"date": THURSDAY}
     request = PlaceOrder.model_validate(
         {"case_id": case.case_id, "kind": "shut_off", "wanted": wanted, "details": TOLD}
@@ -40,7 +40,7 @@ def ordered(desk: Desk, case: CaseView) -> str:
     return desk.ask(request, FIRM).order_id
 
 
-def test_a_week_has_its_orders_for_firm_and_zone(desk: Desk, approved: CaseView) -> None:
+def test_week_shows_orders_to_firm_and_zone(desk: Desk, approved: CaseView) -> None:
     order_id = ordered(desk, approved)
     (entry,) = desk.ask(GetCalendar(), FIRM).items
     assert (entry.kind, entry.entry_id, entry.day) == ("order", order_id, THURSDAY)
@@ -56,9 +56,7 @@ def test_a_week_has_its_orders_for_firm_and_zone(desk: Desk, approved: CaseView)
     assert (gone.status, gone.revision) == ("cancelled", 2)
 
 
-def test_a_planned_start_stands_there_until_the_work_is_done(
-    desk: Desk, approved: CaseView
-) -> None:
+def test_planned_start_is_shown_until_the_work_is_done(desk: Desk, approved: CaseView) -> None:
     for reader in (FIRM, ZONE):
         (entry,) = calendar(desk, reader, STARTS, STARTS)
         assert (entry.kind, entry.case.case_id, entry.begun) == ("start", approved.case_id, False)
@@ -71,7 +69,7 @@ def test_a_planned_start_stands_there_until_the_work_is_done(
     assert calendar(desk, ZONE, STARTS, STARTS) == []
 
 
-def test_a_deadline_stands_on_its_last_day_for_the_firm_alone(desk: Desk) -> None:
+def test_deadline_is_shown_on_its_last_day_to_the_firm_only(desk: Desk) -> None:
     desk.at(datetime(2026, 9, 7, 9, tzinfo=OSLO))
     last = date(2026, 9, 28)
     asked = desk.asked(due_on=last)
@@ -84,7 +82,7 @@ def test_a_deadline_stands_on_its_last_day_for_the_firm_alone(desk: Desk) -> Non
     assert calendar(desk, FIRM, last - A_DAY, last - A_DAY) == []
 
 
-def test_a_duty_stands_on_its_last_day_until_it_is_done(desk: Desk) -> None:
+def test_obligation_is_shown_on_its_last_day_until_it_is_answered(desk: Desk) -> None:
     desk.at(MONDAY)
     duty = next(
         each
@@ -103,7 +101,7 @@ def test_a_duty_stands_on_its_last_day_until_it_is_done(desk: Desk) -> None:
     assert calendar(desk, FIRM, day, day) == []
 
 
-def test_final_documentation_is_due_on_a_day(desk: Desk, approved: CaseView) -> None:
+def test_final_documentation_deadline_is_shown(desk: Desk, approved: CaseView) -> None:
     desk.ask(SendMessage(case_id=approved.case_id, kind="question", text="Hvor er kummen?"), FIRM)
     assert calendar(desk, FIRM, MONDAY.date(), THURSDAY) == [], "a question is the utility's turn"
     done = desk.ask(DeliverCompletion(case_id=approved.case_id), FIRM)

@@ -1,4 +1,4 @@
-"""Which window is whose, and that every order is found."""
+"""Allocation of time windows and crews, and order listing."""
 
 from __future__ import annotations
 
@@ -29,7 +29,7 @@ from tests.storage.cases.ordering import FRIDAY, MONDAY, THURSDAY, ZONE, orderin
 from tests.storage.cases.people import ADMINISTRATOR, CASEWORKER, FIRM
 
 
-def test_each_zone_counts_its_crews_from_one(desk: Desk, approved: CaseView) -> None:
+def test_crew_codes_are_unique_per_zone(desk: Desk, approved: CaseView) -> None:
     desk.ask(SetZone(code="nord", name="Nord", ranges=[]), ADMINISTRATOR)
     crews = [Crew(code="1", name="Lag 1", zone=zone) for zone in ("sentrum", "nord")]
     desk.ask(SetOrderRules(crews=crews), ZONE)
@@ -40,7 +40,7 @@ def test_each_zone_counts_its_crews_from_one(desk: Desk, approved: CaseView) -> 
     assert desk.ask(ordering(elsewhere), FIRM).crew == "Lag 1", "the other zone's is free"
 
 
-def test_every_day_that_is_offered_can_be_had(desk: Desk, approved: CaseView) -> None:
+def test_every_offered_day_can_be_booked(desk: Desk, approved: CaseView) -> None:
     late = MONDAY.date() + timedelta(days=300)
     asked = ListOrderDays(kind="shut_off", case_id=approved.case_id, to=late)
     offered = desk.ask(asked, FIRM).items
@@ -51,7 +51,7 @@ def test_every_day_that_is_offered_can_be_had(desk: Desk, approved: CaseView) ->
     assert desk.ask(after, FIRM).items == []
 
 
-def test_no_page_leaves_out_what_nobody_has_planned(desk: Desk, approved: CaseView) -> None:
+def test_pagination_includes_unscheduled_orders(desk: Desk, approved: CaseView) -> None:
     urgent = PlaceOrder(
         case_id=approved.case_id,
         kind="shut_off",
@@ -72,8 +72,10 @@ def test_no_page_leaves_out_what_nobody_has_planned(desk: Desk, approved: CaseVi
         assert found[3:] == (timed[::-1] if latest_first else timed)
 
 
-def test_the_first_of_a_year_does_not_take_a_number_back() -> None:
-    """One that began before midnight may come to the counter after it."""
+def test_order_numbers_are_not_reused_at_the_turn_of_the_year() -> None:
+    """A transaction that began before midnight may reach the counter after one from the new
+    year.
+    """
     setup = OrderSetup(utility="bergen", kinds={}, closed=[], crews=[], year=2026, last=811)
     midnight = datetime(2027, 1, 1, tzinfo=OSLO)
     instants = (midnight, midnight - timedelta(seconds=1), midnight + timedelta(seconds=1))
@@ -81,7 +83,7 @@ def test_the_first_of_a_year_does_not_take_a_number_back() -> None:
     assert numbers == ["B-2027-000001", "B-2027-000002", "B-2027-000003"]
 
 
-def test_the_zone_comes_on_no_day_that_has_been(desk: Desk, approved: CaseView) -> None:
+def test_order_cannot_be_moved_to_a_past_day(desk: Desk, approved: CaseView) -> None:
     order = desk.ask(ordering(approved), FIRM)
     wanted = WantedTime(day=MONDAY.date() - timedelta(days=1), from_=time(8), to=time(9))
     refused = desk.refused(MoveOrder(order_id=order.order_id, wanted=wanted), ZONE)
@@ -91,14 +93,14 @@ def test_the_zone_comes_on_no_day_that_has_been(desk: Desk, approved: CaseView) 
     assert [error.code for error in refused.errors] == ["hours_backwards"]
 
 
-def test_water_is_not_moved_on_before_it_is_shut_off(desk: Desk, approved: CaseView) -> None:
+def test_turn_on_cannot_be_moved_before_the_shut_off(desk: Desk, approved: CaseView) -> None:
     desk.ask(ordering(approved, FRIDAY), FIRM)
     on = desk.ask(ordering(approved, FRIDAY, kind="turn_on"), FIRM)
     earlier = ChangeOrder(order_id=on.order_id, wanted=WantedTime(day=THURSDAY))
     assert [error.code for error in desk.refused(earlier, FIRM).errors] == ["before_shut_off"]
 
 
-def test_another_crew_at_the_same_time_is_no_news(desk: Desk, approved: CaseView) -> None:
+def test_changing_only_the_crew_sends_no_notification(desk: Desk, approved: CaseView) -> None:
     crews = [Crew(code=code, name=f"Lag {code}", zone="sentrum") for code in "12"]
     desk.ask(SetOrderRules(crews=crews), ZONE)
     order = desk.ask(ordering(approved), FIRM)
@@ -112,7 +114,9 @@ def test_another_crew_at_the_same_time_is_no_news(desk: Desk, approved: CaseView
     assert len(desk.told("order_progressed")) == progressed + 1, "open pages show the other crew"
 
 
-def test_only_who_took_it_on_says_that_those_affected_know(desk: Desk, approved: CaseView) -> None:
+def test_only_the_responsible_side_can_report_that_neighbours_were_notified(
+    desk: Desk, approved: CaseView
+) -> None:
     utility_tells = {"affected": {"who": "Storgata 1 til 9", "told_by": "utility"}}
     for kind, details in (("shut_off", utility_tells), ("inspection", {})):
         asked = ordering(approved, kind=kind).model_copy(
@@ -142,13 +146,13 @@ def test_a_window_ends_after_it_begins(to: time) -> None:
         Hours(from_=time(9), to=to)
 
 
-def test_no_days_are_listed_for_work_that_the_case_has_no_use_for(desk: Desk) -> None:
+def test_no_days_are_listed_for_work_that_the_case_type_does_not_offer(desk: Desk) -> None:
     meter = desk.decided("VMAL", "approved")
     days = ListOrderDays(kind="flushing", case_id=meter.case_id)
     assert desk.refused(days, FIRM).code == "KindNotOffered"
 
 
-def test_a_changed_order_answers_what_a_new_one_must(desk: Desk, approved: CaseView) -> None:
+def test_changed_order_needs_the_same_details_as_a_new_one(desk: Desk, approved: CaseView) -> None:
     order_id = desk.ask(ordering(approved), FIRM).order_id
     silent = ChangeOrder(order_id=order_id, wanted=WantedTime(day=FRIDAY), details=OrderDetails())
     assert [error.field for error in desk.refused(silent, FIRM).errors] == ["details.affected"]
@@ -159,7 +163,7 @@ def test_a_zone_sets_its_crews_but_closes_no_days(desk: Desk) -> None:
     assert desk.ask(GetOrderRules(), ZONE).closed == []
 
 
-def test_a_crew_comes_for_its_own_kind_of_work_and_is_free_again_after_it(
+def test_crew_serves_only_its_kinds_of_work_and_is_free_afterwards(
     desk: Desk, approved: CaseView
 ) -> None:
     meters = Crew(code="1", name="Målerlaget", zone="sentrum", kinds=["meter"])
@@ -172,9 +176,7 @@ def test_a_crew_comes_for_its_own_kind_of_work_and_is_free_again_after_it(
     assert (moved.from_, moved.to) == (time(12), time(14, 30)), "the window that begins then"
 
 
-def test_an_urgent_order_takes_no_window_and_needs_no_number_to_ring(
-    desk: Desk, approved: CaseView
-) -> None:
+def test_urgent_order_needs_no_window_or_phone_number(desk: Desk, approved: CaseView) -> None:
     details = OrderDetails(description="Det fosser", on_site="Ola")
     urgent = ordering(approved).model_copy(update={"urgent": True, "details": details})
     order = desk.ask(urgent, FIRM)
@@ -185,7 +187,7 @@ def test_an_urgent_order_takes_no_window_and_needs_no_number_to_ring(
     assert desk.ask(calm, FIRM).status == "sent"
 
 
-def test_neither_a_cancelled_order_nor_the_order_itself_is_in_its_way(
+def test_cancelled_order_and_the_order_itself_do_not_block_a_window(
     desk: Desk, approved: CaseView
 ) -> None:
     desk.ask(SetOrderRules(crews=[Crew(code="1", name="Lag 1", zone="sentrum")]), ZONE)

@@ -1,4 +1,4 @@
-"""Orders of work on the public network, from the firm's wish to the crew's visit."""
+"""Orders for work on the public network, from request to the crew's visit."""
 
 from __future__ import annotations
 
@@ -62,7 +62,7 @@ def _crews(desk: Desk, *codes: str) -> None:
     desk.ask(SetOrderRules(crews=crews), ZONE)
 
 
-def test_an_order_moves_the_case_on_and_ends_with_the_crews_visit(
+def test_order_advances_the_case_and_ends_with_the_crews_visit(
     desk: Desk, approved: CaseView
 ) -> None:
     order = desk.ask(ordering(approved, at=None), FIRM)
@@ -87,7 +87,7 @@ def test_an_order_moves_the_case_on_and_ends_with_the_crews_visit(
     ]
 
 
-def test_ten_on_monday_is_the_last_minute_for_thursday(desk: Desk, approved: CaseView) -> None:
+def test_cutoff_for_thursday_is_monday_at_ten(desk: Desk, approved: CaseView) -> None:
     days = desk.ask(ListOrderDays(kind="shut_off", case_id=approved.case_id), FIRM)
     assert (days.earliest, days.items[0].day) == (THURSDAY, THURSDAY)
     desk.at(MONDAY.replace(hour=10))
@@ -99,7 +99,7 @@ def test_ten_on_monday_is_the_last_minute_for_thursday(desk: Desk, approved: Cas
     assert desk.look(approved).status == "approved", "a refused order changes nothing"
 
 
-def test_the_last_window_goes_to_one_and_the_other_is_offered_the_next(
+def test_last_window_goes_to_one_order_and_the_other_is_offered_the_next(
     desk: Desk, approved: CaseView
 ) -> None:
     _crews(desk, "1")
@@ -134,7 +134,9 @@ def test_a_change_frees_the_old_window_until_the_limit(desk: Desk, approved: Cas
     assert desk.told("order_cancelled")[0]["reason"] == "Regn"
 
 
-def test_the_zone_moves_rejects_postpones_and_comes_in_vain(desk: Desk, approved: CaseView) -> None:
+def test_zone_can_move_reject_postpone_and_report_a_wasted_trip(
+    desk: Desk, approved: CaseView
+) -> None:
     _crews(desk, "1", "2")
     order = desk.ask(ordering(approved, at=8), FIRM)
     at_noon = WantedTime(day=FRIDAY, from_=time(12, 30), to=time(13))
@@ -158,7 +160,7 @@ def test_the_zone_moves_rejects_postpones_and_comes_in_vain(desk: Desk, approved
     assert desk.ask(RejectOrder(**why), ZONE).status == "rejected"
 
 
-def test_nobody_comes_for_a_case_that_has_ended(desk: Desk, approved: CaseView) -> None:
+def test_orders_are_cancelled_when_the_case_ends(desk: Desk, approved: CaseView) -> None:
     accepted, postponed = (desk.ask(ordering(approved), FIRM) for _ in range(2))
     desk.ask(AcceptOrder(order_id=accepted.order_id), ZONE)
     desk.ask(PostponeOrder(order_id=postponed.order_id, reason="Frost"), ZONE)
@@ -184,7 +186,7 @@ def test_water_is_not_turned_on_before_it_is_shut_off(desk: Desk, approved: Case
     desk.ask(ordering(approved, FRIDAY, kind="turn_on"), FIRM)
 
 
-def test_what_must_be_in_order_first(desk: Desk, approved: CaseView) -> None:
+def test_order_preconditions(desk: Desk, approved: CaseView) -> None:
     waiting = desk.ask(SubmitCase(case_id=desk.draft().case_id), FIRM)
     assert desk.refused(ordering(waiting), FIRM).code == "ActionNotOpen"
     whole = ordering(approved)
@@ -223,7 +225,7 @@ def test_a_freeze_stops_orders_and_urgent_ones_pass(desk: Desk, approved: CaseVi
     assert desk.ask(ordering(approved), FIRM).status == "sent"
 
 
-def test_who_sees_and_moves_an_order(desk: Desk, approved: CaseView) -> None:
+def test_permissions_to_view_and_change_an_order(desk: Desk, approved: CaseView) -> None:
     order: OrderView = desk.ask(ordering(approved), FIRM)
     get, accept = GetOrder(order_id=order.order_id), AcceptOrder(order_id=order.order_id)
     for stranger in (STRANGER, OTHER_STAFF):
@@ -269,9 +271,7 @@ def test_a_utility_sets_its_own_rules(desk: Desk, approved: CaseView) -> None:
     ],
     ids=["a Sunday", "at night", "another year's calendar"],
 )
-def test_an_odd_time_is_given_only_when_it_is_meant(
-    desk: Desk, approved: CaseView, odd: WantedTime
-) -> None:
+def test_unusual_time_needs_confirmation(desk: Desk, approved: CaseView, odd: WantedTime) -> None:
     _crews(desk, "1")
     order = desk.ask(ordering(approved, at=8), FIRM)
     slip = MoveOrder(order_id=order.order_id, wanted=odd)
@@ -285,7 +285,7 @@ def test_an_odd_time_is_given_only_when_it_is_meant(
     assert desk.ask(other_crew, ZONE).crew == "Lag 1", "the same time is not asked about again"
 
 
-def test_an_inspection_that_fails_is_told_and_waits_for_the_firm(
+def test_failed_inspection_is_notified_and_waits_for_the_firm(
     desk: Desk, approved: CaseView
 ) -> None:
     order = desk.ask(ordering(approved, kind="inspection"), FIRM)
@@ -309,7 +309,7 @@ def test_an_inspection_that_fails_is_told_and_waits_for_the_firm(
     assert desk.refused(other, ZONE).facts["reason"] == "no_inspection"
 
 
-def test_no_case_ends_unasked_over_a_trench_that_was_not_in_order(
+def test_closing_a_case_after_a_failed_inspection_needs_confirmation(
     desk: Desk, approved: CaseView
 ) -> None:
     case_id = approved.case_id
@@ -331,7 +331,7 @@ def test_no_case_ends_unasked_over_a_trench_that_was_not_in_order(
     assert ended.status == "closed"
 
 
-def test_nobody_answers_to_a_time_they_have_not_seen(desk: Desk, approved: CaseView) -> None:
+def test_order_cannot_be_answered_from_a_stale_page(desk: Desk, approved: CaseView) -> None:
     read = desk.ask(ordering(approved), FIRM)
     friday = ChangeOrder(order_id=read.order_id, wanted=WantedTime(day=FRIDAY), seen=len(read.log))
     changed = desk.ask(friday, FIRM)

@@ -1,4 +1,4 @@
-"""An order follows its case: to another firm or zone, and to its end."""
+"""Orders follow their case when it changes firm or zone, or ends."""
 
 from __future__ import annotations
 
@@ -34,13 +34,13 @@ from tests.storage.cases.people import ADMINISTRATOR, APPROVER, CASEWORKER, COLL
 
 
 def _told_of(desk: Desk, order: OrderView) -> tuple[str, str | None]:
-    """Whom the zone's confirmation goes to: the firm, and somebody there."""
+    """Accept the order and return the firm and contact that receive the confirmation."""
     desk.ask(AcceptOrder(order_id=order.order_id), ZONE)
     about = desk.told("order_planned")[-1]["order"]
     return about["firm"]["firm_id"], about["contact"] and about["contact"]["person_id"]
 
 
-def test_the_firm_that_took_the_case_over_is_told_when_the_crew_comes(
+def test_new_firm_receives_the_order_confirmation_after_a_transfer(
     desk: Desk, approved: CaseView
 ) -> None:
     order = desk.ask(ordering(approved), FIRM)
@@ -50,9 +50,7 @@ def test_the_firm_that_took_the_case_over_is_told_when_the_crew_comes(
     assert desk.ask(GetOrder(order_id=order.order_id), PRO).firm.name == "Sluk AS"
 
 
-def test_what_a_firm_that_left_had_ordered_is_the_applicants(
-    desk: Desk, approved: CaseView
-) -> None:
+def test_orders_of_a_firm_that_left_pass_to_the_applicant(desk: Desk, approved: CaseView) -> None:
     party_id = joined(desk, approved, "contribute")
     order = desk.ask(ordering(approved), PRO)
     applicants = CancelOrder(order_id=desk.ask(ordering(approved, at=10), FIRM).order_id)
@@ -70,7 +68,7 @@ def test_what_a_firm_that_left_had_ordered_is_the_applicants(
     assert desk.ask(GetOrder(order_id=given_up.order_id), ZONE).firm.firm_id == PRO.firm_id
 
 
-def test_a_firm_changes_what_one_that_was_merged_into_it_had_ordered(
+def test_firm_can_change_the_orders_of_a_firm_merged_into_it(
     desk: Desk, approved: CaseView
 ) -> None:
     joined(desk, approved, "contribute")
@@ -98,7 +96,7 @@ def test_a_firm_changes_what_one_that_was_merged_into_it_had_ordered(
     assert desk.ask(CancelOrder(order_id=order.order_id), THIRD).status == "cancelled"
 
 
-def test_another_zone_finds_the_orders_of_a_case_it_gets(desk: Desk, approved: CaseView) -> None:
+def test_orders_move_with_the_case_to_another_zone(desk: Desk, approved: CaseView) -> None:
     north = SetZone(code="nord", name="Nord", email="nord@vann.example", ranges=[])
     desk.ask(north, ADMINISTRATOR)
     crews = [Crew(code="1", name=f"Lag {zone}", zone=zone) for zone in ("sentrum", "nord")]
@@ -119,7 +117,7 @@ def test_another_zone_finds_the_orders_of_a_case_it_gets(desk: Desk, approved: C
     assert desk.ask(ordering(approved, at=10), FIRM).zone == "nord"
 
 
-def test_nobody_comes_when_the_approval_is_overturned(desk: Desk) -> None:
+def test_orders_are_cancelled_when_the_approval_is_overturned(desk: Desk) -> None:
     desk.at(MONDAY)
     case = desk.decided(outcome="approved_with_conditions")
     order = desk.ask(ordering(case), FIRM)

@@ -1,4 +1,4 @@
-"""A firm rings the duty centre: the crew goes first, the application comes after."""
+"""Urgent orders by phone to the duty centre: the crew is sent before the firm applies."""
 
 from __future__ import annotations
 
@@ -39,7 +39,7 @@ CALL = RegisterUrgentOrder(
 
 
 def approved(professions: list[str]) -> FirmApproved:
-    """The firm may apply from now on."""
+    """Build the event that approves the firm for these professions."""
     return FirmApproved(
         firm_id=FIRM.firm_id,
         name=FIRM.firm_name,
@@ -53,12 +53,12 @@ def approved(professions: list[str]) -> FirmApproved:
 
 @pytest.fixture
 def known(desk: Desk) -> None:
-    """The firm is approved at the utility."""
+    """Approve the firm at the utility."""
     desk.hear(approved(["rorlegger"]))
 
 
 @pytest.mark.usefixtures("known")
-def test_the_crew_goes_and_the_firm_finds_a_notice_to_complete(desk: Desk) -> None:
+def test_urgent_order_is_accepted_and_creates_a_draft_notice(desk: Desk) -> None:
     order = desk.ask(CALL, DUTY)
     assert (order.status, order.urgent, order.case.number) == ("accepted", True, None)
     [told] = desk.told("urgent_order_registered")
@@ -82,7 +82,7 @@ def test_the_crew_goes_and_the_firm_finds_a_notice_to_complete(desk: Desk) -> No
 
 
 @pytest.mark.usefixtures("known")
-def test_the_zone_is_known_when_the_notice_says_where(desk: Desk) -> None:
+def test_zone_is_set_when_the_notice_gives_the_property(desk: Desk) -> None:
     everywhere = [ZoneRange(kommunenr="4601", gnr_from=1, gnr_to=999)]
     desk.ask(SetZone(code="sentrum", name="Sentrum", ranges=everywhere), ADMINISTRATOR)
     order = desk.ask(CALL, DUTY)
@@ -99,7 +99,7 @@ def test_the_zone_is_known_when_the_notice_says_where(desk: Desk) -> None:
 
 
 @pytest.mark.usefixtures("known")
-def test_what_a_call_must_say_and_who_may_take_it(desk: Desk) -> None:
+def test_urgent_order_needs_details_and_the_right_role(desk: Desk) -> None:
     bare = CALL.model_copy(update={"details": OrderDetails(on_site="Nora")})
     missing = desk.refused(bare, DUTY)
     assert isinstance(missing, AnswerMissing)
@@ -113,7 +113,7 @@ def test_what_a_call_must_say_and_who_may_take_it(desk: Desk) -> None:
 
 
 @pytest.mark.usefixtures("known")
-def test_nobody_orders_on_the_draft_itself(desk: Desk) -> None:
+def test_orders_cannot_be_placed_on_the_draft(desk: Desk) -> None:
     order = desk.ask(CALL, DUTY)
     more = PlaceOrder(case_id=order.case.case_id, kind="shut_off", urgent=True)
     assert isinstance(desk.refused(more, FIRM), ActionNotOpen | KindNotOffered)
@@ -125,7 +125,7 @@ HANDLED = FirmHandledIncident(
 
 
 @pytest.mark.usefixtures("known")
-def test_a_firm_that_worked_in_an_emergency_finds_what_it_has_to_send_in(desk: Desk) -> None:
+def test_emergency_work_creates_a_draft_for_the_firm(desk: Desk) -> None:
     desk.hear(HANDLED)
     [told] = desk.told("application_owed")
     draft = desk.ask(GetCase(case_id=told["case_id"]), FIRM)
@@ -143,7 +143,7 @@ def test_a_firm_that_worked_in_an_emergency_finds_what_it_has_to_send_in(desk: D
     assert desk.look(draft).status == "draft"
 
 
-def test_an_excavating_contractor_is_told_what_to_document_and_who_sends_it_in(desk: Desk) -> None:
+def test_excavating_contractor_is_notified_of_the_documentation_to_provide(desk: Desk) -> None:
     desk.hear(approved(["entreprenor"]))
     desk.hear(HANDLED)
     assert desk.told("application_owed") == []
@@ -153,13 +153,13 @@ def test_an_excavating_contractor_is_told_what_to_document_and_who_sends_it_in(d
     assert len(told["parts"]) == 2, "photos of the trench, and a plan of what was built"
 
 
-def test_a_firm_that_is_not_approved_has_nothing_to_send_in(desk: Desk) -> None:
+def test_unapproved_firm_gets_no_draft(desk: Desk) -> None:
     desk.hear(HANDLED)
     assert desk.told("case_created") == []
 
 
 @pytest.mark.usefixtures("known")
-def test_no_crew_goes_for_work_that_nothing_is_sent_in_for_afterwards(desk: Desk) -> None:
+def test_urgent_order_is_refused_if_no_case_type_covers_the_work(desk: Desk) -> None:
     source = desk.ask(GetTypeSource(code="RORM"), ADMINISTRATOR).source
     content = yaml.safe_load(source)
     content["work"]["orders"].remove("flushing")

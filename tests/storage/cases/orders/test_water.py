@@ -1,4 +1,4 @@
-"""Water that is shut off for work stays off until somebody orders it on again."""
+"""Tracking water that is shut off until it is ordered on again."""
 
 from __future__ import annotations
 
@@ -29,12 +29,12 @@ from tests.storage.cases.people import CASEWORKER, FIRM
 
 
 def shut_off(desk: Desk, case: CaseView) -> None:
-    """The zone has been there."""
+    """Order a shut-off and complete it."""
     order = desk.ask(ordering(case), FIRM)
     desk.ask(CompleteOrder(order_id=order.order_id), ZONE)
 
 
-def test_the_firm_is_told_until_somebody_has_ordered_it_on(desk: Desk, approved: CaseView) -> None:
+def test_missing_turn_on_is_flagged_until_it_is_ordered(desk: Desk, approved: CaseView) -> None:
     assert not desk.look(approved).turn_on_missing
     shut_off(desk, approved)
     assert desk.told("order_progressed")[-1]["turn_on_missing"] is True
@@ -46,7 +46,7 @@ def test_the_firm_is_told_until_somebody_has_ordered_it_on(desk: Desk, approved:
     assert not desk.look(approved).turn_on_missing
 
 
-def test_a_case_that_ends_leaves_nobody_without_water(desk: Desk, approved: CaseView) -> None:
+def test_closing_a_case_does_not_leave_the_water_off(desk: Desk, approved: CaseView) -> None:
     close = CloseCase(case_id=approved.case_id, reason="Ferdig")
     shut_off(desk, approved)
     open_matters = [error.code for error in desk.refused(close, CASEWORKER).errors]
@@ -62,8 +62,8 @@ def test_a_case_that_ends_leaves_nobody_without_water(desk: Desk, approved: Case
     assert desk.ask(CompleteOrder(order_id=on.order_id), ZONE).status == "done"
 
 
-def test_a_turn_on_goes_with_the_shutting_off_it_belongs_to(desk: Desk, approved: CaseView) -> None:
-    """Left open, it would hide that a later shutting off has left the water off."""
+def test_cancelling_a_shut_off_cancels_its_turn_on(desk: Desk, approved: CaseView) -> None:
+    """An open turn-on order would hide that a later shut-off has left the water off."""
     off = desk.ask(ordering(approved, THURSDAY), FIRM)
     on = desk.ask(ordering(approved, FRIDAY, kind="turn_on"), FIRM)
     desk.ask(CancelOrder(order_id=off.order_id, reason="Utsatt"), FIRM)
@@ -74,7 +74,7 @@ def test_a_turn_on_goes_with_the_shutting_off_it_belongs_to(desk: Desk, approved
     assert desk.look(approved).turn_on_missing
 
 
-def test_nobody_is_left_without_water_unasked(desk: Desk, approved: CaseView) -> None:
+def test_leaving_the_water_off_needs_confirmation(desk: Desk, approved: CaseView) -> None:
     shut_off(desk, approved)
     desk.ask(ordering(approved, FRIDAY, at=None, kind="inspection"), FIRM)
     neighbour = desk.decided(outcome="approved")
@@ -96,7 +96,9 @@ def test_nobody_is_left_without_water_unasked(desk: Desk, approved: CaseView) ->
     assert desk.ask(dry, ZONE).items == []
 
 
-def test_a_firm_that_cancels_its_water_says_who_turns_it_on(desk: Desk, approved: CaseView) -> None:
+def test_firm_that_cancels_a_turn_on_must_say_who_turns_the_water_on(
+    desk: Desk, approved: CaseView
+) -> None:
     shut_off(desk, approved)
     turn_on = ordering(approved, FRIDAY, kind="turn_on")
     cancel = CancelOrder(order_id=desk.ask(turn_on, FIRM).order_id)
@@ -119,7 +121,7 @@ def test_a_firm_that_cancels_its_water_says_who_turns_it_on(desk: Desk, approved
     assert reasons(desk.look(approved))["order_work"] == "water_is_on"
 
 
-def test_nobody_loses_their_water_for_work_that_is_done(desk: Desk, approved: CaseView) -> None:
+def test_completion_cancels_a_pending_shut_off(desk: Desk, approved: CaseView) -> None:
     off = desk.ask(ordering(approved, THURSDAY), FIRM)
     on = desk.ask(ordering(approved, FRIDAY, kind="turn_on"), FIRM)
     desk.ask(AcceptOrder(order_id=off.order_id), ZONE)
@@ -136,7 +138,9 @@ def test_nobody_loses_their_water_for_work_that_is_done(desk: Desk, approved: Ca
     }
 
 
-def test_nobody_rushes_out_for_work_that_is_done(desk: Desk, approved: CaseView) -> None:
+def test_completion_cancels_an_urgent_order_that_is_no_longer_needed(
+    desk: Desk, approved: CaseView
+) -> None:
     details = OrderDetails(description="Røret ligger åpent")
     urgent = PlaceOrder(case_id=approved.case_id, kind="tapping", urgent=True, details=details)
     tapping = desk.ask(urgent, FIRM)
@@ -148,9 +152,7 @@ def test_nobody_rushes_out_for_work_that_is_done(desk: Desk, approved: CaseView)
     assert placed == ["cancelled", "sent"], "a meter is still needed"
 
 
-def test_water_is_ordered_off_and_on_again_at_once_or_not_at_all(
-    desk: Desk, approved: CaseView
-) -> None:
+def test_shut_off_and_turn_on_are_ordered_atomically(desk: Desk, approved: CaseView) -> None:
     on_again = WantedTime(day=FRIDAY, from_=time(12))
     both = ordering(approved, FRIDAY).model_copy(update={"turn_on": on_again})
     for day, code in (
@@ -173,7 +175,9 @@ def test_water_is_ordered_off_and_on_again_at_once_or_not_at_all(
     assert [each.code for each in desk.refused(meter, FIRM).errors] == ["only_with_shut_off"]
 
 
-def test_who_was_told_of_a_time_that_is_moved_is_told_anew(desk: Desk, approved: CaseView) -> None:
+def test_neighbours_must_be_notified_again_when_the_time_changes(
+    desk: Desk, approved: CaseView
+) -> None:
     order_id = desk.ask(ordering(approved, THURSDAY), FIRM).order_id
     desk.ask(AcceptOrder(order_id=order_id), ZONE)
     tell = ReportTold(order_id=order_id)
@@ -187,7 +191,7 @@ def test_who_was_told_of_a_time_that_is_moved_is_told_anew(desk: Desk, approved:
     assert not desk.ask(tell, FIRM).told_wrong_time
 
 
-def test_a_wrong_tap_turns_no_water_on(desk: Desk, approved: CaseView) -> None:
+def test_completing_a_turn_on_by_mistake_can_be_undone(desk: Desk, approved: CaseView) -> None:
     shut_off(desk, approved)
     on = desk.ask(ordering(approved, FRIDAY, kind="turn_on"), FIRM)
     desk.ask(AcceptOrder(order_id=on.order_id), ZONE)
@@ -204,9 +208,7 @@ def test_a_wrong_tap_turns_no_water_on(desk: Desk, approved: CaseView) -> None:
     assert desk.refused(undo, ZONE).facts["reason"] == "too_late_to_undo"
 
 
-def test_a_crew_that_has_another_order_by_then_is_not_promised_again(
-    desk: Desk, approved: CaseView
-) -> None:
+def test_undo_does_not_double_book_a_crew(desk: Desk, approved: CaseView) -> None:
     desk.ask(SetOrderRules(crews=[Crew(code="1", name="Lag 1", zone="sentrum")]), ZONE)
     order = desk.ask(ordering(approved), FIRM)
     desk.ask(AcceptOrder(order_id=order.order_id), ZONE)
@@ -216,7 +218,7 @@ def test_a_crew_that_has_another_order_by_then_is_not_promised_again(
     assert (back.status, back.crew) == ("sent", "")
 
 
-def test_it_is_shut_off_before_it_is_turned_on_whoever_moves_what(
+def test_shut_off_stays_before_turn_on_whichever_order_is_moved(
     desk: Desk, approved: CaseView
 ) -> None:
     off = desk.ask(ordering(approved, THURSDAY), FIRM)
@@ -230,9 +232,7 @@ def test_it_is_shut_off_before_it_is_turned_on_whoever_moves_what(
     assert desk.ask(GetOrder(order_id=off.order_id), FIRM).window == off.window
 
 
-def test_what_was_carried_out_is_not_called_off_with_what_is_given_up(
-    desk: Desk, approved: CaseView
-) -> None:
+def test_cancellation_leaves_completed_orders_unchanged(desk: Desk, approved: CaseView) -> None:
     shut_off(desk, approved)
     spare, on = (desk.ask(ordering(approved, FRIDAY, kind="turn_on"), FIRM) for _ in range(2))
     desk.ask(CancelOrder(order_id=spare.order_id), FIRM)

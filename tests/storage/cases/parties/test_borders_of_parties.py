@@ -1,4 +1,4 @@
-"""Each operation about a case, tried by a firm that was asked, left, or lost the case."""
+"""Access to each case operation for firms that were only invited, left, or lost the case."""
 
 from __future__ import annotations
 
@@ -19,11 +19,11 @@ from tests.storage.cases.test_borders import ABOUT_A_CASE, _request
 
 A_FIRMS = [spec for spec in ABOUT_A_CASE if "firm" in spec.open_to]
 SEES_WHAT_IT_SAW = {"get_case", "get_case_map", "get_timeline"}
-"""What a firm that lost a case is shown as it was; nothing else is open to it."""
+"""The only operations open to a former firm. They show the case as it was at the transfer."""
 
 
 @pytest.mark.parametrize("spec", A_FIRMS, ids=lambda spec: spec.name)
-def test_asked_left_and_lost_are_outside(desk: Desk, spec: OperationSpec) -> None:
+def test_invited_departed_and_former_firms_have_no_access(desk: Desk, spec: OperationSpec) -> None:
     asked, left, lost = (desk.assigned() for _ in range(3))
     know(desk)
     invited(desk, asked)
@@ -40,7 +40,7 @@ def test_asked_left_and_lost_are_outside(desk: Desk, spec: OperationSpec) -> Non
         assert refusal.code == "CaseNotFound", outsider.firm_name
 
 
-def test_without_the_predicate_a_stranger_reads(
+def test_without_the_access_predicate_another_firm_can_read_the_case(
     desk: Desk, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     case = desk.assigned()

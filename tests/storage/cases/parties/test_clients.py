@@ -1,4 +1,4 @@
-"""The business or owner is a party of the case; a professional firm is its applicant."""
+"""The client (a business or owner) is a party to the case; a professional firm applies."""
 
 from __future__ import annotations
 
@@ -46,7 +46,7 @@ def test_a_permit_is_for_the_business_and_the_firm_applies(desk: Desk, code: str
 
 
 @pytest.mark.parametrize("code", PERMITS)
-def test_the_number_of_the_business_is_checked_and_a_wrong_one_is_nobodys(
+def test_invalid_business_orgnr_is_refused_and_not_stored_as_the_client(
     desk: Desk, code: str
 ) -> None:
     draft = desk.draft(code, **PERMITS[code])
@@ -59,7 +59,7 @@ def test_the_number_of_the_business_is_checked_and_a_wrong_one_is_nobodys(
 
 
 @pytest.mark.parametrize("code", PERMITS)
-def test_number_and_contact_are_asked_for(desk: Desk, code: str) -> None:
+def test_business_orgnr_and_contact_are_required(desk: Desk, code: str) -> None:
     for name in PERMITS[code]:
         if name.endswith(("name", "orgnr", "contact")):
             draft = desk.draft(code, **{**PERMITS[code], name: None})
@@ -68,7 +68,7 @@ def test_number_and_contact_are_asked_for(desk: Desk, code: str) -> None:
 
 
 def test_the_business_has_no_access_by_being_a_party(desk: Desk) -> None:
-    """Even when it is a firm of the portal itself, with the very number."""
+    """This holds even if the business is a registered firm with the same organisation number."""
     case = desk.submitted("PASL-FETT", **BUSINESS)
     itself = FIRM.model_copy(
         update={"user_id": "kari", "firm_id": "fisk", "firm_orgnr": ORGNR, "firm_name": "Fisk"}
@@ -76,7 +76,7 @@ def test_the_business_has_no_access_by_being_a_party(desk: Desk) -> None:
     assert desk.refused(GetCase(case_id=case.case_id), itself).code == "CaseNotFound"
 
 
-def test_letters_are_told_whom_they_are_about_and_the_trail_is_not(desk: Desk) -> None:
+def test_client_is_in_letter_events_but_not_in_the_audit_log(desk: Desk) -> None:
     case = desk.assigned("PASL-FETT", **BUSINESS)
     propose = ProposeDecision(case_id=case.case_id, outcome="approved", text="Greit")
     desk.ask(propose, CASEWORKER)
@@ -102,7 +102,7 @@ def test_work_on_a_home_is_for_its_owner(desk: Desk) -> None:
     assert case.client == ClientView(kind="person", name="Per Eier")
 
 
-def test_a_form_that_asks_for_nobody_and_an_empty_draft_have_none(desk: Desk) -> None:
+def test_client_is_none_if_the_form_or_the_draft_names_no_client(desk: Desk) -> None:
     first = desk.submitted()
     assert desk.submitted("ETTER", followed_case=first.number).client is None
     assert desk.draft("PASL-FETT", business_name=None).client is None

@@ -1,4 +1,4 @@
-"""Staff put right who acts for a firm on a case, and what the other firms are there."""
+"""Staff corrections of a firm's contact and of the parties' roles."""
 
 from __future__ import annotations
 
@@ -24,7 +24,7 @@ def member(
     *,
     active: bool = True,
 ) -> None:
-    """Identity tells of somebody in a firm."""
+    """Deliver the identity service's event about a member of a firm."""
     place = {"firm_id": firm_id, "utility": BERGEN, "roles": [role]}
     facts = {"email": "x@muffe.example", "mobile": None, "language": "nb", "firm_ids": [firm_id]}
     event = PersonChanged.model_validate(
@@ -39,7 +39,7 @@ def last_step(desk: Desk, case: CaseView) -> str:
     return desk.ask(GetTimeline(case_id=case.case_id), FIRM).items[-1].action
 
 
-def test_a_contact_is_chosen_among_those_who_write_for_the_firm(desk: Desk) -> None:
+def test_contact_must_have_write_access_for_the_firm(desk: Desk) -> None:
     case = desk.assigned()
     member(desk, "odd", "Odd Kobling", "muffe")
     member(desk, "liv", "Liv Leser", "muffe", "reader")
@@ -76,7 +76,7 @@ def test_a_partys_role_and_right_are_corrected_at_once(desk: Desk) -> None:
     assert desk.refused(asked, ADMINISTRATOR).code == "RoleMissing"
 
 
-def test_the_parties_of_a_draft_are_not_the_utilitys_to_correct(desk: Desk) -> None:
+def test_staff_cannot_correct_the_parties_of_a_draft(desk: Desk) -> None:
     draft = desk.draft()
     asked = CorrectParty(party_id=joined(desk, draft), role="UTF", right="contribute")
     assert desk.refused(asked, CASEWORKER).code == "CaseNotFound"

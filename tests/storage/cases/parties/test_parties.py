@@ -1,4 +1,4 @@
-"""Several firms on one case, a right each; and what each of them can see and do."""
+"""Several firms on one case: invitations, rights and visibility."""
 
 from __future__ import annotations
 
@@ -35,14 +35,14 @@ from tests.storage.cases.people import BERGEN, CASEWORKER, COLLEAGUE, FIRM, READ
 ORGNR = "312124718"
 EMAILS = FirmEmails(post="post@sluk.example")
 PRO = STRANGER.model_copy(update={"firm_orgnr": ORGNR})
-"""Stig of Sluk AS, asked onto Muffe's cases."""
+"""Stig of Sluk AS, the firm that is invited to Muffe's cases."""
 PRO_READER = PRO.model_copy(update={"user_id": "leif", "roles": frozenset({"reader"})})
 THIRD = FIRM.model_copy(update={"user_id": "tor", "firm_id": "tredje", "firm_name": "Tredje AS"})
 SYSTEM_OF_BERGEN = Actor.system("identity", BERGEN)
 
 
 def know(desk: Desk, firm_id: str = "sluk", orgnr: str = ORGNR, **said: Any) -> None:
-    """Identity tells of an approved firm."""
+    """Deliver the identity service's event about an approved firm."""
     facts = {
         "revision": 1,
         "name": "Sluk AS",
@@ -55,7 +55,7 @@ def know(desk: Desk, firm_id: str = "sluk", orgnr: str = ORGNR, **said: Any) -> 
 
 
 def invited(desk: Desk, case: CaseView, right: PartyRight = "read", **said: Any) -> str:
-    """The id of an invitation to Sluk AS."""
+    """Invite Sluk AS and return the party id."""
     asked = InviteParty(case_id=case.case_id, orgnr=ORGNR, role="PRO", right=right, **said)
     party_id = desk.ask(asked, FIRM).parties[-1].party_id
     assert party_id is not None
@@ -63,7 +63,7 @@ def invited(desk: Desk, case: CaseView, right: PartyRight = "read", **said: Any)
 
 
 def joined(desk: Desk, case: CaseView, right: PartyRight = "read") -> str:
-    """Sluk AS is on the case."""
+    """Add Sluk AS to the case as a party and return the party id."""
     know(desk)
     party_id = invited(desk, case, right)
     desk.ask(AnswerInvitation(party_id=party_id, accept=True), PRO)
@@ -104,7 +104,7 @@ def test_an_invited_firm_sees_the_invitation_and_then_the_case(desk: Desk) -> No
     assert (told["party_id"], told["party"]["firm_id"], told["right"]) == (party_id, "sluk", "read")
 
 
-def test_who_declines_sees_nothing_and_may_be_asked_again(desk: Desk) -> None:
+def test_firm_that_declines_has_no_access_and_can_be_invited_again(desk: Desk) -> None:
     case = desk.assigned()
     know(desk)
     party_id = invited(desk, case)
@@ -134,7 +134,7 @@ def test_a_reader_reads_and_a_contributor_writes_its_own_part(desk: Desk) -> Non
     assert desk.refused(answer, PRO_READER).code == "RoleMissing"
 
 
-def test_what_commits_the_applicant_is_the_applicants(desk: Desk) -> None:
+def test_binding_actions_are_reserved_for_the_applicant(desk: Desk) -> None:
     draft = desk.draft()
     joined(desk, draft, "contribute")
     case = desk.look(draft, PRO)
@@ -150,7 +150,7 @@ def test_what_commits_the_applicant_is_the_applicants(desk: Desk) -> None:
 
 
 @pytest.mark.parametrize("leaver", [FIRM, PRO])
-def test_who_leaves_or_is_taken_off_sees_the_case_no_more(desk: Desk, leaver: Actor) -> None:
+def test_party_that_leaves_or_is_removed_loses_access(desk: Desk, leaver: Actor) -> None:
     case = desk.assigned()
     party_id = joined(desk, case)
     for nobody in (THIRD, READER, PRO_READER):
@@ -167,7 +167,7 @@ def test_who_leaves_or_is_taken_off_sees_the_case_no_more(desk: Desk, leaver: Ac
     assert desk.noted(case, "end_party") == [{"firm": "Sluk AS", "role": "PRO"}]
 
 
-def test_only_an_approved_firm_that_is_not_on_the_case_is_asked(desk: Desk) -> None:
+def test_only_an_approved_firm_not_yet_on_the_case_can_be_invited(desk: Desk) -> None:
     case = desk.assigned()
     ask = InviteParty(case_id=case.case_id, orgnr=ORGNR, role="UTF")
     unknown = desk.refused(ask, FIRM)
@@ -188,7 +188,7 @@ def test_only_an_approved_firm_that_is_not_on_the_case_is_asked(desk: Desk) -> N
     assert desk.refused(accept, THIRD).code == "CaseInvitationNotFound"
 
 
-def test_one_asked_and_not_answered_is_the_applicants_to_see(desk: Desk) -> None:
+def test_pending_invitation_is_hidden_from_the_other_parties(desk: Desk) -> None:
     case = desk.assigned()
     joined(desk, case)
     know(desk, "tredje", "314159209", name="Tredje AS")
@@ -222,7 +222,7 @@ def test_an_invitation_is_answered_once(desk: Desk) -> None:
     assert desk.look(case, PRO).standing == "read"
 
 
-def test_who_takes_part_neither_copies_a_draft_nor_reads_its_earlier_versions(desk: Desk) -> None:
+def test_party_cannot_copy_a_draft_or_read_its_earlier_versions(desk: Desk) -> None:
     draft = desk.draft()
     joined(desk, draft, "contribute")
     assert desk.refused(ListDraftVersions(case_id=draft.case_id), PRO).code == "NotYourPart"

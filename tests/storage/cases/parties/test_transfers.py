@@ -1,4 +1,4 @@
-"""A case changes firm, by both policies; what each firm sees after; new names."""
+"""Case transfers under both policies, access afterwards, renames and mergers."""
 
 from __future__ import annotations
 
@@ -59,7 +59,7 @@ def transfer(case: CaseView, **said: Any) -> TransferCase:
 
 
 def transferred(desk: Desk) -> CaseView:
-    """A case that went from Muffe to Sluk, after some writing."""
+    """Create a case with messages and transfer it from Muffe to Sluk."""
     case = desk.assigned()
     know(desk)
     desk.ask(SendMessage(case_id=case.case_id, text="Vi starter mandag"), FIRM)
@@ -67,7 +67,7 @@ def transferred(desk: Desk) -> CaseView:
     return case
 
 
-def test_the_new_firm_has_the_case_and_the_former_what_it_had_seen(desk: Desk) -> None:
+def test_new_firm_gets_the_case_and_the_former_keeps_its_earlier_view(desk: Desk) -> None:
     case = transferred(desk)
     desk.later(minutes=5)
     now = desk.look(case, PRO)
@@ -93,7 +93,7 @@ def test_the_new_firm_has_the_case_and_the_former_what_it_had_seen(desk: Desk) -
         assert desk.ask(ListFormerCases(), other).items == []
 
 
-def test_who_said_yes_why_and_when_is_kept(desk: Desk) -> None:
+def test_transfer_records_confirmations_reason_and_time(desk: Desk) -> None:
     case = transferred(desk)
     entry = desk.ask(GetTimeline(case_id=case.case_id), CASEWORKER).items[-1]
     assert (entry.action, entry.by) == ("transfer", "Signe Saker")
@@ -122,7 +122,7 @@ def test_a_firm_on_the_case_may_take_it_over_and_give_it_back(desk: Desk) -> Non
 
 
 @pytest.mark.parametrize("missing", ["former", "new"])
-def test_both_firms_must_have_said_yes(desk: Desk, missing: str) -> None:
+def test_both_firms_must_confirm(desk: Desk, missing: str) -> None:
     case = desk.assigned()
     know(desk)
     one = [said for said in BOTH_SAID if said.side != missing]
@@ -131,7 +131,7 @@ def test_both_firms_must_have_said_yes(desk: Desk, missing: str) -> None:
     assert desk.look(case, FIRM).standing == "applicant"
 
 
-def test_not_every_firm_can_take_a_case_and_not_everybody_gives_it(desk: Desk) -> None:
+def test_transfer_needs_an_eligible_firm_and_the_right_role(desk: Desk) -> None:
     case = desk.assigned()
     assert desk.refused(transfer(case), CASEWORKER).facts == {"reason": "unknown"}
     know(desk, professions=["entreprenor"])
@@ -145,7 +145,7 @@ def test_not_every_firm_can_take_a_case_and_not_everybody_gives_it(desk: Desk) -
     assert desk.refused(transfer(case), CASEWORKER).code == "ActionNotOpen"
 
 
-def test_where_a_new_application_is_demanded_the_new_firm_gets_a_draft(desk: Desk) -> None:
+def test_new_application_policy_gives_the_new_firm_a_draft(desk: Desk) -> None:
     desk.ask(SetRules(transfer="new_application"), ADMINISTRATOR)
     case = desk.assigned()
     know(desk)
@@ -164,7 +164,7 @@ def test_where_a_new_application_is_demanded_the_new_firm_gets_a_draft(desk: Des
     assert (asked["to"], asked["case_id"]) == ("Sluk AS", draft.case_id)
 
 
-def test_an_administrator_chooses_and_others_only_read(desk: Desk) -> None:
+def test_only_an_administrator_can_set_the_transfer_policy(desk: Desk) -> None:
     assert desk.ask(GetRules(utility=BERGEN)).transfer == "confirmed"
     assert desk.refused(SetRules(transfer="new_application"), CASEWORKER).code == "RoleMissing"
     desk.ask(SetRules(transfer="new_application"), ADMINISTRATOR)
@@ -172,7 +172,7 @@ def test_an_administrator_chooses_and_others_only_read(desk: Desk) -> None:
     assert desk.ask(GetRules(utility=TRAINING)).transfer == "confirmed"
 
 
-def test_a_new_name_and_number_follow_running_cases_and_no_others(desk: Desk) -> None:
+def test_new_firm_name_and_orgnr_apply_to_open_cases_only(desk: Desk) -> None:
     running, ended = desk.assigned(), desk.assigned()
     desk.ask(WithdrawCase(case_id=ended.case_id), FIRM)
     changed = {
@@ -201,7 +201,7 @@ def person(person_id: str, name: str, revision: int, **said: Any) -> PersonChang
     )
 
 
-def test_people_get_new_names_and_one_who_left_leaves_the_cases_to_others(desk: Desk) -> None:
+def test_renamed_people_are_updated_and_a_leavers_cases_are_unassigned(desk: Desk) -> None:
     case = desk.assigned()
     desk.hear(person("nora", "Nora Rør", 2, staff_of=[], staff_roles=[]))
     desk.hear(person("signe", "Signe Ny", 2))
@@ -217,7 +217,7 @@ def test_people_get_new_names_and_one_who_left_leaves_the_cases_to_others(desk: 
     assert desk.ask(ListCases(assignee="none"), CASEWORKER).items[0].case_id == case.case_id
 
 
-def test_a_merged_firm_brings_its_parts_in_other_cases_with_it(desk: Desk) -> None:
+def test_merger_moves_the_firms_participation_in_other_cases(desk: Desk) -> None:
     case, lost = desk.assigned(), desk.assigned()
     joined(desk, case, "contribute")
     desk.ask(transfer(lost), CASEWORKER)
@@ -238,7 +238,7 @@ def test_a_merged_firm_brings_its_parts_in_other_cases_with_it(desk: Desk) -> No
     assert (merger["from"], merger["to"]["name"]) == ("Sluk AS", "Tredje AS")
 
 
-def test_a_merger_moves_neither_other_firms_parts_nor_one_that_had_ended(desk: Desk) -> None:
+def test_merger_ignores_other_firms_and_ended_participation(desk: Desk) -> None:
     case, lost = desk.assigned(), desk.assigned()
     fourth = FIRM.model_copy(update={"user_id": "frida", "firm_id": "fjerde"})
     know(desk, "fjerde", "313264688", name="Fjerde AS")

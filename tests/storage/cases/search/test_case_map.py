@@ -1,4 +1,4 @@
-"""A case on the map: its own places, and what the reader may see around them."""
+"""The case map: a case's own locations and the nearby cases that the user may see."""
 
 from __future__ import annotations
 
@@ -19,13 +19,13 @@ HERE = (60.39292, 5.3221)
 
 
 def place(north: float = 0, **changes: Any) -> dict[str, Any]:
-    """A property so many metres north of the first one."""
+    """Return a property `north` metres north of `HERE`."""
     plot = {"kommunenr": "4601", "gnr": 164, "bnr": 123, "address": "Eksempelveien 14"}
     return {**plot, "lat": HERE[0] + north / METRES_PER_DEGREE, "lon": HERE[1], **changes}
 
 
 def around(desk: Desk, case: CaseView, actor: Actor) -> set[str]:
-    """The other cases the reader is shown."""
+    """Return the ids of the nearby cases shown to `actor`."""
     shown = desk.ask(GetCaseMap(case_id=case.case_id), actor).features
     return {each.properties.case_id for each in shown if each.properties.kind == "nearby"}
 
@@ -55,12 +55,12 @@ def test_staff_see_all_open_cases_nearby_and_a_firm_its_own(desk: Desk) -> None:
     assert around(desk, case, FIRM) == {own.case_id, building.case_id}
 
 
-def test_a_case_nobody_has_placed_is_on_no_map(desk: Desk) -> None:
+def test_case_without_coordinates_has_no_map_features(desk: Desk) -> None:
     case = desk.submitted()
     assert desk.ask(GetCaseMap(case_id=case.case_id), CASEWORKER).features == []
 
 
-def test_a_firm_that_had_the_case_sees_where_it_was_and_nothing_around_it(desk: Desk) -> None:
+def test_former_firm_sees_the_cases_location_but_no_nearby_cases(desk: Desk) -> None:
     case = desk.assigned(properties=[place()])
     desk.submitted(properties=[place(10)])
     know(desk)

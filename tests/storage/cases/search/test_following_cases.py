@@ -1,4 +1,4 @@
-"""Forms that refer to another case: to send more, to revise, to be exempted, to appeal."""
+"""Forms that refer to another case: supplements, revisions, dispensations and appeals."""
 
 from __future__ import annotations
 
@@ -56,7 +56,7 @@ def _problem(desk: Desk, kind: str, number: str | None) -> str:
     return ",".join(problem.code for problem in problems if problem.field == "followed_case")
 
 
-def test_more_is_sent_to_an_open_case_and_lands_in_its_zone(desk: Desk) -> None:
+def test_supplement_to_an_open_case_is_routed_to_its_zone(desk: Desk) -> None:
     desk.ask(NORTH, SYSTEM)
     first = desk.submitted()
     sent = desk.submitted("ETTER", followed_case=first.number, text="Her er kartet.")
@@ -71,12 +71,12 @@ def test_more_is_sent_to_an_open_case_and_lands_in_its_zone(desk: Desk) -> None:
     assert (told["case_id"], told["following"]["number"]) == (first.case_id, sent.number)
 
 
-def test_the_number_may_be_typed_small_and_spaced(desk: Desk) -> None:
+def test_case_number_ignores_letter_case_and_surrounding_spaces(desk: Desk) -> None:
     first = desk.submitted()
     assert _problem(desk, "ETTER", f" {str(first.number).lower()} ") == ""
 
 
-def test_nobody_refers_to_a_case_of_others_or_none(desk: Desk) -> None:
+def test_reference_to_a_foreign_or_unknown_case_is_refused(desk: Desk) -> None:
     theirs = desk.submitted(actor=STRANGER)
     assert _problem(desk, "ETTER", theirs.number) == "case_unknown"
     assert _problem(desk, "ETTER", "VA-2019-000001") == "case_unknown"
@@ -94,7 +94,7 @@ REFERRING = sorted(
 
 
 def _said(desk: Desk, code: str, field: str, number: str | None) -> str:
-    """What the check says of the number, whatever else the form lacks."""
+    """Return the validation codes for the case number field only."""
     shown = {"subscription": "supplement"} if code == "SAN" else {}
     draft = desk.draft(code, **shown, **{field: number})
     problems = desk.ask(CheckCase(case_id=draft.case_id), FIRM).problems
@@ -112,10 +112,10 @@ def test_five_types_name_an_earlier_case() -> None:
 
 
 @pytest.mark.parametrize(("code", "field"), REFERRING)
-def test_a_number_tells_nothing_of_cases_that_are_not_ones_own(
+def test_case_number_reveals_nothing_about_foreign_cases(
     desk: Desk, monkeypatch: pytest.MonkeyPatch, code: str, field: str
 ) -> None:
-    """Another firm's, one's own at another utility, and one nobody has: the same answer."""
+    """Another firm's case, a case at another utility and an unknown number give the same error."""
     theirs = desk.assigned(actor=STRANGER)
     desk.ask(ProposeDecision(case_id=theirs.case_id, outcome="approved", text="Ja."), CASEWORKER)
     theirs = desk.ask(DecideCase(case_id=theirs.case_id), APPROVER)
@@ -132,9 +132,7 @@ def test_a_number_tells_nothing_of_cases_that_are_not_ones_own(
 
 
 @pytest.mark.parametrize("code", ["KLAGE", "SAN"])
-def test_a_case_closed_after_its_decision_is_decided_and_one_closed_without_is_not(
-    desk: Desk, code: str
-) -> None:
+def test_closed_case_counts_as_decided_only_if_it_had_a_decision(desk: Desk, code: str) -> None:
     field = dict(REFERRING)[code]
     decided, noted = _decided(desk), desk.assigned()
     for case in (decided, noted):
@@ -151,7 +149,7 @@ def test_plans_are_revised_after_approval_only(desk: Desk) -> None:
     assert desk.submitted("REV", followed_case=approved.number).status == "received"
 
 
-def test_nothing_more_is_sent_to_a_case_that_has_ended(desk: Desk) -> None:
+def test_supplement_to_an_ended_case_is_refused(desk: Desk) -> None:
     gone = desk.submitted()
     desk.ask(WithdrawCase(case_id=gone.case_id), FIRM)
     assert _problem(desk, "ETTER", gone.number) == "case_not_open"
@@ -173,14 +171,14 @@ def test_a_decision_can_be_appealed_against_but_a_statement_cannot(
     assert _problem(desk, "KLAGE", given.number) == "case_not_decided", "nor once it is closed"
 
 
-def test_a_case_without_zone_is_followed_to_distribution(desk: Desk) -> None:
+def test_follow_up_of_a_case_without_a_zone_goes_to_distribution(desk: Desk) -> None:
     first = desk.submitted()
     sent = desk.submitted("DISP", followed_case=first.number)
     assert sent.zone == "fordeling"
     assert desk.ask(AssignCase(case_id=sent.case_id), CASEWORKER).status == "in_progress"
 
 
-def test_an_appeal_about_a_notice_that_needed_no_decision_is_only_told_of(desk: Desk) -> None:
+def test_appeal_of_an_accepted_notice_only_notifies(desk: Desk) -> None:
     notice = desk.ask(AcceptNotice(case_id=desk.assigned().case_id), CASEWORKER)
     appeal = desk.submitted("KLAGE", followed_case=notice.number)
     assert desk.look(notice).status == "approved"

@@ -1,4 +1,4 @@
-"""Overview and queue: filters, search, pages, and what a page costs."""
+"""Case lists: filters, search, pagination and query counts."""
 
 from __future__ import annotations
 
@@ -74,8 +74,8 @@ def test_urgent_cases_are_marked_and_found(desk: Desk) -> None:
     assert desk.look(urgent, CASEWORKER).urgent
 
 
-def test_search_finds_whom_the_case_is_for(desk: Desk) -> None:
-    """Also what an answer made of it; a client the form no longer names is not found."""
+def test_search_finds_the_client(desk: Desk) -> None:
+    """Search follows corrections: a client that the form no longer names is not found."""
     home = desk.submitted(owner_kind="person", owner_name="Åse Grunneier")
     kitchen = desk.submitted(
         "PASL-FETT", business_name="Fisk og Frityr AS", business_orgnr="312124718"
@@ -132,8 +132,8 @@ def test_pages_hold_every_case_once(desk: Desk, sort: str) -> None:
     assert set(seen) == every
 
 
-def test_the_firms_list_is_what_the_database_holds(desk: Desk) -> None:
-    """Every case of the firm in any state, with whose turn it is and its dates; no other's."""
+def test_firms_list_matches_the_database(desk: Desk) -> None:
+    """The list has all of the firm's cases and no others, with `waiting_on` and their dates."""
     desk.draft()
     desk.ask(WithdrawCase(case_id=desk.submitted().case_id), FIRM)
     desk.assigned()
@@ -146,14 +146,14 @@ def test_the_firms_list_is_what_the_database_holds(desk: Desk) -> None:
     assert {r.status for r in rows} == {"draft", "withdrawn", "in_progress"}
 
 
-def test_a_cursor_that_is_not_ours_is_refused(desk: Desk) -> None:
+def test_invalid_cursor_is_refused(desk: Desk) -> None:
     foreign = base64.urlsafe_b64encode(b'["due", "2026-01-01T00:00:00+00:00", "x"]').decode()
     for cursor in ("???", "aGVp", foreign):
         refusal = desk.refused(ListCases(cursor=cursor), FIRM)
         assert (refusal.code, refusal.errors[0].field) == ("InvalidRequest", "cursor")
 
 
-def test_the_soonest_due_comes_first_and_what_is_never_due_last(desk: Desk) -> None:
+def test_due_sort_puts_cases_without_a_deadline_last(desk: Desk) -> None:
     done = desk.submitted()
     slow, quick = desk.submitted("PASL-FETT"), desk.submitted("RORM")
     desk.ask(WithdrawCase(case_id=done.case_id), FIRM)
@@ -161,7 +161,7 @@ def test_the_soonest_due_comes_first_and_what_is_never_due_last(desk: Desk) -> N
     assert [row.case_id for row in rows] == [quick.case_id, slow.case_id, done.case_id]
 
 
-def test_a_deadline_narrows_by_now_by_days_or_by_a_day(desk: Desk) -> None:
+def test_deadline_filter_accepts_overdue_a_period_or_a_date(desk: Desk) -> None:
     asked = desk.asked(due_on=clock.today() + timedelta(days=5))
     slow = desk.submitted("PASL-FETT")
     for due, expected in (
@@ -181,10 +181,10 @@ def test_a_deadline_narrows_by_now_by_days_or_by_a_day(desk: Desk) -> None:
     assert desk.refused(ListCases(due="2026-02-30"), FIRM).errors[0].field == "due"
 
 
-def test_a_search_finds_the_same_wherever_it_looks_first(
+def test_search_results_do_not_depend_on_the_query_strategy(
     desk: Desk, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    """Where it looks makes it cheap, and decides nothing about what is found or in which order."""
+    """The strategy affects only the cost, not the results or their order."""
     sent = []
     for address in ("Aveien 7", "Bveien 7", "Aveien 8", "Aveien 7"):
         sent.append(desk.submitted(properties=[{**PROPERTY, "address": address}]).case_id)
@@ -204,7 +204,7 @@ def test_a_search_finds_the_same_wherever_it_looks_first(
 
 
 def _paged(desk: Desk, wanted: ListCases, actor: Actor) -> list[str]:
-    """Every case of the list, page by page."""
+    """Return the case ids from all pages of the list."""
     page = desk.ask(wanted, actor)
     found = [row.case_id for row in page.items]
     if page.next is None:
@@ -212,9 +212,7 @@ def _paged(desk: Desk, wanted: ListCases, actor: Actor) -> list[str]:
     return found + _paged(desk, wanted.model_copy(update={"cursor": page.next}), actor)
 
 
-def test_a_word_that_very_many_cases_have_is_looked_for_too(
-    desk: Desk, monkeypatch: pytest.MonkeyPatch
-) -> None:
+def test_very_common_word_is_also_searched_for(desk: Desk, monkeypatch: pytest.MonkeyPatch) -> None:
     places = [{**PROPERTY, "address": address} for address in ("Aveien 7", "Bveien 7", "Aveien 8")]
     cases = [desk.submitted(properties=[place]).case_id for place in places]
     searches = {"aveien 7": [0], "aveien og": [2, 0], "7 og": [1, 0]}
@@ -226,7 +224,7 @@ def test_a_word_that_very_many_cases_have_is_looked_for_too(
             assert found == [cases[number] for number in numbers], (q, common, actor.audience)
 
 
-def test_how_common_a_word_is_follows_from_the_cases(desk: Desk) -> None:
+def test_word_frequency_is_derived_from_the_cases(desk: Desk) -> None:
     for address in ("Aveien 7", "Åveien 8"):
         desk.submitted(properties=[{**PROPERTY, "address": address}])
     with begin(SYSTEM) as work:
@@ -237,7 +235,7 @@ def test_how_common_a_word_is_follows_from_the_cases(desk: Desk) -> None:
         assert known.of(work.session, [PROPERTY["kommunenr"]]) == [1], "every property begins so"
 
 
-def test_nobody_lists_what_is_not_theirs(desk: Desk) -> None:
+def test_lists_exclude_foreign_cases(desk: Desk) -> None:
     desk.submitted()
     everyone = {"public": None, "stranger": STRANGER, "other": OTHER_STAFF, "editor": EDITOR}
     for who, actor in everyone.items():
@@ -247,7 +245,7 @@ def test_nobody_lists_what_is_not_theirs(desk: Desk) -> None:
     assert desk.ask(ListCases(), CASEWORKER.model_copy(update={"utility": BERGEN})).items
 
 
-def test_a_page_is_two_statements_however_long_a_search_a_few_more_and_a_case_a_handful(
+def test_list_search_and_case_page_use_a_bounded_number_of_sql_statements(
     desk: Desk, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     case = desk.asked("Mangler kart", "Mangler mål")
@@ -267,7 +265,7 @@ def test_a_page_is_two_statements_however_long_a_search_a_few_more_and_a_case_a_
     assert len(ran) <= 8, ran
 
 
-def test_search_finds_what_the_answers_say_and_quotes_it(desk: Desk) -> None:
+def test_search_matches_form_answers_and_quotes_the_match(desk: Desk) -> None:
     wrote = "Det siver fra anboringen av kopper, bestilt som Ordre 4471."
     case = desk.submitted("FORH", description=wrote)
     desk.submitted()
@@ -292,7 +290,7 @@ def test_a_case_number_is_found_by_its_tail_and_without_zeros_or_hyphens(desk: D
         ], q
 
 
-def test_a_street_that_is_nearly_spelled_right_is_found(desk: Desk) -> None:
+def test_search_tolerates_a_misspelt_street(desk: Desk) -> None:
     place = {**PROPERTY, "address": "Eksempelveien 14"}
     case = desk.submitted(properties=[place])
     with begin(SYSTEM) as work:

@@ -1,4 +1,4 @@
-"""The first page: what waits, what is new; one's own saved views; the list as a file."""
+"""The overview page, unread changes, saved views and list export."""
 
 from __future__ import annotations
 
@@ -36,7 +36,7 @@ from tests.storage.cases.people import (
 from tests.storage.cases.statements import counted
 
 
-def test_the_first_page_counts_whose_turn_it_is_and_shows_the_next_deadline(desk: Desk) -> None:
+def test_overview_counts_waiting_cases_and_shows_the_next_deadline(desk: Desk) -> None:
     asked = desk.asked("Mangler kart")
     desk.submitted()
     desk.ask(CreateCase(type="RORM"), FIRM)
@@ -48,7 +48,7 @@ def test_the_first_page_counts_whose_turn_it_is_and_shows_the_next_deadline(desk
     assert desk.ask(GetOverview(), ELSEWHERE).theirs == 0
 
 
-def test_the_first_page_counts_invitations_and_what_waits_in_others_cases(desk: Desk) -> None:
+def test_overview_counts_invitations_and_shared_cases(desk: Desk) -> None:
     asked, read = desk.asked("Mangler kart"), desk.asked("Mangler kart")
     know(desk)
     invited(desk, asked)
@@ -62,7 +62,7 @@ def test_the_first_page_counts_invitations_and_what_waits_in_others_cases(desk: 
     assert (seen.invitations, seen.shared, seen.ours) == (0, 1, 0)
 
 
-def test_a_count_never_counts_far(desk: Desk, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_overview_counts_are_capped(desk: Desk, monkeypatch: pytest.MonkeyPatch) -> None:
     for _ in range(3):
         desk.ask(CreateCase(type="RORM"), FIRM)
     assert desk.ask(GetOverview(), FIRM).drafts == 3
@@ -70,7 +70,7 @@ def test_a_count_never_counts_far(desk: Desk, monkeypatch: pytest.MonkeyPatch) -
     assert desk.ask(GetOverview(), FIRM).drafts == 2
 
 
-def test_what_the_other_side_does_is_unread_until_one_looks(desk: Desk) -> None:
+def test_other_sides_changes_are_unread_until_the_case_is_viewed(desk: Desk) -> None:
     case = desk.submitted()
     assert not desk.ask(ListCases(), FIRM).items[0].news, "one's own sending is no news"
     assert desk.ask(ListCases(), CASEWORKER).items[0].news
@@ -91,7 +91,7 @@ def test_what_the_other_side_does_is_unread_until_one_looks(desk: Desk) -> None:
     assert desk.refused(MarkCaseSeen(case_id=case.case_id), STRANGER).code == "CaseNotFound"
 
 
-def test_the_first_page_is_two_statements_however_many_cases(desk: Desk) -> None:
+def test_overview_uses_two_sql_statements_for_any_number_of_cases(desk: Desk) -> None:
     desk.asked("Mangler kart")
     with counted() as few:
         desk.ask(GetOverview(), FIRM)
@@ -102,7 +102,7 @@ def test_the_first_page_is_two_statements_however_many_cases(desk: Desk) -> None
     assert len(few) == len(more) == 2
 
 
-def test_a_file_holds_what_the_list_holds_and_no_more(desk: Desk) -> None:
+def test_export_matches_the_list(desk: Desk) -> None:
     for _ in range(3):
         desk.submitted()
     desk.submitted("FORH", actor=STRANGER)
@@ -114,7 +114,7 @@ def test_a_file_holds_what_the_list_holds_and_no_more(desk: Desk) -> None:
     assert desk.ask(ExportCases(), OTHER_STAFF).items == []
 
 
-def test_a_saved_view_is_ones_own_and_replaced_by_its_name(desk: Desk) -> None:
+def test_saved_view_is_private_and_replaced_by_name(desk: Desk) -> None:
     filters = CaseFilters(status=["received"], due="week")
     kept = desk.ask(SaveView(name="Denne uka", filters=filters), FIRM)
     again = desk.ask(SaveView(name="Denne uka", filters=CaseFilters(q="kum")), FIRM)
@@ -128,7 +128,7 @@ def test_a_saved_view_is_ones_own_and_replaced_by_its_name(desk: Desk) -> None:
     assert desk.ask(ListViews(), FIRM).items == [second]
 
 
-def test_there_is_an_end_to_saved_views(desk: Desk) -> None:
+def test_saved_views_are_limited(desk: Desk) -> None:
     for number in range(saved_views.MAX_VIEWS):
         desk.ask(SaveView(name=f"Utvalg {number}", filters=CaseFilters()), FIRM)
     refusal = desk.refused(SaveView(name="Ett til", filters=CaseFilters()), FIRM)

@@ -31,7 +31,16 @@ from services.notify.delivery.rules.outcome import Refused
 from services.notify.seminars import sweeps as seminars_sweeps
 from tests.storage.notify.case_events import FIRM_EMAIL, approved
 from tests.storage.notify.desk import OTHER_UTILITY, SYSTEM, UTILITY, Desk, staff
-from tests.storage.notify.seminars import DAY, EDITOR, MORNING, come, firm, plan, publish, slot
+from tests.storage.notify.seminars.helpers import (
+    DAY,
+    EDITOR,
+    MORNING,
+    come,
+    firm,
+    plan,
+    publish,
+    slot,
+)
 from tests.storage.notify.seminars.test_around_seminars import hold, subjects
 from tests.storage.notify.seminars.test_seminars import seats
 

@@ -2,22 +2,22 @@
 introduction:
   title: Welcome
   step: Step {at} of {of}
-  next: Go on
+  next: Next
   skip: Skip
   end: Get started
   again: Show the introduction again
   practise: Practise in {name}
   contractor:
-    do: Everything you do with us, you do here
-    do_words: You apply and give notice, order work on the public network, deliver documentation and get answers.
+    do: One place for all your work with us
+    do_words: Submit applications and notices, order work on the public network, upload documentation and get replies.
     find: Your cases are on this page
-    find_words: What waits for you is at the top. When something happens you get a text or an e-mail. "New case" begins a new one.
-    help: Are you stuck?
-    help_words: At the top of every page there is a link to help with that very page. You can also ask in your own words.
+    find_words: Anything that needs your attention is at the top. We send you an SMS or email when something changes. Select "New case" to start one.
+    help: Need help?
+    help_words: Every page has a help link at the top. You can also ask a question in your own words.
   operator:
-    do: Everything about the cases is here
-    do_words: Applications, notices, orders and incidents come in here, and the firms follow what you do.
-    find: You come straight to your work
-    find_words: After the login you see what waits for you. The rest is in the menu.
-    help: Are you stuck?
-    help_words: At the top of every page there is a link to help with that very page. You can also ask in your own words.
+    do: All case information in one place
+    do_words: Applications, notices, orders and incidents arrive here, and firms can follow your progress.
+    find: Go straight to your work
+    find_words: When you log in, you see what needs your attention. Everything else is in the menu.
+    help: Need help?
+    help_words: Every page has a help link at the top. You can also ask a question in your own words.

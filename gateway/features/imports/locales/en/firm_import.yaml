@@ -1,20 +1,20 @@
 firm_import:
   title: Import firms
-  lead: Let in the firms you know from before, all at once. Each new firm gets an e-mail that it is approved.
-  how: One line a firm. Several professions are separated by +. The columns may come in any order.
+  lead: Approve the firms you already work with, all at once. Each new firm gets an email saying it has been approved.
+  how: One row per firm. Separate trades with +. The columns can be in any order.
   outcome:
     new: New firm
-    changed: Changed details
+    changed: Details changed
     unchanged: No change
-    refused: Refused
+    refused: Rejected
   column:
     orgnr: Organisation number
     name: Name
     municipality: Municipality
     phone: Phone
-    emails: E-mail
-    post: E-mail
-    professions: Professions
+    emails: Email
+    post: Email
+    professions: Trades
 trail:
   did:
     firms_imported: Imported firms from a file

@@ -1,15 +1,15 @@
 columns:
-  title: "How the file is read"
-  lead: "Check that each field is read from the right column. The first value is in parentheses."
+  title: Column mapping
+  lead: Check that each field is read from the right column. The first value is shown in brackets.
   none: "No column"
   unnamed: "column {number}"
-  fallback: "Where it is empty, “{header}” is used."
-  unread: "Not read: {headers}"
+  fallback: If it is empty, “{header}” is used.
+  unread: "Ignored columns: {headers}"
   sheet: "Sheet"
   encoding: "Encoding"
-  header_line: "Header line"
-  try_again: "Try with these choices"
-  read_again: "Read again with these choices"
+  header_line: Header row
+  try_again: Preview with these settings
+  read_again: Reload with these settings
 refusal_why:
   UnreadableFile: &causes
     columns: "No column was found for: {names}. Choose a column, or correct the header in the file."

@@ -4,53 +4,53 @@ emergency:
   call: Call the duty centre
   report: Report an emergency
   title: Report an emergency
-  first_ring: Call first. The duty centre answers around the clock.
+  first_ring: Call first. The duty centre is open 24 hours a day.
   life: If lives are in danger, call 110 (fire), 112 (police) or 113 (ambulance).
-  write: Or report here
+  write: Or report it here
   what: What is happening?
   where: Where is it?
-  where_help: An address, or describe the place.
+  where_help: Enter an address or describe the location.
   severity: How serious is it?
   water_off: Is the water shut off?
   partly: Partly
-  hazards: Is there danger of any of these?
+  hazards: Are any of these a risk?
   name: Your name
   phone: Phone
   role: Who are you?
   send: Send and alert the duty officer
   sending: Sending the report …
   unsent: Your report has not been sent
-  unsent_words: Call now. The report is on this device. It is sent when you are online and have a page here open.
-  unsent_refused: Something is missing in the report.
+  unsent_words: Call now. The report is saved on this device. It will be sent when you are online and have a portal page open.
+  unsent_refused: The report is incomplete.
   unsent_open: Open it and send it again
   unsent_drop: I have called. Delete the report
   send_now: Send now
   sent_later: Your report to the duty centre has been sent.
-  sent_follow: See whether somebody has taken it
-  ring_too: Call as well if people or great values are in danger
-  afterwards: State the reference when you call. If you carry out work, send a plumber's notice afterwards.
+  sent_follow: Check whether the duty officer has acknowledged it
+  ring_too: Also call if people or valuable property are at risk
+  afterwards: Quote the reference when you call. If you do any work on this incident, submit a plumber's notice afterwards.
   photos: Add photos
-  photo_sent: We have got the photo.
+  photo_sent: Photo received.
   photos_refused:
     one: One of your photos could not be opened, so the duty officer does not have it. Please take another.
-    other: '{count} of your photos could not be opened, so the duty officer does not have them. Please take others.'
+    other: "{count} of your photos could not be opened, so the duty officer does not have them. Please take new ones."
   grave_1: People in danger, or many without water
-  grave_2: The water is doing damage now
+  grave_2: Water is causing damage now
   grave_3: It can wait a few hours
   grave_4: It is not urgent
   state:
-    received: The report is received
-    unsure: The report is received
-    taken: The duty officer has taken the report
+    received: Report received
+    unsure: Report received
+    taken: The duty officer has acknowledged your report
     closed: The incident is closed
   state_words:
     received: The duty officer is being called now.
-    unsure: Right now we cannot check whether the duty officer has taken it. Call if it is urgent.
-    taken: The duty officer calls you if anything is unclear.
+    unsure: We cannot check right now whether the duty officer has acknowledged it. Call if it is urgent.
+    taken: The duty officer will call you if anything is unclear.
     closed: Call the duty centre if this is not right.
   reported_at: "Received {when}."
-  taken_at: "Taken {when}."
-  follow: Keep this page open to see when the duty officer has taken the report.
+  taken_at: Acknowledged {when}.
+  follow: Keep this page open to see when the duty officer acknowledges your report.
 severity:
   '1': Critical
   '2': High
@@ -58,7 +58,7 @@ severity:
   '4': Low
 hazard:
   ice: Ice on the road
-  undermining: Undermining
+  undermining: Ground washout
   traffic: Traffic
   electricity: Electricity
   landslide: Landslide
@@ -66,20 +66,20 @@ hazard:
 reporter:
   rorlegger: Plumber
   entreprenor: Contractor
-  subscriber: Subscriber
+  subscriber: Customer
   police_fire: Police or fire service
   employee: Employee
   other: Other
 freeze:
-  label: Planned downtime
-  active: 'Closed now: {what}. Opens again {until}. Emergencies are reported as usual.'
-  announced: 'From {start} to {until} these are closed: {what}. You can write drafts all the time.'
+  label: Planned freeze
+  active: "Currently closed: {what}. Reopens {until}. You can report emergencies as usual."
+  announced: "Closed from {start} to {until}: {what}. You can still write drafts."
   blocks:
     new_cases: submission of new cases
     supplements: supplements to existing cases
   starts_in: Closes in @
   ends_in: Opens in @
-  none: No downtime is planned.
+  none: No freezes are planned.
   state:
     planned: Planned
     announced: Announced

@@ -7,189 +7,189 @@ incidents:
   water_off:
     'yes': The water is shut off.
     partly: The water is partly shut off.
-  taken: Taken {when} by {name}
+  taken: Acknowledged {when} by {name}
   paged: Duty officer alerted {when}.
   not_paged: The duty officer has not been alerted yet.
-  called_again: The duty officer has been called {count} times, last {when}.
+  called_again: The duty officer has been called {count} times, most recently {when}.
   resolved: Closed {when} by {name}
-  ack: I take it
-  resolve: Close the incident
+  ack: Acknowledge
+  resolve: Close incident
   note: What was done?
   closed: Closed.
   undo: Undo
-  reopen: Open again
+  reopen: Reopen
   same_source:
     one: 1 more open incident from the same internet connection
     other: '{count} more open incidents from the same internet connection'
   resolve_source: Close several from the same internet connection
-  resolve_source_words: 'Many may share a connection: neighbours in a block, staff of a nursing home, customers of a mobile operator. Choose only those you know to be false.'
-  resolve_source_yes: Close the chosen ones
-  resolve_which: Which ones?
+  resolve_source_words: Many people can share a connection, such as neighbours in a block of flats, staff at a nursing home or customers of a mobile network. Only select reports you know are false.
+  resolve_source_yes: Close selected
+  resolve_which: Incidents to close
 incident:
   test: Test
   state:
     reported: Reported
-    acknowledged: Taken
+    acknowledged: Acknowledged
     crew_sent: Crew on its way
     on_site: Crew on site
     water_off: Water is off
     under_repair: Under repair
     water_on: Water is on
-    flushing: Flushing and samples
+    flushing: Flushing and sampling
     resolved: Closed
   step:
     send_crew: The crew is on its way
     arrive: The crew has arrived
     shut_off: The water is off
-    start_repair: The repair has begun
-    turn_on: The water is on again
+    start_repair: The repair has started
+    turn_on: The water is back on
     flush: Flushing and taking samples
   did:
     report: Reported
     ring: Duty officer called
     recording: The caller left a message
     photo: Photo
-    photo_refused: A photo was not accepted
+    photo_refused: Photo rejected
     remove_photo: Removed a photo
     ring_by_lifeline: Duty officer called by the backup alarm
-    ring_next: Called the next on call
+    ring_next: Called the next person on call
     ask_colleague: Asked a colleague to take over
     take_over: Took over from
-    join: Joined with
-    part: Parted from
-    acknowledge: Took the incident
+    join: Merged with
+    part: Separated from
+    acknowledge: Acknowledged the incident
     send_crew: Crew sent
     arrive: Crew arrived
     shut_off: Water off
-    start_repair: Repair begun
-    turn_on: Water on again
-    flush: Flushing and samples
+    start_repair: Repair started
+    turn_on: Water back on
+    flush: Flushing and sampling
     note: Note
     tell_public: Public notice published
-    write_down: Report written down. Before, it said
+    write_down: Report updated. Previous text
     describe: Details changed
     order: Urgent order registered
     application: The firm has been asked for a notice with documentation
-    documentation: The firm was told what to document
+    documentation: The firm has been notified of what to document
     resolve: Closed
-    reopen: Opened again
-  yours: You have this incident.
-  theirs: '{name} has this incident.'
-  nobody: Nobody has taken it yet.
-  now: What happens now?
+    reopen: Reopened
+  yours: You are handling this incident.
+  theirs: "{name} is handling this incident."
+  nobody: No one has acknowledged this incident yet.
+  now: What is happening now?
   other_steps: Other steps
   call_them: Call {name}
   no_number: No phone number
-  where: The place
-  listen: Listen to it
+  where: Location
+  listen: Play recording
   photos: Photos
   photo_of: "Photo from {name}"
-  written: Written {when}, without coverage until it got here.
-  remove_photo: Remove the photo
-  remove_photo_words: The photo is erased for good. The log shows that you removed it.
-  remove_photo_now: Erase the photo
+  written: Written {when} while offline, and sent later.
+  remove_photo: Remove photo
+  remove_photo_words: The photo will be permanently deleted. The log will show that you removed it.
+  remove_photo_now: Delete photo
   log: Log
   answered: The call was answered
   not_answered: The call was not answered
-  write: Write in the log
-  write_help: Whom you have talked to, what was agreed, what the crew sees.
-  add: Add to the log
+  write: Add a log entry
+  write_help: Who you have spoken to, what was agreed and what the crew has found.
+  add: Add to log
   facts: Details
-  change: Change the details
+  change: Edit details
   severity: Severity
   streets: Affected streets
   streets_help: Who is without water, or has discoloured water?
   crew: Crew
   firm: Firm on site
-  firm_help: Name or organisation number, when a firm does the work.
+  firm_help: Name or organisation number, if a firm is doing the work.
   case: Case number
   order: Order
   order_work: Register an urgent order for a firm
-  tell_public: Write a notice to the public
-  notices: What the public reads
-  notice_holds: True now
-  notice_over: No longer true
+  tell_public: Write a public notice
+  notices: Public notices
+  notice_holds: Current
+  notice_over: No longer applies
   notice_draft: Not published
-  still_told: The public still reads this notice.
-  tell_water_back: Say that the water is back
-  see_order: See the order
+  still_told: This public notice is still showing.
+  tell_water_back: Announce that the water is back on
+  see_order: View order
   save: Save
-  water_still_off: The water is still off. Is it on again?
+  water_still_off: The water is still recorded as off. Is it back on?
   water:
-    'on': Yes, the water is on again
-    stays_off: No, it is to stay off
+    'on': Yes, the water is back on
+    stays_off: No, it must stay off
   what_was_done: What was done
   cause: What was the cause?
   cause_was: Cause
   causes:
-    main_break: Break of a main
+    main_break: Burst main
     service_pipe: Leak on a service pipe
-    valve: Fault of a manhole, valve or hydrant
-    digging: Damaged by digging
+    valve: Faulty manhole, valve or hydrant
+    digging: Excavation damage
     frost: Frost
     blockage: Blocked sewer
     stormwater: Stormwater or flood
     pumping: Pumping station or power cut
-    nothing_wrong: Found nothing wrong
+    nothing_wrong: No fault found
     false_report: False report
     other: Other
     unknown: Unknown
-  choose: Choose
-  ring_next: Call the next on call now
+  choose: Select
+  ring_next: Call the next person on call now
   take_over: Take over the incident
   take_over_from: Take over from {name}
-  take_over_words: '{name} gets a text saying that you have taken over.'
-  asked: '{name} has been asked to take over, and has not yet.'
+  take_over_words: "{name} will get an SMS saying that you have taken over."
+  asked: "{name} has been asked to take over but has not done so yet."
   asked_you: You have been asked to take over.
   hand_on: Ask a colleague to take over
-  hand_on_words: The colleague is called now, and gets a text. You have the incident until they take over.
+  hand_on_words: Your colleague will get a call and an SMS now. You remain responsible for the incident until they take over.
   colleague: Colleague
-  ask: Call the colleague
+  ask: Call colleague
   also_reported: Also reported by
-  part: Part from this
-  join: Join with another report
-  join_words: Use it when several report the same. All is gathered in the incident you choose.
+  part: Separate
+  join: Merge with another report
+  join_words: Use this when several people report the same problem. Everything is merged into the incident you choose.
   join_with: Incident
-  join_now: Join
+  join_now: Merge
 phoned:
-  title: Write down a phoned report
-  lead: You have the incident once you save it. Nobody is called.
+  title: Record a phone report
+  lead: The incident is assigned to you when you save. No one is called.
   name: Who is calling?
   role: Role
-  save: Save the incident
-  of_call: Write down what it is about
-  correct: Change the report
-  correct_words: What it said stays in the log. Nobody is called.
+  save: Save incident
+  of_call: Record what the call is about
+  correct: Edit report
+  correct_words: The previous text stays in the log. No one is called.
 shift:
   title: Shift note
   from: From {name}, {when}
   write: End the shift with a note
-  words: What must the next one know? The note stands on top of this page until somebody writes the next.
-  save: Save the note
-  earlier: Earlier shift notes
+  words: What does the next shift need to know? The note stays at the top of this page until someone writes a new one.
+  save: Save note
+  earlier: Previous shift notes
 board:
-  title: Duty board
+  title: Incident board
   sound: Turn on sound
   sound_on: Sound is on
-  stale: Last updated at @. No connection.
+  stale: Last updated at @. Offline.
 logbook:
-  title: Duty statistics
-  lead: Half of the incidents took no longer than this, counted from the report. False reports are left out.
+  title: Duty centre statistics
+  lead: "Median times from the report: half of the incidents took this long or less. False reports are not included."
   month: Month
   count: Incidents
-  taken: Until somebody took it
-  water_off: Until the water was off
-  water_on: Until the water was on
+  taken: Time to acknowledge
+  water_off: Time to water off
+  water_on: Time to water back on
   minutes: '{count} min'
-  none: No incidents in the period.
+  none: No incidents in this period.
   file: Download the log (CSV)
   column:
     reference: Incident
-    place: Place
+    place: Location
     severity: Severity
     cause: Cause
     at: Time
-    what: What
+    what: Action
     by: Who
     phone: Phone
     answered: Answered

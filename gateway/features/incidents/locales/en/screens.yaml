@@ -1,25 +1,25 @@
 screens:
-  title: Screens for the duty board
-  lead: A screen on the wall shows the duty board with nobody logged in on it.
+  title: Incident board screens
+  lead: A wall screen shows the incident board without anyone logging in.
   made: The screen is ready
-  open_there: Open this address on the screen. We show it only now.
-  address: The board's address
-  sound: Let the browser on the screen play sound by itself. Otherwise somebody must press the page once.
+  open_there: Open this link on the screen. It will not be shown again.
+  address: Board link
+  sound: Allow the screen's browser to play sound automatically. Otherwise someone must click the page once.
   in_use: Screens in use
-  made_on: Made {day}
-  seen: Fetched the board {when}
-  never_seen: Has not fetched the board yet
-  end: End
-  end_named: End {name}
+  made_on: Created {day}
+  seen: Last loaded the board {when}
+  never_seen: Has not loaded the board yet
+  end: Deactivate
+  end_named: Deactivate {name}
   name: Where is the screen?
-  name_help: For example The duty room.
-  secret: Whoever has the address sees the open incidents and who is on call, and nothing else. Do not hang the screen where others can see it. End it when it is not in use.
-  make: Make an address for a screen
+  name_help: For example, Duty room.
+  secret: Anyone with the link can see open incidents and who is on call, but nothing else. Do not put the screen where others can see it. Deactivate it when it is no longer in use.
+  make: Create screen link
 refusal:
-  ScreenNotFound: This screen has been ended.
+  ScreenNotFound: This screen has been deactivated.
 refusal_detail:
-  ScreenNotFound: Make a new address on the page Screens for the duty board.
+  ScreenNotFound: Create a new link on the Incident board screens page.
 trail:
   did:
-    screen_made: Screen for the duty board made
-    screen_ended: Screen for the duty board ended
+    screen_made: Incident board screen created
+    screen_ended: Incident board screen deactivated

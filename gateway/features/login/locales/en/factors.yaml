@@ -1,15 +1,15 @@
 refusal:
-  FactorExists: This is set up already.
-  FactorNotFound: We cannot find this way to log in.
-  LastFactor: This is the only way you can confirm a login.
-  OnHold: Your mobile number is new. This has to wait a day.
+  FactorExists: This is already set up.
+  FactorNotFound: We cannot find this login method.
+  LastFactor: This is your only way to confirm a login.
+  OnHold: Your mobile number is new, so you must wait 24 hours to do this.
   PasskeyRefused: The passkey could not be used.
-  StepUpNeeded: Confirm that it is you before you go on.
-  TooManyPasskeys: You have enough passkeys.
-  WrongPassword: The present password is wrong.
+  StepUpNeeded: Confirm your identity to continue.
+  TooManyPasskeys: You have reached the maximum number of passkeys.
+  WrongPassword: Your current password is incorrect.
 refusal_detail:
   FactorExists: Remove it first if you want to set it up again.
-  LastFactor: Add another way first.
+  LastFactor: Add another method first.
   OnHold: You can do this from {until}.
-  PasskeyRefused: Try once more, or choose another way.
-  TooManyPasskeys: You can have at most {most}. Remove one you do not use.
+  PasskeyRefused: Try again or choose another method.
+  TooManyPasskeys: You can have up to {most}. Remove one you do not use.

@@ -4,18 +4,18 @@ login:
   title:
     contractor: Log in to the contractor portal
     operator: Log in to the operator portal
-  ended: You are logged out. What you wrote in drafts is saved.
-  email: E-mail
+  ended: You have been logged out. Your drafts are saved.
+  email: Email
   password: Password
   go_on: Continue
-  code_follows: Then we send a code by SMS.
+  code_follows: We will then send you a code by SMS.
   new: New here?
-  new_words: Check whether the firm is registered, or register it.
+  new_words: Check whether your firm is registered, or register it.
   help: Help with logging in
   code: Code
   code_title: Enter the code
   code_sent: We have sent a code by SMS to
-  code_may_come: Enter the code when it arrives by text message. If none comes within a minute, begin again.
+  code_may_come: Enter the code when it arrives by SMS. If it does not arrive within a minute, start again.
   code_help: Six digits. The code is valid for five minutes.
   method: How do you want to confirm?
   method_of:
@@ -25,31 +25,31 @@ login:
   no_code: No code yet? It may take a minute.
   resend: Send a new code
   sent_again: A new code has been sent.
-  begin_again: Begin again
+  begin_again: Start again
 enrol:
   title: Register your mobile number
-  lead: Logging in now takes a code by SMS in addition to the password.
-  link: Open the link in the e-mail
-  link_words: We have just sent you an e-mail with a link. Open it in this browser to continue.
+  lead: You now need a code by SMS as well as your password to log in.
+  link: Open the link in the email
+  link_words: We have sent you an email with a link. Open it in this browser to continue.
   mobile: Mobile number
   mobile_help: Norwegian mobile number, eight digits.
   send: Send code
   why: Why do we do this?
-  why_words: Two steps make it hard for others to log in as you, even if they know the password. The e-mailed link shows that it is you who register the number.
+  why_words: Two-factor login makes it hard for anyone else to log in as you, even if they know your password. The emailed link confirms that you are the one registering the number.
 me:
-  title: My page
+  title: My account
   profile: Profile
   name: Name
-  email: E-mail
+  email: Email
   mobile: Mobile
   roles: Roles
   firms: Firms
-  acting: You act on behalf of
-  act: Change firm
+  acting: You are acting for
+  act: Switch firm
   language: Language
-  language_words: Applies to the portal, SMS, e-mail and letters to you.
+  language_words: Applies to the portal and to the SMS messages, emails and letters you receive.
   sessions: Sessions
-  sessions_words: This is where you are logged in. End a session you do not recognise.
+  sessions_words: These are the places where you are logged in. End any session you do not recognise.
   unknown_device: Unknown device
   this: This session
   end: End

@@ -2,4 +2,4 @@
 refusal:
   InOtherFirms: This person is a user of several firms.
 refusal_detail:
-  InOtherFirms: Tell the utility, which can help after a check.
+  InOtherFirms: Contact the utility, which can help after verifying their identity.

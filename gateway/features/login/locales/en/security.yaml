@@ -1,67 +1,67 @@
 security:
   title: Security
-  lead: How you log in, where you are logged in, and what has happened to your user.
-  go: Open Security
-  ways: How you confirm a login
-  at_employer: You log in with your employer's login. Password, mobile and passkey are managed there.
-  ways_words: Set up more than one way, so that you are not stuck if you lose your phone.
+  lead: How you log in, where you are logged in, and activity on your account.
+  go: Go to Security
+  ways: Two-factor methods
+  at_employer: You log in through your employer. Manage your password, mobile number and passkey there.
+  ways_words: Set up more than one method so that you can still log in if you lose your phone.
   none: Not set up
   held: Your mobile number is new
-  held_words: For your security you cannot change how you log in before {until}.
-  everywhere: Sign out everywhere
-  everywhere_words: Ends every session in both portals, this one too.
+  held_words: For your security, you cannot change your login methods until {until}.
+  everywhere: Log out everywhere
+  everywhere_words: Ends all your sessions in both portals, including this one.
   events: Events
-  events_words: What has happened to your user. If you do not recognise something, change your password and sign out everywhere.
+  events_words: Activity on your account. If you do not recognise something, change your password and log out everywhere.
   all_events: Show all events
   no_events: No events yet.
   done:
     app: The app is set up. You can use its codes to log in.
-    app_fjernet: The app is removed.
-    passnokkel: The passkey is added.
-    passnokkel_fjernet: The passkey is removed.
-    mobil: The mobile number is changed. Codes go there from now on.
-    passord: The password is changed.
-    okt: The session is ended.
+    app_fjernet: App removed.
+    passnokkel: Passkey added.
+    passnokkel_fjernet: Passkey removed.
+    mobil: Mobile number changed. Codes will now be sent to the new number.
+    passord: Password changed.
+    okt: Session ended.
   sms:
     name: Code by SMS
     change: Change mobile number
-    lead: We send a code to the new number. The old number and your e-mail are told, and other sessions end.
-    now: Your number now is
+    lead: We will send a code to the new number and a notification to your old number and email address. Your other sessions will end.
+    now: Your current number is
     new: New mobile number
     confirm: Change number
   app:
     name: Code from an app
     add: Set up an app
     since: Set up {day}
-    remove: Remove the app
-    lead: An app for one-time codes, in your password manager for example, works without coverage too.
+    remove: Remove app
+    lead: An authenticator app, such as the one in your password manager, works even without a signal.
     scan: Scan the code with the app
-    qr: QR code that sets up the app
+    qr: QR code for setting up the app
     open: Open in an app on this device
-    by_hand: Cannot scan? Type the key
-    first: Type the code the app shows
-    first_help: Six digits. The app is set up once the code is right.
+    by_hand: Cannot scan the code? Enter the key
+    first: Enter the code shown in the app
+    first_help: Six digits. Entering the correct code completes the setup.
     confirm: Confirm
   passkeys:
     name: Passkeys
     count:
       one: One passkey
       other: "{count} passkeys"
-    manage: See passkeys
-    lead: A passkey lives on your phone, your computer or a security key. Nobody can trick it out of you.
+    manage: Manage passkeys
+    lead: A passkey is stored on your phone, computer or security key. No one can trick you into giving it away.
     yours: Your passkeys
     added: Added {day}
-    new_name: New name of {name}
+    new_name: New name for {name}
     rename: Rename
     remove: Remove {name}
     add: Add a passkey
     label: Name
-    label_help: So that you recognise it, for example “My phone”.
-    make: Make a passkey
-    needs_script: The browser must be able to run scripts to make and use passkeys.
-    not_now: The passkey could not be used. Try once more, or choose another way.
+    label_help: A name you will recognise, for example “My phone”.
+    make: Create passkey
+    needs_script: Turn on JavaScript in your browser to create and use passkeys.
+    not_now: The passkey could not be used. Try again or choose another method.
     use: Use a passkey
-    use_words: Confirm with fingerprint, face, PIN or security key.
+    use_words: Confirm with your fingerprint, face, PIN or security key.
     go: Use a passkey
   codes:
     name: Recovery codes
@@ -69,46 +69,46 @@ security:
       one: One code left
       other: "{count} codes left"
     no_codes: You have no codes.
-    make: Make new codes
-    lead: Ten codes on paper, for the day the phone is gone. Each works once, together with the password.
-    ready: Have a printer or a safe place to store them ready.
-    void: New codes make the old ones useless.
-    once: The codes are shown only now
+    make: Generate new codes
+    lead: Ten codes to keep on paper in case you lose your phone. Each can be used once, together with your password.
+    ready: Be ready to print them or store them somewhere safe.
+    void: Your old codes will stop working.
+    once: These codes will not be shown again
     once_words: Print them or store them in a safe place before you leave the page.
     these: Your codes
     download: Download
     print: You can also print the page.
-    kept: I have kept the codes
+    kept: I have saved the codes
   password:
     name: Password
     kept: Set
     change: Change password
-    lead: Other sessions end, and you are told by e-mail and SMS.
-    now: Present password
+    lead: Your other sessions will end, and you will be notified by email and SMS.
+    now: Current password
     new: New password
-    rules: At least ten characters. Not your name, your e-mail address or a common password.
+    rules: At least 10 characters. Do not use your name, your email address or a common password.
   go_on:
     title: Confirmed
-    lead: Now we do what you asked for.
+    lead: We will now complete your request.
     go: Continue
   step_up:
-    title: Confirm that it is you
-    lead: This concerns your security, so we ask once more.
+    title: Confirm your identity
+    lead: For your security, we need to check that it is you.
     sms: We can send a code by SMS to
-    none: You log in with your employer's login. Log out and in again to go on.
+    none: You log in through your employer. Log out and back in to continue.
     go: Confirm
     back: Back to Security
   forgotten:
     title: Forgotten your password?
-    lead: Type your e-mail address, and we send a link.
+    lead: Enter your email address and we will send you a link.
     send: Send link
-    asked: Check your e-mail
-    asked_words: If the address belongs to a user here, we have sent a link. It works for 30 minutes. We send one a minute at most.
-    back: To the login
-    then: Then you log in with the new password and confirm as before.
-    set: Save the password
-    again: Ask for a new link
-    done: The password is saved. Log in with it.
+    asked: Check your email
+    asked_words: If there is an account with this address, we have sent a link. It is valid for 30 minutes. We send no more than one link a minute.
+    back: Back to login
+    then: Then log in with your new password and confirm as usual.
+    set: Save password
+    again: Request a new link
+    done: Your password has been saved. You can now log in with it.
   method:
     sms: Code by SMS
     totp: Code from an app
@@ -120,15 +120,15 @@ security:
     logged_out: Logged out
     session_ended: Session ended
     login_refused: Failed login
-    stepped_up: Confirmed again
+    stepped_up: Identity reconfirmed
     device_seen: New device
     mobile_changed: Mobile number changed
     totp_added: App added
     totp_removed: App removed
     passkey_added: Passkey added
     passkey_removed: Passkey removed
-    recovery_codes_made: New recovery codes made
+    recovery_codes_made: New recovery codes generated
     recovery_code_used: Recovery code used
     password_changed: Password changed
-    password_reset: Password set again with a link
-    reset_link_sent: Link to a new password sent
+    password_reset: Password reset using a link
+    reset_link_sent: Password reset link sent

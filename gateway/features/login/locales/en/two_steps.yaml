@@ -1,18 +1,18 @@
 two_steps:
-  title: Login in two steps
-  lead: The date and the explanation are shown at login and when somebody registers a mobile.
-  always: Everyone must always log in with two steps. The date does not change that, it only says when you introduce it.
-  since: Introduced from
-  since_help: Shown on the login page until that day. Leave it empty to show no date.
-  why_help: Say why you ask for two steps. Bokmål must be filled in when another language is. When all are empty the portal's own words are shown.
+  title: Two-factor login
+  lead: The date and explanation are shown at login and when someone registers a mobile number.
+  always: Two-factor login is always required for everyone. The date does not change this. It only tells users when you are introducing it.
+  since: Start date
+  since_help: Shown on the login page until that day. Leave blank to show no date.
+  why_help: Explain why you require two-factor login. If you fill in any language, you must also fill in Bokmål. If all are blank, the default text is shown.
   save: Save
   change: Change
-  told_from: Introduced from {day}
-  no_day: No date chosen
-  ahead: From {day} everyone logs in with two steps
-  ahead_words: If you have not registered a mobile number, you are asked to when you log in. Feel free to do it now.
+  told_from: Starts {day}
+  no_day: No date set
+  ahead: Two-factor login is required from {day}
+  ahead_words: If you have not registered a mobile number, you will be asked for one when you log in. You can do this now.
 refusal:
-  ExplanationMissing: Write the explanation in bokmål as well.
+  ExplanationMissing: Enter the explanation in Bokmål as well.
 trail:
   did:
-    two_factor_policy_set: Set from when and why two steps
+    two_factor_policy_set: Set the date and reason for two-factor login

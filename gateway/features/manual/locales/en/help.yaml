@@ -1,20 +1,20 @@
 help:
   title: Help
   this_page: Help with this page
-  ask: What are you wondering about?
+  ask: What do you need help with?
   ask_help: Ask in your own words, for example "how do I order a water shut-off".
-  hits: 'Answers to "{asked}"'
-  no_hits: 'We found nothing about "{asked}"'
-  no_hits_words: Try other words, or look in the overview.
-  all: See everything in the manual
-  not_found: Did you not find the answer?
-  tell: Tell us
-  noted: Thank you. We will see whether we can write an answer.
+  hits: Results for "{asked}"
+  no_hits: No results for "{asked}"
+  no_hits_words: Try different words, or browse the contents.
+  all: View all help pages
+  not_found: Cannot find the answer?
+  tell: Let us know
+  noted: Thank you. We will look into adding an answer.
   pdf: Download as PDF
   printed:
-    contractor: The contractor portal's manual
-    operator: The operator portal's manual
-  browsers: The portal works in current Chrome, Edge, Firefox and Safari, on phones and computers.
+    contractor: Contractor portal manual
+    operator: Operator portal manual
+  browsers: The portal works in recent versions of Chrome, Edge, Firefox and Safari, on phones and computers.
 accessibility:
   title: Accessibility
 privacy:

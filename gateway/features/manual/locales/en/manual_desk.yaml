@@ -1,43 +1,43 @@
 # The editor's part of the manual.
 manual_desk:
   title: Help pages
-  place: What people read when they need help, and what they did not find.
-  lead: The portal has a text for everything. You can write your own instead, or add more.
+  place: The help pages, and searches that found nothing.
+  lead: The portal has default help pages for everything. You can replace them with your own or add more.
   new: New page
-  change: Change this page
-  own: Own text
-  shipped: The portal's own text
-  outdated: The portal's text has changed
-  outdated_words: The portal's own text has changed since you wrote yours. Compare with it at the foot of the page, and save when yours is right.
-  questions: Questions without an answer
-  questions_lead: People have searched for this and not found it. We do not know who.
-  no_questions: No questions wait for an answer.
+  change: Edit this page
+  own: Custom text
+  shipped: Default text
+  outdated: The default text has changed
+  outdated_words: The default text has changed since you wrote yours. Compare the two at the bottom of the page, and save when yours is up to date.
+  questions: Unanswered questions
+  questions_lead: Searches that found nothing. We do not know who made them.
+  no_questions: No unanswered questions.
   times:
     one: Once
     other: '{count} times'
   answer: Write an answer
-  settle: Take away
-  asked: 'Somebody searched for "{words}". When you save, they find this page.'
-  asked_as: Search words
+  settle: Dismiss
+  asked: Someone searched for "{words}". Once you save, that search will find this page.
+  asked_as: Search terms
   asked_as_help: Other words people may use when they look for this.
-  where: Where does the page belong?
-  save: Save for everybody
-  see: See the page
-  files_later: You can add pictures and attachments once you have saved a text of your own.
-  preview_words: This is how the page will look. Nothing is saved.
+  where: Where should the page appear?
+  save: Save for everyone
+  see: View page
+  files_later: You can add images and attachments after saving your own text.
+  preview_words: This is how the page will look. Nothing has been saved.
   versions: Earlier versions
-  earlier: This is the text of {when}. Save it to use it again.
-  dropped: Went back to the portal's text
-  drop: Go back to the portal's text
-  drop_words: Readers get the portal's own text. What you have written is found under earlier versions.
-  remove: Remove the page
-  remove_words: Readers do not have the page any more.
-  drop_yes: Yes, do it
+  earlier: This is the text from {when}. Save it to restore it.
+  dropped: Restored the default text
+  drop: Restore default text
+  drop_words: Readers will see the default text. Your text is kept under earlier versions.
+  remove: Remove page
+  remove_words: Readers will no longer see the page.
+  drop_yes: Yes, continue
 refusal:
-  ManualChapterNotFound: We do not find your own text.
+  ManualChapterNotFound: We cannot find your custom text.
 trail:
   kind:
     manual: Help page
   did:
     manual_changed: Help page changed
-    manual_question_settled: Question about the portal settled
+    manual_question_settled: Question about the portal resolved

@@ -1,14 +1,14 @@
 # News by mail: the pages that ask, confirm and end.
 news_mail:
-  title: News by e-mail
-  email: E-mail address
-  email_help: You get a link to confirm the address.
+  title: News by email
+  email: Email address
+  email_help: We will send you a link to confirm the address.
   ask: Subscribe
-  asked: See your e-mail
-  asked_words: You get news when you have pressed the link we sent.
-  confirm: Do you want news by e-mail?
+  asked: Check your email
+  asked_words: Open the link we sent you to start receiving news.
+  confirm: Do you want to receive news by email?
   confirm_button: Confirm
-  confirmed: You get news by e-mail
-  end: Do you want to stop getting news by e-mail?
-  end_button: Stop
-  ended: You get no more news by e-mail
+  confirmed: You are subscribed to news by email
+  end: Do you want to unsubscribe from news by email?
+  end_button: Unsubscribe
+  ended: You have unsubscribed from news by email

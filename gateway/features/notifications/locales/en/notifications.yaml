@@ -1,25 +1,25 @@
 # How somebody wants to hear of what happens.
 notifications:
   title: Notifications
-  lead: Choose how you want to hear of what happens in your cases.
-  how: What can wait
-  texts: By text message too
-  gathered: Gathered in one e-mail
-  gathered_help: At 7 on working days.
-  days_off: No text messages on weekends and public holidays
-  quiet_from: No text messages from
+  lead: Choose how you are notified about your cases.
+  how: Non-urgent notifications
+  texts: Also send by SMS
+  gathered: Combine in one email digest
+  gathered_help: Sent at 07:00 on working days.
+  days_off: No SMS at weekends or on public holidays
+  quiet_from: No SMS from
   quiet_until: until
-  quiet_words: This holds for all texts that are not urgent. Codes, and what concerns the security of your account, always come at once.
+  quiet_words: This applies to all non-urgent SMS messages. Codes and account security alerts are always sent immediately.
   save: Save
-  saved: Saved. It counts from the next message on.
-  muted: Cases you hear less of
-  former_case: Earlier case
-  always: What you always get
-  always_words: Decisions, deadlines and all else we must tell you come at once, also from cases you hear less of.
-  which: See what it is
-  of_case: Notifications of the case
+  saved: Saved. This applies from your next notification.
+  muted: Cases with fewer notifications
+  former_case: Previous case
+  always: Notifications you always get
+  always_words: Decisions, deadlines and other required notifications are sent immediately, even for cases with fewer notifications.
+  which: View the list
+  of_case: Notifications for this case
   to_case: Back to the case
-  is_muted: You only hear of decisions, deadlines and all else we must tell you.
-  is_told: You hear of all that happens in the case.
-  tell: Tell me everything
-  mute: Tell me only what matters most
+  is_muted: You are only notified of decisions, deadlines and other essential updates.
+  is_told: You are notified of everything that happens on this case.
+  tell: Notify me of everything
+  mute: Only notify me of important updates

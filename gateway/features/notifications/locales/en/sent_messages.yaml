@@ -1,90 +1,90 @@
 sent_message:
-  news_wanted: Link to confirm news by e-mail
-  news_post: News
-  digest: Gathered e-mail about cases
-  reply_unread: Reply to an e-mail not read
+  news_wanted: Link to confirm news subscription
+  news_post: News article
+  digest: Email digest about cases
+  reply_unread: Email reply not read
   public_notice: Public notice
-  case_given_away: Case moved to another firm
+  case_given_away: Case transferred to another firm
   case_taken_over: Case taken over
-  caseworker_chosen: New case to handle
-  cases_given: Several cases to handle
-  cases_taken: Cases moved to a colleague
-  caseworker_replaced: Another caseworker has the case
-  enrolment_code: Code to register a mobile
-  enrolment_link: Link to register a mobile
-  firm_address_link: Link to confirm the firm's e-mail
+  caseworker_chosen: New case assigned
+  cases_given: Several cases assigned
+  cases_taken: Cases reassigned to a colleague
+  caseworker_replaced: Case reassigned to another caseworker
+  enrolment_code: Code to register a mobile number
+  enrolment_link: Link to register a mobile number
+  firm_address_link: Link to confirm the firm's email address
   firm_confirmation_link: Link to confirm the firm's details
   firm_invitation: Invitation to a firm
-  firm_name_approved: New name of a firm approved
-  firm_name_refused: New name of a firm refused
-  firm_professions_approved: New professions of a firm approved
-  firm_professions_refused: New professions of a firm refused
-  freeze_announced: Notice of downtime
-  freeze_cancelled: Downtime cancelled
-  freeze_moved: Downtime changed
-  inactivity_warning: Warning of an unused account
+  firm_name_approved: Firm's new name approved
+  firm_name_refused: Firm's new name rejected
+  firm_professions_approved: Firm's new trades approved
+  firm_professions_refused: Firm's new trades rejected
+  freeze_announced: Notice of a freeze
+  freeze_cancelled: Freeze cancelled
+  freeze_moved: Freeze changed
+  inactivity_warning: Inactive account warning
   incident_not_taken_over: Colleague did not take over
   incident_taken_over: Incident taken over
-  incident_handed_on: Ask a colleague to take over an incident
-  notice_waits: Public notice to be released
-  shift_given: Shift given by somebody else
-  shift_taken: Shift given to somebody else
-  shift_unmanned: Shift that needs somebody else
-  mail_paused: Alert that e-mail is paused
-  notice_still_waits: Reminder of a public notice to be released
-  swap_accepted: Swap of shifts accepted
-  swap_declined: Swap of shifts declined
-  incident_page: Emergency page to the duty officer
-  incidents_gathered: Combined page to the duty officer
-  interim_answer: Interim answer
-  invitation_code: Code for an invited person
-  lapse_warning: Warning that an approval lapses
+  incident_handed_on: Request to take over an incident
+  notice_waits: Public notice awaiting release
+  shift_given: Shift assigned by someone else
+  shift_taken: Shift reassigned to someone else
+  shift_unmanned: Shift needs cover
+  mail_paused: Alert that email is paused
+  notice_still_waits: Reminder of a public notice awaiting release
+  swap_accepted: Shift swap accepted
+  swap_declined: Shift swap declined
+  incident_page: Emergency alert to the duty officer
+  incidents_gathered: Combined alert to the duty officer
+  interim_answer: Interim reply
+  invitation_code: Invitation code
+  lapse_warning: Warning that an approval will lapse
   letter_overdue: Notice that a case may be closed
-  letter_reminder: Reminder of a deficiency letter
+  letter_reminder: Deficiency letter reminder
   login_code: Login code
   messages_for_caseworker: Unread messages, to the caseworker
   messages_for_firm: Unread messages, to the firm
   mobile_code: Code for a new mobile number
-  new_application_elsewhere: Another firm must apply anew
-  new_application_to_begin: New application waits as a draft
-  password_reset_link: Link for a new password
-  qualification_refused: Qualification not accepted
+  new_application_elsewhere: Another firm must submit a new application
+  new_application_to_begin: New application saved as a draft
+  password_reset_link: Password reset link
+  qualification_refused: Qualification rejected
   qualification_verified: Qualification verified
   registration_code: Code to register a firm
   registration_link: Link to register a firm
-  report_taken: Answer to whoever reported an emergency
-  staff_invitation: Invitation to an employee
-  step_up_code: Code to confirm again
-  text_answer: Answer to a text from the duty officer
-  test_alarm: Weekly test of the on-call alarm
-  test_alarm_untaken: Nobody took the test of the alarm
+  report_taken: Reply to the person who reported an emergency
+  staff_invitation: Staff invitation
+  step_up_code: Code to reconfirm identity
+  text_answer: Reply to an SMS from the duty officer
+  test_alarm: Weekly on-call test alert
+  test_alarm_untaken: Test alert not acknowledged
 account_fault:
   title:
-    email: E-mail is paused
+    email: Email is paused
     sms: SMS is paused
     call: Calls are failing
     inbox: The portal cannot read its mailbox
-    sender: Recipients reject e-mail from the portal
+    sender: Recipients are rejecting email from the portal
   effect:
-    email: The e-mails are sent automatically when the fault is fixed. Links that expire in the meantime must be requested again.
-    sms: Nobody receives codes by SMS, and the duty officer may get no SMS about incidents. Other messages are sent automatically when the fault is fixed.
-    call: The duty officer may not be called. Ask them to watch the incidents in the portal.
-    inbox: Replies by e-mail stay in the mailbox, and reach their cases when the fault is fixed.
-    sender: The fault is the sender's, and the recipients' addresses are not to blame. The portal tries again for up to three days.
+    email: Emails will be sent automatically when the fault is fixed. Links that expire in the meantime must be requested again.
+    sms: No one is receiving codes by SMS, and the duty officer may not get SMS alerts about incidents. Other messages will be sent automatically when the fault is fixed.
+    call: The duty officer may not receive calls. Ask them to monitor incidents in the portal.
+    inbox: Email replies stay in the mailbox and will be added to their cases when the fault is fixed.
+    sender: The problem is with the sender, not the recipients' addresses. The portal will keep trying for up to three days.
   waiting: "Messages waiting: {number}."
-  cause: "The fault began {when}. Cause: {problem}."
+  cause: "The fault started {when}. Cause: {problem}."
   advice: Ask IT operations to check the setting {setting}.
 delivery_problem:
-  too_late: Came too late
-  cannot_be_made: The message could not be made
+  too_late: Not delivered in time
+  cannot_be_made: The message could not be generated
   not_reached: The receiving service could not be reached
-  answer_lost: Sent, but the answer was lost
-  no_answer: Nobody took it after every attempt
-  sending_broke: Sending broke off
-  not_delivered: Was not delivered
+  answer_lost: Sent, but the response was lost
+  no_answer: No answer after all attempts
+  sending_broke: Sending was interrupted
+  not_delivered: Not delivered
   not_an_address: The address cannot be used
-  smtp: The mail server answered {code}
-  oauth: The token service answered {code}
+  smtp: The mail server returned {code}
+  oauth: The token service returned {code}
   secret_expired: The client secret has expired
   login_refused: The login was refused
   no_login_method: The mail server does not offer this login method
@@ -94,7 +94,7 @@ delivery_problem:
   certificate_for_another_name: The server's certificate is for another name
   certificate_expired: The server's certificate has expired
   certificate_unreadable: The certificate in the setting cannot be read
-  twilio: The SMS provider answered {code}
-  vonage: The SMS provider answered {code}
+  twilio: The SMS provider returned {code}
+  vonage: The SMS provider returned {code}
   provider: The SMS provider reported {code}
-  the_process_died_while_trying: The process stopped while trying
+  the_process_died_while_trying: The process stopped during the attempt

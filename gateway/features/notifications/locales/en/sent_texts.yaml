@@ -1,14 +1,14 @@
 # What the portal sends, as staff look at it, and what did not arrive.
 sent_texts:
   title: Messages we send
-  lead: This is how texts and e-mails from the portal look.
-  example: With made-up facts, in each language.
-  can_wait: The reader may choose to have this one gathered with others, or not at all.
+  lead: Preview the SMS messages and emails that the portal sends.
+  example: Shown with sample data in each language.
+  can_wait: Recipients can choose to get this in a digest, or turn it off.
   parts:
-    one: Sent as one text.
-    other: 'Sent as {count} texts.'
+    one: Sent as 1 SMS.
+    other: Sent as {count} SMS messages.
   cost: 'It costs NOK {kroner} to send.'
 delivery_failed:
-  title: This did not arrive
-  again: Send again
-  invite_again: Send again from Staff
+  title: Not delivered
+  again: Resend
+  invite_again: Resend from the Staff page
